@@ -1,8 +1,7 @@
 //! What is of one protocol stays with it: few files outside of `src/protocol` name the roles, the
 //! messages and the steps of single-decree Paxos, and each of them is in a table of ARCHITECTURE.md.
 
-#[path = "support/modules.rs"]
-mod modules;
+use crate::support::modules;
 
 use std::fs;
 

@@ -1,7 +1,6 @@
 //! No files of `src/` need each other in a circle: each can be understood after those that it uses.
 
-#[path = "support/modules.rs"]
-mod modules;
+use crate::support::modules;
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -8,7 +8,7 @@
 //! what happens in it. Whatever breaks an invariant is printed with its seed, and as the smallest
 //! scenario file that still does, for `paxos run` and the page.
 
-mod support;
+use crate::support;
 
 use std::panic::AssertUnwindSafe;
 

@@ -1,9 +1,9 @@
 //! Every scenario of the library does what it promises, and always the same.
 //!
-//! `UPDATE_EXPECT=1 cargo test --test library` writes `tests/library` anew after a change that is
+//! `UPDATE_EXPECT=1 cargo test --test native library::` writes `tests/library` anew after a change that is
 //! meant, to be reviewed like code.
 
-mod support;
+use crate::support;
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,12 +1,10 @@
 //! Whatever link the page is given, it does not panic.
 //!
-//! `PAXOS_LINKS=1000000 cargo test --release --test link_fuzz` tries a million links. One that fails is
+//! `PAXOS_LINKS=1000000 cargo test --release --test native link_fuzz::` tries a million links. One that fails is
 //! printed as the smallest like it.
 
-#[path = "links/made.rs"]
-#[allow(dead_code)]
-mod made;
-mod support;
+use crate::links::made;
+use crate::support;
 
 use std::cell::Cell;
 use std::thread;

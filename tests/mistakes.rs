@@ -7,7 +7,7 @@
 //!   words and never by its colour, as `the_choice_is_marked_before_any_learner_knows` in
 //!   `playing.rs` and `a_process_crashes_and_comes_back` in `breaking.rs`.
 
-mod support;
+use crate::support;
 
 use std::collections::BTreeSet;
 

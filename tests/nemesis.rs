@@ -1,7 +1,6 @@
 //! The nemesis itself: what it does, what it leaves out, and that a seed means the same for ever.
 
-#[path = "support/nemesis.rs"]
-mod nemesis;
+use crate::support::nemesis;
 
 use std::collections::BTreeSet;
 

@@ -1,9 +1,9 @@
 //! Every play of `tests/plays` gives the events that are written in it.
 //!
-//! After a change that is meant, `UPDATE_EXPECT=1 cargo test --test plays` writes them anew, to be
+//! After a change that is meant, `UPDATE_EXPECT=1 cargo test --test native plays::` writes them anew, to be
 //! reviewed like code.
 
-mod support;
+use crate::support;
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,7 +1,7 @@
 //! What is easy to get wrong about Paxos, and about this playground: each rule is a test of that
 //! name.
 
-mod support;
+use crate::support;
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;

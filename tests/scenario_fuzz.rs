@@ -1,9 +1,9 @@
 //! Whatever the reader of scenario files is given, it does not panic.
 //!
-//! `PAXOS_FUZZ=1000000 cargo test --release --test scenario_fuzz` tries a million inputs. One that fails
+//! `PAXOS_FUZZ=1000000 cargo test --release --test native scenario_fuzz::` tries a million inputs. One that fails
 //! is printed as the smallest like it.
 
-mod support;
+use crate::support;
 
 use std::cell::Cell;
 

@@ -1,9 +1,9 @@
 //! Thousands of random schedules, in which nothing forbidden ever happens and everybody learns in
 //! the end.
 //!
-//! `PAXOS_SEED=7 cargo test --test schedules` plays one schedule, `PAXOS_SEEDS=100000` more.
+//! `PAXOS_SEED=7 cargo test --test native schedules::` plays one schedule, `PAXOS_SEEDS=100000` more.
 
-mod support;
+use crate::support;
 
 use paxos_playground::protocol::AnyStep;
 use paxos_playground::protocol::single::{
@@ -22,7 +22,7 @@ fn at_most_one_value_is_chosen_and_in_the_end_everybody_learns_it() {
     let mut events = 0;
     for seed in seeds.clone() {
         let happened = Schedule::random(seed).run().unwrap_or_else(|why| {
-            panic!("{why}\nagain: PAXOS_SEED={seed} cargo test --test schedules")
+            panic!("{why}\nagain: PAXOS_SEED={seed} cargo test --test native schedules::")
         });
         events += happened.len();
         missing.retain(|(_, seen)| !happened.iter().any(|event| seen(&event.fact)));

@@ -1,6 +1,6 @@
 //! The watch over random schedules is not asleep: made-up runs, each sound but for its last event.
 
-mod support;
+use crate::support;
 
 use paxos_playground::base::{Ballot, ProcessId, Round, Value, Vote};
 use paxos_playground::protocol::single::{

@@ -7,8 +7,8 @@ use paxos_playground::protocol::Invariant;
 use paxos_playground::protocol::multi::{Mutation, Mutations};
 use paxos_playground::simulation::{Cluster, Command, Event, Millis, ProcessSpec, Roles, Setup};
 
+use crate::logs::{broken, setup};
 use crate::support::nemesis::Nemesis;
-use crate::{broken, setup};
 
 const COMMANDS: [&str; 6] = [
     "set x 1",

@@ -6,6 +6,7 @@
 #[cfg(not(target_arch = "wasm32"))]
 pub mod edits;
 pub mod library;
+pub mod modules;
 pub mod nemesis;
 pub mod play;
 pub mod schedule;

@@ -8,8 +8,7 @@ mod counts;
 mod logs;
 mod parts;
 mod replays;
-#[path = "../support/mod.rs"]
-mod support;
+use crate::support;
 mod threads;
 mod vacuous;
 mod violations;

@@ -2,13 +2,12 @@
 //!
 //! Each file of this folder is a link and what it shows. A link in a file is never made anew: if
 //! one does not open any more, or shows something else, people's links are broken. After a change
-//! of words that is meant, `UPDATE_EXPECT=1 cargo test --test links` writes what they show anew. A
+//! of words that is meant, `UPDATE_EXPECT=1 cargo test --test native links::` writes what they show anew. A
 //! link that is to be kept for the first time is printed by the test that makes it.
 
-#[path = "../support/mod.rs"]
-mod support;
+use crate::support;
 
-mod made;
+pub mod made;
 
 use std::fmt::Write;
 use std::fs;

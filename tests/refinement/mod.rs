@@ -7,10 +7,9 @@
 //! `PAXOS_SEEDS=100000` tries more sessions, `PAXOS_SEED=17` one. What is no refinement is printed
 //! with its seed.
 
-mod mapping;
-mod spec;
-#[path = "../support/mod.rs"]
-mod support;
+pub mod mapping;
+pub mod spec;
+use crate::support;
 
 use std::collections::BTreeMap;
 

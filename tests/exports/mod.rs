@@ -1,6 +1,6 @@
 //! Exports: what each format wants is kept, whatever users typed, and `hello` is written down.
 //!
-//! `UPDATE_EXPECT=1 cargo test --test exports` writes the files beside this one anew after a change
+//! `UPDATE_EXPECT=1 cargo test --test native exports::` writes the files beside this one anew after a change
 //! that is meant, to be reviewed like code. `script/validate-exports` gives exports to the real
 //! tools.
 
@@ -10,8 +10,7 @@ mod itf;
 mod nasty;
 mod sessions;
 mod shiviz;
-#[path = "../support/mod.rs"]
-mod support;
+use crate::support;
 mod text;
 
 use std::path::Path;

@@ -10,8 +10,7 @@ mod obstacles;
 mod proposers;
 mod record;
 mod safety;
-#[path = "../support/mod.rs"]
-mod support;
+use crate::support;
 
 use std::collections::BTreeSet;
 

@@ -1,14 +1,11 @@
 //! Logs are judged by the order of each process's own lines, and what is wrong with them is explained.
 
 mod example;
-#[path = "../refinement/mapping.rs"]
-mod mapping;
+use crate::refinement::mapping;
 mod random;
 mod samples;
-#[path = "../refinement/spec.rs"]
-mod spec;
-#[path = "../support/mod.rs"]
-mod support;
+use crate::refinement::spec;
+use crate::support;
 
 use paxos_playground::conform::{Answer, Judging, ReadError, Reader};
 

@@ -2,8 +2,7 @@
 
 mod faults;
 mod steps;
-#[path = "../support/mod.rs"]
-mod support;
+use crate::support;
 
 use paxos_playground::base::{Ballot, ProcessId, Round, Value, Vote};
 use paxos_playground::protocol::single::{

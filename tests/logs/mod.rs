@@ -3,8 +3,7 @@
 mod clients;
 mod heartbeats;
 mod record;
-#[path = "../support/mod.rs"]
-mod support;
+use crate::support;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
