@@ -6,7 +6,7 @@ use crate::base::ProcessId;
 use crate::checker::first_free;
 use crate::simulation::{Command, Millis, ProcessSpec, Roles, Uneven};
 
-use super::{Place, Scenario};
+use super::{Place, Scenario, limits};
 
 impl Scenario {
     /// Adds a process, with a name of its own. The configuration changes, so this is the start of
@@ -115,7 +115,7 @@ impl Scenario {
             Command::Cancel { entry: Some(entry) } => {
                 let now = number(*entry);
                 // No script is so long.
-                *entry = now.unwrap_or(u32::MAX);
+                *entry = now.unwrap_or(limits::KEPT as u32);
                 now.is_some()
             }
             _ => true,

@@ -48,6 +48,8 @@ pub struct Cluster<P: Protocol = Any> {
     pub(super) waiting: Waiting,
     /// How much was put on a date so far: the order of what happens at the same instant.
     next_order: u64,
+    /// How many timers were started before the script was scheduled.
+    pub(crate) initial_timers: u32,
     pub(super) next_message: u64,
     /// How many events there were.
     pub(super) recorded: u64,
@@ -135,6 +137,7 @@ impl<P: Protocol> Cluster<P> {
             timers: BTreeMap::new(),
             waiting: Waiting::default(),
             next_order: 0,
+            initial_timers: 0,
             next_message: 0,
             recorded: 0,
             beyond: 0,
@@ -153,6 +156,7 @@ impl<P: Protocol> Cluster<P> {
         for id in setup.ids().filter(|id| !setup.late.contains(*id)) {
             cluster.begin_to_wait(id);
         }
+        cluster.initial_timers = cluster.next_order as u32;
         Ok(cluster)
     }
 
@@ -288,7 +292,9 @@ impl<P: Protocol> Cluster<P> {
     /// which [`Command::Cancel`] drops it. What comes after so many events has none.
     pub fn planned(&self) -> impl Iterator<Item = (Millis, Option<u32>, &Command)> {
         let script = self.script.left().iter();
-        let script = script.map(|&((at, order), ref command)| (at, Some(entry_of(order)), command));
+        let script = script.map(|&((at, order), ref command)| {
+            (at, Some(entry_of(order, self.initial_timers)), command)
+        });
         let asked = self.asked.left().iter();
         script.chain(asked.map(|asked| (asked.at, None, &asked.command)))
     }
@@ -306,7 +312,7 @@ impl<P: Protocol> Cluster<P> {
     pub(super) fn cancel(&mut self, entry: Option<u32>, events: &mut Vec<Event<P>>) {
         let mut dropped = Vec::new();
         self.script.rest_mut().retain(|((_, order), command)| {
-            let known = Some(entry_of(*order));
+            let known = Some(entry_of(*order, self.initial_timers));
             let stays = entry.is_some() && known != entry;
             if !stays {
                 dropped.push((known, command.clone()));
@@ -591,10 +597,10 @@ impl<P: Protocol> Cluster<P> {
     }
 }
 
-/// The number of an entry of the script, which was put on a date before all else.
-fn entry_of(order: u64) -> u32 {
+/// The number of an entry of the script, which is scheduled right after the initial timers.
+fn entry_of(order: u64, initial_timers: u32) -> u32 {
     // Places are counted from 1, entries from 0.
-    (order - 1) as u32
+    (order - 1) as u32 - initial_timers
 }
 
 /// What kind of thing happens next.

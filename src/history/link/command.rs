@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use crate::base::{Amnesia, ProcessId};
 use crate::protocol::Kind;
+use crate::scenario::limits;
 use crate::simulation::{
-    Chance, Command, DelayRange, Link, MessageId, NetworkChange, Nth, Selector, Setup,
+    Chance, Cluster, Command, DelayRange, Link, MessageId, NetworkChange, Nth, Selector, Setup,
 };
 
 use super::bytes::{Reader, Writer, packed, place, unpacked};
@@ -36,10 +37,36 @@ mod opcode {
 pub struct Known<'a> {
     pub values: Vec<Arc<str>>,
     pub setup: &'a Setup,
+    /// Links number script entries after the election timers that the cluster starts with.
+    first_entry: u32,
+}
+
+impl<'a> Known<'a> {
+    pub fn new(values: Vec<Arc<str>>, setup: &'a Setup) -> Self {
+        let cluster = setup.heartbeat.and_then(|_| Cluster::new(setup).ok());
+        let first_entry = cluster.map_or(0, |cluster| cluster.initial_timers);
+        Self {
+            values,
+            setup,
+            first_entry,
+        }
+    }
+}
+
+/// How many entry numbers are valid.
+const ENTRIES: u32 = limits::KEPT as u32 + 1;
+
+/// Shifts an entry number and wraps it, so that a valid number stays valid and an invalid one invalid.
+fn shifted(entry: u32, by: u32) -> u32 {
+    if entry < ENTRIES {
+        (entry + by) % ENTRIES
+    } else {
+        entry
+    }
 }
 
 /// Writes a command, which names its value by the place in this list.
-pub fn write(out: &mut Writer, command: &Command, values: &[Arc<str>]) {
+pub fn write(out: &mut Writer, command: &Command, known: &Known) {
     let about = |out: &mut Writer, code, process: ProcessId| {
         out.byte(code);
         out.number(process.0);
@@ -48,7 +75,7 @@ pub fn write(out: &mut Writer, command: &Command, values: &[Arc<str>]) {
         Command::Propose { process, value } => {
             about(out, opcode::PROPOSE, *process);
             // Each value stands in the link once, however often it is proposed.
-            let place = values.iter().position(|known| known == value);
+            let place = known.values.iter().position(|text| text == value);
             out.number(place.unwrap_or(0) as u64);
         }
         Command::Crash { process, amnesia } => {
@@ -60,7 +87,8 @@ pub fn write(out: &mut Writer, command: &Command, values: &[Arc<str>]) {
         Command::Join { process } => about(out, opcode::JOIN, *process),
         Command::Cancel { entry } => {
             out.byte(opcode::CANCEL);
-            out.maybe(*entry, Writer::number);
+            let entry = entry.map(|entry| shifted(entry, known.first_entry));
+            out.maybe(entry, Writer::number);
         }
         Command::Cut { link } => {
             out.byte(opcode::CUT);
@@ -128,7 +156,7 @@ pub fn read(from: &mut Reader, known: &Known) -> Command {
             process: process(from, known),
         },
         opcode::CANCEL => Command::Cancel {
-            entry: from.maybe(Reader::number),
+            entry: from.maybe(|from| shifted(from.number(), ENTRIES - known.first_entry)),
         },
         opcode::CUT => Command::Cut {
             link: read_link(from, known),

@@ -65,10 +65,7 @@ fn choices(
     move_places(from, &mut scenario.places);
     settings(from, &mut setup);
     // Commands name processes and values by number, so both lists come before them.
-    let known = Known {
-        values: from.list(|from| Arc::from(from.text())),
-        setup: &setup,
-    };
+    let known = Known::new(from.list(|from| Arc::from(from.text())), &setup);
     let mut at = 0_u64;
     scenario.script = from.list(|from| {
         // As it was written: whatever comes out, the check below refuses what no file may say.

@@ -10,7 +10,7 @@ use crate::scenario::{Asked, Expected, Note, Place, Scenario, Subject, When, bui
 use crate::simulation::{Command, PrepareTo, ProcessSpec, Roles, Setup, Uneven};
 
 use super::bytes::{Writer, packed, place};
-use super::command::{write as command, write_chance, write_delay};
+use super::command::{Known, write as command, write_chance, write_delay};
 use super::read::usual_places;
 use super::wire::{BACKOFFS, INVARIANTS, KINDS, LOG_RULES, OCCASIONS, PROTOCOLS, RULES, next_name};
 
@@ -47,14 +47,15 @@ pub fn run(run: &Run) -> Vec<u8> {
     processes(out, scenario, &usual);
     settings(out, &scenario.setup);
     out.list(values.iter(), |out, value| out.text(value));
+    let known = Known::new(values, &scenario.setup);
     let mut before = 0;
     out.list(scenario.script.iter(), |out, (at, command)| {
         out.signed(at.0.wrapping_sub(before) as i64);
         before = at.0;
-        self::command(out, command, &values);
+        self::command(out, command, &known);
     });
     out.list(0..branches.len(), |out, index| {
-        branch(out, branches, index, &values);
+        branch(out, branches, index, &known);
     });
     let end = run.branch().end();
     let mut shown = branches.iter().map(Branch::id);
@@ -67,7 +68,7 @@ pub fn run(run: &Run) -> Vec<u8> {
     // Both were added later and stand at the end, where older links end. The second can only be
     // found behind the first.
     if speaks || !scenario.asked.is_empty() {
-        asked(out, &scenario.asked, &values);
+        asked(out, &scenario.asked, &known);
     }
     if speaks {
         scenario.notes.iter().for_each(|note| about(out, note));
@@ -76,13 +77,13 @@ pub fn run(run: &Run) -> Vec<u8> {
 }
 
 /// What the scenario has somebody ask for.
-fn asked(out: &mut Writer, asked: &[Asked], values: &[Arc<str>]) {
+fn asked(out: &mut Writer, asked: &[Asked], known: &Known) {
     let (mut time, mut events) = (0, 0);
     out.list(asked.iter(), |out, asked| {
         out.signed(asked.at.0.wrapping_sub(time) as i64);
         out.signed(asked.after.wrapping_sub(events) as i64);
         (time, events) = (asked.at.0, asked.after);
-        command(out, &asked.command, values);
+        command(out, &asked.command, known);
     });
 }
 
@@ -253,7 +254,7 @@ fn uneven(out: &mut Writer, uneven: &Uneven) {
     }
 }
 
-fn branch(out: &mut Writer, branches: &[Branch], index: usize, values: &[Arc<str>]) {
+fn branch(out: &mut Writer, branches: &[Branch], index: usize, known: &Known) {
     let branch = &branches[index];
     let (before, commands) = (&branches[..index], &branch.commands);
     let back = |place: usize| (index - place) as u64;
@@ -284,7 +285,7 @@ fn branch(out: &mut Writer, branches: &[Branch], index: usize, values: &[Arc<str
         out.number(at.steps.wrapping_sub(last.steps));
         out.number(at.time.0.wrapping_sub(last.time.0));
         out.number(recorded.opened_from.map_or(0, |BranchId(id)| id + 1));
-        command(out, &recorded.command, values);
+        command(out, &recorded.command, known);
         last = at;
     }
     position(out, branch.end, last);

@@ -1,5 +1,6 @@
 //! What was done in one run, done again in another.
 
+use crate::base::ProcessId;
 use crate::simulation::{Command, Fact, Millis, Nth, Refusal, Selector};
 
 use super::Run;
@@ -29,20 +30,29 @@ impl Run {
         }
         let scenario = self.scenario();
         let mut left = vec![false; scenario.script.len()];
-        let mut asked = scenario.asked.len();
+        let mut unnumbered = Vec::new();
         // What the script still plans, and what was dropped from it, was not done.
-        let mut leave = |entry: Option<u32>| match entry {
+        let mut leave = |entry: Option<u32>, command: &Command| match entry {
             Some(entry) => left[entry as usize] = true,
-            None => asked -= 1,
+            None => unnumbered.push(command.clone()),
         };
         self.cluster()
             .planned()
-            .for_each(|(_, entry, _)| leave(entry));
+            .for_each(|(_, entry, command)| leave(entry, command));
         for event in self.events().iter() {
-            if let Fact::Cancelled { entry, .. } = event.fact {
-                leave(entry);
+            if let Fact::Cancelled { entry, command } = &event.fact {
+                leave(*entry, command);
             }
         }
+        // They are the tail of `asked`, followed by any commands that were waiting for a message.
+        let is_tail = |from: &usize| {
+            let tail = &scenario.asked[*from..];
+            tail.iter()
+                .map(|its| &its.command)
+                .eq(unnumbered.iter().take(tail.len()))
+        };
+        let count = scenario.asked.len();
+        let asked = (0..count).find(is_tail).unwrap_or(count);
         let mut all: Vec<GivenCommand> = Vec::new();
         let mut add = |at: Millis, command: &Command| {
             // In the other run everybody is there from the start, and what was dropped is not done.
@@ -105,8 +115,13 @@ impl Run {
                 self.run_until(at);
             }
             // By name: in another cluster the numbers may be those of others.
-            let here = |id| {
-                let name = &other.scenario().setup.spec(id).name;
+            let here = |id: ProcessId| {
+                let name = &other
+                    .scenario()
+                    .setup
+                    .processes
+                    .get(usize::from(id.0))?
+                    .name;
                 let here = self.scenario().setup.id_of(name)?;
                 self.cluster().process(here).map(|_| here)
             };
@@ -145,7 +160,6 @@ mod tests {
 
     use super::*;
     use crate::base::Amnesia;
-    use crate::base::ProcessId;
     use crate::history::Session;
     use crate::scenario::{Place, Scenario, built_in};
     use crate::simulation::{Link, Names, Roles};
