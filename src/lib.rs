@@ -24,7 +24,8 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
-#[cfg(target_arch = "wasm32")]
+// The JavaScript module has no UI, so an edit to the UI does not rebuild it.
+#[cfg(all(target_arch = "wasm32", any(feature = "page", not(feature = "module"))))]
 pub mod app;
 pub mod base;
 pub mod checker;
@@ -41,6 +42,9 @@ pub mod question;
 pub mod record;
 pub mod scenario;
 pub mod simulation;
+// Public for the tests in `tests/page`; not part of the stable API.
+#[doc(hidden)]
+pub mod state;
 pub mod view;
 
 // The nemesis of the tests in `tests/`, for unit tests too: it names this crate as they do.

@@ -3,7 +3,6 @@
 
 use yew::prelude::*;
 
-use crate::history::Run;
 use crate::simulation::visible;
 
 use super::buttons::press;
@@ -98,18 +97,6 @@ pub fn ask_first(page: &Page, dispatch: &Dispatch) -> Html {
         <button type="button" class="through asks" aria-pressed={asks.to_string()}
             title="Before something important happens, ask me what" {onclick}>{ "Ask me first" }</button>
     }
-}
-
-/// What a key means while a question stands, or its answer is read.
-pub fn key(page: &Page, run: &Run, key: &str) -> Option<Action> {
-    let asked = page.teaching.asked.as_ref()?;
-    if key == " " && !run.is_changed() {
-        return Some(Action::Story(StoryAction::Next));
-    }
-    let number: usize = key.parse().ok()?;
-    let answer = number.checked_sub(1)?;
-    let is = asked.progress == Progress::Open && answer < asked.question.answers.len();
-    is.then_some(Action::Teach(TeachAction::Answer(Some(answer))))
 }
 
 /// The root of the document says whether the future is hidden, and whether the page is shown to a hall: what

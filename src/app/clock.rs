@@ -11,143 +11,53 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Interval;
 use wasm_bindgen::prelude::*;
-use yew::{UseReducerHandle, hook, use_effect_with};
+use yew::{hook, use_effect_with, use_mut_ref};
 
-use super::dom::prefers_reduced_motion;
-use super::painter::Painter;
-use super::state::{Action, Dispatch, Mode, Page, StoryAction, TimeAction};
+use super::state::{Clock, Dispatch, Page};
 
-/// How long the way to the next event is drawn when stepping, in real milliseconds.
-const STEP_TIME: f64 = 320.0;
-/// How long one thing stays before the next one with reduced motion, at speed 1, in real
-/// milliseconds.
-pub(super) const STILL_TIME: f64 = 900.0;
 /// A frame that comes later than this lets no more time pass: a hidden page falls behind.
 const LONGEST_FRAME: f64 = 100.0;
 
-/// Lets time pass as the page's mode says.
+/// Runs the clock that the page asks for. `animate` draws an instant between two events.
 #[hook]
-pub fn use_clock(page: &UseReducerHandle<Page>, painter: &Rc<Painter>) {
-    let dispatch = page.dispatcher();
-    let painter = painter.clone();
-    // A step that lands while another one waits begins the next way.
-    let mode = match page.beside() {
-        // Two runs beside each other have a clock of their own.
-        Some(_) => Mode::Paused,
-        None => page.clock_mode(),
+pub fn use_clock(page: Option<&Page>, dispatch: &Dispatch, animate: Rc<dyn Fn(f64)>) {
+    let dispatch = dispatch.clone();
+    let rendered = use_mut_ref(|| None);
+    rendered.replace(page.cloned().map(Rc::new));
+    let tick = move |frame: Option<f64>| {
+        let page = rendered.borrow().clone();
+        // A tick can come between an action and the rendering that replaces this clock.
+        let Some(page) = page.filter(|page| page.latest_mode.get() == page.mode) else {
+            return;
+        };
+        match page.tick(frame) {
+            Some(action) => dispatch.dispatch(action),
+            None => animate(page.shown_instant()),
+        }
     };
-    let again = match mode {
-        Mode::Stepping => Some(page.revision),
-        Mode::Reading => page.note.map(|note| note as u32),
-        _ => None,
-    };
-    let wanted = (mode, page.speed.to_bits(), again);
-    // As it was when this way began: another mode or pace begins another one.
-    let snapshot = Page::clone(page);
-    use_effect_with(wanted, move |_| {
-        let stop: Box<dyn FnOnce()> = match mode {
-            Mode::Paused => Box::new(|| ()),
-            Mode::Reading => {
-                let time = snapshot.reading_time().unwrap_or_default();
-                // Again and again: whoever was away when a note ran out still finds it.
-                let timer = Interval::new(time, move || {
+    // Each note gets its whole reading time.
+    let wanted = page.map_or((Clock::Stopped, None), |page| (page.clock(), page.note));
+    use_effect_with(wanted, move |&(clock, _)| {
+        let running = match clock {
+            Clock::Stopped => (None, None),
+            Clock::Timer(interval) => {
+                let timer = Interval::new(interval, move || {
                     if !is_hidden() {
-                        dispatch.dispatch(Action::Story(StoryAction::GoOn));
+                        tick(None);
                     }
                 });
-                Box::new(move || drop(timer))
+                (Some(timer), None)
             }
-            // With the network in hand one act follows the other, and time does not pass between them.
-            _ if prefers_reduced_motion() || snapshot.is_in_hand() => {
-                let pause = if mode == Mode::Stepping {
-                    0.0
-                } else {
-                    STILL_TIME / snapshot.speed
-                };
-                let timer = Interval::new(pause as u32, move || still(&snapshot, &dispatch));
-                Box::new(move || drop(timer))
-            }
-            _ => {
-                let frames =
-                    Frames::start(move |passed| frame(&snapshot, passed, &painter, &dispatch));
-                Box::new(move || drop(frames))
-            }
+            Clock::Frames => (None, Some(Frames::start(move |passed| tick(Some(passed))))),
         };
-        stop
+        move || drop(running)
     });
 }
 
 /// Whether nobody sees the page.
-pub(super) fn is_hidden() -> bool {
+fn is_hidden() -> bool {
     let document = window().document();
     document.is_some_and(|document| document.hidden())
-}
-
-/// One thing happens at once, unless nobody sees it.
-fn still(page: &Page, dispatch: &Dispatch) {
-    // The timer runs until the page is rendered anew, and may fire again before that.
-    if is_hidden() || page.latest_mode.get() != page.mode {
-        return;
-    }
-    if page.mode == Mode::Stepping {
-        return dispatch.dispatch(Action::Time(TimeAction::FinishStep));
-    }
-    let due = page.session.borrow().run().next_due();
-    // With the network in hand no time has passed before the next act.
-    if let Some(due) = due.filter(|_| !page.is_in_hand()) {
-        page.instant
-            .set((due.0 as f64).min(page.next_note_at.get()));
-    }
-    dispatch.dispatch(Action::Time(TimeAction::Due));
-}
-
-/// Some real milliseconds pass. `false` if no frame is to follow: what was dispatched, here or by
-/// the reader, ends this loop, and the rendering that stops it may come later than the next frame.
-fn frame(page: &Page, passed: f64, painter: &Painter, dispatch: &Dispatch) -> bool {
-    if page.latest_mode.get() != page.mode {
-        return false;
-    }
-    // The session is given back before anything is dispatched, since the reducer changes it.
-    let (now, due) = {
-        let session = page.session.borrow();
-        let run = session.run();
-        (
-            run.cluster().now().0 as f64,
-            run.next_due().map(|due| due.0 as f64),
-        )
-    };
-    if page.mode == Mode::Rewinding {
-        let instant = page.instant.get() + passed * page.pace.get();
-        page.instant.set(instant.max(0.0));
-        // The session follows where something happened, and where the way ends.
-        match instant <= now.max(page.next_note_at.get()) {
-            true => dispatch.dispatch(Action::Time(TimeAction::Due)),
-            false => painter.animate(instant),
-        }
-        return true;
-    }
-    let Some(due) = due else {
-        dispatch.dispatch(Action::Time(TimeAction::Due));
-        return false;
-    };
-    let instant = page.instant.get();
-    if page.mode == Mode::Stepping {
-        let instant = instant + (due - now).max(1.0) * passed / STEP_TIME;
-        if instant >= due {
-            dispatch.dispatch(Action::Time(TimeAction::FinishStep));
-            return false;
-        }
-        page.instant.set(instant);
-    } else {
-        let instant = instant + passed * page.pace.get() * page.speed;
-        page.instant.set(instant);
-        if instant >= due.min(page.next_note_at.get()) {
-            dispatch.dispatch(Action::Time(TimeAction::Due));
-            return true;
-        }
-    }
-    painter.animate(page.instant.get());
-    true
 }
 
 fn window() -> web_sys::Window {
@@ -155,7 +65,7 @@ fn window() -> web_sys::Window {
 }
 
 /// A running loop of animation frames; dropping it ends it.
-pub(super) struct Frames(Rc<Loop>);
+struct Frames(Rc<Loop>);
 
 type Callback = Closure<dyn FnMut(f64)>;
 
@@ -165,8 +75,8 @@ struct Loop {
 }
 
 impl Frames {
-    /// Calls back every frame with the real milliseconds since the one before, until it says no.
-    pub(super) fn start(mut callback: impl FnMut(f64) -> bool + 'static) -> Self {
+    /// Calls back every frame with the real milliseconds since the one before.
+    fn start(callback: impl Fn(f64) + 'static) -> Self {
         let this = Rc::new(Loop {
             callback: RefCell::new(None),
             pending: Cell::new(0),
@@ -178,9 +88,8 @@ impl Frames {
             let Some(this) = weak.upgrade() else { return };
             let passed = before.map_or(0.0, |before| now - before);
             before = Some(now);
-            if callback(passed.clamp(0.0, LONGEST_FRAME)) {
-                this.request();
-            }
+            this.request();
+            callback(passed.clamp(0.0, LONGEST_FRAME));
         });
         *this.callback.borrow_mut() = Some(closure);
         this.request();

@@ -7,15 +7,13 @@ use yew::prelude::*;
 use crate::history::Run;
 use crate::simulation::{Command, Roles};
 
-use super::asking;
 use super::dialog;
 use super::dom::root;
 use super::first_screen;
 use super::next_acts;
-use super::note::Onward;
 use super::state::{
-    Action, ClusterAction, CompareAction, Dialog, HistoryAction, Mode, Page, Screen, StoryAction,
-    Tab, TeachAction, TimeAction, Tool, ViewAction,
+    Action, ClusterAction, CompareAction, Dialog, HistoryAction, Mode, Onward, Page, Screen,
+    StoryAction, Tab, TeachAction, TimeAction, Tool, ViewAction,
 };
 use super::storage::{read, write};
 use super::tools::{NEARER, take_or_give_back, zoom};
@@ -167,7 +165,7 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         let may = run.cluster().check(&command).is_ok();
         may.then_some(Action::Cluster(ClusterAction::Do(command)))
     };
-    if let Some(action) = asking::key(page, run, key) {
+    if let Some(action) = page.quiz_key(run, key) {
         return Some(action);
     }
     Some(match key {

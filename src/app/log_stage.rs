@@ -19,7 +19,7 @@ use super::painter::Painter;
 use super::process_keys::on_button;
 use super::size::use_size;
 use super::stage::Stage;
-use super::state::{Action, Dispatch, Page, Thing, ViewAction};
+use super::state::{Action, Clock, Dispatch, Page, Thing, ViewAction};
 
 /// What names and numbers take beside the slots, and what a slot takes, in pixels.
 const MARGIN: f64 = 330.0;
@@ -30,7 +30,7 @@ const SLOT: f64 = 92.0;
 pub struct LogStageProps {
     /// The page.
     pub page: Page,
-    /// Moves messages on other stages, and has nothing to move here.
+    /// Writes the time. It has no messages to move here.
     pub painter: ByAddress<Painter>,
     /// Takes the gestures.
     pub dispatch: Dispatch,
@@ -60,11 +60,16 @@ pub fn LogStage(props: &LogStageProps) -> Html {
     } = props;
     let place = use_node_ref();
     let width = use_size(&place).width;
-    let painter = painter.0.clone();
-    use_effect_with((), move |()| painter.flights.borrow_mut().clear());
     let session = page.session.borrow();
     let run = session.run();
     let cluster = run.cluster();
+    let (painter, instant) = (painter.0.clone(), page.instant.get());
+    let still = page.clock() != Clock::Frames;
+    painter.network.set(cluster.network());
+    use_effect(move || {
+        painter.flights.borrow_mut().clear();
+        painter.tell(instant, still);
+    });
     let history = use_history(run);
     // On a phone names stand above their rows, so that slots have the whole width.
     let room = if width < 640.0 { width } else { width - MARGIN };

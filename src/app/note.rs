@@ -5,7 +5,6 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::history::Run;
-use crate::scenario::{BUILT_IN, LESSONS};
 use crate::simulation::visible;
 use crate::view::geometry::{Point, px};
 use crate::view::note_place::{NotePlace, NoteText};
@@ -14,9 +13,7 @@ use super::asking::{asked_note, spoken_answers};
 use super::buttons::press;
 use super::focus::focus_onward;
 use super::note_texts::{CHANGED, SILENT};
-use super::state::{
-    Action, CompareAction, Dialog, DialogAction, Dispatch, Mode, OpenAction, Page, StoryAction,
-};
+use super::state::{Action, Dispatch, Mode, Onward, Page, StoryAction};
 
 /// What is read in the place of the notes.
 #[derive(Clone, PartialEq)]
@@ -109,71 +106,10 @@ fn words(page: &Page, run: &Run, dispatch: &Dispatch, told: &ShownNote) -> Html 
     }
 }
 
-/// What comes after a scenario of the library.
-#[derive(Clone, Copy)]
-pub struct Onward {
-    /// Which lesson it was.
-    lesson: Option<usize>,
-}
-
 impl Onward {
-    /// After the scenario with this id; nothing if it is none of the library.
-    pub fn after(id: &str) -> Option<Self> {
-        let known = BUILT_IN.iter().any(|(known, _)| *known == id);
-        let lesson = LESSONS.iter().position(|lesson| lesson.id == id);
-        known.then_some(Self { lesson })
-    }
-
-    fn next(self) -> Option<usize> {
-        self.lesson
-            .map(|lesson| lesson + 1)
-            .filter(|&next| next < LESSONS.len())
-    }
-
-    /// What the next lesson answers.
-    pub fn question(self) -> Option<&'static str> {
-        self.next().map(|next| LESSONS[next].question)
-    }
-
-    /// Where that is.
-    pub fn place(self) -> String {
-        match self.next() {
-            Some(next) => format!("Lesson {} of {} →", next + 1, LESSONS.len()),
-            None => "All scenarios →".to_owned(),
-        }
-    }
-
-    /// Opens it.
-    pub fn action(self) -> Action {
-        match self.next() {
-            Some(next) => Action::Open(OpenAction::Next(LESSONS[next].id)),
-            None => Action::Dialog(DialogAction::Open(Dialog::Scenarios)),
-        }
-    }
-
-    /// Opens it if it is a lesson, and leaves it to a speaker to begin. After the last one, in which a rule is missing,
-    /// the same run is shown with that rule and without it.
-    pub fn lesson(self) -> Option<Action> {
-        self.lesson?;
-        Some(match self.next() {
-            Some(next) => Action::Open(OpenAction::BuiltIn(LESSONS[next].id)),
-            None => Action::Compare(CompareAction::AnyRule),
-        })
-    }
-
-    /// What is said in a hall in the place of the last note, which is about what one reader may try: what was seen, and
-    /// what comes next.
-    fn closing(self) -> Option<String> {
-        let seen = LESSONS[self.lesson?].seen;
-        let next = self
-            .question()
-            .unwrap_or("The same run, with the rule and without it.");
-        Some(format!("{seen} Next: {next}"))
-    }
-
     /// The end of a story: what was seen, and what comes next.
     fn card(self, dispatch: &Dispatch) -> Html {
-        let seen = self.lesson.map(|lesson| LESSONS[lesson].seen);
+        let seen = self.seen();
         let label = match self.question() {
             Some(question) => format!("{question} {}", self.place()),
             None => self.place(),

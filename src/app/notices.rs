@@ -25,7 +25,7 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
         let fades = !notice.wrong && notice.offers == Offer::Nothing;
         html! {
             <div key={id} class={classes!("notice", notice.wrong.then_some("wrong"), fades.then_some("fades"))} {role}>
-                <p>{ &notice.text }</p>
+                <p>{ &*notice.text }</p>
                 { offer(notice, dispatch) }
                 <button type="button" class="icon" aria-label="Dismiss" {onclick}>{ "×" }</button>
             </div>
@@ -33,7 +33,7 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
     };
     html! {
         <>
-            <p class="unseen" role="status">{ &page.live_region }</p>
+            <p class="unseen" role="status">{ &*page.live_region }</p>
             <div class="notices">
                 // Not all are told of an element that comes with its words: this one is there before.
                 <div aria-live="polite">

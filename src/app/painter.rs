@@ -146,7 +146,7 @@ impl Painter {
     }
 
     /// Writes the time, and whether it stands still.
-    fn tell(&self, instant: f64, still: bool) {
+    pub fn tell(&self, instant: f64, still: bool) {
         let whole = format!("{}", instant as u64);
         if let Some(root) = root() {
             set(&root, "data-time", &whole);

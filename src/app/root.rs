@@ -15,7 +15,7 @@ use super::check::Check;
 use super::clock::use_clock;
 use super::compare::Compare;
 use super::controls::controls;
-use super::dom::{is_framed, on_window, root};
+use super::dom::{is_framed, on_window, prefers_reduced_motion, root};
 use super::embed::{Around, embedded};
 use super::first_screen::{is_open, use_front};
 use super::goals::goal_card;
@@ -144,7 +144,8 @@ struct AppProps {
 
 /// The page as its address wants it, on the screen that it was left on if it is loaded again.
 fn open(wanted: &Wanted) -> Page {
-    let mut page = Page::open(wanted, wanted.keeps.then(load_session).flatten());
+    let saved = wanted.keeps.then(load_session).flatten();
+    let mut page = Page::open(wanted, saved, prefers_reduced_motion);
     // The script in `index.html` has decided that, before the core was there.
     if is_open() {
         page.screen = Screen::Front;
@@ -172,7 +173,11 @@ fn App(props: &AppProps) -> Html {
     let svg = use_node_ref();
     let panel = use_panel();
     let dispatch = page.dispatcher();
-    use_clock(&page, &painter);
+    // A comparison runs the clock for its own two stages.
+    use_clock(page.beside().is_none().then_some(&*page), &dispatch, {
+        let painter = painter.clone();
+        Rc::new(move |instant| painter.animate(instant))
+    });
     let alone = page.embed.is_none();
     use_root_attributes(&page);
     use_teaching_attributes(&page);

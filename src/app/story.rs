@@ -7,8 +7,8 @@ use crate::simulation::visible;
 
 use super::asking::{self, answers, ask_first};
 use super::buttons::press;
-use super::note::{Onward, Ring, is_on_stage, note_in_place};
-use super::state::{Action, Dispatch, Page, Screen, ScreenAction, StoryAction, TimeAction};
+use super::note::{Ring, is_on_stage, note_in_place};
+use super::state::{Action, Dispatch, Onward, Page, Screen, ScreenAction, StoryAction, TimeAction};
 
 /// The row, and above it the note where one builds.
 pub fn story(page: &Page, dispatch: &Dispatch) -> Html {

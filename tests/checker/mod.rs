@@ -8,7 +8,6 @@ mod counts;
 mod logs;
 mod parts;
 mod replays;
-use crate::support;
 mod threads;
 mod vacuous;
 mod violations;

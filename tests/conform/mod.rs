@@ -4,7 +4,6 @@ mod example;
 use crate::refinement::mapping;
 mod random;
 mod samples;
-use crate::refinement::spec;
 use crate::support;
 
 use paxos_playground::conform::{Answer, Judging, ReadError, Reader};

@@ -1,13 +1,15 @@
 //! Two runs beside each other, at one time: what differs is lit, and what is the same is dimmed.
 
-mod clock;
 mod header;
 mod needle;
 mod rails;
 mod scrubber;
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
+use crate::app::clock::use_clock;
 use crate::app::compared_address::address;
 use crate::app::embed::open_in_playground;
 use crate::app::identity::ByAddress;
@@ -18,7 +20,6 @@ use crate::app::state::{Action, Beside, CompareAction, Dispatch, Page};
 use crate::compare::{Comparison, Parting};
 use crate::view::address::Controls;
 
-use clock::use_clock;
 use header::header;
 use needle::Needle;
 use scrubber::Scrubber;
@@ -47,7 +48,10 @@ pub fn Compare(props: &CompareProps) -> Html {
     let stages = [use_node_ref(), use_node_ref()];
     let (area, track) = (use_node_ref(), use_node_ref());
     let size = use_size(&area);
-    use_clock(page, beside, &needle, dispatch);
+    use_clock(Some(page), dispatch, {
+        let needle = needle.clone();
+        Rc::new(move |instant| needle.animate(instant))
+    });
     let alone = embed.is_some_and(|controls| controls != Controls::Full);
     let rails = scrubber::rails(&beside.comparison, size);
     // What happened stays as it is, whatever time is shown.

@@ -7,7 +7,6 @@ use web_sys::Element;
 use yew::NodeRef;
 
 use crate::app::painter::Painter;
-use crate::app::state::Beside;
 use crate::view::geometry::px;
 use crate::view::rails::Rails;
 
@@ -22,8 +21,6 @@ pub struct Needle {
     pub passed: NodeRef,
     /// Where times are.
     pub rails: RefCell<Option<Rails>>,
-    /// What was rendered last.
-    pub beside: RefCell<Option<Rc<Beside>>>,
 }
 
 impl Needle {

@@ -55,7 +55,7 @@ pub fn log_card(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
         <section class="checker story" aria-labelledby="own-log-title" data-log={judged.verdict.clone()}>
             <header>
-                <h2 id="own-log-title">{ &judged.name }</h2>
+                <h2 id="own-log-title">{ &*judged.name }</h2>
                 <button type="button" class="icon" aria-label="Close the answer" onclick={close(dispatch)}>{ "×" }</button>
             </header>
             <p class={classes!("verdict", class)}>{ format!("{sign} {}{says}.", place.unwrap_or_default()) }</p>

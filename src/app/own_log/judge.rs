@@ -6,7 +6,6 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
-use yew::AttrValue;
 
 use crate::app::dom::{find, get, number, object, text};
 use crate::app::state::{Action, Dispatch, Judged, LogAction, OpenAction};
@@ -19,7 +18,7 @@ use crate::scenario::Scenario;
 #[derive(Clone)]
 pub struct Source {
     /// Its name.
-    pub name: AttrValue,
+    pub name: Rc<str>,
     /// A text or a file, which the worker reads.
     pub log: JsValue,
 }
@@ -95,7 +94,7 @@ pub fn judge(source: Source, partial: bool, dispatch: &Dispatch) {
 }
 
 /// What the worker has answered.
-fn judged(name: AttrValue, answer: &JsValue, is_partial: bool) -> Judged {
+fn judged(name: Rc<str>, answer: &JsValue, is_partial: bool) -> Judged {
     let said = |name| text(answer, name).unwrap_or_default();
     let line = number(answer, "line");
     let harm = get(answer, "harm");

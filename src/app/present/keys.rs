@@ -7,13 +7,8 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::app::asking;
 use crate::app::keys::are_on;
-use crate::app::note::Onward;
-use crate::app::state::{
-    Action, CompareAction, OpenAction, Page, Screen, StoryAction, TeachAction, TimeAction,
-};
-use crate::scenario::LESSONS;
+use crate::app::state::Page;
 
 use super::screen::fill;
 
@@ -53,7 +48,7 @@ pub fn use_clicker(page: &UseReducerHandle<Page>) {
             if !filled.replace(true) {
                 fill();
             }
-            if let Some(action) = meant(&page, &key) {
+            if let Some(action) = page.clicker_key(&key) {
                 dispatch.dispatch(action);
             }
         };
@@ -69,45 +64,4 @@ pub fn use_clicker(page: &UseReducerHandle<Page>) {
         });
         move || drop(listener)
     });
-}
-
-/// What a key asks for.
-fn meant(page: &Page, key: &str) -> Option<Action> {
-    let teach = |action| Some(Action::Teach(action));
-    if page.screen == Screen::Compare {
-        return Some(match key {
-            "PageDown" | "ArrowRight" | "ArrowDown" | " " | "Enter" => {
-                Action::Time(TimeAction::Play)
-            }
-            "PageUp" | "ArrowLeft" | "ArrowUp" | "Escape" => Action::Compare(CompareAction::Close),
-            _ => return None,
-        });
-    }
-    match key {
-        "f" | "F" | "Escape" => return teach(TeachAction::Present(false)),
-        "b" | "B" | "." => return teach(TeachAction::Blank),
-        // Whoever goes on with a blank screen first wants to see where.
-        _ if page.teaching.is_blank => return teach(TeachAction::Blank),
-        "c" | "C" => return teach(TeachAction::ShowChoice),
-        _ => {}
-    }
-    let session = page.session.borrow();
-    let run = session.run();
-    match key {
-        "PageDown" | "ArrowRight" | "ArrowDown" | " " | "Enter" | "n" => {
-            let is_over = page.teaching.asked.is_none()
-                && page.next_stop.is_none()
-                && (run.is_changed() || page.note_after(run).is_none());
-            match is_over {
-                true => Onward::after(&run.scenario().id)?.lesson(),
-                false => Some(Action::Story(StoryAction::Next)),
-            }
-        }
-        "PageUp" | "ArrowLeft" | "ArrowUp" | "p" => Some(Action::Story(StoryAction::Back)),
-        _ => asking::key(page, run, key).or_else(|| {
-            let number: usize = key.parse().ok()?;
-            let lesson = LESSONS.get(number.checked_sub(1)?)?;
-            Some(Action::Open(OpenAction::BuiltIn(lesson.id)))
-        }),
-    }
 }

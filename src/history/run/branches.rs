@@ -153,12 +153,17 @@ impl Run {
         }
     }
 
-    fn last_command(&self) -> Option<&Recorded> {
-        let commands = &self.branch().commands;
+    /// Returns how many of the user's commands lie before the cursor.
+    pub(crate) fn commands_done(&self) -> usize {
         // Without the command that was taken back, the past is the same as that of the branch in
         // question.
-        let count = commands_before(commands, self.cursor.steps);
-        commands.get(count.checked_sub(1)?)
+        commands_before(&self.branch().commands, self.cursor.steps)
+    }
+
+    fn last_command(&self) -> Option<&Recorded> {
+        self.branch()
+            .commands
+            .get(self.commands_done().checked_sub(1)?)
     }
 
     /// Notes where the user was. A line that is cut is only a view of its branch.

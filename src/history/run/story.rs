@@ -66,6 +66,13 @@ impl Run {
             })
     }
 
+    /// Whether the shown line reaches this beat before the user's first command.
+    pub(crate) fn leads_to_beat(&self, beat: usize) -> bool {
+        let first = self.commands().next();
+        let is_before = |beat| first.is_none_or(|(at, _)| moment(beat) <= at);
+        self.beats().get(beat).is_some_and(is_before)
+    }
+
     /// Whether the reader did something on the shown line before this place.
     fn is_changed_at(&self, place: Position) -> bool {
         let first = self.commands().next();

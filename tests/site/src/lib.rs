@@ -31,4 +31,4 @@ pub use host::Host;
 pub use page::{Page, State};
 pub use site::{Site, repository};
 pub use stage::{Flight, LogRow, Message, Point};
-pub use story::{story, story_on};
+pub use story::{skipped_in_webkit, story, story_on};

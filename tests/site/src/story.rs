@@ -1,5 +1,6 @@
 //! One story: a site, a browser, what a user does, and the report if it goes wrong.
 
+use std::io::{Write, stderr};
 use std::panic::resume_unwind;
 use std::path::Path;
 use std::rc::Rc;
@@ -20,6 +21,17 @@ use crate::site::Site;
 const STORY_LIMIT: Duration = Duration::from_secs(400);
 /// Longer than what comes after a story takes.
 pub const END_LIMIT: Duration = Duration::from_secs(20);
+
+/// Returns whether the browser is WebKit, and reports the test as not checked if it is.
+pub fn skipped_in_webkit(reason: &str) -> bool {
+    let is_webkit = std::env::var("PAXOS_BROWSER").is_ok_and(|name| name == "webkit");
+    if is_webkit {
+        let test = thread::current().name().unwrap_or_default().to_owned();
+        // The harness would swallow `eprintln!` in a test that passes.
+        writeln!(stderr(), "\nNOT CHECKED in WebKit: {test}: {reason}").expect("stderr is open");
+    }
+    is_webkit
+}
 
 /// Tell a story on the built site.
 pub fn story(told: impl AsyncFnOnce(Page) + 'static) {

@@ -280,35 +280,6 @@ fn delete_in_the_value_field_removes_no_process() {
 }
 
 #[test]
-fn the_old_run_can_be_shown_again() {
-    story(async |page| {
-        page.open("?speed=50").await;
-        page.play_until_learned("Hello").await;
-        let old = page.log().await;
-        let before = page.processes().await;
-        page.press("Add acceptor").await;
-        let fourth = added(&page, &before).await;
-        assert_eq!(page.runs().await, 2);
-        assert_eq!(page.state().await.chosen, None);
-
-        page.choose("Run", 0).await;
-        page.wait_until("the old run is shown", async |page| {
-            page.state().await.chosen.as_deref() == Some("Hello")
-        })
-        .await;
-        assert_eq!(page.processes().await, before);
-        assert_eq!(page.log().await[..old.len()], old[..]);
-
-        page.choose("Run", 1).await;
-        page.wait_until("the new run is shown", async |page| {
-            page.processes().await.contains(&fourth)
-        })
-        .await;
-        assert_eq!(page.state().await.chosen, None);
-    });
-}
-
-#[test]
 fn without_any_acceptor_nothing_can_be_chosen() {
     story(async |page| {
         page.open("?speed=50").await;

@@ -172,7 +172,7 @@ fn it_fits_every_column_without_bars_and_with_words_that_can_be_read() {
 #[test]
 fn who_goes_on_reading_by_keys_is_not_called_back() {
     // A WebKit that is steered takes no keys in a frame.
-    if std::env::var("PAXOS_BROWSER").is_ok_and(|name| name == "webkit") {
+    if site_tests::skipped_in_webkit("its driver sends no keys to a frame") {
         return;
     }
     story(async |page| {

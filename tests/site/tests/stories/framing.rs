@@ -96,7 +96,7 @@ const OPEN: &[(&str, &str)] = &[("access-control-allow-origin", "*")];
 #[test]
 fn in_a_sandbox_nothing_is_thrown() {
     // To WebKit no file of the page is from “self” there, whatever the host says.
-    if std::env::var("PAXOS_BROWSER").is_ok_and(|name| name == "webkit") {
+    if site_tests::skipped_in_webkit("it does not match 'self' in a sandboxed frame") {
         return;
     }
     story(async |page| {

@@ -38,26 +38,6 @@ fn play_leads_to_hello_chosen_and_then_learned() {
 }
 
 #[test]
-fn the_choice_is_marked_before_any_learner_knows() {
-    story(async |page| {
-        page.open("?scenario=hello&speed=50").await;
-        for _ in 0..40 {
-            let state = page.state().await;
-            if state.chosen.is_some() {
-                assert_eq!(state.chosen.as_deref(), Some("Hello"));
-                assert_eq!(state.learned, None, "nobody can know yet");
-                let log = page.log().await;
-                let has = |fact| log.iter().any(|row| row.fact.as_deref() == Some(fact));
-                assert!(has("chosen") && !has("learned"), "{log:#?}");
-                return;
-            }
-            page.step().await;
-        }
-        panic!("40 steps are enough for a choice");
-    });
-}
-
-#[test]
 fn the_run_comes_to_rest_when_nothing_is_left_to_happen() {
     story(async |page| {
         page.open("?speed=50").await;
@@ -69,16 +49,6 @@ fn the_run_comes_to_rest_when_nothing_is_left_to_happen() {
         .await;
         assert_eq!(page.messages().await, []);
         assert!(page.has_button("Play").await);
-    });
-}
-
-#[test]
-fn the_speed_of_the_address_sets_the_pace() {
-    story(async |page| {
-        for speed in [1.0, 10.0] {
-            page.open(&format!("?speed={speed}")).await;
-            has_pace(&page, speed).await;
-        }
     });
 }
 
@@ -173,28 +143,6 @@ fn messages_are_seen_to_move() {
 }
 
 #[test]
-fn step_goes_to_the_next_thing_that_happens() {
-    story(async |page| {
-        page.open("?speed=50").await;
-        let mut time = 0.0;
-        for _ in 0..6 {
-            page.step().await;
-            let now = page.time().await;
-            assert!(now >= time, "time never goes back: from {time} to {now}");
-            time = now;
-        }
-        assert!(
-            time >= 40.0,
-            "the first Prepare takes 40 ms at least, not {time}"
-        );
-        page.stays("the time after a step", A_WHILE, async |page| {
-            page.time().await
-        })
-        .await;
-    });
-}
-
-#[test]
 fn the_list_of_messages_names_the_three_prepares() {
     story(async |page| {
         page.open("?speed=50").await;
@@ -277,19 +225,27 @@ fn the_page_tells_what_the_core_tells_natively() {
 }
 
 #[test]
-fn the_same_page_tells_the_same_story_twice() {
+fn the_clock_follows_a_multi_paxos_run_and_its_edits() {
     story(async |page| {
-        let mut tellings = vec![];
-        for _ in 0..2 {
-            page.open("?speed=50").await;
-            page.press("Play").await;
-            page.wait_until("the run is over", async |page| {
-                let state = page.state().await;
-                state.learned.is_some() && !state.playing
+        let clock_shows = async |time: f64| {
+            let script = "return [document.documentElement.dataset.time ?? '', document.querySelector('output.time').textContent]";
+            let expected = [format!("{time}"), format!("{time} ms")];
+            page.wait_until(&format!("the clock shows {time} ms"), async |page| {
+                page.ask::<[String; 2]>(script).await == expected
             })
             .await;
-            tellings.push((page.time().await, page.log().await));
+        };
+        page.open("?scenario=log-election").await;
+        clock_shows(0.0).await;
+        for _ in 0..4 {
+            page.step().await;
         }
-        assert_eq!(tellings[0], tellings[1]);
+        let time = page.time().await;
+        assert!(time > 0.0);
+        clock_shows(time).await;
+        page.press("Add server").await;
+        clock_shows(0.0).await;
+        page.press("Undo").await;
+        clock_shows(time).await;
     });
 }

@@ -8,7 +8,7 @@ use crate::embedding::call;
 
 /// Whether the browser shows a page as it prints it: WebKit's window does not.
 pub fn prints() -> bool {
-    std::env::var("PAXOS_BROWSER").map_or(true, |name| name != "webkit")
+    !site_tests::skipped_in_webkit("it cannot emulate printing")
 }
 
 /// A dark page with a figure at its head, and one so far below that nobody comes near.

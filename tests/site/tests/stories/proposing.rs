@@ -36,20 +36,6 @@ fn shown(value: &str) -> String {
 }
 
 #[test]
-fn a_value_of_ones_own_is_chosen() {
-    story(async |page| {
-        page.open("?speed=50").await;
-        let proposer = replace_the_proposer(&page).await;
-        page.type_into("Value", "World").await;
-        page.press("Propose").await;
-        page.play_until_learned("World").await;
-        assert_eq!(page.state().await.chosen.as_deref(), Some("World"));
-        let words = format!("{proposer} starts ballot 1.{proposer} to propose “World”");
-        assert!(page.log_says(&words).await, "the log says: {words}");
-    });
-}
-
-#[test]
 fn who_was_looked_at_last_proposes() {
     story(async |page| {
         page.open("?speed=50").await;
@@ -65,40 +51,6 @@ fn who_was_looked_at_last_proposes() {
                 .await
         })
         .await;
-    });
-}
-
-#[test]
-fn a_value_proposed_before_anything_happened_is_the_first_one() {
-    story(async |page| {
-        page.open("?speed=50").await;
-        page.type_into("Value", "Mine").await;
-        page.press("Propose").await;
-        page.play_until_learned("Mine").await;
-        assert!(!page.log_says("“Hello”").await);
-    });
-}
-
-#[test]
-fn a_value_proposed_after_the_choice_gives_way_to_it() {
-    story(async |page| {
-        page.open("?speed=50").await;
-        page.play_until_learned("Hello").await;
-        page.type_into("Value", "World").await;
-        page.press("Propose").await;
-        page.play().await;
-        page.wait_until("the log says what P must send instead", async |page| {
-            page.log_says("so it must send Accept(2.P, Hello) and not “World”")
-                .await
-        })
-        .await;
-        page.wait_until("“Hello” is chosen again", async |page| {
-            page.log_says("“Hello” is chosen again").await
-        })
-        .await;
-        let state = page.state().await;
-        assert_eq!(state.chosen.as_deref(), Some("Hello"));
-        assert_eq!(state.learned.as_deref(), Some("Hello"));
     });
 }
 

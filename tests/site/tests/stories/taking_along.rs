@@ -76,7 +76,7 @@ fn a_run_is_saved_as_a_video() {
         begin(&page).await;
         share(&page).await;
         // On Linux it falls over its own encoder, and the page does not ask it.
-        if page.browser() == "webkit" {
+        if site_tests::skipped_in_webkit("its video encoder fails on Linux") {
             return;
         }
         page.press("Save as video").await;
@@ -104,7 +104,7 @@ fn a_video_is_cancelled_and_nothing_is_left_of_it() {
     story(async |page| {
         begin(&page).await;
         share(&page).await;
-        if page.browser() == "webkit" {
+        if site_tests::skipped_in_webkit("its video encoder fails on Linux") {
             return;
         }
         page.press("Save as video").await;

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::simulation::Millis;
-use yew::prelude::*;
 
 use crate::base::ProcessId;
 use crate::compare::Comparison;
@@ -46,6 +45,8 @@ pub struct Page {
     pub latest_mode: Rc<Cell<Mode>>,
     /// How fast it passes; 1 is the usual pace.
     pub speed: f64,
+    /// Asks whether the user prefers reduced motion, which can change while the page is open.
+    pub(super) reduced_motion: fn() -> bool,
     /// Whose card is open.
     pub selected: Option<Thing>,
     /// Whose knowledge the stage shows, and in which run; all there is, if it is none.
@@ -102,11 +103,11 @@ pub struct Page {
     /// Whether the card was asked for, and so should come into view.
     pub reveal: bool,
     /// What was just done, for those who do not see it.
-    pub live_region: AttrValue,
+    pub live_region: Rc<str>,
     /// If the page is part of another one, how much of it is shown.
     pub embed: Option<Controls>,
     /// Why an embedded page has nothing to show; empty while it waits for a scenario.
-    pub unavailable: Option<AttrValue>,
+    pub unavailable: Option<Rc<str>>,
 }
 
 /// Two runs beside each other, as the page shows them.
@@ -155,12 +156,9 @@ impl PartialEq for Page {
     }
 }
 
-/// Hands actions to the page from anywhere below it.
-pub type Dispatch = UseReducerDispatcher<Page>;
-
 impl Page {
     /// The page with the scenario of its address, at rest.
-    pub fn new(wanted: &Wanted) -> Self {
+    pub(super) fn new(wanted: &Wanted, reduced_motion: fn() -> bool) -> Self {
         let scenario = Arc::new(wanted.scenario.clone());
         let session = Session::new(scenario).expect("a scenario is checked when it is read");
         let mut page = Self {
@@ -172,6 +170,7 @@ impl Page {
             mode: Mode::Paused,
             latest_mode: Rc::new(Cell::new(Mode::Paused)),
             speed: wanted.speed,
+            reduced_motion,
             selected: None,
             seen_as: None,
             held_back: None,
@@ -204,13 +203,13 @@ impl Page {
             notices: Vec::new(),
             next_notice: 0,
             reveal: false,
-            live_region: AttrValue::default(),
+            live_region: Rc::default(),
             embed: wanted.embed,
             unavailable: None,
         };
         if wanted.embed.is_some() {
-            let missing = wanted.missing.clone().map(AttrValue::from);
-            page.unavailable = missing.or(wanted.awaited.then(AttrValue::default));
+            let missing = wanted.missing.clone().map(Rc::from);
+            page.unavailable = missing.or(wanted.awaited.then(Rc::default));
         }
         page
     }

@@ -3,7 +3,6 @@
 use crate::history::{Position, Run};
 use crate::scenario::About;
 
-use crate::app::dom::prefers_reduced_motion;
 use crate::view::address::Controls;
 
 use super::full::room;
@@ -183,11 +182,17 @@ impl Page {
     }
 
     pub(super) fn play_to_note(&mut self, note: usize) {
+        // The user has rewound to before a change of theirs, which comes in place of this note.
+        if !self.session.borrow().run().leads_to_beat(note) {
+            self.note = None;
+            self.mode = Mode::Playing;
+            return;
+        }
         if self.stops_to_ask(Some(note)) {
             return;
         }
         // Where nothing moves there is no way to be seen.
-        if self.is_idle() || prefers_reduced_motion() {
+        if self.is_idle() || (self.reduced_motion)() {
             return self.go_to_note(note);
         }
         self.note = None;
@@ -203,7 +208,7 @@ impl Page {
         };
         let way = time.map_or(0.0, |time| self.instant.get() - time as f64);
         // Several notes may belong to one instant, with no time between them to go back through.
-        if way <= 0.0 || prefers_reduced_motion() {
+        if way <= 0.0 || (self.reduced_motion)() {
             return self.go_to_note(note);
         }
         self.note = None;

@@ -15,8 +15,12 @@ use super::{GoalAction, Mode, Offer, OpenAction, Page, Screen, StoryAction, Unre
 impl Page {
     /// The page as its address wants it, with the session that was saved, if there is one, or why it
     /// cannot be read.
-    pub fn open(wanted: &Wanted, saved: Option<Result<Session, String>>) -> Self {
-        let mut page = Self::new(wanted);
+    pub fn open(
+        wanted: &Wanted,
+        saved: Option<Result<Session, String>>,
+        reduced_motion: fn() -> bool,
+    ) -> Self {
+        let mut page = Self::new(wanted, reduced_motion);
         for complaint in &wanted.complaints {
             page.notify(complaint.clone(), true);
         }

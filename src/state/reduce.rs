@@ -2,19 +2,17 @@
 
 use std::rc::Rc;
 
-use yew::Reducible;
-
 use crate::goals::StartedGoal;
 use crate::view::address::Controls;
 
 use super::notices::NOTICES;
-use super::{Action, GoalAction, Mode, Notice, NoticeAction, Offer, Page, Thing, ViewAction};
+use super::{
+    Action, GoalAction, Mode, Notice, NoticeAction, Offer, Page, StoryAction, Thing, ViewAction,
+};
 
-impl Reducible for Page {
-    type Action = Action;
-
+impl Page {
     /// What an action makes of the page.
-    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+    pub fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         match action {
             action if self.beside().is_some() => self.reduce_beside(action),
             // Dialogs may be opened anywhere, since nothing in the session changes by that.
@@ -23,9 +21,7 @@ impl Reducible for Page {
             _ => self,
         }
     }
-}
 
-impl Page {
     pub(super) fn apply(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut page = Page::clone(&self);
         page.revision += 1;
@@ -40,7 +36,11 @@ impl Page {
         // Before anything is done: after that the number may be another message's.
         let subject = page.subject();
         page.prepare(&action);
-        page.reduce_with(action);
+        // Catching up may reach the note that Next was to hurry to. It has not been seen yet.
+        let arrived = self.mode == Mode::Playing && page.mode.is_still();
+        if !(arrived && matches!(action, Action::Story(StoryAction::Next))) {
+            page.reduce_with(action);
+        }
         // What was done may have taken away what the open card is about.
         page.close_stale_card(subject);
         page.announce(before, by_clock);

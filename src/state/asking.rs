@@ -3,7 +3,6 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::app::dom::prefers_reduced_motion;
 use crate::history::Run;
 use crate::prediction::{Prediction, predictions};
 use crate::scenario::reading;
@@ -38,13 +37,17 @@ impl Page {
         }
     }
 
-    /// The questions that may still be asked on this line.
-    fn questions(&self, run: &Run) -> &[Prediction] {
+    /// The questions that may still be asked on the way to this note. One that is decided only after the note has to
+    /// wait, because time stops there.
+    fn questions(&self, run: &Run, onward: Option<usize>) -> &[Prediction] {
         let found = self.teaching.found.as_ref();
-        let found = found.filter(|(of, _)| Arc::ptr_eq(of, run.story()));
+        let found = found.filter(|(of, _)| self.teaching.asks() && Arc::ptr_eq(of, run.story()));
         // After a change the run goes another way than the one they were found on.
         let all = found.filter(|_| !run.is_changed() && !run.is_touched());
-        all.map_or(&[], |(_, all)| all)
+        let all: &[Prediction] = all.map_or(&[], |(_, all)| all);
+        let note = onward.and_then(|note| run.beats().get(note));
+        &all[..all
+            .partition_point(|question| note.is_none_or(|note| question.decided <= note.steps))]
     }
 
     /// After how many steps time is to stop for a question, or for what decides it.
@@ -58,7 +61,7 @@ impl Page {
             return None;
         }
         let now = run.cursor().steps;
-        let mut ahead = self.questions(run).iter();
+        let mut ahead = self.questions(run, self.next_stop).iter();
         // A question after a note is asked by whoever goes on from there.
         let after_note = |question: &Prediction| {
             let at = (question.steps, question.time);
@@ -78,7 +81,7 @@ impl Page {
             let session = self.session.borrow();
             let run = session.run();
             let now = run.cursor();
-            let mut all = self.questions(run).iter();
+            let mut all = self.questions(run, onward).iter();
             let due = all.find(|its| its.steps == now.steps && its.time <= now.time);
             due.cloned()
         };
@@ -87,7 +90,7 @@ impl Page {
             return true;
         }
         self.next_stop = onward;
-        let way = prefers_reduced_motion();
+        let way = (self.reduced_motion)();
         way && self.hurries_to_question()
     }
 
@@ -99,12 +102,7 @@ impl Page {
             let mut session = self.session.borrow_mut();
             let room = room(&session);
             let run = session.run_mut();
-            let note = self.next_stop;
-            while run.cursor().steps < stop
-                && !note.is_some_and(|note| run.has_come(note))
-                && !is_full(run, room)
-                && run.step()
-            {}
+            while run.cursor().steps < stop && !is_full(run, room) && run.step() {}
             run.cursor().steps == stop
         };
         if arrived {
@@ -143,7 +141,7 @@ impl Page {
             let session = self.session.borrow();
             let run = session.run();
             let steps = run.cursor().steps;
-            let mut all = self.questions(run).iter();
+            let mut all = self.questions(run, onward).iter();
             all.find(|question| question.steps == steps).cloned()
         };
         if let Some(question) = due {
@@ -160,7 +158,7 @@ impl Page {
             (asked.progress, asked.said) = (Progress::Awaited, said);
         }
         self.next_stop = asked.onward;
-        match prefers_reduced_motion() {
+        match (self.reduced_motion)() {
             true => drop(self.hurries_to_question()),
             false => self.mode = Mode::Playing,
         }

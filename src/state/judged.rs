@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use yew::AttrValue;
-
 use crate::history::RunId;
 use crate::protocol::Mutation;
 use crate::scenario::Scenario;
@@ -12,7 +10,7 @@ use crate::scenario::Scenario;
 #[derive(Clone, Debug)]
 pub enum LogAction {
     /// A worker reads the one of this name.
-    Begin(AttrValue),
+    Begin(Rc<str>),
     /// It is judged.
     Judged(Rc<Judged>),
     /// It cannot be read, for this reason.
@@ -25,7 +23,7 @@ pub enum LogAction {
 #[derive(Clone, Debug)]
 pub enum OwnLog {
     /// It is read.
-    Read(AttrValue),
+    Read(Rc<str>),
     /// It was judged; and which run plays it, if one does.
     Judged(Rc<Judged>, Option<RunId>),
 }
@@ -34,7 +32,7 @@ pub enum OwnLog {
 #[derive(Debug, Default)]
 pub struct Judged {
     /// What the log is called.
-    pub name: AttrValue,
+    pub name: Rc<str>,
     /// `conforms`, `violated` or `undecided`.
     pub verdict: String,
     /// The line that is no step, such as `line 6`.

@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use web_sys::FileList;
-
 use crate::base::ProcessId;
 use crate::goals::Goal;
 use crate::history::{BranchId, RunId};
@@ -197,7 +195,8 @@ pub enum OpenAction {
 #[derive(Clone, Debug)]
 pub enum Brought {
     /// Files.
-    Files(FileList),
+    #[cfg(target_arch = "wasm32")]
+    Files(web_sys::FileList),
     /// A text.
     Text(String),
 }
@@ -315,7 +314,12 @@ impl Action {
                 | Self::View(_)
                 | Self::Dialog(_)
                 | Self::Notice(_)
-                | Self::Teach(TeachAction::AskFirst(_) | TeachAction::Blank)
+                | Self::Teach(
+                    TeachAction::AskFirst(_)
+                        | TeachAction::Answer(_)
+                        | TeachAction::Present(_)
+                        | TeachAction::Blank
+                )
                 | Self::Cluster(ClusterAction::Move(..))
         )
     }

@@ -1,6 +1,7 @@
 //! The state of the page: all that is shown, and all that can be done.
 //!
 //! A component draws a [`Page`] and sends an [`Action`]; each group of actions has a reducer of its own.
+//! Nothing here needs a browser, so `tests/page` drives it natively.
 
 mod action;
 mod announce;
@@ -8,6 +9,8 @@ mod asking;
 mod begin;
 mod by_hand;
 mod choices;
+mod clicker;
+mod clock;
 mod cluster;
 mod compare;
 mod full;
@@ -15,6 +18,7 @@ mod history;
 mod judged;
 mod members;
 mod notices;
+mod onward;
 mod open;
 mod own_log;
 mod page;
@@ -33,8 +37,10 @@ pub use action::{
     ViewAction,
 };
 pub use choices::{Dialog, LineRef, Mode, Screen, Stop, Tab, Thing, Tool};
+pub use clock::Clock;
 pub use compare::{line_name, line_of};
 pub use judged::{Judged, LogAction, OwnLog};
 pub use notices::{Notice, Offer};
-pub use page::{Beside, Dispatch, Page, Playback};
+pub use onward::Onward;
+pub use page::{Beside, Page, Playback};
 pub use teaching::{Asked, Progress, TeachAction, Teaching};

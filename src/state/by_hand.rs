@@ -6,7 +6,7 @@ use crate::simulation::{Command, Millis, Network};
 use crate::view::acts::{HeldBack, is_at_rest, next_act};
 
 use super::begin::Change;
-use super::undo_step::UndoStep;
+use super::undo_step::Target;
 use super::{HandAction, Mode, Page};
 
 /// A run with more steps than this is not taken in hand: all of it would be done once more.
@@ -76,8 +76,7 @@ impl Page {
             self.begin(Scenario::clone(hand.scenario()), Some(change));
         } else {
             self.session.borrow_mut().add(hand);
-            self.undo_stack.push(UndoStep::kept(what.into(), was));
-            self.redo_stack.clear();
+            self.record_edit(what.into(), Target::Run(was));
             self.on_run_switched();
         }
         self.held_back = None;
@@ -121,16 +120,16 @@ impl Page {
     /// With the network in hand, the next thing is done for the reader. `false` if nothing is left.
     pub(super) fn act(&mut self) -> bool {
         let acted = !self.is_at_rest() && !self.is_full() && {
-            let mut session = self.session.borrow_mut();
-            let run = session.run_mut();
             // What was done before is shown again, and not done anew.
-            match run.next_due() {
+            if self.is_idle() {
+                let next = next_act(self.session.borrow().run().cluster(), self.held_back);
+                next.map(|command| self.run_to_command().apply(command))
+                    .is_some()
+            } else {
+                let mut session = self.session.borrow_mut();
+                let run = session.run_mut();
                 // A script that says what arrives ends where it does; nothing more is done for the reader.
-                Some(_) => run.step() && (run.next_due().is_some() || !says_what_arrives(run)),
-                None => {
-                    let next = next_act(run.cluster(), self.held_back);
-                    next.map(|command| run.apply(command)).is_some()
-                }
+                run.step() && (run.next_due().is_some() || !says_what_arrives(run))
             }
         };
         self.sync_clock();

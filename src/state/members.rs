@@ -91,7 +91,7 @@ impl Page {
     }
 
     fn join(&mut self, roles: Roles, place: Place) {
-        let joined = self.session.borrow_mut().run_mut().join(roles, place);
+        let joined = self.run_to_command().join(roles, place);
         let id = match joined {
             Ok(id) => id,
             Err(error) => return self.notify(format!("That cannot be done: {error}."), true),
@@ -148,12 +148,13 @@ impl Page {
     /// What was done in another run is done again here, as far as that is possible.
     pub(super) fn replay(&mut self, of: RunId) {
         let said = {
-            let mut session = self.session.borrow_mut();
+            let session = self.session.borrow();
             let Some((number, other)) = session.number_of(of).zip(session.get(of).cloned()) else {
                 return;
             };
+            drop(session);
             let all = other.given_commands().len();
-            let undone = session.run_mut().repeat(&other);
+            let undone = self.run_to_command().repeat(&other);
             let names = Names::new(&other.scenario().setup, other.cluster());
             let mut said = match undone.len() {
                 0 => format!("What was done in run {number} is replayed"),

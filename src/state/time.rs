@@ -166,6 +166,8 @@ impl Page {
         };
         // Not beyond the note that is next: what comes after it is not to be seen yet.
         let beat = self.next_stop.and_then(|beat| run.beats().get(beat));
+        // In a changed run the note never comes.
+        let beat = beat.filter(|_| !run.is_changed());
         beat.map_or(time, |beat| time.min(beat.time))
     }
 

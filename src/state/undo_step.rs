@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::base::ProcessId;
-use crate::history::{RunId, Session};
+use crate::history::{Run, RunId, Session};
 use crate::scenario::Scenario;
 
 /// A change of the cluster that can be taken back, or done again.
@@ -13,6 +13,10 @@ pub(super) struct UndoStep {
     pub(super) what: String,
     /// How things were before it.
     pub(super) target: Target,
+    /// The run that the change left on the stage.
+    pub(super) shown: RunId,
+    /// How many commands that run had then. It orders the change among them.
+    pub(super) commands: usize,
 }
 
 /// Where a step leads.
@@ -70,16 +74,15 @@ pub(super) struct Renaming {
 }
 
 impl UndoStep {
-    /// What changes as the run that is shown now, which is kept, makes another one follow.
-    pub(super) fn kept(what: String, run: RunId) -> Self {
-        let target = Target::Run(run);
-        Self { what, target }
-    }
-
-    /// What changes as a run makes way for another one.
-    pub(super) fn replaced(what: String, run: Replaced) -> Self {
-        let target = Target::Replaced(run);
-        Self { what, target }
+    /// A change that has just left this run on the stage.
+    pub(super) fn new(what: String, target: Target, run: &Run) -> Self {
+        let (shown, commands) = (run.id(), run.commands_done());
+        Self {
+            what,
+            target,
+            shown,
+            commands,
+        }
     }
 
     /// Whether there is a way back: the run may have made way for something else, and what was

@@ -1,11 +1,12 @@
 //! Branches and runs, undo and redo: also of what is no command to a cluster, that is who takes part, by
 //! which rules, and what they are called.
 
+use std::cell::RefMut;
 use std::sync::Arc;
 
 use crate::base::ProcessId;
-use crate::history::RunId;
-use crate::simulation::{NAME_LIMIT, Names, shorten};
+use crate::history::{Run, RunId, Session};
+use crate::simulation::{Command, NAME_LIMIT, Names, shorten};
 
 use super::undo_step::{Renaming, Replaced, Target, UndoStep, last_possible};
 use super::{HistoryAction, Page};
@@ -53,36 +54,55 @@ impl Page {
 
     /// What undo would take back, in words.
     pub fn undoable(&self) -> Option<String> {
-        self.command(|run| run.undoable())
-            .or_else(|| self.last_of(&self.undo_stack))
+        let session = self.session.borrow();
+        describe(&session, self.command_to_undo(&session), &self.undo_stack)
     }
 
     /// What redo would bring back.
     pub fn redoable(&self) -> Option<String> {
-        self.command(|run| run.redoable())
-            .or_else(|| self.last_of(&self.redo_stack))
+        let session = self.session.borrow();
+        describe(&session, self.command_to_redo(&session), &self.redo_stack)
     }
 
-    fn last_of(&self, all: &[UndoStep]) -> Option<String> {
-        let session = self.session.borrow();
-        let mut latest = all.iter().rev();
-        let last = latest.find(|step| step.is_possible(&session))?;
-        Some(last.what.clone())
-    }
-
-    fn command(
-        &self,
-        which: impl Fn(&crate::history::Run) -> Option<&crate::simulation::Command>,
-    ) -> Option<String> {
-        let session = self.session.borrow();
+    /// The run's last command, unless the cluster was edited after it.
+    fn command_to_undo<'s>(&self, session: &'s Session) -> Option<&'s Command> {
         let run = session.run();
-        let names = Names::new(&run.scenario().setup, run.cluster());
-        which(run).map(|command| names.command(command).to_string())
+        let edit = top(&self.undo_stack, session).filter(|step| step.shown == run.id());
+        run.undoable()
+            .filter(|_| edit.is_none_or(|edit| edit.commands < run.commands_done()))
+    }
+
+    /// The run's last undone command, unless an edit was undone after it.
+    fn command_to_redo<'s>(&self, session: &'s Session) -> Option<&'s Command> {
+        let run = session.run();
+        let edit = top(&self.redo_stack, session).filter(|step| step.shown == run.id());
+        run.redoable()
+            .filter(|_| edit.is_none_or(|edit| edit.commands > run.commands_done()))
+    }
+
+    /// Makes the edit that was just made the next thing to undo.
+    pub(super) fn record_edit(&mut self, what: String, target: Target) {
+        let step = UndoStep::new(what, target, self.session.borrow().run());
+        self.undo_stack.push(step);
+        self.redo_stack.clear();
+    }
+
+    /// Returns the run, to be given commands. They are newer than every edit, even when given in the past.
+    pub(super) fn run_to_command(&mut self) -> RefMut<'_, Run> {
+        let run = RefMut::map(self.session.borrow_mut(), Session::run_mut);
+        for step in self
+            .undo_stack
+            .iter_mut()
+            .filter(|step| step.shown == run.id())
+        {
+            step.commands = step.commands.min(run.commands_done());
+        }
+        self.redo_stack.clear();
+        run
     }
 
     pub(super) fn undo(&mut self) {
-        // What was done within a run is younger than the change that it began with.
-        if self.session.borrow().run().undoable().is_some() {
+        if self.command_to_undo(&self.session.borrow()).is_some() {
             return self.seek_with(|run| {
                 run.undo();
             });
@@ -95,7 +115,7 @@ impl Page {
     }
 
     pub(super) fn redo(&mut self) {
-        if self.session.borrow().run().redoable().is_some() {
+        if self.command_to_redo(&self.session.borrow()).is_some() {
             return self.seek_with(|run| {
                 run.redo();
             });
@@ -108,7 +128,7 @@ impl Page {
     }
 
     /// Makes things as they were; returns how they are now.
-    fn restore(&mut self, UndoStep { what, target }: UndoStep) -> Option<UndoStep> {
+    fn restore(&mut self, UndoStep { what, target, .. }: UndoStep) -> Option<UndoStep> {
         let current = self.session.borrow().run().id();
         if !self.session.borrow_mut().show(target.run()) {
             return None;
@@ -137,7 +157,7 @@ impl Page {
             }
         };
         self.on_run_switched();
-        Some(UndoStep { what, target: back })
+        Some(UndoStep::new(what, back, self.session.borrow().run()))
     }
 
     /// The run that is shown stands for one that is gone, so what was changed there can still be
@@ -145,7 +165,12 @@ impl Page {
     pub(super) fn substitute_run(&mut self, gone: RunId) -> RunId {
         let now = self.session.borrow().run().id();
         let changes = self.undo_stack.iter_mut().chain(&mut self.redo_stack);
-        changes.for_each(|step| step.target.substitute(gone, now));
+        for step in changes {
+            step.target.substitute(gone, now);
+            if step.shown == gone {
+                step.shown = now;
+            }
+        }
         now
     }
 
@@ -157,8 +182,7 @@ impl Page {
             let (is, was) = (name.into(), old);
             let run = self.session.borrow().run().id();
             let target = Target::Renamed(run, Renaming { id, is, was });
-            self.undo_stack.push(UndoStep { what, target });
-            self.redo_stack.clear();
+            self.record_edit(what, target);
         }
     }
 
@@ -166,7 +190,13 @@ impl Page {
     fn set_name(&mut self, id: ProcessId, name: &str) -> Option<Arc<str>> {
         let mut session = self.session.borrow_mut();
         let run = session.run_mut();
-        let old = run.scenario().setup.spec(id).name.clone();
+        let old = run
+            .scenario()
+            .setup
+            .processes
+            .get(usize::from(id.0))?
+            .name
+            .clone();
         let taken = run.scenario().setup.id_of(name);
         let renamed = run.rename(id, name);
         drop(session);
@@ -183,5 +213,20 @@ impl Page {
                 None
             }
         }
+    }
+}
+
+/// The latest step that is still possible.
+fn top<'a>(stack: &'a [UndoStep], session: &Session) -> Option<&'a UndoStep> {
+    stack.iter().rfind(|step| step.is_possible(session))
+}
+
+/// The command in words, or else the top of the stack.
+fn describe(session: &Session, command: Option<&Command>, stack: &[UndoStep]) -> Option<String> {
+    let run = session.run();
+    let names = Names::new(&run.scenario().setup, run.cluster());
+    match command {
+        Some(command) => Some(names.command(command).to_string()),
+        None => top(stack, session).map(|step| step.what.clone()),
     }
 }

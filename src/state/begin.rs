@@ -5,9 +5,9 @@ use std::sync::Arc;
 use crate::protocol::multi;
 use crate::protocol::single::Mutation;
 use crate::scenario::Scenario;
-use crate::simulation::{Command, Fact, Uneven};
+use crate::simulation::{Command, Fact, Names, Uneven};
 
-use super::undo_step::{Replaced, UndoStep};
+use super::undo_step::{Replaced, Target};
 use super::{Mode, Page};
 
 /// A change of the cluster, with which another run begins.
@@ -98,10 +98,25 @@ impl Page {
             scenario.summary = change.summary.into();
         }
         let why = change.as_ref().map(|change| change.why.clone());
-        // Where there is no list of runs, none is kept.
-        let listed = self.embed.is_none();
-        let keep = listed && (keep || self.session.borrow().run().is_touched());
         let old = self.session.borrow().number();
+        let kept = self.begin_run(scenario, why, keep);
+        if let Some(Change { why, because, .. }) = change.filter(|_| kept && self.embed.is_none()) {
+            let new = self.session.borrow().runs().len();
+            // A notice is announced by itself.
+            self.live_region = "".into();
+            self.notify(
+                format!("{why} {because}, so run {new} begins; run {old} is kept."),
+                false,
+            );
+        }
+        kept
+    }
+
+    /// Begins a run, which can be undone if `edit` describes it. Returns whether the old run is kept.
+    fn begin_run(&mut self, scenario: Scenario, edit: Option<String>, keep: bool) -> bool {
+        // An embed has no list of runs, so only Undo can return to one.
+        let reachable = self.embed.is_none() || edit.is_some();
+        let keep = reachable && (keep || self.session.borrow().run().is_touched());
         let (was, before) = {
             let session = self.session.borrow();
             (session.run().id(), session.run().scenario().clone())
@@ -112,34 +127,22 @@ impl Page {
             self.notify(format!("That cannot be done: {error}."), true);
             return false;
         }
-        let step = if keep {
-            why.clone().map(|what| UndoStep::kept(what, was))
-        } else {
+        self.live_region = edit.as_deref().unwrap_or_default().into();
+        let by = self.session.borrow().run().id();
+        match edit {
+            Some(what) if keep => self.record_edit(what, Target::Run(was)),
+            Some(what) => {
+                let scenario = before;
+                self.record_edit(what, Target::Replaced(Replaced { was, by, scenario }));
+            }
             // It is the same cluster again, so what was changed in the old run, such as a name, can
             // be taken back in this one.
-            if why.is_none() && anew {
-                self.substitute_run(was);
-            }
-            let old = Replaced {
-                was,
-                by: self.session.borrow().run().id(),
-                scenario: before,
-            };
-            why.clone().map(|what| UndoStep::replaced(what, old))
-        };
+            None if anew && !keep => drop(self.substitute_run(was)),
+            None => {}
+        }
         // What was wrong with something else is settled.
         self.notices.clear();
-        self.undo_stack.extend(step);
         self.redo_stack.clear();
-        // A notice is announced by itself.
-        self.live_region = why.clone().filter(|_| !keep).unwrap_or_default().into();
-        if let (Some(Change { why, because, .. }), true) = (change, keep) {
-            let new = self.session.borrow().runs().len();
-            self.notify(
-                format!("{why} {because}, so run {new} begins; run {old} is kept."),
-                false,
-            );
-        }
         self.past_end = false;
         self.sync_clock();
         self.mode = Mode::Paused;
@@ -264,7 +267,13 @@ impl Page {
         scenario.summary = String::from("With a value of your own.");
         // A story that is left out is to be found again, unless it is in the library.
         let keep = !goes_on && self.is_own();
-        self.begin_and_keep(scenario, None, keep);
+        let what = {
+            let session = self.session.borrow();
+            Names::new(&scenario.setup, session.run().cluster())
+                .command(command)
+                .to_string()
+        };
+        self.begin_run(scenario, Some(what), keep);
         // Whoever proposes wants to see what comes of it.
         self.perform();
         true

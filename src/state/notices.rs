@@ -1,6 +1,6 @@
 //! What the page says about itself, as it is shown.
 
-use yew::AttrValue;
+use std::rc::Rc;
 
 use crate::history::RunId;
 
@@ -13,7 +13,7 @@ pub struct Notice {
     /// Tells notices apart.
     pub id: u32,
     /// A sentence.
-    pub text: AttrValue,
+    pub text: Rc<str>,
     /// Whether it is about something wrong.
     pub wrong: bool,
     /// What it has a button for.

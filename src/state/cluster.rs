@@ -1,14 +1,14 @@
 //! Changes of the cluster on the stage.
 
-use crate::simulation::{Command, Uneven};
+use crate::simulation::{Command, Refusal, Uneven, refusal};
 
-use super::{ClusterAction, Mode, Page};
+use super::{ClusterAction, Mode, NoticeAction, Page};
 
 impl Page {
     pub(super) fn reduce_cluster(&mut self, action: ClusterAction) {
         match action {
             ClusterAction::Do(command) => self.do_command(command),
-            ClusterAction::Apply(command) => self.session.borrow_mut().run_mut().apply(command),
+            ClusterAction::Apply(command) => self.run_to_command().apply(command),
             ClusterAction::Add(roles, place) => self.add(roles, place),
             ClusterAction::Move(id, place) => {
                 self.session.borrow_mut().run_mut().move_process(id, place);
@@ -39,6 +39,13 @@ impl Page {
 
     /// What the reader asks for in the running cluster.
     fn do_command(&mut self, command: Command) {
+        // A fast second click can name a process or a message that is gone. Recorded, it would make the link unreadable.
+        let checked = self.session.borrow().run().cluster().check(&command);
+        if let Err(why) = checked
+            && why != Refusal::MessageNotSent
+        {
+            return self.reduce_notice(NoticeAction::Explain(refusal(why)));
+        }
         // As long as nothing has happened, the first two change the scenario instead of the run.
         let hand = self.is_in_hand();
         if !hand && self.propose_first(&command) || self.cancel_first(&command) || self.is_full() {
@@ -49,7 +56,7 @@ impl Page {
             self.selected = None;
         }
         let before = self.has_messages_in_flight();
-        self.session.borrow_mut().run_mut().apply(command);
+        self.run_to_command().apply(command);
         // An act of the reader's ends what went on by itself.
         if hand {
             self.pause();

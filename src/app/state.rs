@@ -1,0 +1,18 @@
+//! Connects the [reducer](crate::state) to Yew.
+
+use std::rc::Rc;
+
+use yew::{Reducible, UseReducerDispatcher};
+
+pub use crate::state::*;
+
+/// Hands actions to the page from anywhere below it.
+pub type Dispatch = UseReducerDispatcher<Page>;
+
+impl Reducible for Page {
+    type Action = Action;
+
+    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+        Page::reduce(self, action)
+    }
+}

@@ -1,0 +1,66 @@
+//! The keys of presentation mode and of quiz questions.
+
+use crate::history::Run;
+use crate::scenario::LESSONS;
+
+use super::{
+    Action, CompareAction, Onward, OpenAction, Page, Progress, Screen, StoryAction, TeachAction,
+    TimeAction,
+};
+
+impl Page {
+    /// What a key asks for in presentation mode.
+    pub fn clicker_key(&self, key: &str) -> Option<Action> {
+        let teach = |action| Some(Action::Teach(action));
+        if self.screen == Screen::Compare {
+            return Some(match key {
+                "PageDown" | "ArrowRight" | "ArrowDown" | " " | "Enter" => {
+                    Action::Time(TimeAction::Play)
+                }
+                "PageUp" | "ArrowLeft" | "ArrowUp" | "Escape" => {
+                    Action::Compare(CompareAction::Close)
+                }
+                _ => return None,
+            });
+        }
+        match key {
+            "f" | "F" | "Escape" => return teach(TeachAction::Present(false)),
+            "b" | "B" | "." => return teach(TeachAction::Blank),
+            // Whoever goes on with a blank screen first wants to see where.
+            _ if self.teaching.is_blank => return teach(TeachAction::Blank),
+            "c" | "C" => return teach(TeachAction::ShowChoice),
+            _ => {}
+        }
+        let session = self.session.borrow();
+        let run = session.run();
+        match key {
+            "PageDown" | "ArrowRight" | "ArrowDown" | " " | "Enter" | "n" => {
+                let is_over = self.teaching.asked.is_none()
+                    && self.next_stop.is_none()
+                    && (run.is_changed() || self.note_after(run).is_none());
+                match is_over {
+                    true => Onward::after(&run.scenario().id)?.lesson(),
+                    false => Some(Action::Story(StoryAction::Next)),
+                }
+            }
+            "PageUp" | "ArrowLeft" | "ArrowUp" | "p" => Some(Action::Story(StoryAction::Back)),
+            _ => self.quiz_key(run, key).or_else(|| {
+                let number: usize = key.parse().ok()?;
+                let lesson = LESSONS.get(number.checked_sub(1)?)?;
+                Some(Action::Open(OpenAction::BuiltIn(lesson.id)))
+            }),
+        }
+    }
+
+    /// What a key means while a question stands, or its answer is read.
+    pub fn quiz_key(&self, run: &Run, key: &str) -> Option<Action> {
+        let asked = self.teaching.asked.as_ref()?;
+        if key == " " && !run.is_changed() {
+            return Some(Action::Story(StoryAction::Next));
+        }
+        let number: usize = key.parse().ok()?;
+        let answer = number.checked_sub(1)?;
+        let is = asked.progress == Progress::Open && answer < asked.question.answers.len();
+        is.then_some(Action::Teach(TeachAction::Answer(Some(answer))))
+    }
+}

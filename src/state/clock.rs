@@ -1,0 +1,107 @@
+//! How real time advances virtual time. The browser, or a test, supplies the ticks.
+
+use super::{Action, Beside, Mode, Page, StoryAction, TimeAction};
+
+/// How long a single step is animated, in real milliseconds.
+const STEP_TIME: f64 = 320.0;
+/// The time between events when nothing is animated, at speed 1, in real milliseconds.
+const STILL_TIME: f64 = 900.0;
+
+const DUE: Action = Action::Time(TimeAction::Due);
+const FINISH_STEP: Action = Action::Time(TimeAction::FinishStep);
+
+/// When the page needs [`Page::tick`] to be called.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Clock {
+    /// Never.
+    Stopped,
+    /// At this interval, in real milliseconds.
+    Timer(u32),
+    /// On every animation frame.
+    Frames,
+}
+
+impl Page {
+    /// Returns the clock that the page needs now.
+    pub fn clock(&self) -> Clock {
+        // With manual delivery no time passes between events, so there is nothing to animate.
+        let jumps = || (self.reduced_motion)() || self.beside().is_none() && self.is_in_hand();
+        match self.clock_mode() {
+            Mode::Paused => Clock::Stopped,
+            Mode::Reading => Clock::Timer(self.reading_time().unwrap_or_default()),
+            Mode::Stepping if jumps() => Clock::Timer(0),
+            Mode::Playing if jumps() => Clock::Timer((STILL_TIME / self.speed) as u32),
+            Mode::Stepping | Mode::Playing | Mode::Rewinding => Clock::Frames,
+        }
+    }
+
+    /// Returns the virtual time that the picture shows, in milliseconds.
+    pub fn shown_instant(&self) -> f64 {
+        self.beside()
+            .map_or(&self.instant, |beside| &beside.instant)
+            .get()
+    }
+
+    /// Advances the shown time, and returns the action that has become due, if any.
+    ///
+    /// `frame` is the real milliseconds since the previous frame, or `None` for the tick of a timer.
+    pub fn tick(&self, frame: Option<f64>) -> Option<Action> {
+        match (self.beside(), frame) {
+            (Some(beside), _) => self.tick_beside(beside, frame),
+            (None, Some(passed)) => self.glide(passed),
+            (None, None) => Some(self.jump()),
+        }
+    }
+
+    fn tick_beside(&self, beside: &Beside, frame: Option<f64>) -> Option<Action> {
+        let next = beside.next.min(beside.comparison.end.0 as f64);
+        let glide = |passed| beside.instant.get() + passed * beside.pace * self.speed;
+        beside.instant.set(frame.map_or(next, glide));
+        (beside.instant.get() >= next).then_some(DUE)
+    }
+
+    fn jump(&self) -> Action {
+        match self.mode {
+            Mode::Reading => Action::Story(StoryAction::GoOn),
+            Mode::Stepping => FINISH_STEP,
+            _ => {
+                let due = self.session.borrow().run().next_due();
+                if let Some(due) = due.filter(|_| !self.is_in_hand()) {
+                    self.instant
+                        .set((due.0 as f64).min(self.next_note_at.get()));
+                }
+                DUE
+            }
+        }
+    }
+
+    fn glide(&self, passed: f64) -> Option<Action> {
+        let session = self.session.borrow();
+        let run = session.run();
+        let (now, shown) = (run.cluster().now().0 as f64, self.instant.get());
+        let note = self.next_note_at.get();
+        match (self.mode, run.next_due().map(|due| due.0 as f64)) {
+            (Mode::Rewinding, _) => {
+                let instant = shown + passed * self.pace.get();
+                self.instant.set(instant.max(0.0));
+                // The run follows at each event that the picture passes, and at the note.
+                (instant <= now.max(note)).then_some(DUE)
+            }
+            (Mode::Stepping, None) => Some(FINISH_STEP),
+            (Mode::Stepping, Some(due)) => {
+                let instant = shown + (due - now).max(1.0) * passed / STEP_TIME;
+                if instant >= due {
+                    return Some(FINISH_STEP);
+                }
+                self.instant.set(instant);
+                None
+            }
+            (_, None) => Some(DUE),
+            (_, Some(due)) => {
+                let instant = shown + passed * self.pace.get() * self.speed;
+                self.instant.set(instant);
+                (instant >= due.min(note)).then_some(DUE)
+            }
+        }
+    }
+}

@@ -1,0 +1,250 @@
+//! Random actions. They may name a process or a message that is gone, as a fast second click can.
+
+use paxos_playground::base::{Amnesia, ProcessId};
+use paxos_playground::goals::GOALS;
+use paxos_playground::protocol::{Mutation, ProtocolName, multi};
+use paxos_playground::scenario::{BUILT_IN, Place};
+use paxos_playground::simulation::{Command, Link, MessageId, Millis, Roles, Selector};
+use paxos_playground::state::{
+    Action, ClusterAction, CompareAction, Dialog, DialogAction, GoalAction, HandAction,
+    HistoryAction, OpenAction, Screen, ScreenAction, StoryAction, TeachAction, Thing, TimeAction,
+    ViewAction, line_of,
+};
+use paxos_playground::view::acts::HeldBack;
+
+use crate::dice::Dice;
+use crate::user::User;
+
+pub fn pick<T>(dice: &mut Dice, options: impl IntoIterator<Item = T>) -> T {
+    let mut options = Vec::from_iter(options);
+    options.swap_remove(dice.below(options.len() as u64) as usize)
+}
+
+/// Any action. With `edits` off the run stays unchanged, so its notes and questions still apply.
+pub fn any(dice: &mut Dice, user: &User, edits: bool) -> Action {
+    match dice.below(if edits { 20 } else { 10 }) {
+        0..=2 => Action::Time(time(dice, user)),
+        3..=6 => Action::Story(story(dice)),
+        7 => Action::Teach(teach(dice)),
+        8 => Action::View(view(dice, user)),
+        9 => navigation(dice, user),
+        10..=13 => Action::Cluster(ClusterAction::Do(command(dice, user))),
+        14..=16 => Action::Cluster(edit(dice, user)),
+        17 => Action::Hand(manual_delivery(dice, user)),
+        _ => Action::History(history(dice, user)),
+    }
+}
+
+fn process(dice: &mut Dice, user: &User) -> ProcessId {
+    let count = user.run().scenario().setup.processes.len();
+    ProcessId(dice.below(count as u64 + 1) as u16)
+}
+
+fn message(dice: &mut Dice, user: &User) -> MessageId {
+    let run = user.run();
+    let ids = run.cluster().under_way().map(|envelope| envelope.id);
+    pick(dice, ids.chain([MessageId(0)]))
+}
+
+fn time(dice: &mut Dice, user: &User) -> TimeAction {
+    use TimeAction::*;
+    let at = Millis(dice.below(user.time() + 300));
+    let (event, speed) = (dice.below(60) as usize, pick(dice, [0.5, 1.0, 10.0]));
+    pick(
+        dice,
+        [
+            Play,
+            Play,
+            PlayThrough,
+            Pause,
+            Step,
+            Step,
+            StepBack,
+            Restart,
+            SetSpeed(speed),
+            Seek(at),
+            SeekEvent(event),
+            RunTo(at),
+        ],
+    )
+}
+
+fn story(dice: &mut Dice) -> StoryAction {
+    use StoryAction::*;
+    let note = dice.below(9) as usize;
+    pick(
+        dice,
+        [Next, Next, Next, Next, Next, Back, Begin, GoTo(note)],
+    )
+}
+
+fn teach(dice: &mut Dice) -> TeachAction {
+    use TeachAction::*;
+    let (on, answer) = (dice.below(2) == 0, dice.below(4) as usize);
+    pick(
+        dice,
+        [
+            AskFirst(on),
+            Present(on),
+            Answer(Some(answer)),
+            Blank,
+            ShowChoice,
+        ],
+    )
+}
+
+fn view(dice: &mut Dice, user: &User) -> ViewAction {
+    use ViewAction::*;
+    let (one, other) = (process(dice, user), process(dice, user));
+    let things = [
+        Thing::Process(one),
+        Thing::Link(one, other),
+        Thing::Message(message(dice, user)),
+    ];
+    let thing = pick(dice, things);
+    pick(dice, [Select(Some(thing)), Select(None), SeeAs(Some(one))])
+}
+
+fn navigation(dice: &mut Dice, user: &User) -> Action {
+    let session = user.page.session.borrow();
+    match dice.below(12) {
+        0 => Action::Open(OpenAction::Next(pick(dice, BUILT_IN).0)),
+        1 => Action::Open(OpenAction::Link(session.run().to_link())),
+        2 => Action::Goal(GoalAction::Pursue(Some(pick(dice, &GOALS)))),
+        3 => Action::Compare(CompareAction::Rule(pick(dice, Mutation::ALL))),
+        4 => Action::Compare(CompareAction::Lines(
+            [session.run(), pick(dice, session.runs())].map(line_of),
+        )),
+        5 => Action::Compare(CompareAction::Swap),
+        6 => Action::Compare(CompareAction::Keep(dice.below(2) as usize)),
+        7 => Action::Compare(CompareAction::Close),
+        8 => Action::Dialog(DialogAction::Open(Dialog::Share)),
+        9 => Action::Dialog(DialogAction::Close(Dialog::Share)),
+        _ => Action::Screen(ScreenAction::Enter(pick(
+            dice,
+            [Screen::Front, Screen::Lesson, Screen::Build],
+        ))),
+    }
+}
+
+fn command(dice: &mut Dice, user: &User) -> Command {
+    use Command::{
+        Cancel, Crash, Cut, Delay, Deliver, Drop, Duplicate, Heal, Hold, Partition, Propose,
+        Release, Restart, Timeout,
+    };
+    let (process, other) = (process(dice, user), process(dice, user));
+    let message = Selector::Id(message(dice, user));
+    let run = user.run();
+    match dice.below(18) {
+        0 => Crash {
+            process,
+            amnesia: pick(dice, [Amnesia::NONE, Amnesia::ALL]),
+        },
+        1 => Restart { process },
+        2 => Timeout { process },
+        3 => Cut {
+            link: Link::both_ways(process, other),
+        },
+        4 => Heal { link: None },
+        5 => {
+            let (left, right) = run
+                .cluster()
+                .processes()
+                .map(|(id, _)| id)
+                .partition(|_| dice.below(2) == 0);
+            Partition {
+                groups: vec![left, right],
+            }
+        }
+        6 => Drop { message },
+        7 => Duplicate { message },
+        8 => Deliver { message },
+        9 => Delay { message, by: 100 },
+        10 => Hold {
+            message: pick(dice, [None, Some(message)]),
+        },
+        11 => Release { message: None },
+        12 | 13 => Cancel {
+            entry: pick(
+                dice,
+                run.cluster()
+                    .planned()
+                    .map(|(_, entry, _)| entry)
+                    .chain([None]),
+            ),
+        },
+        _ => Propose {
+            process,
+            value: pick(dice, ["set x 1", "get x", "add x 1"]).into(),
+        },
+    }
+}
+
+fn edit(dice: &mut Dice, user: &User) -> ClusterAction {
+    use ClusterAction::*;
+    let id = process(dice, user);
+    let protocol = user.run().scenario().setup.protocol;
+    let server = Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER);
+    let roles = pick(
+        dice,
+        [
+            Roles::PROPOSER,
+            Roles::ACCEPTOR,
+            Roles::LEARNER,
+            Roles::CLIENT,
+            server,
+        ],
+    );
+    let place = Place {
+        x: dice.below(1000) as f64,
+        y: dice.below(600) as f64,
+    };
+    match dice.below(12) {
+        0 | 1 => Remove(id),
+        2 => SetRoles(id, roles),
+        3 => Rename(id, pick(dice, ["Zoe", "Max", "A", ""]).into()),
+        4 | 5 if protocol == ProtocolName::Paxos => SetMutation(pick(dice, Mutation::ALL), true),
+        4 | 5 if protocol == ProtocolName::MultiPaxos => {
+            SetLogMutation(pick(dice, multi::Mutation::ALL), true)
+        }
+        6 => SetQuorums(dice.below(4) as u16, dice.below(4) as u16),
+        7 => pick(dice, [Move(id, place), Tidy]),
+        _ => Add(roles, pick(dice, [None, Some(place)])),
+    }
+}
+
+fn manual_delivery(dice: &mut Dice, user: &User) -> HandAction {
+    use HandAction::*;
+    let held = HeldBack {
+        from: process(dice, user),
+        kind: None,
+        to: None,
+    };
+    pick(
+        dice,
+        [Take, Take, GiveBack, HoldOnly(Some(held)), HoldOnly(None)],
+    )
+}
+
+fn history(dice: &mut Dice, user: &User) -> HistoryAction {
+    use HistoryAction::*;
+    let session = user.page.session.borrow();
+    let run = pick(dice, session.runs());
+    // The page offers a replay only after an edit, which keeps the protocol.
+    let is_similar = run.scenario().setup.protocol == session.run().scenario().setup.protocol;
+    let replay = if is_similar { Replay(run.id()) } else { Redo };
+    let branch = pick(dice, session.run().branches()).id();
+    pick(
+        dice,
+        [
+            Undo,
+            Undo,
+            Undo,
+            Redo,
+            ShowBranch(branch),
+            DeleteBranch(branch),
+            ShowRun(run.id()),
+            replay,
+        ],
+    )
+}

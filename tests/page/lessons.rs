@@ -1,0 +1,86 @@
+//! Lessons, quiz mode and presentation mode.
+
+use paxos_playground::scenario::{BUILT_IN, LESSONS};
+use paxos_playground::simulation::Millis;
+use paxos_playground::state::{Action, OpenAction, Progress, StoryAction, TeachAction, TimeAction};
+
+use crate::user::User;
+
+fn open_question(user: &User) -> Option<String> {
+    let asked = user.page.teaching.asked.as_ref()?;
+    (asked.progress == Progress::Open).then(|| asked.question.asks.clone())
+}
+
+#[test]
+fn a_clicker_leads_through_all_lessons_at_any_rhythm() {
+    for pause in (0..=2000).step_by(100) {
+        let mut user = User::open("present");
+        let mut visited = Vec::new();
+        while let Some(action) = user.page.clicker_key("ArrowRight") {
+            visited.push(user.run().scenario().id.clone());
+            assert!(
+                visited.len() < 400,
+                "stuck at {pause} ms in {:?}",
+                visited.last()
+            );
+            user.act(action);
+            user.wait(pause);
+        }
+        assert_eq!(user.page.notices, []);
+        visited.dedup();
+        assert_eq!(visited, LESSONS.map(|lesson| lesson.id));
+    }
+}
+
+#[test]
+fn a_presenter_sees_every_note_in_order_and_the_same_questions_at_any_rhythm() {
+    for (id, _) in BUILT_IN {
+        let questions = [0, 600, 1000, 600_000].map(|pause| {
+            let mut user = User::open(&format!("present&scenario={id}"));
+            let count = user.run().beats().len();
+            let (mut notes, mut questions) = (Vec::from_iter(user.note()), Vec::new());
+            for _ in 0..100 {
+                user.act(Action::Story(StoryAction::Next));
+                user.wait(pause);
+                notes.extend(user.note());
+                questions.extend(open_question(&user));
+            }
+            notes.dedup();
+            assert_eq!(notes, Vec::from_iter(0..count), "{id} at {pause} ms");
+            questions
+        });
+        assert!(
+            questions.iter().all(|asked| *asked == questions[0]),
+            "{id}: {questions:?}"
+        );
+    }
+}
+
+#[test]
+fn a_question_waits_until_quiz_mode_is_switched_off() {
+    let mut user = User::open("");
+    user.act(Action::Open(OpenAction::BuiltIn("late-proposer")));
+    user.act(Action::Teach(TeachAction::AskFirst(true)));
+    user.act(Action::Time(TimeAction::Play));
+    user.wait(600_000);
+    assert!(
+        open_question(&user)
+            .unwrap()
+            .contains("Whose promise will decide what Q asks for?")
+    );
+    user.act(Action::Teach(TeachAction::AskFirst(false)));
+    assert_eq!(open_question(&user), None);
+}
+
+#[test]
+fn next_plays_through_a_change_that_the_user_rewound_past() {
+    for reduced_motion in [|| false, || true] {
+        let mut user = User::open_with("", reduced_motion);
+        user.act(Action::Time(TimeAction::RunTo(Millis(5))));
+        user.crash("A");
+        user.act(Action::Time(TimeAction::Seek(Millis(0))));
+        user.act(Action::Story(StoryAction::Next));
+        user.settle();
+        assert!(user.sees("A crashes") && user.learned().is_some());
+    }
+}

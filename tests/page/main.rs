@@ -1,0 +1,14 @@
+//! The page's reducer and clock, driven natively the way a user drives the page.
+
+mod actions;
+#[path = "../../examples/support/dice.rs"]
+mod dice;
+mod lessons;
+mod playback;
+mod random;
+mod sandbox;
+#[path = "../support/seeds.rs"]
+#[allow(dead_code)]
+mod seeds;
+mod undo;
+mod user;

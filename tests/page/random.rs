@@ -1,0 +1,203 @@
+//! Random action sequences from every library scenario and a blank cluster, in every mode.
+//!
+//! `PAXOS_SEEDS=20000` tries more sequences. `PAXOS_SEED=7` replays one and prints its actions.
+
+use std::panic::catch_unwind;
+
+use paxos_playground::history::Session;
+use paxos_playground::scenario::{BUILT_IN, Scenario};
+use paxos_playground::simulation::Setup;
+use paxos_playground::state::{
+    Action, ClusterAction, CompareAction, DialogAction, HandAction, Mode, NoticeAction, OpenAction,
+    Screen, ScreenAction, StoryAction, TimeAction,
+};
+
+use crate::actions::{any, pick};
+use crate::dice::Dice;
+use crate::seeds::{number, seeds};
+use crate::user::{FRAME, User};
+
+/// URL parameters, and the action that enters the mode.
+const MODES: [(&str, Option<Action>); 8] = [
+    ("", None),
+    (
+        "",
+        Some(Action::Screen(ScreenAction::Enter(Screen::Lesson))),
+    ),
+    ("", Some(Action::Hand(HandAction::Take))),
+    ("", Some(Action::Compare(CompareAction::AnyRule))),
+    ("predict", None),
+    ("present", None),
+    ("embed&controls=full&predict", None),
+    ("embed&controls=none&autoplay", None),
+];
+const STARTS: usize = BUILT_IN.len() + 1;
+const ACTIONS: usize = 40;
+/// Real milliseconds between actions. Most end during an animation.
+const PAUSES: [u32; 6] = [0, 0, FRAME, 200, 800, 4000];
+
+#[test]
+fn no_sequence_panics_gets_stuck_or_defeats_undo() {
+    let failed = seeds((2 * STARTS * MODES.len()) as u64).filter(|&seed| {
+        let failed = catch_unwind(|| explore(seed)).is_err();
+        if failed {
+            println!("replay: PAXOS_SEED={seed} cargo test --test page random::");
+        }
+        failed
+    });
+    assert_eq!(Vec::from_iter(failed), [0_u64; 0]);
+}
+
+fn explore(seed: u64) {
+    let mut dice = Dice(seed);
+    let mut user = start(seed as usize, &mut dice);
+    let first_edit = pick(&mut dice, [0, 0, ACTIONS / 2, ACTIONS]);
+    let verbose = number("PAXOS_SEED").is_some();
+    for index in 0..ACTIONS {
+        let action = any(&mut dice, &user, index >= first_edit);
+        if verbose {
+            println!(
+                "{} {:?} {:?}: {action:?}",
+                user.run().scenario().id,
+                user.run().cursor(),
+                user.page.mode
+            );
+        }
+        match is_edit(&action) && dice.below(2) == 0 {
+            true => assert_undoable(&mut user, action),
+            false => user.act(action),
+        }
+        user.wait(pick(&mut dice, PAUSES));
+        // Every rendering describes these two.
+        let _ = (user.page.undoable(), user.page.redoable());
+        if dice.below(8) == 0 {
+            assert_clock_advances(&mut user);
+        }
+    }
+    assert_saved_whole(&user);
+    assert_way_forward(&mut user, &mut dice);
+}
+
+fn start(case: usize, dice: &mut Dice) -> User {
+    let (query, enter) = MODES[case / STARTS % MODES.len()].clone();
+    let motion: fn() -> bool = if dice.below(4) == 0 {
+        || true
+    } else {
+        || false
+    };
+    let mut user = match BUILT_IN.get(case % STARTS) {
+        Some((id, _)) => User::open_with(&format!("scenario={id}&{query}"), motion),
+        None => {
+            let mut user = User::open_with(query, motion);
+            let blank = Scenario::new(Setup::default(), Vec::new());
+            user.act(Action::Open(OpenAction::Own(blank.into())));
+            user
+        }
+    };
+    if let Some(action) = enter {
+        user.act(action);
+    }
+    user
+}
+
+/// Whether Undo covers this action. It does not cover layout or navigation.
+fn is_edit(action: &Action) -> bool {
+    match action {
+        Action::Cluster(ClusterAction::Move(..) | ClusterAction::Tidy) => false,
+        Action::Cluster(_) | Action::Hand(HandAction::Take | HandAction::GiveBack) => true,
+        _ => false,
+    }
+}
+
+/// The cluster's configuration, state, past and script, as text.
+fn snapshot(user: &mut User) -> String {
+    // Any action first brings the run up to the animated instant; this one does nothing else.
+    user.act(Action::Notice(NoticeAction::Dismiss(u32::MAX)));
+    let run = user.run();
+    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+    let processes = cluster.processes().map(|(id, _)| setup.spec(id));
+    let rules = (
+        setup.mutations,
+        setup.log_mutations,
+        cluster.quorums(),
+        cluster.network(),
+    );
+    let pending = (
+        Vec::from_iter(cluster.planned()),
+        cluster.by_number(usize::MAX),
+    );
+    format!(
+        "{:?}",
+        (Vec::from_iter(processes), rules, pending, user.events())
+    )
+}
+
+fn assert_undoable(user: &mut User, action: Action) {
+    let before = snapshot(user);
+    user.act(action.clone());
+    let after = snapshot(user);
+    if after != before {
+        user.undo();
+        assert_eq!(snapshot(user), before, "undo of {action:?}");
+        user.redo();
+        assert_eq!(snapshot(user), after, "redo of {action:?}");
+    }
+}
+
+/// A page that is not paused reaches another event, note or question by itself.
+fn assert_clock_advances(user: &mut User) {
+    let progress = |user: &User| {
+        let page = &user.page;
+        let question = page.teaching.asked.as_ref().map(|asked| asked.progress);
+        let compared = page.beside().map(|beside| beside.next);
+        (user.run().cursor().steps, page.note, question, compared)
+    };
+    let before = progress(user);
+    user.wait_until("playback advances or pauses", |user| {
+        user.page.clock_mode() == Mode::Paused || progress(user) != before
+    });
+}
+
+fn assert_saved_whole(user: &User) {
+    let saved = user.page.session.borrow().save();
+    let restored = Session::restore(&saved).expect("the saved session opens");
+    assert_eq!(restored.runs().len(), user.runs());
+    assert!(
+        restored
+            .run()
+            .events()
+            .iter()
+            .eq(user.run().events().iter())
+    );
+    // A scenario file must have an acceptor.
+    if !user.run().cluster().quorums().acceptors().is_empty() {
+        Scenario::parse(&user.page.as_scenario().to_json()).expect("the saved scenario opens");
+    }
+}
+
+/// Next reaches the end of the lesson, and Play continues from there unless nothing is left.
+fn assert_way_forward(user: &mut User, dice: &mut Dice) {
+    if let Some(dialog) = user.page.dialog {
+        user.act(Action::Dialog(DialogAction::Close(dialog)));
+    }
+    user.act(Action::Compare(CompareAction::Close));
+    assert_clock_advances(user);
+    let mut presses = 0;
+    while user.page.teaching.asked.is_some() || user.page.note_after(&user.run()).is_some() {
+        user.act(Action::Story(StoryAction::Next));
+        user.wait(pick(dice, PAUSES));
+        presses += 1;
+        assert!(presses < 100, "Next does not reach the end of the lesson");
+    }
+    user.act(Action::Time(TimeAction::Pause));
+    let before = user.run().cursor().steps;
+    // The first press may stop at the end of the scenario, or at a question.
+    for _ in 0..3 {
+        user.act(Action::Time(TimeAction::Play));
+        assert_clock_advances(user);
+    }
+    assert!(
+        user.page.is_at_rest() || user.run().cursor().steps > before,
+        "Play does nothing"
+    );
+}
