@@ -9,7 +9,7 @@ import { address, close } from './bench-browser.mjs';
 
 /** How often the page is opened as on a phone: what it gives there differs from time to time. */
 const TIMES = 3;
-const program = join(process.env.LIGHTHOUSE_DIR, 'node_modules/lighthouse/cli/index.js');
+const program = join(process.env.NPM_FULL, 'node_modules/lighthouse/cli/index.js');
 
 async function scores(path, ...more) {
   const { stdout } = await promisify(execFile)(process.execPath, [

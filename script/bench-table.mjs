@@ -135,7 +135,7 @@ const cells = what => columns.flatMap(column => {
   const mine = range(ours.get(what)?.[column]);
   return theirs ? [range(theirs.get(what)?.[column]), mine] : [mine];
 });
-const system = readFileSync('/etc/os-release', 'utf8').match(/^PRETTY_NAME="(.*)"/m)?.[1];
+const system = process.platform !== 'linux' ? process.platform : readFileSync('/etc/os-release', 'utf8').match(/^PRETTY_NAME="(.*)"/m)?.[1];
 const runs = readdirSync(folder).filter(file => file.startsWith(`${part}.this.`)).length;
 const told = [
   `${new Date().toISOString().slice(0, 10)}, ${here}${theirs ? ` and ${against} in turn` : ''}`,

@@ -1,7 +1,7 @@
 // Puts into film.js what it needs of Mediabunny, which writes videos: the page loads nothing from elsewhere. It stands
 // after script/minify.mjs, which would take out whose work it is.
 //
-// esbuild's folder is ESBUILD_DIR and Mediabunny's MEDIABUNNY_DIR; script/bootstrap installs both, and script/env says
+// esbuild and Mediabunny are in NPM_BUILD; script/bootstrap installs both, and script/env says
 // where. Without them, as with `trunk build` alone, the page says that it cannot make videos.
 //
 // node script/bundle.mjs [FOLDER]
@@ -12,14 +12,14 @@ import { join } from 'node:path';
 
 import { folder } from './folder.mjs';
 
-const { ESBUILD_DIR, MEDIABUNNY_DIR } = process.env;
-if (!ESBUILD_DIR || !MEDIABUNNY_DIR) {
-  console.log('There are no videos: ESBUILD_DIR and MEDIABUNNY_DIR do not say what makes them; script/build knows it.');
+const { NPM_BUILD } = process.env;
+if (!NPM_BUILD) {
+  console.log('There are no videos: NPM_BUILD does not say what makes them; script/build knows it.');
 } else {
-  const modules = join(MEDIABUNNY_DIR, 'node_modules');
+  const modules = join(NPM_BUILD, 'node_modules');
   const { version, license } = JSON.parse(readFileSync(join(modules, 'mediabunny/package.json'), 'utf8'));
   const file = join(folder, 'film.js');
-  createRequire(join(ESBUILD_DIR, 'package.json'))('esbuild').buildSync({
+  createRequire(join(NPM_BUILD, 'package.json'))('esbuild').buildSync({
     entryPoints: [file],
     outfile: file,
     allowOverwrite: true,

@@ -2,7 +2,7 @@
 // local to a file. Every visitor would get it. It stands before script/policy.mjs, which hashes what is
 // inline, and script/offline.mjs, which hashes everything.
 //
-// Scripts and styles are given to esbuild, whose folder is ESBUILD_DIR; script/bootstrap installs it, and
+// Scripts and styles are given to esbuild, whose folder is NPM_BUILD; script/bootstrap installs it, and
 // script/env says where. Without it files stay as they are, as with `trunk build` alone.
 //
 // node script/minify.mjs [FOLDER]
@@ -18,8 +18,8 @@ const TARGET = 'es2022';
 /** Files that others read: their names are what a stack trace shows, and a bundler makes them small itself. */
 const MODULE = /^(paxos_playground|check|checker|core)\.js$/;
 
-const esbuild = process.env.ESBUILD_DIR
-  ? createRequire(join(process.env.ESBUILD_DIR, 'package.json'))('esbuild')
+const esbuild = process.env.NPM_BUILD
+  ? createRequire(join(process.env.NPM_BUILD, 'package.json'))('esbuild')
   : null;
 
 /** A script or a style, smaller. `more` are options of esbuild. */
@@ -65,7 +65,7 @@ function made(name, text) {
   return null;
 }
 
-if (!esbuild) console.log('Nothing is made smaller: ESBUILD_DIR does not say where esbuild is; script/build knows it.');
+if (!esbuild) console.log('Nothing is made smaller: NPM_BUILD does not say where esbuild is; script/build knows it.');
 else for (const name of readdirSync(folder)) {
   const file = join(folder, name);
   if (!/\.(js|css|html)$/.test(name)) continue;

@@ -76,15 +76,15 @@ function tell(name, image, kind) {
 }
 
 function artist() {
-  const { RESVG_DIR, DEJAVU_DIR } = process.env;
-  if (!RESVG_DIR || !DEJAVU_DIR) {
-    console.log('There are no cards: RESVG_DIR and DEJAVU_DIR do not say where resvg and DejaVu are; script/build knows them.');
+  const { NPM_BUILD } = process.env;
+  if (!NPM_BUILD) {
+    console.log('There are no cards: NPM_BUILD does not say where resvg and DejaVu are; script/build knows them.');
     return null;
   }
-  const { Resvg } = createRequire(join(RESVG_DIR, 'package.json'))('@resvg/resvg-js');
+  const { Resvg } = createRequire(join(NPM_BUILD, 'package.json'))('@resvg/resvg-js');
   const letters = ['DejaVuSans', 'DejaVuSans-Bold', 'DejaVuSansCondensed', 'DejaVuSansCondensed-Bold', 'DejaVuSansMono'];
   const font = {
-    fontFiles: letters.map(name => join(DEJAVU_DIR, 'node_modules/dejavu-fonts-ttf/ttf', `${name}.ttf`)),
+    fontFiles: letters.map(name => join(NPM_BUILD, 'node_modules/dejavu-fonts-ttf/ttf', `${name}.ttf`)),
     loadSystemFonts: false,
     defaultFontFamily: 'DejaVu Sans',
     monospaceFamily: 'DejaVu Sans Mono',

@@ -13,8 +13,8 @@ import { snippet, USUAL } from '../www/snippet.js';
 
 const [folder] = process.argv.slice(2);
 const from = (dir, name) => createRequire(join(process.env[dir], 'package.json')).resolve(name);
-const { JSDOM } = createRequire(import.meta.url)(from('JSDOM_DIR', 'jsdom'));
-const mdx = join(process.env.MDX_DIR, 'node_modules/@mdx-js/mdx/index.js');
+const { JSDOM } = createRequire(import.meta.url)(from('NPM_FULL', 'jsdom'));
+const mdx = join(process.env.NPM_FULL, 'node_modules/@mdx-js/mdx/index.js');
 const { evaluate } = await import(pathToFileURL(mdx));
 
 const BASE = 'https://example.org/a b/paxos/';

@@ -8,10 +8,10 @@ import { pathToFileURL } from "node:url";
 const work = process.argv[2];
 /** The scenario that the file of an export has its name from, if it is one of the nasty ones. */
 const nasty = (name) => (name.startsWith("nasty-") ? JSON.parse(readFileSync(join(work, "nasty", name), "utf8")) : undefined);
-const { JSDOM } = createRequire(join(process.env.JSDOM_DIR, "node_modules/"))("jsdom");
+const { JSDOM } = createRequire(join(process.env.NPM_FULL, "node_modules/"))("jsdom");
 const { window } = new JSDOM("<!doctype html><body></body>");
 Object.assign(globalThis, { window, document: window.document });
-const core = join(process.env.MERMAID_DIR, "node_modules/mermaid/dist/mermaid.core.mjs");
+const core = join(process.env.NPM_FULL, "node_modules/mermaid/dist/mermaid.core.mjs");
 const { default: mermaid } = await import(pathToFileURL(core));
 
 mermaid.initialize({ startOnLoad: false });
