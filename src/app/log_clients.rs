@@ -1,24 +1,49 @@
 //! The clients of a log, over its table: what they asked for, and what they were told.
 
+use std::ops::Deref;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use yew::prelude::*;
 
 use crate::base::ProcessId;
-use crate::clients::{Answer, Asked, History};
+use crate::clients::{Answer, Asked, History, Linearizability, longest_log, overflows};
 use crate::history::{LineId, Run};
 use crate::protocol::multi::Operation;
 
 /// So many commands of a client are shown, the last ones.
 const COMMANDS: usize = 4;
 
+/// A history with its verdict.
+pub struct Checked {
+    history: History,
+    verdict: Linearizability,
+    /// The latest command that overflowed.
+    overflow: Option<Arc<str>>,
+}
+
+impl Deref for Checked {
+    type Target = History;
+
+    fn deref(&self) -> &History {
+        &self.history
+    }
+}
+
 /// What clients were told, worked out anew when they ask or hear something.
 #[hook]
-pub fn use_history(run: &Run) -> Rc<History> {
+pub fn use_history(run: &Run) -> Rc<Checked> {
     let cluster = run.cluster();
     // On another line of the run the same questions may have other answers.
     let heard: (LineId, Vec<Operation>) = (run.line_id(), cluster.operations().to_vec());
-    use_memo(heard, |_| History::of(cluster))
+    use_memo((heard, longest_log(cluster).len()), |_| {
+        let (history, verdict) = History::checked(cluster);
+        Checked {
+            history,
+            verdict,
+            overflow: overflows(cluster).pop(),
+        }
+    })
 }
 
 /// The last commands of a client, with what it was told.
@@ -48,21 +73,29 @@ pub fn commands(history: &History, client: ProcessId) -> Html {
 }
 
 /// Whether what clients were told fits one server that does one command after the other.
-pub fn verdict(history: &History, name: impl Fn(ProcessId) -> String) -> Option<Html> {
-    if let Some(wrong) = history.wrong.and_then(|place| history.commands.get(place)) {
-        let (client, command) = (name(wrong.client), &wrong.command);
-        return Some(html! {
-            <p class="sees bad" data-linearizable="false">
-                { format!("✗ Not linearizable: no order of the commands explains what {client} was told about “{command}”.") }
-            </p>
-        });
-    }
-    let any = history.commands.iter().any(|asked| asked.answer.is_some());
-    any.then(|| {
-        html! {
-            <p class="sees" data-linearizable="true">
-                { "✓ Linearizable: clients were told what one server would have told them." }
-            </p>
+pub fn verdict(checked: &Checked, name: impl Fn(ProcessId) -> String) -> Option<Html> {
+    let wrong = checked.wrong.and_then(|place| checked.commands.get(place));
+    let (linearizable, mut says) = match (wrong, checked.verdict) {
+        (Some(wrong), _) => {
+            let (client, command) = (name(wrong.client), &wrong.command);
+            let says = format!(
+                "✗ Not linearizable: no order of the commands explains the answers up to {client}’s “{command}”."
+            );
+            (Some("false"), says)
         }
-    })
+        (_, Linearizability::Holds) => (
+            Some("true"),
+            "✓ Linearizable: clients were told what one server would have told them.".into(),
+        ),
+        (_, Linearizability::Unknown) => (
+            Some("unknown"),
+            "Linearizability unknown: too many concurrent commands to try every order.".into(),
+        ),
+        _ => (None, String::new()),
+    };
+    if let Some(command) = &checked.overflow {
+        says += &format!(" “{command}” overflowed and had no effect.");
+    }
+    let class = if wrong.is_some() { "sees bad" } else { "sees" };
+    (!says.is_empty()).then(|| html! { <p {class} data-linearizable={linearizable}>{ says }</p> })
 }

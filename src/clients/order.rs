@@ -1,11 +1,22 @@
 //! Whether there is an order that explains what clients were told: linearizability (Herlihy and Wing, 1990), by the
 //! search of Wing and Gong (1993), which remembers where it has been, as in Lowe, *Testing for linearizability* (2017).
+//!
+//! That search is exponential in the number of concurrent commands. A correct run never needs it, because the log's own
+//! order is a witness that one pass verifies. Other runs are searched key by key, within a budget.
 
 use std::collections::{BTreeMap, HashSet};
 
 use crate::protocol::multi::Request;
 
 use super::answer::Answer;
+use super::verdict::Linearizability::{self, Holds, Unchecked, Unknown, Violated};
+
+/// The search budget that all keys share, in words of state read or stored. It bounds both time and memory.
+const BUDGET: usize = 2_000_000;
+/// The extra budget per operation, so that long histories with little concurrency are decided too.
+const BUDGET_PER_OPERATION: usize = 1_000;
+/// The cost of a state, on top of one word per session.
+const STATE_COST: usize = 16;
 
 /// A command as its client saw it.
 #[derive(Clone, Debug)]
@@ -19,38 +30,98 @@ pub(super) struct Operation {
     pub(super) answered: Option<(u32, Answer)>,
     /// Its place in the history.
     pub(super) place: usize,
+    /// Its position in the log, if a replica has executed it.
+    pub(super) rank: Option<u32>,
 }
 
-/// The place of the first answer that no order explains.
-pub(super) fn first_wrong(operations: &[Operation]) -> Option<usize> {
+impl Operation {
+    /// When it was answered; `u32::MAX` if it never was.
+    fn end(&self) -> u32 {
+        self.answered.map_or(u32::MAX, |(at, _)| at)
+    }
+
+    /// Whether this result is consistent with what the client had been told by `until`.
+    fn allows(&self, result: Option<i64>, until: u32) -> bool {
+        !matches!(self.answered, Some((at, Answer::Number(told))) if at <= until && told != result)
+    }
+}
+
+/// The verdict and, for a violation, the place of the earliest answer that is known to have no explanation.
+pub(super) fn check(operations: &[Operation]) -> (Linearizability, Option<usize>) {
+    let has_result = |its: &Operation| matches!(its.answered, Some((_, Answer::Number(_))));
+    if !operations.iter().any(has_result) {
+        return (Unchecked, None);
+    }
     // Commands about different names have nothing to do with each other: each name is judged by itself.
     let mut names: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
     for operation in operations {
         let name = names.entry(operation.request.key()).or_default();
         name.push(operation);
     }
-    let wrong = names.values().filter_map(|of_name| wrong_of_name(of_name));
-    let first = wrong.min_by_key(|operation| operation.answered.map(|(at, _)| at));
-    first.map(|operation| operation.place)
-}
-
-fn wrong_of_name<'a>(operations: &[&'a Operation]) -> Option<&'a Operation> {
-    if is_explained(operations, u32::MAX) {
-        return None;
+    let suspects: Vec<_> = names
+        .values()
+        .filter(|of_key| !log_explains(of_key, u32::MAX))
+        .collect();
+    let (mut verdict, mut wrong) = (Holds, None::<&Operation>);
+    for of_key in &suspects {
+        let mut budget = BUDGET / suspects.len() + BUDGET_PER_OPERATION * of_key.len();
+        match search(of_key, u32::MAX, &mut budget) {
+            Some(true) => {}
+            Some(false) => {
+                let found = first_wrong(of_key, &mut budget);
+                wrong = wrong
+                    .filter(|known| known.end() < found.end())
+                    .or(Some(found));
+            }
+            None => verdict = Unknown,
+        }
     }
-    let mut answered: Vec<&Operation> = operations.to_vec();
-    answered.retain(|operation| operation.answered.is_some());
-    answered.sort_unstable_by_key(|operation| operation.answered.map(|(at, _)| at));
-    // What has no explanation gets none by what is said later.
-    let first = answered.partition_point(|operation| {
-        let (at, _) = operation.answered.expect("only those are left");
-        is_explained(operations, at)
-    });
-    answered.get(first).copied()
+    wrong.map_or((verdict, None), |wrong| (Violated, Some(wrong.place)))
 }
 
-/// Whether all answers up to this moment are explained by some order of the commands.
-fn is_explained(operations: &[&Operation], until: u32) -> bool {
+fn sorted<'a>(
+    operations: &[&'a Operation],
+    key: fn(&Operation) -> (u32, u32),
+) -> Vec<&'a Operation> {
+    let mut sorted = operations.to_vec();
+    sorted.sort_unstable_by_key(|operation| key(operation));
+    sorted
+}
+
+/// Bisects a history that is not linearizable, and so has an answer, for its shortest such prefix.
+fn first_wrong<'a>(operations: &[&'a Operation], budget: &mut usize) -> &'a Operation {
+    let mut answered = sorted(operations, |its| (its.end(), its.asked));
+    answered.retain(|operation| operation.answered.is_some());
+    // The prefix that ends at `high` is always a proven violation.
+    let (mut low, mut high) = (0, answered.len() - 1);
+    while low < high {
+        let middle = (low + high) / 2;
+        let until = answered[middle].end();
+        if !log_explains(operations, until) && search(operations, until, budget) == Some(false) {
+            high = middle;
+        } else {
+            low = middle + 1;
+        }
+    }
+    answered[high]
+}
+
+/// Whether the log's order respects real time and explains all answers up to `until`.
+fn log_explains(operations: &[&Operation], until: u32) -> bool {
+    let (mut number, mut latest_start) = (None, 0);
+    let order = sorted(operations, |its| (its.rank.unwrap_or(u32::MAX), its.asked));
+    order
+        .iter()
+        .filter(|its| its.asked <= until)
+        .all(|operation| {
+            number = operation.request.after(number);
+            latest_start = latest_start.max(operation.asked);
+            latest_start < operation.end() && operation.allows(number, until)
+        })
+}
+
+/// Whether some order explains all answers up to `until`; `None` if the budget runs out first.
+fn search(operations: &[&Operation], until: u32, budget: &mut usize) -> Option<bool> {
     let mut sessions: BTreeMap<usize, Vec<&Operation>> = BTreeMap::new();
     for operation in operations.iter().filter(|its| its.asked <= until) {
         sessions
@@ -61,12 +132,14 @@ fn is_explained(operations: &[&Operation], until: u32) -> bool {
     let sessions: Vec<Vec<&Operation>> = sessions.into_values().collect();
     let answer = |operation: &Operation| operation.answered.filter(|(at, _)| *at <= until);
     // How many commands of each session are done, and what that has come to.
-    let mut reached = vec![(vec![0; sessions.len()], None)];
+    let mut reached = vec![(vec![0_u32; sessions.len()], None)];
     let mut seen = HashSet::new();
+    let cost = STATE_COST + sessions.len();
     while let Some((done, number)) = reached.pop() {
+        *budget = budget.checked_sub(cost)?;
         let next = || {
             let next = sessions.iter().zip(&done).enumerate();
-            next.filter_map(|(place, (session, done))| Some((place, *session.get(*done)?)))
+            next.filter_map(|(place, (session, done))| Some((place, *session.get(*done as usize)?)))
         };
         // Whoever has an answer by then is done before that.
         let first_answer = next()
@@ -74,23 +147,30 @@ fn is_explained(operations: &[&Operation], until: u32) -> bool {
             .min();
         let Some(first_answer) = first_answer else {
             // What is left has no answer, and may never be done.
-            return true;
+            return Some(true);
         };
-        for (place, operation) in next().filter(|(_, its)| its.asked < first_answer) {
+        let ready = || next().filter(|(_, its)| its.asked < first_answer);
+        // A read that fits now changes nothing, so there is no need to try it later.
+        let read = ready()
+            .find(|(_, its)| matches!(its.request, Request::Get(_)) && its.allows(number, until));
+        for (place, operation) in ready() {
             let after = operation.request.after(number);
-            let fits = match answer(operation) {
-                Some((_, Answer::Number(told))) => told == after,
-                Some((_, Answer::Done)) | None => true,
-            };
+            if !operation.allows(after, until) || read.is_some_and(|(first, _)| first != place) {
+                continue;
+            }
+            *budget = budget.checked_sub(cost)?;
             let mut further = done.clone();
             further[place] += 1;
-            if fits && seen.insert((further.clone(), after)) {
+            if seen.insert((further.clone(), after)) {
                 reached.push((further, after));
             }
         }
     }
-    false
+    Some(false)
 }
+
+#[cfg(test)]
+mod oracle;
 
 #[cfg(test)]
 mod tests {
@@ -105,8 +185,11 @@ mod tests {
             asked,
             answered: (at > 0).then_some((at, Answer::Number((number >= 0).then_some(number)))),
             place,
+            rank: None,
         });
-        first_wrong(&operations.collect::<Vec<_>>())
+        let (verdict, wrong) = check(&operations.collect::<Vec<_>>());
+        assert_ne!(verdict, Unknown);
+        wrong
     }
 
     #[test]

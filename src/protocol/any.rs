@@ -103,6 +103,21 @@ impl AnyNode {
         Any::learner(self)
     }
 
+    /// What it has learned; for a Multi-Paxos replica, in slot 1. The outer `None` means that it is neither a learner
+    /// nor a replica.
+    pub fn learned(&self) -> Option<Option<Vote>> {
+        match self.multi() {
+            Some(node) => Some(
+                node.replica
+                    .as_ref()?
+                    .slots()
+                    .first()
+                    .and_then(multi::Slot::learned),
+            ),
+            None => self.learner().map(Learner::learned),
+        }
+    }
+
     /// How far it is with getting a value chosen, if it may try.
     pub fn attempt(&self) -> Option<Attempt<'_>> {
         Any::attempt(self)

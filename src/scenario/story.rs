@@ -3,6 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
+use crate::protocol::multi::Slot;
 use crate::protocol::single::Kind;
 use crate::protocol::{Invariant, Milestone};
 use crate::simulation::{Cluster, Fact, Millis, shorten_value};
@@ -97,7 +98,8 @@ impl Occasion {
 pub struct Expect {
     /// The value that is chosen.
     pub chosen: Expected<Arc<str>>,
-    /// The value that every learner has learned that is up.
+    /// The value that every learner has learned that is up. For Multi-Paxos, a value refers to slot 1 of every
+    /// replica that is up, and [`Expected::Nothing`] to all slots.
     pub learned: Expected<Arc<str>>,
     /// The invariant that fails. Others may fail along with it: what breaks one often breaks
     /// what rests on it.
@@ -182,8 +184,17 @@ impl Expect {
     fn miss_learned(&self, cluster: &Cluster, miss: &mut impl FnMut(String)) {
         let learners = cluster.processes().filter(|(_, process)| process.up);
         let learned: Vec<Option<&str>> = learners
-            .filter_map(|(_, process)| process.node.learner())
-            .map(|learner| learner.learned().map(|vote| &**cluster.text(vote.value)))
+            .filter_map(|(_, process)| match (process.node.multi(), &self.learned) {
+                (Some(node), Expected::Nothing) => Some(
+                    node.replica
+                        .as_ref()?
+                        .slots()
+                        .iter()
+                        .find_map(Slot::learned),
+                ),
+                _ => process.node.learned(),
+            })
+            .map(|learned| learned.map(|vote| &**cluster.text(vote.value)))
             .collect();
         match &self.learned {
             Expected::Anything => {}

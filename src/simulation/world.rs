@@ -96,6 +96,14 @@ impl Cluster {
         }
     }
 
+    /// When a Multi-Paxos command was first issued, on the clock of [`Operation::asked`].
+    pub(crate) fn issued_at(&self, command: Value) -> u32 {
+        match &self.observer {
+            AnyObserver::Multi(observer) => observer.issued_at(command),
+            AnyObserver::Single(_) | AnyObserver::Naive(_) => 0,
+        }
+    }
+
     /// What the clients of a log have asked for, and what they were told.
     pub fn operations(&self) -> &[Operation] {
         match &self.observer {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use paxos_playground::clients::History;
+use paxos_playground::clients::{History, Linearizability};
 use paxos_playground::protocol::Invariant;
 use paxos_playground::protocol::multi::{Mutation, Mutations};
 use paxos_playground::simulation::{Cluster, Command, Event, Millis, ProcessSpec, Roles, Setup};
@@ -59,7 +59,8 @@ fn what_clients_are_told_is_linearizable_in_every_schedule() {
     for seed in 0..2_000 {
         let (cluster, _) = attacked(&with_clients(seed), seed);
         assert!(broken(&cluster).is_empty(), "seed {seed}");
-        let history = History::of(&cluster);
+        let (history, verdict) = History::checked(&cluster);
+        assert_ne!(verdict, Linearizability::Unknown, "seed {seed}");
         assert_eq!(history.wrong, None, "seed {seed}: {history:?}");
         answered += history
             .commands

@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 
 use paxos_playground::base::{Vote, shorten};
-use paxos_playground::clients::{Answer, History};
+use paxos_playground::clients::{Answer, History, Linearizability, overflows};
 use paxos_playground::protocol::Invariant;
 use paxos_playground::record::{Configuration, Violation};
 use paxos_playground::scenario::{Expect, Expected, Reached, Scenario};
 use paxos_playground::simulation::{Cluster, Names, Setup, shorten_value};
 use paxos_playground::view::log_table::{Column, LogTable, Row};
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 use serde_json::{Map, Value};
 
 /// How the run ended: the last object, which alone has `"event": "end"`.
@@ -66,8 +66,17 @@ pub struct Log {
     pub servers: Vec<Server>,
     /// What clients asked for, in the order in which they did, and what they were told.
     pub clients: Vec<Asked>,
-    /// Whether that is what one server would have told them; nothing if there are no clients.
+    /// Whether that is what one server would have told them; nothing if that is unchecked or unknown.
     pub linearizable: Option<bool>,
+    /// The full verdict, which tells those two cases apart.
+    #[serde(serialize_with = "by_name")]
+    pub linearizability: Linearizability,
+    /// The `add` commands that had no effect because the sum was out of range.
+    pub overflows: Vec<String>,
+}
+
+fn by_name<S: Serializer>(verdict: &Linearizability, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(verdict.name())
 }
 
 /// A command of a client.
@@ -108,7 +117,7 @@ impl Log {
                 numbers: row.numbers.into_iter().collect(),
             })
         };
-        let history = History::of(cluster);
+        let (history, linearizability) = History::checked(cluster);
         let clients = history.commands.iter().map(|asked| Asked {
             client: setup.spec(asked.client).name.to_string(),
             command: asked.command.to_string(),
@@ -122,7 +131,13 @@ impl Log {
             slots,
             servers: table.rows.into_iter().filter_map(server).collect(),
             clients: clients.collect(),
-            linearizable: (!table.clients.is_empty()).then_some(history.wrong.is_none()),
+            linearizable: match linearizability {
+                Linearizability::Holds => Some(true),
+                Linearizability::Violated => Some(false),
+                Linearizability::Unchecked | Linearizability::Unknown => None,
+            },
+            linearizability,
+            overflows: overflows(cluster).iter().map(ToString::to_string).collect(),
         })
     }
 
@@ -155,12 +170,28 @@ impl Log {
                 (false, _) => format!("{client} asked for “{command}”: no answer"),
             }
         }));
-        lines.extend(self.linearizable.map(|linearizable| match linearizable {
-            true => "linearizable: clients were told what one server would have told them".into(),
-            false => {
-                "not linearizable: no order of the commands explains what clients were told".into()
-            }
+        let overflows = self
+            .overflows
+            .iter()
+            .skip(self.overflows.len().saturating_sub(MOST));
+        lines.extend(overflows.map(|command| {
+            format!("overflow: “{command}” had no effect: the sum does not fit in 64 bits")
         }));
+        let verdict = match self.linearizability {
+            Linearizability::Holds => {
+                "linearizable: clients were told what one server would have told them"
+            }
+            Linearizability::Violated => {
+                "not linearizable: no order of the commands explains what clients were told"
+            }
+            Linearizability::Unknown => {
+                "linearizability unknown: too many concurrent commands to try every order"
+            }
+            Linearizability::Unchecked => "linearizability not checked: no client got a result",
+        };
+        if !self.clients.is_empty() {
+            lines.push(verdict.into());
+        }
         lines
     }
 }
@@ -171,10 +202,9 @@ impl Summary {
         let text = |vote: Vote| cluster.text(vote.value).to_string();
         let learned = cluster.processes().filter(|(_, process)| process.up);
         let learned = learned.filter_map(|(id, process)| {
-            let learner = process.node.learner()?;
             Some(Learned {
                 process: setup.spec(id).name.to_string(),
-                value: learner.learned().map(text),
+                value: process.node.learned()?.map(text),
             })
         });
         let names = Names::new(setup, cluster);

@@ -36,6 +36,8 @@ struct Known {
     /// Whether somebody has asked for it, and behind which slot it has to stand: what was there then had been answered.
     issued: bool,
     behind: u32,
+    /// The last client moment before it was issued.
+    moment: u32,
 }
 
 /// A command of a client, and when what happened to it: moments only have an order.
@@ -143,16 +145,23 @@ impl Observer {
 
     /// Somebody asks for a command. Whoever repeats itself issues nothing new.
     pub(super) fn saw_proposal(&mut self, command: Value) {
-        let behind = self.answered;
+        let (behind, moment) = (self.answered, self.moments);
         let known = self.known(command);
         if !known.issued {
-            (known.issued, known.behind) = (true, behind);
+            (known.issued, known.behind, known.moment) = (true, behind, moment);
         }
     }
 
     /// What clients have asked for, and what they were told, in the order in which they began to ask.
     pub fn operations(&self) -> &[Operation] {
         &self.operations
+    }
+
+    /// When a command was first issued, on the clock of [`Operation::asked`].
+    pub(crate) fn issued_at(&self, command: Value) -> u32 {
+        self.commands
+            .get(command.0 as usize)
+            .map_or(0, |known| known.moment)
     }
 
     fn saw_client(&mut self, client: ProcessId, step: &ClientStep) {

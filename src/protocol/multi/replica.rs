@@ -33,6 +33,16 @@ pub enum Slot {
     Chosen(Vote, bool),
 }
 
+impl Slot {
+    /// The vote that the replica knows to be chosen here.
+    pub fn learned(&self) -> Option<Vote> {
+        match self {
+            Slot::Open(_) => None,
+            Slot::Chosen(vote, _) => Some(*vote),
+        }
+    }
+}
+
 /// How far a command is, as a replica knows it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 enum Progress {

@@ -13,7 +13,7 @@ pub enum Request {
     Set(String, i64),
     /// `get x`.
     Get(String),
-    /// `add x 1`.
+    /// `add x 1`. It has no effect if the sum does not fit in an `i64`.
     Add(String, i64),
     /// `cas x 1 2`: to 2, if it is 1.
     Cas(String, i64, i64),
@@ -56,6 +56,16 @@ impl Store {
         next
     }
 
+    /// Whether this is an `add` whose sum is out of range.
+    pub fn overflows(&self, request: &Request) -> bool {
+        let Request::Add(key, more) = request else {
+            return false;
+        };
+        self.0
+            .get(key)
+            .is_some_and(|now| now.checked_add(*more).is_none())
+    }
+
     /// All names with their numbers.
     pub fn all(&self) -> impl Iterator<Item = (&str, i64)> {
         self.0.iter().map(|(key, number)| (key.as_str(), *number))
@@ -80,7 +90,7 @@ impl Request {
             Request::Get(_) => now,
             Request::Set(_, number) => Some(number),
             // What was never set counts as 0.
-            Request::Add(_, more) => Some(now.unwrap_or(0).wrapping_add(more)),
+            Request::Add(_, more) => now.unwrap_or(0).checked_add(more).or(now),
             Request::Cas(_, wanted, next) if now == Some(wanted) => Some(next),
             Request::Cas(..) => now,
         }
