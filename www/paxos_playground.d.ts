@@ -109,8 +109,9 @@ export interface CheckOptions {
   /** Rules to keep in another way, beside those of the scenario. */
   variants?: Variant[];
   /**
-   * What is to hold. Unless given, what the scenario expects to fail, or else agreement. `decides`: a value is
-   * chosen in the end. `commands-once`, of a log alone: no command is chosen in two slots.
+   * What is to hold. Unless given, what the scenario expects to fail, or else agreement; for Multi-Paxos, a broken
+   * rule selects the property that it threatens. `decides`: a value is chosen in the end.
+   * `commands-once`, of a log alone: no command is chosen in two slots.
    */
   property?: Invariant | "commands-once" | "all" | "decides";
   /**
@@ -235,7 +236,7 @@ export interface CheckModel {
   property: Invariant | "commands-once" | "all" | "decides" | "reach";
   /** The state that is looked for, as it was asked for; else null. */
   reach: string | null;
-  /** Why this property: somebody asked, the scenario expects it to fail, or it is the usual one. */
+  /** Why this property: somebody asked, the scenario expects it to fail, or it is the default for these rules. */
   propertyBecause: "asked" | "expected" | "usual";
   /** The invariants that the answer says nothing about. */
   notAsked: Invariant[];
@@ -268,7 +269,8 @@ export interface CheckResult {
   verdict: "holds" | "violated" | "reachable" | "unreachable" | "incomplete";
   /**
    * Why it proves nothing that the property holds (only one value is proposed, a broken rule cannot break
-   * it or needs more ballots, …), or null. What holds and proves nothing is no answer.
+   * it or needs more ballots, the property does not apply to the protocol, the model leaves out a fault or a
+   * violation of the scenario), or null. A check has passed only if `verdict` is "holds" and this is null.
    */
   vacuous: string | null;
   /** The property, or the invariant that is violated; `reach` if a state was looked for. */
@@ -456,7 +458,7 @@ export interface Scenario {
     | { at: number }
     | { on: "chosen" | "adopted" | "learned" | "violation" }
   ))[];
-  /** What is to come out; null is none. */
+  /** What is to come out; null is none. For Multi-Paxos, a `chosen` or `learned` value refers to slot 1. */
   expect?: { chosen?: string | null; learned?: string | null; violation?: Invariant | null };
   /** When the run ends, in milliseconds; 60,000 unless given. */
   until?: number;

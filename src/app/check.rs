@@ -76,8 +76,12 @@ pub fn Check(props: &CheckProps) -> Html {
         Status::Running(covered) => progress(covered),
         Status::Ended(ending) => result(ending, page, dispatch, &wider),
     };
+    let status = match &*course {
+        Status::Ended(ending) if ending.contradiction(page).is_some() => "vacuous".into(),
+        other => other.name(),
+    };
     html! {
-        <section class="checker" aria-labelledby="check-title" data-check={course.name()}>
+        <section class="checker" aria-labelledby="check-title" data-check={status}>
             <header>
                 <h2 id="check-title" ref={title} tabindex="-1">{ "Check every schedule" }</h2>
                 <button type="button" class="icon" aria-label="Close the check" onclick={onclose}>{ "×" }</button>

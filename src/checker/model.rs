@@ -200,9 +200,9 @@ pub enum ModelError {
     NoSuchRule(NoSuchRule),
     /// It is said how often acceptors may forget, and no storage is broken.
     NobodyForgets,
-    /// Quorums that cannot be, as they are written.
+    /// Quorums, or another setting, that the model cannot represent.
     Quorums {
-        /// The field, which is also the option of the command line.
+        /// The command-line option, or the field of the scenario file.
         field: &'static str,
         /// Why.
         why: String,
@@ -235,11 +235,12 @@ impl ModelError {
     /// Whether the sentence begins with the option that is wrong.
     pub fn names_an_option(&self) -> bool {
         match self {
+            // These two are fields of the scenario file.
+            ModelError::Quorums { field, .. } => !matches!(*field, "quorum" | "processes"),
             ModelError::OutOfRange { .. }
             | ModelError::Given { .. }
             | ModelError::NoBallots { .. }
             | ModelError::NobodyForgets
-            | ModelError::Quorums { .. }
             | ModelError::Reach { .. }
             | ModelError::Fair { .. }
             | ModelError::NoSuchAcceptor { .. } => true,

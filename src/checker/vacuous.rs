@@ -7,7 +7,7 @@
 
 use std::fmt;
 
-use crate::protocol::{Invariant, Mutation};
+use crate::protocol::{Invariant, Mutation, Mutations, ProtocolName};
 
 use super::model::{Model, Property};
 
@@ -24,7 +24,7 @@ pub enum Vacuous {
     Validity,
     /// Learners of the model know what is chosen.
     Learners,
-    /// A variant does without it.
+    /// The invariant does not apply: a variant does without it, or only Multi-Paxos has it.
     Replaced(Invariant),
     /// The protocol has no ballots, and the property is about them.
     NoBallots(Property),
@@ -54,6 +54,13 @@ impl fmt::Display for Vacuous {
             Vacuous::Learners => f.write_str(
                 "in the model learners know what is chosen unless learner-adds-ballots is broken",
             ),
+            Vacuous::Replaced(invariant) if needs_log(invariant) => {
+                let name = invariant.name();
+                write!(
+                    f,
+                    "{name} applies only to multi-paxos, so it is not checked"
+                )
+            }
             Vacuous::Replaced(invariant) => {
                 let name = invariant.name();
                 write!(
@@ -94,6 +101,16 @@ impl fmt::Display for Vacuous {
     }
 }
 
+/// A variant is meant to keep the property, as Paxos itself is. So is one that only harms progress.
+fn harms(rule: &Mutation) -> bool {
+    !rule.is_variant() && *rule != Mutation::FirstVoteOnly
+}
+
+/// Whether only a replicated log has this invariant.
+fn needs_log(invariant: Invariant) -> bool {
+    !ProtocolName::Paxos.invariants().contains(invariant)
+}
+
 /// What it takes for a broken rule to break an invariant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Takes {
@@ -113,7 +130,7 @@ impl Model {
             return None;
         }
         if let Property::One(invariant) = self.property
-            && self.mutations.replaced().contains(invariant)
+            && (needs_log(invariant) || self.mutations.replaced().contains(invariant))
         {
             return Some(Vacuous::Replaced(invariant));
         }
@@ -121,6 +138,17 @@ impl Model {
             true => self.too_small().or_else(|| self.harmless()),
             false => self.without_ballots(),
         }
+    }
+
+    /// A broken rule that a passing safety check has failed to expose. This covers what the table below does not:
+    /// quorum sets, and rules that mask each other.
+    pub(crate) fn unsafe_rule(&self) -> Option<Mutation> {
+        let is_safety = matches!(self.property, Property::One(_) | Property::All);
+        self.mutations.iter().find(|rule| {
+            // Surviving a limited number of amnesia crashes is a meaningful result.
+            let limited = self.forgets.is_some() && !Mutations::of([*rule]).amnesia().is_none();
+            is_safety && harms(rule) && !limited
+        })
     }
 
     /// The same of a protocol that has only votes: to forget one harms agreement, whatever the sizes.
@@ -195,8 +223,6 @@ impl Model {
         if !self.promise_sets.is_empty() || !self.vote_sets.is_empty() {
             return None;
         }
-        // A variant is meant to keep the property, as Paxos itself is. So is one that only harms progress.
-        let harms = |rule: &Mutation| !rule.is_variant() && *rule != Mutation::FirstVoteOnly;
         let broken: Vec<_> = self
             .mutations
             .iter()
@@ -412,7 +438,6 @@ impl Model {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::Mutations;
 
     #[test]
     fn some_mistakes_take_more_ballots_to_show() {

@@ -29,7 +29,7 @@ impl tla::Module {
             name: format!("{}{ending}", self.name),
             media_type: "text/plain",
             text,
-            note: None,
+            note: self.warning.clone().filter(|_| ending == ".tla"),
         };
         files.map(file).into()
     }

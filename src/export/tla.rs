@@ -7,7 +7,7 @@
 
 use std::fmt::Write as _;
 
-use crate::checker::{Model, ModelError, ModelNames, Property, Sets};
+use crate::checker::{Model, ModelError, ModelNames, Property, Sets, Vacuous};
 use crate::protocol::{Invariant, Mutation};
 use crate::question::Question;
 
@@ -26,9 +26,23 @@ use module::{head_of_cfg, set, strings};
 
 pub fn write(played: &Played, question: &Question) -> Result<Module, ModelError> {
     let (model, cast) = question.model(Some(played.scenario()))?;
+    // A single acceptor is the cluster as it is, not a limit of the model.
+    let vacuous = model
+        .vacuous()
+        .filter(|why| *why != Vacuous::OneAcceptor)
+        .map(|why| why.to_string());
+    if let Some(Property::One(invariant)) = question.property
+        && definition(invariant).is_none()
+    {
+        let why = format!("{} applies only to multi-paxos", invariant.name());
+        return Err(ModelError::Quorums {
+            field: "property",
+            why,
+        });
+    }
     let name = Module::name_of(&played.scenario().id);
     let cfg = cfg(&name, &model);
-    Ok(Module::of(name, &module(&model, &cast), cfg))
+    Ok(Module::of(name, &module(&model, &cast), cfg, vacuous))
 }
 
 /// The invariants with their names in the module. Those with a `true` speak of a step, and are

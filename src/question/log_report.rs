@@ -6,6 +6,7 @@ use crate::protocol::{Invariant, ProtocolName};
 use crate::scenario::Scenario;
 
 use super::about::{AboutScenario, because, listed, texts};
+use super::coverage::no_effect;
 use super::report::more_room;
 use super::{About, AboutBallot, LogQuestion, PosedLog, Report, Step};
 
@@ -26,6 +27,8 @@ impl<'a> Report<'a> {
             }
             Verdict::Incomplete(stop) => ("incomplete", Some(stop.name()), None),
         };
+        let masked = || Some(no_effect(model.threat_to(model.property)?, about.property));
+        let vacuous = model.vacuous().or_else(|| about.warning()).or_else(masked);
         Self {
             verdict,
             property: model.property.name(),
@@ -45,7 +48,7 @@ impl<'a> Report<'a> {
             stuck: None,
             limit,
             symmetry: model.symmetry.name(),
-            vacuous: model.vacuous().filter(|_| verdict == "holds"),
+            vacuous: vacuous.filter(|_| verdict == "holds"),
             advice: match outcome.verdict {
                 Verdict::Incomplete(stop) => advice(model, stop),
                 _ => Vec::new(),
@@ -69,6 +72,14 @@ impl About {
         let watched = ProtocolName::MultiPaxos.invariants().iter();
         let more = model.takes_more().map(|(_, ballots, _)| ballots);
         let quoted = commands.iter().map(|command| format!("“{command}”"));
+        let not_asked: Vec<_> = watched
+            .map(Invariant::name)
+            .filter(|name| *name != property)
+            .collect();
+        let not_checked = format!("not checked: {}", not_asked.join(", "));
+        // A scenario may expect a violation that Multi-Paxos has no property for.
+        let expecting =
+            scenario.filter(|its| its.expected_violation().map(Invariant::name) == Some(property));
         Self {
             scenario: scenario.map(AboutScenario::of),
             protocol: ProtocolName::MultiPaxos.name(),
@@ -84,11 +95,8 @@ impl About {
             variants: Vec::new(),
             property,
             reach: None,
-            property_because: because(question.property.is_some(), scenario),
-            not_asked: watched
-                .map(Invariant::name)
-                .filter(|name| *name != property)
-                .collect(),
+            property_because: because(question.property.is_some(), expecting),
+            not_asked,
             symmetry: model.symmetry.name(),
             proposals: (0..)
                 .zip(&leaders)
@@ -110,6 +118,7 @@ impl About {
                 format!("commands: {}", listed("and", quoted.collect())),
                 format!("style {}: {}", model.style.name(), model.style.meaning()),
                 format!("property {property}: {}", meaning(model.property)),
+                not_checked,
             ],
             proposers: leaders,
             value_names: commands,

@@ -5,6 +5,7 @@
 
 mod about;
 mod counterexample;
+mod coverage;
 mod describe;
 mod duel;
 mod evidence;

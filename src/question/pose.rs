@@ -35,7 +35,16 @@ impl Question {
     #[cold]
     pub fn pose(&self, scenario: Option<&Scenario>) -> Result<Posed, ModelError> {
         let (model, names, proposals) = self.answered_by(scenario)?;
-        let about = About::of(self, scenario, &model, &names, &proposals);
+        let mut about = About::of(self, scenario, &model, &names, &proposals);
+        if let Some(scenario) = scenario {
+            let (own, _) = scenario.model_of(&proposals);
+            let same_cluster = (own.phase1, own.phase2) == (model.phase1, model.phase2)
+                && own.promise_sets == model.promise_sets
+                && own.vote_sets == model.vote_sets
+                && own.mutations == model.mutations
+                && model.forgets.is_none();
+            about.compare_with(scenario, same_cluster);
+        }
         Ok(Posed {
             model,
             names,

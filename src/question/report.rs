@@ -7,6 +7,7 @@ use crate::checker::{Action, ModelNames, Outcome, Progress, Property, Stop, Symm
 use crate::protocol::Mutation;
 
 use super::about::About;
+use super::coverage::no_effect;
 use super::pose::Posed;
 
 /// The result of a check: one JSON object of the command line, or of the JavaScript module.
@@ -108,7 +109,11 @@ impl<'a> Report<'a> {
         match &outcome.verdict {
             Verdict::Holds if model.property == Property::Reach => report.verdict = "unreachable",
             // Only what holds can hold for no reason; a counterexample speaks for itself.
-            Verdict::Holds => report.vacuous = model.vacuous().map(|why| why.to_string()),
+            Verdict::Holds => {
+                let known = model.vacuous().map(|why| why.to_string());
+                let masked = || Some(no_effect(model.unsafe_rule()?.name(), about.property));
+                report.vacuous = known.or_else(|| about.warning()).or_else(masked);
+            }
             Verdict::Violated { invariant, trace } => {
                 report.verdict = "violated";
                 report.property = invariant.name();

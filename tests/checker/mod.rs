@@ -5,6 +5,7 @@ mod asked;
 mod built_in;
 mod comfort;
 mod counts;
+mod coverage;
 mod logs;
 mod parts;
 mod replays;

@@ -190,7 +190,7 @@ fn paxos_with_two_values_two_ballots_and_several_acceptors_says_something() {
         let always = [Invariant::Validity, Invariant::LearnedImpliesChosen];
         assert_eq!(
             model.vacuous().is_some(),
-            always.contains(&invariant),
+            always.contains(&invariant) || !model.protocol.invariants().contains(invariant),
             "{invariant:?}"
         );
     }

@@ -11,6 +11,7 @@ mod run;
 mod seeds;
 mod shells;
 mod terminal;
+mod verdicts;
 
 use std::io::Write as _;
 use std::process::{Command, Output, Stdio};

@@ -58,11 +58,10 @@ fn tries(scenario: &Scenario, bounds: &Bounds, acceptors: usize) -> String {
             slots: bounds.slots,
             ..LogQuestion::default()
         };
-        let posed = question.pose(Some(scenario));
-        return posed.map_or_else(
+        return question.model(Some(scenario)).map_or_else(
             |why| format!(" {why}."),
-            |posed| {
-                let (ballots, slots) = (posed.model.ballots, posed.model.slots);
+            |model| {
+                let (ballots, slots) = (model.ballots, model.slots);
                 format!(" Tries up to {ballots} ballots and {slots} slots.")
             },
         );

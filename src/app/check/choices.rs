@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::app::choice::Choice;
 use crate::protocol::single::Invariant;
 use crate::protocol::{ProtocolName, multi};
+use crate::question::LogQuestion;
 use crate::scenario::Scenario;
 
 use super::worker::Bounds;
@@ -62,8 +63,11 @@ fn properties(scenario: &Scenario, is_log: bool) -> Vec<(&'static str, &'static 
     let expected = scenario.expected_violation().unwrap_or(usual);
     let mut properties = vec![("", expected.name())];
     if is_log {
+        let model = LogQuestion::default().model(Some(scenario));
+        let default = model.map_or(expected.name(), |model| model.property.name());
+        properties[0].1 = default;
         let all = multi::Property::ALL.map(multi::Property::name).into_iter();
-        let others = all.filter(|name| *name != expected.name());
+        let others = all.filter(|name| *name != default);
         properties.extend(others.map(|name| (name, name)));
         return properties;
     }

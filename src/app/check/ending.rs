@@ -130,6 +130,18 @@ impl Ending {
         }
     }
 
+    /// An invariant that the run on the stage violates although this result calls it safe. The checker does not see
+    /// manual deliveries, or anything that the user did after the check.
+    pub(super) fn contradiction(&self, page: &Page) -> Option<&'static str> {
+        let session = page.session.borrow();
+        let invariants = session.run().cluster().invariants();
+        let mut violated =
+            invariants.filter_map(|(invariant, failure)| failure.map(|_| invariant.name()));
+        let found =
+            violated.find(|name| ["agreement", "all", name].contains(&self.property.as_str()));
+        found.filter(|_| self.name() == "holds")
+    }
+
     /// How much every schedule was tried of.
     fn bounds(&self) -> String {
         let count = grouped(self.ballots);
@@ -229,7 +241,7 @@ pub(super) fn result(
     let changed = !known.any(|known| known.is_like(&shown));
     html! {
         <>
-            { verdict(ending) }
+            { verdict(ending, ending.contradiction(page)) }
             if !ending.stuck.is_empty() {
                 <p class="verdict bad">
                     { format!("✗ It can get stuck: after {} steps nothing is chosen, and nothing more can happen.", ending.stuck.len()) }
@@ -248,14 +260,16 @@ pub(super) fn result(
     }
 }
 
-fn verdict(ending: &Ending) -> Html {
+fn verdict(ending: &Ending, contradiction: Option<&str>) -> Html {
+    let missed = contradiction.map(|name| {
+        format!("the run on the stage violates {name}, and this check did not cover that run")
+    });
+    if let Some(why) = missed.as_ref().or(ending.vacuous.as_ref()) {
+        return html! { <p class="verdict">{ format!("Holds, but that proves nothing: {why}.") }</p> };
+    }
     let covered = &ending.covered;
     let states = grouped(covered.distinct);
     match ending.name().as_str() {
-        "vacuous" => {
-            let why = ending.vacuous.as_deref().unwrap_or_default();
-            html! { <p class="verdict">{ format!("Holds, but that proves nothing: {why}.") }</p> }
-        }
         "holds" => {
             let what = match ending.property.as_str() {
                 "agreement" | "all" => "Safe".into(),

@@ -51,7 +51,8 @@ Only for tla, as for `paxos check`:
       --break <rule>      without this rule of Paxos; may be given more than once
       --variant <name>    with this rule kept in another way; may be given more than once
       --property <name>   what is to hold (agreement, or what the scenario expects to
-                          fail); `all` is every invariant
+                          fail); `all` is every invariant. For multi-paxos, a broken rule selects
+                          the property it threatens
       --reach <state>     a state that TLC is to find, as in A=1:x, B=-; or an event
       --fair <who>        for the property decides: who goes on as long as there is something to do;
                           may be given more than once

@@ -7,6 +7,7 @@ mod execution;
 mod leader;
 mod model;
 mod state;
+mod vacuous;
 
 use crate::protocol::InvariantSet;
 use crate::protocol::multi::{Mutation, Property, Style};

@@ -3,7 +3,6 @@
 use crate::protocol::multi::{Mutation, Mutations, Property, Style};
 
 use super::super::model::{ModelError, Symmetry, bits_for, in_range};
-use super::super::vacuous::Vacuous;
 use super::super::wanted::Fair;
 
 /// The most acceptors, commands, slots and ballots of a log that is checked.
@@ -94,28 +93,6 @@ impl LogModel {
             }
             _ => Ok(()),
         }
-    }
-
-    /// Why it would say nothing if the property held: a sentence without its capital and its full stop.
-    pub fn vacuous(&self) -> Option<String> {
-        let short = self.takes_more().map(|(mutation, ballots, slots)| {
-            let what = match ballots > self.ballots {
-                true => format!("{ballots} ballots"),
-                false => format!("{slots} slots"),
-            };
-            format!("{} needs {what} to do harm", mutation.name())
-        });
-        let one_ballot = self.property == Property::Agreement && self.ballots == 1;
-        short.or_else(|| one_ballot.then(|| Vacuous::OneBallot.to_string()))
-    }
-
-    /// A broken rule that can do no harm within these bounds, and how many ballots and slots it takes.
-    pub fn takes_more(&self) -> Option<(Mutation, u32, u32)> {
-        self.mutations.iter().find_map(|mutation| {
-            let (property, ballots, slots) = mutation.breaks()?;
-            let short = ballots > self.ballots || slots > self.slots;
-            (property == self.property && short).then_some((mutation, ballots, slots))
-        })
     }
 
     /// Whether a leader takes one quorum's promises for all slots.

@@ -37,7 +37,8 @@ pub fn write(played: &Played, question: &LogQuestion) -> Result<Module, ModelErr
     let values: Vec<Arc<str>> = values.take(1 + posed.model.commands as usize).collect();
     let cfg = cfg(&name, posed.model.property);
     let says = module(&posed.model, &acceptors, &values);
-    Ok(Module::of(name, &says, cfg))
+    let vacuous = scenario.unmodeled_fault().or_else(|| posed.model.vacuous());
+    Ok(Module::of(name, &says, cfg, vacuous))
 }
 
 /// The name of a property in the module.

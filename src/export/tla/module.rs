@@ -11,17 +11,25 @@ pub struct Module {
     pub name: String,
     pub module: String,
     pub cfg: String,
+    /// Why a passing TLC run would prove nothing.
+    pub warning: Option<String>,
 }
 
 impl Module {
     /// The files for what a module says, without its first line and its last.
-    pub(super) fn of(name: String, says: &str, cfg: String) -> Self {
+    pub(super) fn of(name: String, says: &str, mut cfg: String, vacuous: Option<String>) -> Self {
+        let warning =
+            vacuous.map(|why| format!("if TLC finds no error, that proves nothing: {why}"));
+        if let Some(warning) = &warning {
+            let _ = writeln!(cfg, "\\* Warning: {warning}.");
+        }
         let (dashes, end) = ("-".repeat(24), "=".repeat(64));
         let module = format!("{dashes} MODULE {name} {dashes}\n{says}{end}\n");
         Self {
             // Where nothing had to be said.
             module: module.replace("\n\n\n", "\n\n"),
             cfg,
+            warning,
             name,
         }
     }

@@ -144,7 +144,7 @@ named_enum! {
         AckWhenChosen = Row {
             name: "ack-when-chosen",
             meaning: "A leader answers the client when the command is chosen, though slots below it may be open. \
-                      Alone that does no harm.",
+                      That can reorder commands.",
             breaks: None,
             source: "Paxos Made Moderately Complex, perform",
         },

@@ -1,7 +1,7 @@
 //! What `paxos check --help` says.
 
 use paxos_playground::checker::Property;
-use paxos_playground::protocol::{Invariant, Mutation, multi};
+use paxos_playground::protocol::{Mutation, ProtocolName, multi};
 use paxos_playground::question::EVENTS;
 
 /// The name of the protocol of logs.
@@ -43,7 +43,7 @@ Options:
       --forgets <who>:<n> if a rule of storage is broken, only this acceptor may forget, at most n
                           times (all, any number of times); may be given more than once
       --property <name>   what is to hold (agreement, or what the file expects to fail); `all` is
-                          every invariant
+                          every invariant. For multi-paxos, a broken rule selects the property it threatens
       --reach <state>     look for this state of the acceptors, or for one of the events below, and
                           print the shortest way there: A=1:x (A's vote is x, in ballot 1), A=- (it
                           has none), A^2 (it has promised ballot 2), chosen=x, chosen=-; several with
@@ -70,7 +70,8 @@ Exit status:
   0    the property holds in every schedule within these bounds; or the state is reachable
   1    it does not, and the shortest way to break it is printed; or the state is unreachable
   2    bad input
-  3    no answer: a limit was reached first, or the check proves nothing
+  3    no answer: a limit was reached first, or the check proves nothing, for example because the
+       model leaves out a fault of the scenario or the property does not apply to the protocol
 
 ";
 
@@ -78,7 +79,7 @@ pub fn help() -> String {
     let line = |its: Mutation| format!("  {:<26}{}\n", its.name(), its.meaning());
     let rules: String = Mutation::broken_rules().map(line).collect();
     let variants: String = Mutation::variants().map(line).collect();
-    let invariants = Invariant::ALL.into_iter();
+    let invariants = ProtocolName::Paxos.invariants().iter();
     let invariants = invariants.map(|known| format!("  {:<26}{}\n", known.name(), known.meaning()));
     let invariants: String = invariants.collect();
     let decides = "a value is chosen in the end, if those go on that --fair names";

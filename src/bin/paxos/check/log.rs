@@ -167,6 +167,14 @@ fn words(report: &Report) -> String {
     for broken in &about.broken {
         text += &format!("broken rule: {broken}\n");
     }
+    // The lines above already cover the sentences that come before the property.
+    for says in about
+        .says
+        .iter()
+        .skip_while(|says| !says.starts_with("property "))
+    {
+        text += &format!("{says}\n");
+    }
     let property = report.property;
     text += &match (report.verdict, report.steps, &report.vacuous) {
         ("holds", _, Some(why)) => format!("holds, but that proves nothing: {why}\n"),

@@ -207,12 +207,13 @@ fn a_log_that_keeps_its_rules_is_safe_within_the_bounds_that_are_chosen() {
         page.open("?scenario=log-gap").await;
         page.press("Check every schedule").await;
         page.choose("Slots", 1).await;
-        page.choose("Property", 2).await;
+        page.choose("Property", 1).await;
         page.press("Check").await;
         let panel = "return document.querySelector('.checker').innerText";
         page.wait_until("all schedules are tried", async |page| {
             let says: String = page.ask(panel).await;
-            says.contains("✓ exactly-once holds") && says.contains("up to 2 ballots and 1 slot.")
+            says.contains("✓ prefix-consistency holds")
+                && says.contains("up to 2 ballots and 1 slot.")
         })
         .await;
     });

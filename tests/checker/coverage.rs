@@ -1,0 +1,236 @@
+//! A check never reports success for something that it did not check.
+
+use paxos_playground::base::Amnesia;
+use paxos_playground::checker::{Limits, Property, Symmetry, check};
+use paxos_playground::protocol::{Invariant, Mutation, Mutations, ProtocolName, multi};
+use paxos_playground::question::{LogQuestion, Question, Report};
+use paxos_playground::scenario::{BUILT_IN, Expect, Scenario, built_in};
+use paxos_playground::simulation::{Cluster, Command};
+
+use crate::support::nemesis::Nemesis;
+
+#[derive(Debug, PartialEq)]
+enum Ending {
+    /// Exit status 0, with the description of the model.
+    Passed(String),
+    Vacuous(String),
+    Violated(&'static str),
+    Incomplete,
+    Refused,
+}
+use Ending::*;
+
+fn ending(report: Report) -> Ending {
+    match (report.verdict, report.vacuous) {
+        ("holds", None) => Passed(report.about.says.join("\n")),
+        ("holds", Some(why)) => Vacuous(why),
+        ("violated", _) => Violated(report.property),
+        _ => Incomplete,
+    }
+}
+
+fn limits(states: u64) -> Limits {
+    Limits {
+        states,
+        ..Limits::default()
+    }
+}
+
+fn ask(question: &Question, scenario: Option<&Scenario>, states: u64) -> Ending {
+    question.pose(scenario).map_or(Refused, |posed| {
+        let outcome = check(&posed.model, limits(states));
+        outcome.map_or(Refused, |outcome| ending(Report::of(&posed, &outcome, 0.0)))
+    })
+}
+
+fn ask_log(question: &LogQuestion, scenario: Option<&Scenario>, states: u64) -> Ending {
+    question.pose(scenario).map_or(Refused, |posed| {
+        let outcome = check(&posed.model, limits(states));
+        outcome.map_or(Refused, |outcome| {
+            ending(Report::of_log(&posed, &outcome, 0.0))
+        })
+    })
+}
+
+/// Checks a scenario of any protocol, for its default property if `property` is empty.
+fn checked(scenario: &Scenario, property: &str, ballots: Option<u32>) -> Ending {
+    const STATES: u64 = 10_000;
+    if scenario.setup.protocol == ProtocolName::MultiPaxos {
+        let property = multi::Property::named(property);
+        let question = LogQuestion {
+            property,
+            ballots,
+            ..LogQuestion::default()
+        };
+        return ask_log(&question, Some(scenario), STATES);
+    }
+    let property = Property::named(property);
+    let question = Question {
+        property,
+        ballots,
+        ..Question::default()
+    };
+    ask(&question, Some(scenario), STATES)
+}
+
+fn two_acceptors(protocol: ProtocolName) -> Scenario {
+    let mut setup = Nemesis::setup(0, 2, 2, 1);
+    setup.protocol = protocol;
+    Scenario::new(setup, Vec::new())
+}
+
+#[test]
+fn no_single_decree_check_passes_with_an_unsafe_rule_or_a_foreign_property() {
+    for protocol in [ProtocolName::Paxos, ProtocolName::FirstVote] {
+        let scenario = two_acceptors(protocol);
+        let properties = Invariant::ALL
+            .map(Property::One)
+            .into_iter()
+            .chain([Property::All]);
+        for property in properties {
+            for rule in Mutation::ALL.map(Some).into_iter().chain([None]) {
+                for sets in [None, Some("A1,A2".to_owned())] {
+                    let mut question = Question {
+                        mutations: rule.into_iter().collect(),
+                        property: Some(property),
+                        ..Question::default()
+                    };
+                    question.quorums.phase2 = sets;
+                    let found = ask(&question, Some(&scenario), 20_000);
+                    let safe =
+                        rule.is_none_or(|its| its.is_variant() || its == Mutation::FirstVoteOnly);
+                    let applies = protocol.invariants().iter().any(|one| property.asks(one));
+                    assert_ne!(found, Incomplete, "{protocol:?} {question:?}");
+                    assert!(
+                        !matches!(found, Passed(_)) || safe && applies,
+                        "{protocol:?} {question:?}"
+                    );
+                }
+            }
+        }
+        assert!(matches!(checked(&scenario, "", None), Passed(_)));
+    }
+}
+
+#[test]
+fn a_multi_paxos_check_passes_only_without_unsafe_rules() {
+    for rule in multi::Mutation::ALL.map(Some).into_iter().chain([None]) {
+        for property in multi::Property::ALL {
+            let question = LogQuestion {
+                acceptors: Some(1),
+                mutations: multi::Mutations::of(rule),
+                property: Some(property),
+                symmetry: Symmetry::named("both"),
+                ..LogQuestion::default()
+            };
+            let found = ask_log(&question, None, 100_000);
+            let safe = rule.is_none_or(|rule| rule == multi::Mutation::GapGetsCommand);
+            assert_ne!(found, Incomplete, "{rule:?} {property:?}");
+            match found {
+                Passed(_) => assert!(safe, "{rule:?} {property:?}"),
+                _ => assert!(rule.is_some(), "{property:?}: {found:?}"),
+            }
+        }
+    }
+}
+
+#[test]
+fn a_broken_rule_selects_the_property_that_it_threatens() {
+    for rule in multi::Mutation::ALL {
+        let Some((property, ..)) = rule.breaks() else {
+            continue;
+        };
+        let mut scenario = two_acceptors(ProtocolName::MultiPaxos);
+        scenario.setup.log_mutations = multi::Mutations::of([rule]);
+        let model = LogQuestion::default().model(Some(&scenario)).unwrap();
+        assert_eq!((model.property, model.vacuous()), (property, None));
+    }
+}
+
+#[test]
+fn an_early_answer_alone_reorders_commands_with_three_ballots() {
+    let scenario = Scenario::parse(include_str!("early-answer-alone.json")).unwrap();
+    let cluster = scenario.play(|_, _| {}).unwrap();
+    assert!(cluster.failure(Invariant::RealTimeOrder).is_some());
+    let model = LogQuestion::default().model(Some(&scenario)).unwrap();
+    assert_eq!(
+        model.vacuous().unwrap(),
+        "ack-when-chosen needs 3 ballots to do harm"
+    );
+}
+
+/// Asserts that no check hides a violation of the scenario's run. Returns whether there was one, and the default check
+/// ran to its end.
+fn assert_violations_are_named(scenario: &Scenario) -> bool {
+    let cluster = scenario.play(|_, _| {}).unwrap();
+    let Some((violated, _)) = cluster.invariants().find(|(_, failure)| failure.is_some()) else {
+        return false;
+    };
+    let name = violated.name();
+    let found = [("", None), ("", Some(1)), (name, Some(2))]
+        .map(|(property, ballots)| checked(scenario, property, ballots));
+    assert!(
+        !found.iter().any(|its| matches!(its, Passed(_))),
+        "{found:?}\n{}",
+        scenario.to_json()
+    );
+    if let Passed(says) = checked(scenario, "decides", None) {
+        assert!(says.contains(&format!("run violates {name}")), "{says}");
+    }
+    matches!(found[0], Violated(_) | Vacuous(_))
+}
+
+#[test]
+fn no_check_hides_a_violation_in_the_library() {
+    let mut decided = 0;
+    for (id, _) in BUILT_IN {
+        let mut scenario = built_in(id).unwrap();
+        // The check must not depend on being told what fails.
+        scenario.expect = Expect::default();
+        decided += usize::from(assert_violations_are_named(&scenario));
+    }
+    assert!(decided >= 10, "{decided}");
+}
+
+/// A small cluster with random quorums, up to two changed rules, and random faults including amnesia.
+fn random_scenario(protocol: ProtocolName, seed: u64) -> Scenario {
+    let mut nemesis = Nemesis::new(seed);
+    let mut setup = two_acceptors(protocol).setup;
+    setup.seed = seed;
+    setup.phase1 = Some(nemesis.between(1, 2) as u16);
+    setup.phase2 = Some(nemesis.between(1, 2) as u16);
+    let picks: Vec<usize> = (0..seed % 3)
+        .map(|_| nemesis.between(0, 9_999) as usize)
+        .collect();
+    if protocol == ProtocolName::MultiPaxos {
+        let all = multi::Mutation::ALL;
+        setup.log_mutations = multi::Mutations::of(picks.iter().map(|n| all[n % all.len()]));
+    } else {
+        let rules = picks.iter().map(|n| Mutation::ALL[n % Mutation::ALL.len()]);
+        setup.mutations = Mutations::of(rules.filter(|rule| protocol.has_rule_of(*rule)));
+    }
+    let lost = [Amnesia::NONE, Amnesia::ALL, Amnesia::PROMISE, Amnesia::VOTE][seed as usize % 4];
+    let mut cluster = Cluster::new(&setup).unwrap();
+    let mut script = Vec::new();
+    for _ in 0..60 {
+        let (at, mut command) = nemesis.inject(100, &mut cluster, &mut Vec::new());
+        if let Command::Crash { amnesia, .. } = &mut command {
+            *amnesia = lost;
+        }
+        script.push((at, command));
+    }
+    Scenario {
+        until: cluster.now(),
+        ..Scenario::new(setup, script)
+    }
+}
+
+#[test]
+fn no_check_hides_a_violation_in_a_random_scenario() {
+    for protocol in ProtocolName::ALL {
+        let decided = (0..200)
+            .filter(|seed| assert_violations_are_named(&random_scenario(protocol, *seed)))
+            .count();
+        assert!(decided >= 10, "{protocol:?}: {decided}");
+    }
+}
