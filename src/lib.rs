@@ -31,11 +31,14 @@ pub mod base;
 pub mod checker;
 pub mod clients;
 pub mod compare;
+mod compat;
 pub mod conform;
 mod decimal;
 pub mod export;
 pub mod goals;
 pub mod history;
+#[doc(hidden)]
+pub mod nemesis;
 pub mod prediction;
 pub mod protocol;
 pub mod question;
@@ -47,10 +50,9 @@ pub mod simulation;
 pub mod state;
 pub mod view;
 
-// The nemesis of the tests in `tests/`, for unit tests too: it names this crate as they do.
-#[cfg(test)]
-extern crate self as paxos_playground;
-#[cfg(test)]
-#[path = "../tests/support/nemesis.rs"]
-#[allow(dead_code)]
-mod nemesis;
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub use compat::paths::app;
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use compat::paths::cluster;

@@ -74,6 +74,9 @@ pub use search::{Limits, Outcome, Progress, Search, Stop, Verdict};
 pub use vacuous::Vacuous;
 pub use wanted::{Fair, Term, Wanted};
 
+#[doc(hidden)]
+pub use crate::compat::paths::checker::*;
+
 #[cfg(not(target_arch = "wasm32"))]
 use begin::ManyThreads;
 use begin::{OnePart, OneThread, TheLead};

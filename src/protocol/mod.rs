@@ -26,9 +26,7 @@ mod tally;
 
 use std::fmt::Debug;
 
-use crate::base::{
-    Amnesia, Ballot, Durable, Phrase, ProcessId, ProcessSet, Roles, Token, Value, Vocabulary, Vote,
-};
+use crate::base::{Durable, Phrase, Roles, Token, Vocabulary};
 
 pub use any::{Any, AnyConfig, AnyMessage, AnyNode, AnyObserver, AnyStep};
 pub use invariants::{Invariant, InvariantSet};
@@ -41,7 +39,14 @@ pub use parameters::{Parameters, PrepareTo};
 pub use summary::{Attempt, Milestone, StepSummary};
 pub use tally::{Tally, ballot_of};
 
-use single::Learner;
+#[doc(hidden)]
+pub use crate::compat::paths::protocol::*;
+
+// These are deprecated paths too. This file needs them, and a private import would shadow the glob above.
+#[doc(hidden)]
+pub use crate::base::{Amnesia, Ballot, ProcessId, ProcessSet, Value, Vote};
+#[doc(hidden)]
+pub use single::Learner;
 
 /// A protocol by which processes agree on a value.
 pub trait Protocol: Clone + Debug + PartialEq + Eq {

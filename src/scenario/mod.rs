@@ -56,6 +56,9 @@ pub use played::Played;
 pub(crate) use quorums::read as read_quorum;
 pub use story::{Expect, Expected, Missed, Note, Occasion, Subject, When};
 
+#[doc(hidden)]
+pub use crate::compat::paths::scenario::*;
+
 /// A scenario that was read and found sound.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {

@@ -103,7 +103,7 @@ impl Played {
     }
 
     /// The same, with a scenario that expects what has come out.
-    pub(crate) fn expected(mut self) -> Self {
+    pub fn expected(mut self) -> Self {
         let chosen = self.cluster.chosen();
         let failed = self.cluster.invariants();
         // What broke first explains the others.

@@ -98,7 +98,7 @@ pub struct Frame {
 }
 
 /// All of the plane.
-const PLANE: (Place, Place) = (
+pub(crate) const PLANE: (Place, Place) = (
     Place { x: 0.0, y: 0.0 },
     Place {
         x: PLANE_WIDTH,
@@ -106,7 +106,7 @@ const PLANE: (Place, Place) = (
     },
 );
 /// However close to each other all processes stand, the stage spans so much of the plane.
-const LEAST_AREA: f64 = 0.5;
+pub(crate) const LEAST_AREA: f64 = 0.5;
 
 /// Room at the edges for shapes and the captions below them.
 const EDGE: Edge = [44.0, 62.0, 92.0, 62.0];

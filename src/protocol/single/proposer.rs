@@ -256,6 +256,12 @@ impl Proposer {
         self.own_value
     }
 
+    #[doc(hidden)]
+    #[deprecated(note = "use `own_value`")]
+    pub fn wish(&self) -> Option<Value> {
+        self.own_value()
+    }
+
     /// The highest round that it has used: the durable part.
     pub fn last_round(&self) -> Option<Round> {
         self.last_round
