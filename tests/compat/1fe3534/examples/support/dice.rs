@@ -1,0 +1,15 @@
+//! The dice of the tests and of what is measured.
+
+/// A small generator, so that every run is the same: SplitMix64.
+pub struct Dice(pub u64);
+
+impl Dice {
+    /// Evenly from 0 to below the limit.
+    pub fn below(&mut self, limit: u64) -> u64 {
+        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mut z = self.0;
+        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        (z ^ (z >> 31)) % limit
+    }
+}

@@ -1,0 +1,51 @@
+//! How fast the core simulates: events a second on one thread, with all faults.
+//!
+//! ```text
+//! cargo run --profile fast --example throughput [EVENTS]
+//! ```
+
+use std::time::Instant;
+
+use paxos_playground::cluster::Storm;
+
+fn main() {
+    let events = std::env::args().nth(1).and_then(|text| text.parse().ok());
+    let events: u64 = events.unwrap_or(3_000_000);
+    println!("5 acceptors, 2 proposers, 1 learner, all faults; one thread");
+    println!(
+        "{:>12}  {:>9}  {:>14}  {:>10}",
+        "events", "monitor", "events/s", "chosen"
+    );
+    for (length, watched) in [
+        (events / 100, true),
+        (events / 10, true),
+        (events, true),
+        (events, false),
+    ] {
+        let mut best: Option<(f64, u64)> = None;
+        for seed in 0..3 {
+            let (happened, seconds, chosen) = several(seed, length, events, watched);
+            let rate = happened as f64 / seconds;
+            if best.is_none_or(|(known, _)| rate > known) {
+                best = Some((rate, chosen));
+            }
+        }
+        let (rate, chosen) = best.unwrap_or_default();
+        let monitor = if watched { "on" } else { "off" };
+        println!("{length:>12}  {monitor:>9}  {rate:>14.0}  {chosen:>10}");
+    }
+}
+
+/// Runs of this length, as many as make up this many events together.
+fn several(seed: u64, length: u64, events: u64, watched: bool) -> (u64, f64, u64) {
+    let begin = Instant::now();
+    let (mut happened, mut chosen) = (0, 0);
+    let mut run = seed * 1_000;
+    while happened < events {
+        let (more, votes) = Storm::sail(run, length, watched);
+        happened += more;
+        chosen += votes;
+        run += 1;
+    }
+    (happened, begin.elapsed().as_secs_f64(), chosen)
+}

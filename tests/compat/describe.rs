@@ -1,0 +1,49 @@
+//! Describes the contents of a run as JSON. The recordings come from this file, compiled against each release.
+
+use paxos_playground::history::{Position, Run};
+use paxos_playground::scenario::{Scenario, built_in};
+use serde_json::{Value, json};
+
+pub fn describe(run: &Run) -> Value {
+    let position = |at: Position| [at.steps, at.time.0];
+    let branches = run.branches().iter().map(|branch| {
+        let mut run = run.clone();
+        run.switch(branch.id()).unwrap();
+        let cursor = position(run.cursor());
+        run.seek(branch.end().time);
+        let commands = run
+            .commands()
+            .map(|(at, command)| (at.time, command.clone()));
+        let script = Scenario::new(run.scenario().setup.clone(), commands.collect());
+        json!({
+            "id": branch.id().0,
+            "name": branch.name(),
+            "parent": branch.parent().map(|id| id.0),
+            "fork": position(branch.fork()),
+            "end": position(branch.end()),
+            "cursor": cursor,
+            "commands": file(&script)["script"],
+            "events": run.events().len(),
+        })
+    });
+    json!({
+        "scenario": without_library_prose(run.scenario()),
+        "branches": branches.collect::<Vec<_>>(),
+        "shown": run.branch().id().0,
+        "cursor": position(run.cursor()),
+    })
+}
+
+pub fn file(scenario: &Scenario) -> Value {
+    serde_json::from_str(&scenario.to_json()).unwrap()
+}
+
+/// The library's prose may be reworded, but text that a user wrote must survive.
+fn without_library_prose(scenario: &Scenario) -> Value {
+    let mut own = file(scenario);
+    let library = built_in(&scenario.id).map_or(Value::Null, |known| file(&known));
+    own.as_object_mut().unwrap().retain(|key, value| {
+        !["title", "summary", "notes"].contains(&key.as_str()) || *value != library[key]
+    });
+    own
+}

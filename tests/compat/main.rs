@@ -1,0 +1,18 @@
+//! Tests the two promises of `docs/upgrading.md`: programs keep working, and stored data opens whole.
+//!
+//! Each release has a folder named after its commit, with inputs and the results that the release produced.
+//! Never regenerate those results from the current code: a failure here means that a user's program or data breaks.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+mod cli;
+mod describe;
+mod fixtures;
+mod matching;
+mod stored;
+mod urls;
+
+#[path = "1fe3534/client.rs"]
+mod client_1fe3534;
+#[path = "3deb79d/client.rs"]
+mod client_3deb79d;

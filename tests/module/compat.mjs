@@ -1,0 +1,88 @@
+// Replays the module calls of each release against the installed package. See docs/upgrading.md.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import test from "node:test";
+
+import * as paxos from "paxos-playground";
+import { check } from "paxos-playground/check";
+
+const fixtures = join(process.env.PAXOS_REPOSITORY, "tests/compat");
+
+/** Added fields pass; removed fields and changed values fail. tests/compat/matching.rs explains the notation. */
+function assertCompatible(recorded, actual, path) {
+  if (recorded === "<string>" || recorded === "<number>") {
+    assert.equal(`<${typeof actual}>`, recorded, `${path} was a ${recorded} and is now ${actual}`);
+  } else if (recorded === null || typeof recorded !== "object") {
+    assert.equal(actual, recorded, `${path} was ${recorded} and is now ${actual}`);
+  } else {
+    assert.ok(actual !== null && typeof actual === "object", `${path} is now ${actual}`);
+    const length = Array.isArray(recorded) ? recorded.length : recorded["<length>"];
+    assertCompatible(length, Array.isArray(actual) ? actual.length : undefined, `${path}.length`);
+    for (const [key, value] of Object.entries(recorded)) {
+      if (key !== "<length>") assertCompatible(value, actual[key], `${path}.${key}`);
+    }
+  }
+}
+
+/** Loads the element's class with just enough of a DOM to define it. */
+async function loadElement() {
+  const registry = new Map();
+  const dom = {
+    customElements: { get: (name) => registry.get(name), define: (name, type) => registry.set(name, type) },
+    document: { scripts: [] },
+    HTMLElement: class {},
+  };
+  Object.assign(globalThis, dom);
+  await import("paxos-playground/embed");
+  for (const name of Object.keys(dom)) delete globalThis[name];
+  return registry.get("paxos-playground");
+}
+
+const Element = await loadElement();
+
+test("only additions and rewording are compatible", () => {
+  const recorded = { at: null, text: "<string>", by: { "<length>": 2, 1: "B" } };
+  const actual = { at: null, text: "reworded", by: ["A", "B"], added: 1 };
+  assertCompatible(recorded, actual, "");
+  for (const change of [{ at: undefined }, { text: 1 }, { by: ["A", "C"] }, { by: ["A", "B", "C"] }]) {
+    assert.throws(() => assertCompatible(recorded, { ...actual, ...change }, ""), assert.AssertionError);
+  }
+});
+
+test("check keeps its own entry point", () => {
+  assert.equal(check, paxos.check);
+});
+
+for (const release of ["1fe3534", "3deb79d"]) {
+  const read = (file) => readFileSync(join(fixtures, release, file), "utf8");
+
+  test(`module calls of ${release} return the same results`, async () => {
+    let cluster;
+    const invoke = (call, args) => {
+      if (call === "check" || call === "conform") return paxos[call](...args);
+      if (call !== "new") return cluster[call](...args);
+      cluster = new paxos.Cluster(...args);
+      return cluster.state();
+    };
+    for (const [index, line] of read("module.jsonl").trim().split("\n").entries()) {
+      const { call, args, expect } = JSON.parse(line);
+      const inputs = args.map((arg) => (arg?.file ? read(arg.file) : arg));
+      const path = `module.jsonl:${index + 1}: ${call}()`;
+      if (expect.throws) {
+        await assert.rejects(async () => invoke(call, inputs), { name: expect.throws }, path);
+      } else {
+        const result = invoke(call, inputs);
+        assert.equal(result instanceof Promise, "resolves" in expect, `${path} changed between sync and async`);
+        assertCompatible(expect, { returns: result, resolves: await result }, path);
+      }
+    }
+  });
+
+  test(`the element keeps the attributes and methods of ${release}`, () => {
+    const { attributes, methods } = JSON.parse(read("element.json"));
+    for (const name of attributes) assert.ok(Element.observedAttributes.includes(name), name);
+    for (const name of methods) assert.equal(typeof Element.prototype[name], "function", name);
+  });
+}
