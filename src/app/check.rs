@@ -14,6 +14,7 @@ use yew::prelude::*;
 
 use crate::protocol::ProtocolName;
 
+use super::layout_effect::use_layout_effect;
 use super::state::{Action, Dispatch, GoalAction, Page};
 use about::about;
 use ask::Questions;
@@ -125,11 +126,12 @@ fn use_verdict_in_view(course: &Status) -> NodeRef {
 #[hook]
 fn use_focus(title: &NodeRef) {
     let title = title.clone();
-    use_effect_with((), move |()| {
+    let focus = move || {
         if let Some(title) = title.cast::<web_sys::HtmlElement>() {
             let _ = title.focus();
         }
-    });
+    };
+    use_layout_effect(true, Box::new(focus));
 }
 
 /// How the search stands, what begins it within some bounds, and what stops it.

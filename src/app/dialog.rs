@@ -5,6 +5,7 @@ use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 use super::dom::has_focus;
+use super::layout_effect::use_layout_effect;
 use super::state::{Action, Dialog, DialogAction, Dispatch, Page};
 
 impl Dialog {
@@ -107,22 +108,25 @@ fn WithButton(props: &WithButtonProps) -> Html {
         .as_ref()
         .map(|label| format!("{}: {label}", dialog.name()));
     let (node, button) = (use_node_ref(), use_node_ref());
+    let was_open = use_mut_ref(|| false);
     {
         let (node, button) = (node.clone(), button.clone());
-        use_effect_with(props.content.is_some(), move |open| {
-            let shown = node.cast::<HtmlDialogElement>().filter(|_| *open);
-            // Opened like this, a dialog keeps the focus, and nothing behind it can be used. The
-            // attribute `open` would do neither.
-            let _ = shown.as_ref().map(|shown| shown.show_modal());
-            move || {
-                let Some(shown) = shown else { return };
-                // The browser may have closed it already.
-                if shown.open() {
-                    shown.close();
-                }
+        let open = props.content.is_some();
+        let show = move || {
+            let was_open = was_open.replace(open);
+            let Some(shown) = node.cast::<HtmlDialogElement>() else {
+                return;
+            };
+            if open {
+                // Opened like this, a dialog keeps the focus, and nothing behind it can be used. The
+                // attribute `open` would do neither.
+                let _ = shown.show_modal();
+            } else if was_open {
+                shown.close();
                 give_back_focus(&button);
             }
-        });
+        };
+        use_layout_effect(open, Box::new(show));
     }
     let send = |action: DialogAction| {
         let dispatch = props.dispatch.clone();
@@ -134,8 +138,16 @@ fn WithButton(props: &WithButtonProps) -> Html {
     );
     let onclick = Callback::from(move |_: MouseEvent| opens());
     let onclose = {
-        let closes = closes.clone();
-        Callback::from(move |_: Event| closes())
+        let (closes, node) = (closes.clone(), node.clone());
+        Callback::from(move |_: Event| {
+            // The browser queues this event, so the dialog may be open again by now.
+            if !node
+                .cast::<HtmlDialogElement>()
+                .is_some_and(|shown| shown.open())
+            {
+                closes();
+            }
+        })
     };
     let closes = Callback::from(move |_: MouseEvent| closes());
     let heading = format!("{class}-title");

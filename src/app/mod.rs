@@ -31,6 +31,7 @@ mod inspector;
 mod kept_focus;
 mod keyed;
 mod keys;
+mod layout_effect;
 mod legend;
 mod library;
 mod log;
@@ -79,4 +80,6 @@ mod way_back;
 mod wheel;
 mod worker;
 
+#[doc(hidden)]
+pub use crate::compat::paths::app::*;
 pub use root::run;

@@ -319,10 +319,10 @@ fn use_root_attributes(page: &Page) {
         let session = page.session.borrow();
         let cluster = session.run().cluster();
         let text = |vote: crate::base::Vote| cluster.text(vote.value).to_string();
-        let mut learners = cluster.processes().filter_map(|(_, p)| p.node.learner());
+        let mut learners = cluster.processes().filter_map(|(_, p)| p.node.learned());
         (
             cluster.chosen().map(text),
-            learners.find_map(|learner| learner.learned()).map(text),
+            learners.find_map(|learned| learned).map(text),
             cluster
                 .invariants()
                 .find_map(|(invariant, failure)| failure.map(|_| invariant.name())),

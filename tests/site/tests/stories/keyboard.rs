@@ -360,3 +360,24 @@ fn the_focus_stays_with_what_one_works_on() {
         .await;
     });
 }
+
+#[test]
+fn a_dialog_opens_and_closes_before_the_next_input_even_if_rendering_is_slow() {
+    story(async |page| {
+        page.open("").await;
+        // With this clock Yew takes every rendering for a slow one, and yields before its effects.
+        let script = "const done = arguments[arguments.length - 1];
+            let now = Date.now();
+            Date.now = () => now += 20;
+            const dialog = document.querySelector('dialog.goals');
+            const isOpenAfter = button => new Promise(resolve => {
+              new MutationObserver(async () => {
+                for (let microtask = 0; microtask < 20; microtask++) await null;
+                resolve(dialog.open);
+              }).observe(dialog, { childList: true });
+              document.querySelector(button).click();
+            });
+            (async () => done([await isOpenAfter('.opens-goals'), await isOpenAfter('dialog.goals header button')]))()";
+        assert_eq!(page.ask_later::<[bool; 2]>(script).await, [true, false]);
+    });
+}
