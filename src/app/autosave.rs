@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::dom::{on_window, root};
 use super::save_session::save_session;
 use super::state::Page;
+use super::tab_session;
 
 /// From a change until it is saved, in milliseconds.
 const DELAY: u32 = 1_000;
@@ -19,7 +20,7 @@ fn has_failed() -> bool {
     root().is_some_and(|root| root.has_attribute("data-failed"))
 }
 
-/// Saves the session from now on, if that is wanted.
+/// Saves the session from now on. If not `on`, it is saved only for a reload of this tab.
 #[hook]
 pub fn use_autosave(page: &UseReducerHandle<Page>, on: bool) {
     let latest = use_mut_ref(|| Page::clone(page));
@@ -30,6 +31,9 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, on: bool) {
     let save: Rc<dyn Fn()> = {
         let (latest, waiting) = (latest.clone(), waiting.clone());
         Rc::new(move || {
+            if !on && !has_failed() {
+                return tab_session::save(&latest.borrow());
+            }
             // Where no timer waits, nothing has changed since it was saved last.
             if waiting.borrow_mut().take().is_none() || has_failed() {
                 return;

@@ -71,6 +71,7 @@ mod status;
 mod steady;
 mod storage;
 mod story;
+mod tab_session;
 mod tabs;
 mod theme;
 mod timeline;

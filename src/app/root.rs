@@ -43,6 +43,7 @@ use super::state::{Action, Dispatch, Mode, OpenAction, Page, Screen, Tab, Thing}
 use super::status::status;
 use super::storage::load_session;
 use super::story::story;
+use super::tab_session;
 use super::tabs::tabs;
 use super::timeline::Timeline;
 use super::tools::tools;
@@ -144,7 +145,10 @@ struct AppProps {
 
 /// The page as its address wants it, on the screen that it was left on if it is loaded again.
 fn open(wanted: &Wanted) -> Page {
-    let saved = wanted.keeps.then(load_session).flatten();
+    let saved = match wanted.keeps {
+        true => load_session(),
+        false => tab_session::take().map(Ok),
+    };
     let mut page = Page::open(wanted, saved, prefers_reduced_motion);
     // The script in `index.html` has decided that, before the core was there.
     if is_open() {

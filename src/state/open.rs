@@ -161,7 +161,7 @@ impl Page {
     }
 
     /// Whether the reader made something of the run that is shown: such a run is kept.
-    pub(super) fn is_own(&self) -> bool {
+    pub fn is_own(&self) -> bool {
         let left = self.scenario();
         let own = built_in(&left.id).is_none_or(|known| known != *left);
         own || self.session.borrow().run().is_touched()

@@ -117,7 +117,24 @@ impl Page {
 
     async fn go(&self, query: &str) {
         self.did(format!("opens the page with {query:?}"));
-        let opened = self.session.goto(format!("{}{query}", self.base)).await;
+        let url = format!("{}{query}", self.base);
+        // Browsers may treat a second visit to the same URL as a reload, which would restore the tab's edits.
+        let names_content = ["scenario=", "goal=", "compare=", "present"]
+            .iter()
+            .any(|name| query.contains(name));
+        if names_content
+            && self
+                .session
+                .current_url()
+                .await
+                .is_ok_and(|current| current.as_str() == url)
+        {
+            self.session
+                .goto("about:blank")
+                .await
+                .expect("a blank page opens");
+        }
+        let opened = self.session.goto(url).await;
         opened.unwrap_or_else(|error| panic!("the page does not open: {error}"));
         self.wait_until("the page is usable", async |page| page.state().await.ready)
             .await;

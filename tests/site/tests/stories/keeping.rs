@@ -386,3 +386,17 @@ fn the_theme_is_chosen_and_remembered() {
         assert_eq!(page.ask::<String>(theme).await, "light");
     });
 }
+
+#[test]
+fn edits_to_a_scenario_from_the_url_survive_reloads_but_not_a_new_visit() {
+    story(async |page| {
+        page.open("?scenario=hello").await;
+        crash_a(&page).await;
+        for _ in 0..2 {
+            page.reload().await;
+            assert!(!page.is_up("A").await);
+        }
+        page.open("?scenario=hello").await;
+        assert!(page.is_up("A").await);
+    });
+}

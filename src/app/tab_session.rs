@@ -1,0 +1,42 @@
+//! Keeps edits across a reload where the URL names what to show, so that the browser's saved session is not used.
+
+use web_sys::Storage;
+
+use crate::history::Session;
+
+use super::dom::{get, is_framed, number};
+use super::state::Page;
+
+const KEY: &str = "paxos-tab-session";
+/// The value of `performance.navigation.type` after a reload.
+const RELOAD: f64 = 1.0;
+
+fn storage() -> Option<Storage> {
+    web_sys::window()
+        .filter(|_| !is_framed())?
+        .session_storage()
+        .ok()?
+}
+
+/// Saves the session for this tab, if it holds any of the user's work.
+pub fn save(page: &Page) {
+    let Some(storage) = storage().filter(|_| page.embed.is_none()) else {
+        return;
+    };
+    let session = page.session.borrow();
+    // If storage is full, a reload shows what the URL names.
+    let _ = storage.remove_item(KEY);
+    if session.runs().len() > 1 || page.is_own() {
+        let _ = storage.set_item(KEY, &session.save());
+    }
+}
+
+/// Returns the saved session after a reload. It is removed first, so that it cannot crash the page on every load.
+pub fn take() -> Option<Session> {
+    let storage = storage()?;
+    let saved = storage.get_item(KEY).ok()??;
+    storage.remove_item(KEY).ok()?;
+    let navigation = get(&web_sys::window()?.performance()?.into(), "navigation");
+    number(&navigation, "type").filter(|&kind| kind == RELOAD)?;
+    Session::restore(&saved).ok()
+}
