@@ -44,9 +44,9 @@ struct Request {
 pub fn command(args: lexopt::Parser) -> Result<Status, String> {
     // It decides what the other options mean, wherever it stands.
     if protocol(args.clone())? == LOG || log::is_meant(args.clone()) {
-        return log::command(args);
+        return log::command(args, None);
     }
-    let Some(request) = request(args)? else {
+    let Some(request) = request(args.clone())? else {
         return print(&help());
     };
     if let Some(patience) = request.duel {
@@ -72,6 +72,13 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
         Some(source) => Some(read(Path::new(source))?),
         None => None,
     };
+    // It came from standard input, or an option does not apply to it and has to be named.
+    if scenario
+        .as_ref()
+        .is_some_and(|scenario| scenario.setup.protocol.name() == LOG)
+    {
+        return log::command(args, scenario);
+    }
     let mut posed = request.question.pose(scenario.as_ref()).map_err(option)?;
     posed.about.read_from(request.source.as_deref());
     posed.about.within(&request.how.limits);

@@ -73,6 +73,9 @@ pub struct Log {
     pub linearizability: Linearizability,
     /// The `add` commands that had no effect because the sum was out of range.
     pub overflows: Vec<String>,
+    /// How many answers said only "done".
+    #[serde(skip)]
+    without_result: usize,
 }
 
 fn by_name<S: Serializer>(verdict: &Linearizability, serializer: S) -> Result<S::Ok, S::Error> {
@@ -131,6 +134,11 @@ impl Log {
             slots,
             servers: table.rows.into_iter().filter_map(server).collect(),
             clients: clients.collect(),
+            without_result: history
+                .commands
+                .iter()
+                .filter(|asked| asked.answer == Some(Answer::Done))
+                .count(),
             linearizable: match linearizability {
                 Linearizability::Holds => Some(true),
                 Linearizability::Violated => Some(false),
@@ -189,6 +197,12 @@ impl Log {
             }
             Linearizability::Unchecked => "linearizability not checked: no client got a result",
         };
+        if self.without_result > 0 {
+            lines.push(format!(
+                "answers with no result to check: {}",
+                self.without_result
+            ));
+        }
         if !self.clients.is_empty() {
             lines.push(verdict.into());
         }

@@ -160,7 +160,11 @@ impl<'a> Words<'a> {
 
     fn number(&mut self) -> Result<i64, NoCommand> {
         let (word, column) = self.next();
-        let wanted = "a whole number";
+        let digits = word.strip_prefix(['-', '+']).unwrap_or(word);
+        let wanted = match !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit()) {
+            true => "a number that fits in a signed 64-bit integer",
+            false => "a whole number",
+        };
         word.parse().map_err(|_| NoCommand { column, wanted })
     }
 }
@@ -196,6 +200,11 @@ mod tests {
             ("set", 4, "a name of up to 20 letters and digits"),
             ("set x", 6, "a whole number"),
             ("set x é", 7, "a whole number"),
+            (
+                "set x 9223372036854775808",
+                7,
+                "a number that fits in a signed 64-bit integer",
+            ),
             ("get x y", 7, "nothing more, or a number such as #2"),
             ("get x #y", 7, "nothing more, or a number such as #2"),
             ("get x #2 z", 7, "nothing more, or a number such as #2"),

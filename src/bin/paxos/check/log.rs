@@ -34,8 +34,8 @@ pub fn is_meant(args: lexopt::Parser) -> bool {
     scenario.is_some_and(|scenario| scenario.setup.protocol == ProtocolName::MultiPaxos)
 }
 
-/// Reads the arguments after `check`, and does what they say.
-pub fn command(args: lexopt::Parser) -> Result<Status, String> {
+/// Reads the arguments after `check`, and does what they say. `loaded` is their scenario, if it was read already.
+pub fn command(args: lexopt::Parser, loaded: Option<Scenario>) -> Result<Status, String> {
     let Some(Request {
         source,
         question,
@@ -47,8 +47,8 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
         return print(&help());
     };
     let scenario = match &source {
-        Some(source) => Some(read(Path::new(source))?),
-        None => None,
+        Some(source) if loaded.is_none() => Some(read(Path::new(source))?),
+        _ => loaded,
     };
     let is_other = |scenario: &&Scenario| scenario.setup.protocol != ProtocolName::MultiPaxos;
     if let (Some(source), Some(_)) = (&source, scenario.as_ref().filter(is_other)) {
