@@ -44,11 +44,13 @@ impl Page {
                 }
             }
             "PageUp" | "ArrowLeft" | "ArrowUp" | "p" => Some(Action::Story(StoryAction::Back)),
-            _ => self.quiz_key(run, key).or_else(|| {
+            // A late or repeated answer must not open the lesson with that number.
+            _ if self.teaching.asked.is_some() => self.quiz_key(run, key),
+            _ => {
                 let number: usize = key.parse().ok()?;
                 let lesson = LESSONS.get(number.checked_sub(1)?)?;
                 Some(Action::Open(OpenAction::BuiltIn(lesson.id)))
-            }),
+            }
         }
     }
 

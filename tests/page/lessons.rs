@@ -84,3 +84,14 @@ fn next_plays_through_a_change_that_the_user_rewound_past() {
         assert!(user.sees("A crashes") && user.learned().is_some());
     }
 }
+
+#[test]
+fn a_repeated_answer_does_not_open_another_lesson() {
+    let mut user = User::open("present&scenario=late-proposer");
+    user.play();
+    assert!(open_question(&user).is_some());
+    user.act(user.page.clicker_key("1").unwrap());
+    assert!(user.page.clicker_key("1").is_none());
+    user.wait(2000);
+    assert!(user.page.clicker_key("1").is_none());
+}
