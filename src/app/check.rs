@@ -154,7 +154,10 @@ fn use_search(
             if let Status::Ended(ending) = &now
                 && let Some(says) = ending.proof()
             {
-                dispatch.dispatch(Action::Goal(GoalAction::Proved(ending.setup.clone(), says)));
+                dispatch.dispatch(Action::Goal(GoalAction::Proved(
+                    ending.setup.clone().into(),
+                    says,
+                )));
             }
             let ended = !matches!(now, Status::Running(_));
             course.set(now);

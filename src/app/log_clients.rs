@@ -18,8 +18,8 @@ const COMMANDS: usize = 4;
 pub struct Checked {
     history: History,
     verdict: Linearizability,
-    /// The latest command that overflowed.
-    overflow: Option<Arc<str>>,
+    /// The commands that overflowed.
+    overflows: Vec<Arc<str>>,
 }
 
 impl Deref for Checked {
@@ -41,7 +41,7 @@ pub fn use_history(run: &Run) -> Rc<Checked> {
         Checked {
             history,
             verdict,
-            overflow: overflows(cluster).pop(),
+            overflows: overflows(cluster),
         }
     })
 }
@@ -93,7 +93,15 @@ pub fn verdict(checked: &Checked, name: impl Fn(ProcessId) -> String) -> Option<
         ),
         _ => (None, String::new()),
     };
-    if let Some(command) = &checked.overflow {
+    if checked.verdict == Linearizability::Holds
+        && checked
+            .commands
+            .iter()
+            .any(|its| its.answer == Some(Answer::Done))
+    {
+        says += " Answers that say only “done” have no result to check.";
+    }
+    for command in checked.overflows.iter().rev().take(COMMANDS) {
         says += &format!(" “{command}” overflowed and had no effect.");
     }
     let class = if wrong.is_some() { "sees bad" } else { "sees" };

@@ -233,7 +233,7 @@ pub enum GoalAction {
     /// Go after it, or after none any more.
     Pursue(Option<&'static Goal>),
     /// Every schedule of this cluster was tried, and none breaks it.
-    Proved(Setup, String),
+    Proved(Box<Setup>, String),
 }
 
 /// What can be done to the view.

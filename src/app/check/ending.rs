@@ -9,7 +9,7 @@ use crate::app::dom::{get, number, text};
 use crate::app::state::{Action, Dispatch, OpenAction, Page};
 use crate::protocol::{Invariant, multi};
 use crate::scenario::Scenario;
-use crate::simulation::{Millis, Setup};
+use crate::simulation::{Command, Millis, Setup};
 
 /// How much was tried.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -44,6 +44,8 @@ pub(super) struct Ending {
     stuck: Vec<String>,
     /// The cluster that was checked, and within which bounds.
     pub(super) setup: Setup,
+    /// How many crashes with amnesia the checked scenario had.
+    pub(super) amnesias: usize,
     ballots: f64,
     /// How many slots, if it is about a log.
     slots: Option<f64>,
@@ -98,6 +100,7 @@ impl Ending {
             setup,
             cycle: number(result, "cycle"),
             round: None,
+            amnesias: 0,
             ballots: number(&about, "ballots").unwrap_or_default(),
             slots: number(&about, "slots"),
             more_ballots: number(&about, "takesMoreBallots"),
@@ -130,16 +133,27 @@ impl Ending {
         }
     }
 
-    /// An invariant that the run on the stage violates although this result calls it safe. The checker does not see
-    /// manual deliveries, or anything that the user did after the check.
-    pub(super) fn contradiction(&self, page: &Page) -> Option<&'static str> {
+    /// Why a passing result does not apply to the run on the stage. The checker does not see manual deliveries, or
+    /// anything that the user did after the check.
+    pub(super) fn contradiction(&self, page: &Page) -> Option<String> {
+        if self.name() != "holds" {
+            return None;
+        }
+        let shown = page.as_played();
+        if !self.setup.is_like(&shown.setup) || amnesias(&shown) > self.amnesias {
+            return Some(
+                "Out of date: the cluster or its faults have changed. Check again.".into(),
+            );
+        }
         let session = page.session.borrow();
         let invariants = session.run().cluster().invariants();
         let mut violated =
             invariants.filter_map(|(invariant, failure)| failure.map(|_| invariant.name()));
-        let found =
-            violated.find(|name| ["agreement", "all", name].contains(&self.property.as_str()));
-        found.filter(|_| self.name() == "holds")
+        let name =
+            violated.find(|name| ["agreement", "all", name].contains(&self.property.as_str()))?;
+        Some(format!(
+            "Not safe: the run on the stage violates {name}, and this check did not cover that run."
+        ))
     }
 
     /// How much every schedule was tried of.
@@ -163,6 +177,16 @@ impl Ending {
             format!("Nobody can. The checker tried every schedule of {bounds}, {states} states.")
         })
     }
+}
+
+/// Counts the crashes that lose durable state.
+pub(super) fn amnesias(scenario: &Scenario) -> usize {
+    let forgets =
+        |command: &Command| matches!(command, Command::Crash { amnesia, .. } if !amnesia.is_none());
+    scenario
+        .commands()
+        .filter(|(_, command)| forgets(command))
+        .count()
 }
 
 /// A number of states as people read it.
@@ -260,12 +284,13 @@ pub(super) fn result(
     }
 }
 
-fn verdict(ending: &Ending, contradiction: Option<&str>) -> Html {
-    let missed = contradiction.map(|name| {
-        format!("the run on the stage violates {name}, and this check did not cover that run")
-    });
-    if let Some(why) = missed.as_ref().or(ending.vacuous.as_ref()) {
-        return html! { <p class="verdict">{ format!("Holds, but that proves nothing: {why}.") }</p> };
+fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
+    let vacuous = ending
+        .vacuous
+        .as_ref()
+        .map(|why| format!("Holds, but that proves nothing: {why}."));
+    if let Some(says) = contradiction.or(vacuous) {
+        return html! { <p class="verdict">{ says }</p> };
     }
     let covered = &ending.covered;
     let states = grouped(covered.distinct);

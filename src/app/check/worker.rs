@@ -15,7 +15,7 @@ use crate::scenario::Scenario;
 use crate::simulation::Setup;
 use crate::view::terms::of_check;
 
-use super::ending::{Covered, Ending};
+use super::ending::{Covered, Ending, amnesias};
 
 /// How a check stands.
 #[derive(Clone, PartialEq)]
@@ -104,6 +104,7 @@ pub(super) fn start(
     };
     let hears = {
         let (tell, setup) = (tell.clone(), checked.clone());
+        let amnesias = amnesias(scenario);
         move |data: JsValue| {
             silent.set(Some(0));
             let said = |name| Some(get(&data, name)).filter(|value| !value.is_undefined());
@@ -115,7 +116,8 @@ pub(super) fn start(
                 let found = text(&data, "counterexample");
                 let found = found.and_then(|found| Scenario::parse(&found).ok());
                 let round = get(&data, "round");
-                let ending = Ending::of(&result, found, setup.clone()).with_round(&round);
+                let mut ending = Ending::of(&result, found, setup.clone()).with_round(&round);
+                ending.amnesias = amnesias;
                 tell.emit(Status::Ended(Rc::new(ending)));
             }
         }

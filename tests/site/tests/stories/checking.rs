@@ -417,3 +417,23 @@ fn the_module_checks_for_other_pages() {
         );
     });
 }
+
+#[test]
+fn safe_is_withdrawn_after_a_crash_with_amnesia() {
+    story(async |page| {
+        open_check(&page, "?scenario=log-one-leader").await;
+        page.press("Check").await;
+        ends(&page, "holds").await;
+        page.ask::<()>("document.querySelector('.log-stage .server').click(); return null")
+            .await;
+        page.press("Crash with amnesia").await;
+        page.press("Crash, forgetting everything").await;
+        assert!(ends(&page, "vacuous").await.contains("Out of date"));
+        page.press("Check").await;
+        page.wait_until("the new result names amnesia", async |page| {
+            let (status, words) = standing(page).await;
+            status == "vacuous" && words.contains("amnesia") && !words.contains("Safe")
+        })
+        .await;
+    });
+}
