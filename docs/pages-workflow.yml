@@ -24,7 +24,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
-      # The tools that script/bootstrap compiles, by their versions.
+      # The tools that script/bootstrap installs, by their versions.
       - uses: actions/cache@v4
         with:
           path: ~/.cache/paxos-playground

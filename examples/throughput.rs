@@ -6,10 +6,7 @@
 
 use std::time::Instant;
 
-#[path = "../tests/support/nemesis.rs"]
-#[allow(dead_code)]
-mod nemesis;
-use nemesis::Nemesis;
+use paxos_playground::nemesis::Nemesis;
 
 fn main() {
     let events = std::env::args().nth(1).and_then(|text| text.parse().ok());

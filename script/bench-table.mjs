@@ -36,6 +36,10 @@ const LINES = {
       ([, events, monitor, rate]) => row(`${grouped(events)} events a run${monitor === 'on' ? '' : ', invariants not watched'}`,
         { 'million events/s': millions(rate) })],
   ],
+  linearizability: [
+    [/^ *(\d+) +(\w+) +\d+ +(\w+) +([\d.]+)$/,
+      ([, clients, run, verdict, median]) => row(`${clients} clients, ${run} run`, { verdict, 'median, ms': median })],
+  ],
   seek: [
     [/^(\w+): (\S+) processes, (\d+) events/, ([, name, , events], now) => { now.heading = `${name}, ${grouped(events)} events`; }],
     [/^ +memory ([\d.]+) MiB by estimate/, ([, memory], now) => row(`${now.heading}: memory`, { MiB: memory })],

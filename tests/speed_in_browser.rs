@@ -6,12 +6,9 @@
 use paxos_playground::simulation::Millis;
 use wasm_bindgen_test::*;
 
-#[path = "support/nemesis.rs"]
-#[allow(dead_code)]
-mod nemesis;
 #[path = "../examples/support/session.rs"]
 mod support;
-use nemesis::Nemesis;
+use paxos_playground::nemesis::Nemesis;
 use support::{Dice, cluster, session};
 
 wasm_bindgen_test_configure!(run_in_browser);

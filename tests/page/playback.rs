@@ -1,7 +1,7 @@
 //! Playing, stepping and seeking.
 
 use paxos_playground::simulation::Millis;
-use paxos_playground::state::{Action, Mode, TimeAction};
+use paxos_playground::state::{Action, Clock, HandAction, Mode, TimeAction};
 
 use crate::user::User;
 
@@ -104,4 +104,15 @@ fn scenarios_can_be_rewound() {
         user.act(Action::Time(TimeAction::Seek(Millis(0))));
         assert_eq!(user.time(), 0);
     }
+}
+
+#[test]
+fn leaving_manual_delivery_restarts_the_run_with_animation() {
+    let mut user = User::open("");
+    (0..4).for_each(|_| user.step());
+    user.act(Action::Hand(HandAction::Take));
+    user.act(Action::Time(TimeAction::Play));
+    user.wait_until("a value is learned", |user| user.learned().is_some());
+    user.act(Action::Hand(HandAction::GiveBack));
+    assert_eq!((user.time(), user.page.clock()), (0, Clock::Frames));
 }

@@ -46,7 +46,10 @@ fn a_link_keeps_the_script_entry_that_was_removed() {
     user.step();
     let entry = user.run().cluster().planned().last().unwrap().1;
     user.edit(ClusterAction::Do(Command::Cancel { entry }));
-    let shared = Run::from_link(&user.run().to_link()).unwrap();
+    // Made by 3deb79d after the same two actions.
+    let released = "2Agxsb2ctZWxlY3Rpb24AAAAAAAMHDw8BAUEAvgUAADIyAAAgAKwCAGQCB3NldCB4IDEHYWRkIHggMQUAAAAAyAYBAADQCgABAawCAgCcBAEBAAEAAAAAAAEBAAAQAQcCAAMAAwAAAAAAso8";
+    assert_eq!(user.run().to_link(), released);
+    let shared = Run::from_link(released).unwrap();
     assert_eq!(shared.cluster(), user.run().cluster());
     assert!(
         shared

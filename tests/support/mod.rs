@@ -7,7 +7,8 @@
 pub mod edits;
 pub mod library;
 pub mod modules;
-pub mod nemesis;
+#[cfg(not(target_arch = "wasm32"))]
+pub use paxos_playground::nemesis;
 pub mod play;
 pub mod schedule;
 pub mod seeds;

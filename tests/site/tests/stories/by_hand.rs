@@ -1,7 +1,5 @@
 //! The reader is the network: nothing arrives until they let it.
 
-use std::time::Duration;
-
 use site_tests::{Page, Point, Pointer, key, story};
 
 /// Do the first thing in the strip whose name contains this, once it is there.
@@ -163,7 +161,7 @@ fn everything_is_done_by_keys_and_the_focus_stays() {
 #[test]
 fn a_run_is_taken_in_hand_where_it_is_and_given_back() {
     story(async |page| {
-        page.open("").await;
+        page.open("?speed=5").await;
         for _ in 0..4 {
             page.step().await;
         }
@@ -180,9 +178,8 @@ fn a_run_is_taken_in_hand_where_it_is_and_given_back() {
         })
         .await;
         page.press_in("Tools", "By hand").await;
-        page.wait_until("it begins anew", async |page| time(page).await == 0)
+        page.wait_until("it begins anew", async |page| page.runs().await == 3)
             .await;
-        tokio::time::sleep(Duration::from_millis(50)).await;
         assert!(!page.has_button("Surprise me").await);
     });
 }

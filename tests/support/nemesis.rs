@@ -1,3 +1,0 @@
-//! The fault injector of the random tests.
-
-pub use paxos_playground::nemesis::Nemesis;
