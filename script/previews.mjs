@@ -10,7 +10,8 @@
 //
 // node script/previews.mjs [FOLDER]
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -89,7 +90,17 @@ function artist() {
     defaultFontFamily: 'DejaVu Sans',
     monospaceFamily: 'DejaVu Sans Mono',
   };
-  return svg => new Resvg(svg, { font }).render().asPng();
+  // Rendering every card would take a third of each rebuild, and most edits change none.
+  const cache = join(NPM_BUILD, 'cards');
+  mkdirSync(cache, { recursive: true });
+  return svg => {
+    const file = join(cache, createHash('sha256').update(JSON.stringify([font, svg])).digest('hex'));
+    if (!existsSync(file)) {
+      writeFileSync(`${file}.${process.pid}`, new Resvg(svg, { font }).render().asPng());
+      renameSync(`${file}.${process.pid}`, file);
+    }
+    return readFileSync(file);
+  };
 }
 const draw = artist();
 
