@@ -132,6 +132,12 @@ function checks(form) {
     if (result.counterexample) play(result.counterexample);
   }
 
+  // A verdict must not stand beside options that it was not checked with.
+  form.addEventListener('change', () => {
+    running?.abort();
+    said.textContent = '';
+  });
+
   form.addEventListener('submit', event => {
     event.preventDefault();
     if (running) return running.abort();

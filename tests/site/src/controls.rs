@@ -79,8 +79,11 @@ impl Page {
         let text = option.text().await.expect("an option has a text");
         self.did(format!("chooses {text:?} as {label}"));
         // WebKit chooses only in a select that is in sight.
-        let seen = select.scroll_into_view().await;
-        seen.expect("a select can be scrolled to");
+        // Smooth scrolling would still be moving the page at the next click.
+        let script =
+            "arguments[0].scrollIntoView({ block: 'center', behavior: 'instant' }); return null";
+        let select = select.to_json().expect("an element is JSON");
+        self.ask_with::<()>(script, vec![select]).await;
         option.click().await.expect("an option can be chosen");
         text
     }

@@ -24,7 +24,7 @@ const TOOLS: &str = "?speed=1";
 
 /// Runs before the page's own scripts: hears errors, and counts what the page asks to be run later.
 const WITNESS: &str = r"
-  window.witness = { errors: [], scheduled: 0 };
+  window.witness = { errors: [], scheduled: 0, deferred: new Map() };
   addEventListener('error', e => witness.errors.push(String(e.message || 'a resource failed')), true);
   addEventListener('unhandledrejection', e => witness.errors.push(String(e.reason)));
   for (const name of ['requestAnimationFrame', 'setTimeout', 'setInterval', 'requestIdleCallback']) {
@@ -32,9 +32,20 @@ const WITNESS: &str = r"
     if (schedule) window[name] = (...args) => {
       // WebKit's driver has a timer for each script; it has no address.
       if (new Error().stack.split('\n')[1] !== '@') witness.scheduled += 1;
-      return schedule(...args);
+      if (name !== 'setTimeout' || args[1] !== 0 || !/playground-[0-9a-f]+\.js/.test(new Error().stack)) return schedule(...args);
+      const id = schedule(() => { witness.deferred.delete(id); args[0](); }, 0);
+      witness.deferred.set(id, args[0]);
+      return id;
     };
   }
+  window.clearTimeout = (clear => id => { witness.deferred.delete(id); clear(id); })(clearTimeout);
+  // After a slow rendering Yew defers its effects to a timer. A test must not read the page in between.
+  witness.flush = () => {
+    for (const [id, run] of witness.deferred) {
+      clearTimeout(id);
+      try { run(); } catch (error) { reportError(error); }
+    }
+  };
 ";
 
 /// The open page, in the hands of one user.
@@ -182,9 +193,13 @@ impl Page {
 
     /// The same with `arguments`.
     pub async fn ask_with<T: DeserializeOwned>(&self, script: &str, arguments: Vec<Value>) -> T {
+        let script = format!("window.witness?.flush(); {script}");
         let begin = Instant::now();
         loop {
-            let answer = self.session.execute(script, arguments.clone()).await;
+            let answer = self
+                .session
+                .execute(script.as_str(), arguments.clone())
+                .await;
             let answer = answer.unwrap_or_else(|error| panic!("cannot ask the page: {error}"));
             match answer.convert() {
                 Ok(answer) => return answer,

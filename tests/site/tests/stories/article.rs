@@ -73,7 +73,7 @@ fn the_one_about_a_log_checks_one_and_plays_what_it_finds() {
     story(async |page| {
         read_one(&page, LOG, 1440, 900, "light").await;
         let choose = "const rule = document.querySelector('.check select[name=rule]');
-            rule.value = 'takes-one-whole-log'; rule.scrollIntoView(); return null";
+            rule.value = 'takes-one-whole-log'; rule.scrollIntoView({ behavior: 'instant' }); return null";
         page.ask::<()>(choose).await;
         page.press("Check every schedule").await;
         page.wait_until("two commands in a slot are found", async |page| {
@@ -355,6 +355,7 @@ fn it_ends_with_a_check_that_finds_the_shortest_way() {
             .await;
         assert_eq!(states, "185,369");
         page.choose("Paxos", 2).await;
+        assert_eq!(page.ask::<String>(verdict).await, "");
         page.press("Check every schedule").await;
         page.wait_until("a missing rule is missed", async |page| {
             page.ask::<String>(verdict)
