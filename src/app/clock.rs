@@ -22,12 +22,15 @@ const LONGEST_FRAME: f64 = 100.0;
 #[hook]
 pub fn use_clock(page: Option<&Page>, dispatch: &Dispatch, animate: Rc<dyn Fn(f64)>) {
     let dispatch = dispatch.clone();
+    // Each note gets its whole reading time.
+    let wanted = page.map_or((Clock::Stopped, None), |page| (page.clock(), page.note));
     let rendered = use_mut_ref(|| None);
-    rendered.replace(page.cloned().map(Rc::new));
+    rendered.replace(page.map(|page| (Rc::new(page.clone()), wanted)));
     let tick = move |frame: Option<f64>| {
         let page = rendered.borrow().clone();
-        // A tick can come between an action and the rendering that replaces this clock.
-        let Some(page) = page.filter(|page| page.latest_mode.get() == page.mode) else {
+        // This clock is replaced only after an action, its rendering and its effects. It can tick between any two.
+        let page = page.filter(|(page, now)| *now == wanted && page.latest_mode.get() == page.mode);
+        let Some((page, _)) = page else {
             return;
         };
         match page.tick(frame) {
@@ -35,8 +38,6 @@ pub fn use_clock(page: Option<&Page>, dispatch: &Dispatch, animate: Rc<dyn Fn(f6
             None => animate(page.shown_instant()),
         }
     };
-    // Each note gets its whole reading time.
-    let wanted = page.map_or((Clock::Stopped, None), |page| (page.clock(), page.note));
     use_effect_with(wanted, move |&(clock, _)| {
         let running = match clock {
             Clock::Stopped => (None, None),

@@ -249,3 +249,20 @@ fn the_clock_follows_a_multi_paxos_run_and_its_edits() {
         clock_shows(time).await;
     });
 }
+
+#[test]
+fn time_stops_with_a_step_even_if_effects_run_late() {
+    story(async |page| {
+        page.open("").await;
+        // Yew takes every rendering for a slow one, and several frames pass before its effects.
+        let slow = "let now = Date.now();
+            Date.now = () => now += 20;
+            window.setTimeout = (later => (run, delay) => later(run, delay || 60))(setTimeout);
+            return null";
+        page.ask::<()>(slow).await;
+        page.step().await;
+        page.stays("the time", A_WHILE, async |page| page.time().await)
+            .await;
+        assert_eq!(page.time().await, 0.0);
+    });
+}
