@@ -108,9 +108,10 @@ fn WithButton(props: &WithButtonProps) -> Html {
         .as_ref()
         .map(|label| format!("{}: {label}", dialog.name()));
     let (node, button) = (use_node_ref(), use_node_ref());
+    let opener = use_mut_ref(|| None::<HtmlElement>);
     let was_open = use_mut_ref(|| false);
     {
-        let (node, button) = (node.clone(), button.clone());
+        let (node, button, opener) = (node.clone(), button.clone(), opener.clone());
         let open = props.content.is_some();
         let show = move || {
             let was_open = was_open.replace(open);
@@ -123,6 +124,10 @@ fn WithButton(props: &WithButtonProps) -> Html {
                 let _ = shown.show_modal();
             } else if was_open {
                 shown.close();
+                // The browser restores the focus from when the dialog appeared. A fast Tab may have moved it by then.
+                if let Some(opener) = opener.take() {
+                    let _ = opener.focus();
+                }
                 give_back_focus(&button);
             }
         };
@@ -136,7 +141,13 @@ fn WithButton(props: &WithButtonProps) -> Html {
         send(DialogAction::Open(dialog)),
         send(DialogAction::Close(dialog)),
     );
-    let onclick = Callback::from(move |_: MouseEvent| opens());
+    let onclick = {
+        let button = button.clone();
+        Callback::from(move |_: MouseEvent| {
+            opener.replace(button.cast());
+            opens();
+        })
+    };
     let onclose = {
         let (closes, node) = (closes.clone(), node.clone());
         Callback::from(move |_: Event| {

@@ -194,10 +194,16 @@ impl Page {
         let script = "return [...document.querySelectorAll(`h1, h2, h3, header, main, aside, form[aria-label],
             section[aria-label], [role], button, a[href], input, select, textarea, summary`)]
             .filter(e => e.checkVisibility({ visibilityProperty: true }) && !e.closest('[aria-hidden=true], [inert]'))";
-        let found = self.session.execute(script, vec![]).await;
-        let found = found.and_then(|found| found.elements());
+        // WebKit's driver fails the whole query if the page removes one of the elements meanwhile.
+        let found = self.wait_for("the page can be read", async |page| {
+            page.session
+                .execute(script, vec![])
+                .await?
+                .elements()
+                .map(Some)
+        });
         let mut heard = vec![];
-        for element in found.expect("there is a page") {
+        for element in found.await {
             let role = self.session.cmd(Computed("role", element.element_id()));
             let role = role.await.and_then(|role| role.value());
             let name = self.label(&element).await;

@@ -381,3 +381,19 @@ fn a_dialog_opens_and_closes_before_the_next_input_even_if_rendering_is_slow() {
         assert_eq!(page.ask_later::<[bool; 2]>(script).await, [true, false]);
     });
 }
+
+#[test]
+fn a_dialog_returns_the_focus_to_its_button_even_if_it_moved_before_the_dialog_appeared() {
+    story(async |page| {
+        page.open("").await;
+        let script = "document.querySelector('.opens-goals').click();
+            document.querySelector('.opens-share').focus();
+            return null";
+        page.ask::<()>(script).await;
+        page.press("Close goals").await;
+        page.wait_until("the focus is back", async |page| {
+            page.focused_name().await == "Goals"
+        })
+        .await;
+    });
+}
