@@ -386,6 +386,8 @@ fn a_dialog_opens_and_closes_before_the_next_input_even_if_rendering_is_slow() {
 fn a_dialog_returns_the_focus_to_its_button_even_if_it_moved_before_the_dialog_appeared() {
     story(async |page| {
         page.open("").await;
+        // Firefox builds its accessibility tree at the first question, and has no names for a modal that is open by then.
+        page.button("Share").await;
         let script = "document.querySelector('.opens-goals').click();
             document.querySelector('.opens-share').focus();
             return null";
