@@ -4,6 +4,7 @@
 
 mod boundary;
 mod budgets;
+mod canvas;
 mod checker;
 mod circles;
 mod colours;

@@ -1,5 +1,5 @@
 //! At every still moment of every scenario of the library, on the stages of four windows, each message
-//! has a label, and nothing that is written is covered.
+//! is on its link, and nothing that is written is covered.
 
 use paxos_playground::history::Run;
 use paxos_playground::protocol::ProtocolName;
@@ -10,7 +10,7 @@ use paxos_playground::view::arrange::arranged;
 use paxos_playground::view::face::{Face, below, face};
 use paxos_playground::view::flights::flights;
 use paxos_playground::view::frame::{Frame, View};
-use paxos_playground::view::geometry::{Point, Shape};
+use paxos_playground::view::geometry::{Point, Shape, Way};
 use paxos_playground::view::note_place::{NoteText, around_note, spans};
 use paxos_playground::view::outlines::{OutlineKind, crack, outlines};
 use paxos_playground::view::partial_quorums::partial_quorums;
@@ -32,7 +32,7 @@ struct Picture {
     texts: Vec<(String, Area)>,
     labels: Vec<(String, Area)>,
     tags: Vec<(String, Area)>,
-    unlabelled: usize,
+    astray: usize,
 }
 
 impl Picture {
@@ -130,9 +130,9 @@ impl Picture {
             texts,
             labels: labels.collect(),
             tags,
-            unlabelled: flights
+            astray: flights
                 .iter()
-                .filter(|flight| !flight.labelled || flight.label.0.is_empty())
+                .filter(|flight| !is_on(flight.way, flight.pose.at))
                 .count(),
         })
     }
@@ -158,11 +158,16 @@ impl Picture {
                 wrong.push(format!("{what} leaves the stage"));
             }
         }
-        if self.unlabelled > 0 {
-            wrong.push(format!("{} have no label", self.unlabelled));
+        if self.astray > 0 {
+            wrong.push(format!("{} are off their links", self.astray));
         }
         wrong
     }
+}
+
+pub fn is_on(Way { start, end }: Way, at: Point) -> bool {
+    let far = |one: Point, other: Point| (one.x - other.x).hypot(one.y - other.y);
+    far(start, at) + far(at, end) - far(start, end) < 1e-6
 }
 
 /// The scenarios whose processes stand on the plane: a log is a table.
@@ -234,7 +239,13 @@ fn a_note_on_the_stage_covers_nothing_and_says_of_what_it_speaks() {
 }
 
 /// A scenario in which so many proposers, acceptors and learners with names and values like these agree.
-fn crowd(proposers: usize, acceptors: usize, learners: usize, name: &str, value: &str) -> Scenario {
+pub fn crowd(
+    proposers: usize,
+    acceptors: usize,
+    learners: usize,
+    name: &str,
+    value: &str,
+) -> Scenario {
     let processes = |role: &str, letter: &str, count: usize| -> Vec<String> {
         let process = |index| format!(r#"{{"id": "{letter}{name}{index}", "roles": ["{role}"]}}"#);
         (0..count).map(process).collect()

@@ -32,6 +32,12 @@ impl Area {
         }
     }
 
+    /// Whether all of it is on a stage of this size.
+    pub fn is_inside(&self, (width, height): (f64, f64)) -> bool {
+        let Self { at, w, h } = *self;
+        at.x >= w && at.y >= h && at.x + w <= width && at.y + h <= height
+    }
+
     /// The rectangle around both.
     pub fn with(&self, other: &Area) -> Self {
         // From the lower of both beginnings to the higher of both ends, on either axis.

@@ -53,7 +53,13 @@ const MARGIN: f64 = 6.0;
 const NATURAL: (f64, f64) = (1040.0, 470.0);
 const LARGEST: f64 = 1.6;
 /// What messages need between two nodes that talk.
-const LANE: (f64, f64) = (150.0, 56.0);
+const LANE: (f64, f64) = (170.0, 56.0);
+/// The shares of that lane to try for, before giving up on it.
+const LANE_SHARES: [f64; 4] = [1.0, 0.75, 0.5, 0.0];
+/// The sandbox stage on which cards have their natural size.
+const NATURAL_CANVAS: (f64, f64) = (1280.0, 620.0);
+/// On a narrower canvas all cards are [`Form::Tall`], so that they keep their size as acceptors are added.
+const NARROW_CANVAS: f64 = 480.0;
 /// What is written below a node.
 const CAPTION: (f64, f64) = (64.0, 22.0);
 
@@ -161,14 +167,64 @@ pub type Edge = [f64; 4];
 
 /// The cards for processes with these roles at these parts of the stage, from 0 to 1, and the room
 /// that they need at the edges; nothing if there are too many.
-pub fn cards((width, height): (f64, f64), nodes: &[(Roles, Point)]) -> Option<(Cards, Edge)> {
-    let natural = match is_upright((width, height)) {
-        true => (width / 620.0).min(height / 700.0),
-        false => (width / NATURAL.0).min(height / NATURAL.1),
+pub fn cards(size: (f64, f64), nodes: &[(Roles, Point)]) -> Option<(Cards, Edge)> {
+    roomiest(size, nodes, scale(size, NATURAL), &|cards| {
+        Some(edge(cards, size, nodes))
+    })
+}
+
+/// The same for the sandbox, whose edges depend only on its size. Adding a node therefore moves no other.
+pub(super) fn on_canvas(size: (f64, f64), nodes: &[(Roles, Point)]) -> (Option<Cards>, Edge) {
+    let (width, height) = size;
+    let scale = scale(size, NATURAL_CANVAS);
+    // Tidy nodes stand at least this share of the plane away from its border, so they need that much less margin.
+    let margin =
+        |need: f64, share: f64, whole: f64| ((need - share * whole) / (1.0 - 2.0 * share)).max(0.0);
+    let (across, down) = match is_upright(size) {
+        true => (
+            margin(41.0, 0.115, width),
+            margin(72.0 * scale, 0.09, height),
+        ),
+        false => {
+            let need = within(width / 10.0, 86.0, 100.0) * scale;
+            (
+                margin(need, 0.09, width),
+                margin(within(height / 7.0, 24.0, 66.0 * scale), 0.115, height),
+            )
+        }
     };
-    // Cards never shrink below their natural size, at which the letters can just be read: where
-    // there is less room, they take a form with less on it.
-    let scale = within(natural, 1.0, LARGEST);
+    let edge = [down, across, down, across];
+    let allowed = |cards: Cards| {
+        let is_inside = |&(roles, at): &(Roles, Point)| {
+            let (w, h, _) = cards.extent(roles);
+            let at = inside(edge, size, at);
+            Area { at, w, h }.is_inside(size)
+        };
+        let is_allowed = width >= NARROW_CANVAS || cards.form == Form::Tall;
+        (is_allowed && nodes.iter().all(is_inside)).then_some(edge)
+    };
+    (
+        roomiest(size, nodes, scale, &allowed).map(|(cards, _)| cards),
+        edge,
+    )
+}
+
+/// How much cards are enlarged. They never shrink: where there is less room, they take a smaller form.
+fn scale((width, height): (f64, f64), natural: (f64, f64)) -> f64 {
+    let scale = match is_upright((width, height)) {
+        true => (width / 620.0).min(height / 700.0),
+        false => (width / natural.0).min(height / natural.1),
+    };
+    within(scale, 1.0, LARGEST)
+}
+
+/// The most detailed cards among those that leave the widest lane for messages.
+fn roomiest(
+    size: (f64, f64),
+    nodes: &[(Roles, Point)],
+    scale: f64,
+    edge_of: &dyn Fn(Cards) -> Option<Edge>,
+) -> Option<(Cards, Edge)> {
     // What says more comes first, and each form enlarged before it is tried as it is.
     let forms = [
         (Form::Wide, scale),
@@ -180,15 +236,15 @@ pub fn cards((width, height): (f64, f64), nodes: &[(Roles, Point)]) -> Option<(C
         (Form::Flat, 1.0),
         (Form::Tall, 1.0),
     ];
-    let fitting = |lanes: bool| {
+    LANE_SHARES.into_iter().find_map(|lane| {
         forms.into_iter().find_map(|(form, scale)| {
             let cards = Cards { form, scale };
-            let edge = edge(cards, (width, height), nodes);
-            fits(cards, edge, (width, height), nodes, lanes).then_some((cards, edge))
+            let edge = edge_of(cards)?;
+            // Tall cards cut values short, which a wider lane does not justify.
+            let is_suitable = form != Form::Tall || is_upright(size) || lane == 0.0;
+            (is_suitable && fits(cards, edge, size, nodes, lane)).then_some((cards, edge))
         })
-    };
-    // Messages need room more than cards do.
-    fitting(true).or_else(|| fitting(false))
+    })
 }
 
 /// How much room at each edge keeps all nodes inside.
@@ -221,8 +277,8 @@ pub fn inside([top, right, bottom, left]: Edge, (width, height): (f64, f64), at:
     }
 }
 
-/// Whether no node covers another one, and if asked for, whether messages have room between them.
-fn fits(cards: Cards, edge: Edge, size: (f64, f64), nodes: &[(Roles, Point)], lanes: bool) -> bool {
+/// Whether no node covers another one, and messages have this share of their lane between them.
+fn fits(cards: Cards, edge: Edge, size: (f64, f64), nodes: &[(Roles, Point)], share: f64) -> bool {
     let upright = is_upright(size);
     let areas = nodes.iter().map(|&(roles, at)| {
         let at = inside(edge, size, at);
@@ -250,7 +306,14 @@ fn fits(cards: Cards, edge: Edge, size: (f64, f64), nodes: &[(Roles, Point)], la
                 false => (area.at.x - other.at.x).abs() - area.w - other.w,
             };
             let lane = if upright { LANE.1 } else { LANE.0 };
-            !lanes || roles.acceptor == others.acceptor || apart >= lane
+            // A learner's caption counts as part of its width, but is not in the way.
+            let learns = |roles: &Roles| *roles == Roles::LEARNER;
+            let spare = if !upright && (learns(roles) || learns(others)) {
+                CAPTION.0
+            } else {
+                0.0
+            };
+            share == 0.0 || roles.acceptor == others.acceptor || apart + spare >= lane * share
         })
     })
 }

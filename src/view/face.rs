@@ -18,6 +18,8 @@ use super::letters::{bold_width, phrase_width, width};
 
 /// With more room than this two values are shortened rather than one left out.
 const WIDE: f64 = 100.0;
+/// The least gap between a slot's label and its content.
+const BETWEEN: f64 = 3.0;
 
 /// Where the parts of an acceptor's card are: the sign's centre and radius from the left edge and the
 /// top, the first slot with its size, and how far the next one is.
@@ -169,7 +171,7 @@ type Rows = (Area, f64);
 fn labels(label: &'static str, room: f64) -> Vec<(&'static str, f64)> {
     let (word, sign) = (width(label, 12.0), width("○", 12.0));
     // Both slots of a card have words, or none: a ballot must have room beside the longer one.
-    let has_words = width("promised", 12.0) + 36.0 <= room;
+    let has_words = width("promised", 12.0) + 28.0 <= room;
     match label {
         "promised" if has_words => vec![(label, word), ("○", sign)],
         "voted" if has_words => vec![(label, word), ("●", sign)],
@@ -213,11 +215,10 @@ impl Writer<'_> {
             vote: vote.map_or(Tint::Nobody, Tint::Vote),
         });
         let size = (radius * 0.68).max(12.0);
-        // Inside its ring, or on its line where it has one to itself.
-        let room = if self.form == Form::Tall {
-            20.0
-        } else {
-            radius * 1.5
+        // A name that does not fit inside its ring is written across it, in small letters.
+        let (size, room) = match bold_width(&spec.name, size) <= radius * 1.5 {
+            true => (size, radius * 1.5),
+            false => (12.0, 2.0 * x - 2.0),
         };
         let name = self.name(&spec.name, size, room);
         let line = Point {
@@ -461,7 +462,12 @@ impl Writer<'_> {
     /// if there is room for that as well.
     fn slot(&mut self, area: Area, label: &'static str, tint: Tint, says: Option<Vec<Phrase>>) {
         self.face.slots.push(Slot { area, tint });
-        let room = 2.0 * area.w - 14.0;
+        let padding = if area.w < 60.0 { 4.0 } else { 7.0 };
+        let whole = 2.0 * (area.w - padding);
+        let labels = labels(label, whole);
+        // Without its sign, a vote looks like a promise. Other labels may go.
+        let sign = labels.last().filter(|(sign, _)| *sign != label);
+        let room = whole - sign.map_or(0.0, |(_, wide)| wide + BETWEEN);
         let size = self.letters;
         let ways = says.unwrap_or_else(|| vec![phrase!["–"]]);
         let fits = ways.iter().find(|says| phrase_width(says, size) <= room);
@@ -470,21 +476,17 @@ impl Writer<'_> {
             let shortest = ways.last().map(ToString::to_string).unwrap_or_default();
             phrase![Token::Value(self.fitting(&shortest, room))]
         });
-        let taken = phrase_width(&says, size);
         let y = area.at.y + size * 0.36;
         let start = Point {
-            x: area.at.x - area.w + 8.0,
+            x: area.at.x - area.w + padding,
             y,
         };
-        let left = room - taken - 8.0;
-        if let Some(label) = labels(label, room)
-            .into_iter()
-            .find(|(_, wide)| *wide <= left)
-        {
-            self.text(start, Anchor::Start, 12.0, "label", phrase![label.0]);
+        let left = whole - phrase_width(&says, size) - BETWEEN;
+        if let Some((label, _)) = labels.iter().find(|(_, wide)| *wide <= left).or(sign) {
+            self.text(start, Anchor::Start, 12.0, "label", phrase![*label]);
         }
         let end = Point {
-            x: area.at.x + area.w - 7.0,
+            x: area.at.x + area.w - padding,
             y,
         };
         self.text(end, Anchor::End, size, "says", says);
@@ -503,10 +505,15 @@ impl Writer<'_> {
     fn name(&self, name: &str, size: f64, room: f64) -> String {
         let count = name.chars().count();
         let short = (4..=count).rev().map(|length| shorten_name(name, length));
-        // Where there is hardly any room, the last letters: names of one kind often begin alike.
-        let is_plain = shorten_name(name, count) == name;
-        let last = (1..=count.min(3)).rev().filter(|_| is_plain);
-        let last = last.map(|length| name.chars().skip(count - length).collect());
+        // Where there is hardly any room, the end of a name like node-1a tells it apart. The end of a word does not.
+        let is_word = name.chars().all(char::is_alphabetic) || shorten_name(name, count) != name;
+        let last = [3, 2].into_iter().map(|length| match is_word {
+            true => shorten(name, length),
+            false => ['…']
+                .into_iter()
+                .chain(name.chars().skip((count + 1).saturating_sub(length)))
+                .collect(),
+        });
         let mut fits = short
             .chain(last)
             .filter(|name: &String| bold_width(name, size) <= room);

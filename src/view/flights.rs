@@ -10,6 +10,7 @@ use super::area::Area;
 use super::frame::Frame;
 use super::geometry::{Point, Shape, Way, share, within};
 use super::letters::phrase_width;
+pub use super::pose::SIGN;
 use super::pose::{Pose, Resting, poses};
 
 /// How far above its process a message to oneself is.
@@ -20,10 +21,9 @@ const GAP: f64 = 12.0;
 const LETTERS: f64 = 13.0;
 /// Half of the height of a label.
 pub const HALF_HEIGHT: f64 = 13.0;
-/// Half the size of the sign of a message without a label.
-pub const SIGN: f64 = 8.0;
-/// A label that takes more of the stage than this part has its names and values cut to so many letters.
-const WIDEST: f64 = 0.36;
+/// The share of the stage's width that a label may take: between columns of nodes, and between rows.
+const WIDEST: (f64, f64) = (0.22, 0.6);
+/// A label that is wider has its names and values cut to this many letters.
 const SHORT: usize = 5;
 /// Of more messages than this only one of those that say the same has a label.
 pub const CROWD: usize = 60;
@@ -37,7 +37,7 @@ pub struct Flight {
     pub way: Way,
     /// What is written on it.
     pub label: Rc<Phrase>,
-    /// Whether there is room for that; otherwise a sign stands for it.
+    /// Whether it shows its label at rest, and may show it while it moves. Otherwise it is a marker.
     pub labelled: bool,
     /// Half of the width and of the height of its label.
     pub half: (f64, f64),
@@ -46,10 +46,19 @@ pub struct Flight {
 }
 
 impl Flight {
-    /// What its label covers if this is its centre.
+    /// What its label, or its marker, covers if this is its centre.
     pub fn label_area(&self, at: Point) -> Area {
-        let (w, h) = self.half;
+        let (w, h) = if self.labelled {
+            self.half
+        } else {
+            (SIGN, SIGN)
+        };
         Area { at, w, h }
+    }
+
+    /// Returns a number that the copies of a broadcast share, as do equal replies to one process.
+    pub fn group(&self) -> usize {
+        Rc::as_ptr(&self.label) as usize
     }
 
     /// Where it is at an instant while time passes, in virtual milliseconds: on its way, which leads
@@ -180,24 +189,19 @@ pub fn flights(
         };
         let before = known.iter().position(says);
         let group = before.unwrap_or_else(|| {
-            let mut says = label(names, &envelope.message, frame.compact());
-            // A label this wide would hide the cards between which it flies.
-            if phrase_width(&says, LETTERS) > WIDEST * frame.width {
-                says = label(&names.shortened(SHORT), &envelope.message, true);
-            }
-            let label = Rc::new(says);
+            let label = Rc::new(fitting_label(names, &envelope.message, frame));
             known.push((one, envelope.message.clone(), label));
             known.len() - 1
         });
         let label = known[group].2.clone();
         alike.push(group);
         // In a crowd one label speaks for all that say the same.
-        let labelled = frame.has_captions() && !(crowded && before.is_some());
+        let labelled = !(crowded && before.is_some());
         let way = way(envelope, figure);
         flights.push(Flight {
             envelope: envelope.clone(),
             way,
-            half: half(&label, labelled, frame),
+            half: half(&label, frame),
             label,
             labelled,
             pose: Pose {
@@ -206,7 +210,7 @@ pub fn flights(
             },
         });
     }
-    if !crowded && frame.has_captions() {
+    if !crowded {
         // At rest messages keep off the processes and off all that is written already.
         let nodes = figures.iter().map(|&figure| Area::around(figure));
         let taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
@@ -241,16 +245,26 @@ fn rest(
     let flights = flights.iter_mut().filter(|flight| rests(flight));
     for (flight, pose) in flights.zip(poses) {
         flight.pose = pose;
+        flight.labelled = pose.below == 0;
     }
 }
 
-/// Half of the width and of the height of a label, or of the sign that stands for it.
-fn half(label: &Phrase, labelled: bool, frame: Frame) -> (f64, f64) {
-    if !labelled {
-        return (SIGN, SIGN);
-    }
-    let ends = if frame.compact() { 8.0 } else { 13.0 };
-    let wide = phrase_width(label, LETTERS) / 2.0 + ends;
+/// The longest label that fits between the nodes.
+fn fitting_label(names: &Names, message: &AnyMessage, frame: Frame) -> Phrase {
+    let room = frame.width * if frame.upright() { WIDEST.1 } else { WIDEST.0 };
+    let fits = |says: &Phrase| 2.0 * half(says, frame).0 <= room;
+    let labels = [
+        label(names, message, frame.compact()),
+        label(names, message, true),
+        label(&names.shortened(SHORT), message, true),
+    ];
+    let fitting = labels.into_iter().find(fits);
+    fitting.unwrap_or_else(|| phrase![message.kind().title()])
+}
+
+/// Half of the width and of the height of a label.
+fn half(label: &Phrase, frame: Frame) -> (f64, f64) {
+    let wide = phrase_width(label, LETTERS) / 2.0 + 9.0;
     (wide * frame.letters(), HALF_HEIGHT * frame.letters())
 }
 

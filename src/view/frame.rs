@@ -5,7 +5,7 @@ use crate::simulation::{ProcessSpec, Roles};
 
 use super::area::Area;
 use super::arrange::in_bow;
-use super::cards::{Cards, Edge, MOST, NARROW, cards, inside, is_upright, parts};
+use super::cards::{Cards, Edge, MOST, NARROW, cards, inside, is_upright, on_canvas, parts};
 use super::geometry::{Point, Shape, within};
 
 /// The closest view, as a magnification of the one that shows all.
@@ -185,6 +185,25 @@ impl Frame {
                 ..self
             },
             None => self,
+        }
+    }
+
+    /// The same stage as a canvas for these processes: it spans the whole plane, wherever they stand.
+    pub fn canvas(self, processes: &[ProcessSpec]) -> Self {
+        let few = if processes.len() > MOST {
+            &[]
+        } else {
+            processes
+        };
+        let part = |(spec, place): (&ProcessSpec, Place)| {
+            (spec.roles, parts(place, PLANE, self.upright()))
+        };
+        let nodes: Vec<(Roles, Point)> = few.iter().zip(in_bow(few)).map(part).collect();
+        let (cards, edge) = on_canvas((self.width, self.height), &nodes);
+        Self {
+            edge,
+            cards: cards.filter(|_| processes.len() <= MOST),
+            ..self
         }
     }
 

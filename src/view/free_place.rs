@@ -3,8 +3,9 @@
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
 use crate::simulation::Roles;
 
+use super::area::Area;
 use super::frame::Frame;
-use super::geometry::length;
+use super::geometry::{Point, Shape, length};
 
 /// A place for one more process with these roles: proposers to the left, acceptors in the middle,
 /// learners to the right, and as the stage is now away from all others and their captions.
@@ -26,7 +27,9 @@ pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
         let here = frame.point(place);
         let distance = |&other: &Place| {
             let there = frame.point(other);
-            length(here.x - there.x, here.y - there.y)
+            // Cards are about twice as wide as they are high.
+            let across = if frame.cards().is_some() { 0.5 } else { 1.0 };
+            length((here.x - there.x) * across, here.y - there.y)
         };
         // With nobody there every place is far enough from all others.
         let nearest = taken.iter().map(distance).fold(f64::MAX, f64::min);
@@ -39,6 +42,42 @@ pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
     places
         .max_by(|&a, &b| score(a).total_cmp(&score(b)))
         .expect("the grid has places")
+}
+
+/// Where a node lands when it is dropped at this point: right there, or beside the node that it was dropped on.
+pub fn landing(frame: Frame, (at, shape): (Point, Shape), others: &[(Point, Shape)]) -> Place {
+    const STEP: f64 = 12.0;
+    const DIRECTIONS: [(f64, f64); 8] = [
+        (0.0, 1.0),
+        (0.0, -1.0),
+        (1.0, 0.0),
+        (-1.0, 0.0),
+        (1.0, 1.0),
+        (-1.0, 1.0),
+        (1.0, -1.0),
+        (-1.0, -1.0),
+    ];
+    let is_clear = |area: Area| {
+        others
+            .iter()
+            .all(|&other| area.covers(&Area::around(other)) == 0.0)
+    };
+    if !is_clear(Area { at, w: 0.5, h: 0.5 }) {
+        for step in 1..40 {
+            let far = STEP * f64::from(step);
+            for (dx, dy) in DIRECTIONS {
+                let place = frame.place(Point {
+                    x: at.x + dx * far,
+                    y: at.y + dy * far,
+                });
+                let shown = frame.kept_inside(frame.point(place), shape);
+                if is_clear(Area::around((shown, shape)).grown(4.0)) {
+                    return place;
+                }
+            }
+        }
+    }
+    frame.place(at)
 }
 
 #[cfg(test)]

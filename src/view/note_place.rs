@@ -35,7 +35,7 @@ const TITLE_LINE: f64 = 22.0;
 /// The line beside it, and the room between both.
 const MARGIN: f64 = 16.0;
 /// What it costs to drive away a message, and for a line to cross something.
-const MOVED: f64 = 120.0;
+const MOVED: f64 = 1_500.0;
 const CROSSED: f64 = 90.0;
 /// What it costs to be written across an outline.
 const ACROSS: f64 = 150.0;

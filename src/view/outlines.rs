@@ -88,7 +88,10 @@ pub fn outlines(
         }
         let room = ROOM + MORE_ROOM * index as f64;
         drawn.push(Outline {
-            path: around(&members, room, frame),
+            path: islands(&quorum.members, figures)
+                .iter()
+                .map(|island| around(island, room, frame))
+                .collect(),
             quorum: index,
             kind: match quorum.chosen {
                 true if has_rivals => OutlineKind::Rival,
@@ -151,6 +154,46 @@ fn above_proposer(
         x: within(x, half, frame.width - half),
         y: (y - shape.half_height() - 14.0).max(11.0),
     }
+}
+
+/// Splits a quorum into groups that can each be outlined without enclosing a process that is not a member.
+pub fn islands(members: &[ProcessId], figures: &[(Point, Shape)]) -> Vec<Vec<(Point, Shape)>> {
+    let others = (0..).map(ProcessId).zip(figures);
+    let others: Vec<Area> = others
+        .filter(|(id, _)| !members.contains(id))
+        .map(|(_, &figure)| Area::around(figure))
+        .collect();
+    let mut islands: Vec<Vec<(Point, Shape)>> = Vec::new();
+    for &ProcessId(id) in members {
+        let figure = figures[usize::from(id)];
+        let takes = |island: &&mut Vec<(Point, Shape)>| {
+            let joined: Vec<Area> = island
+                .iter()
+                .chain([&figure])
+                .map(|&each| Area::around(each))
+                .collect();
+            others.iter().all(|other| is_outside(other, &joined))
+        };
+        match islands.iter_mut().find(takes) {
+            Some(island) => island.push(figure),
+            None => islands.push(vec![figure]),
+        }
+    }
+    islands
+}
+
+/// Whether a line separates a rectangle from the convex hull of some others. A doubtful case counts as inside.
+fn is_outside(other: &Area, hull: &[Area]) -> bool {
+    let separates = |(dx, dy): (f64, f64)| {
+        let middle = |area: &Area| (area.at.x - other.at.x) * dx + (area.at.y - other.at.y) * dy;
+        let reach = |area: &Area| (area.w + other.w) * dx.abs() + (area.h + other.h) * dy.abs();
+        hull.iter().all(|area| middle(area) > reach(area))
+            || hull.iter().all(|area| -middle(area) > reach(area))
+    };
+    let slopes = (-4..=4).map(|step| f64::from(step) / 4.0);
+    slopes
+        .into_iter()
+        .any(|slope| separates((1.0, slope)) || separates((slope, 1.0)))
 }
 
 /// The outline around these nodes, with so much room.

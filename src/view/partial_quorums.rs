@@ -33,6 +33,13 @@ pub struct PartialQuorum {
 }
 
 impl PartialQuorum {
+    /// Whether the two share a member. Their outlines can overlap even if they do not.
+    pub fn meets(&self, other: &Self) -> bool {
+        self.members
+            .iter()
+            .any(|member| other.members.contains(member))
+    }
+
     /// These have done so in a ballot that has not chosen yet.
     fn of(cluster: &Cluster, kind: QuorumKind, ballot: Ballot, members: &ProcessSet) -> Self {
         let quorums = cluster.quorums();

@@ -10,7 +10,6 @@ use super::area::Area;
 use super::frame::Frame;
 use super::geometry::{Point, Shape, Way};
 use super::letters::phrase_width;
-use super::pose::{Resting, poses};
 
 /// A proposer that gives way, and whose vote made it do so.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,6 +86,32 @@ pub fn gives_way(cluster: &Cluster) -> Vec<GivesWay> {
     found.collect()
 }
 
+/// The nearest place for an area where it is on the stage and covers nothing, or else its own place.
+fn nearest_free(home: Area, taken: &[Area], frame: Frame) -> Area {
+    const STEP: f64 = 8.0;
+    let is_free = |area: &Area| {
+        area.is_inside((frame.width, frame.height))
+            && taken
+                .iter()
+                .all(|other| area.grown(2.0).covers(other) == 0.0)
+    };
+    // Diamonds of growing size around it.
+    let ring =
+        |far: i32| (-far..=far).flat_map(move |dx| [(dx, far - dx.abs()), (dx, dx.abs() - far)]);
+    let moved = |(dx, dy): (i32, i32)| Area {
+        at: Point {
+            x: home.at.x + STEP * f64::from(dx),
+            y: home.at.y + STEP * f64::from(dy),
+        },
+        ..home
+    };
+    (0..50)
+        .flat_map(ring)
+        .map(moved)
+        .find(is_free)
+        .unwrap_or(home)
+}
+
 /// The threads, where these areas are taken; words are found room for before messages are.
 pub fn threads(
     names: &Names,
@@ -111,16 +136,16 @@ pub fn threads(
         ];
         let scale = cards.scale;
         let wide = phrase_width(&says, LETTERS) / 2.0 + ENDS;
-        let resting = Resting {
-            way: Way::between(from, to, 0.0),
-            half: (wide * scale, HALF_HEIGHT * scale),
-            alike: 0,
-            held: false,
-            share: 0.5,
-        };
-        // The words take a place as a message at rest does, on the line between both.
-        let pose = poses(&[resting], taken, (frame.width, frame.height))[0];
-        let (w, h) = resting.half;
+        let home = Way::between(from, to, 0.0).at(0.5);
+        let area = nearest_free(
+            Area {
+                at: home,
+                w: wide * scale,
+                h: HALF_HEIGHT * scale,
+            },
+            taken,
+            frame,
+        );
         // From the side of the vote that looks towards the proposer, through the words, to its value.
         let side = |(at, shape): (Point, Shape), towards: Point| {
             let (w, h) = (shape.half_width(), shape.half_height());
@@ -137,9 +162,9 @@ pub fn threads(
         };
         let (start, end) = (side(from, to.0), side(to, from.0));
         Thread {
-            path: format!("M{start}L{}L{end}", pose.at),
+            path: format!("M{start}L{}L{end}", area.at),
             start,
-            area: Area { at: pose.at, w, h },
+            area,
             says,
         }
     };

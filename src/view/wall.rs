@@ -1,15 +1,17 @@
 //! The two sides of a split network, and the wall that stands between them.
 
 use crate::base::ProcessId;
-use crate::simulation::Cluster;
+use crate::simulation::{Cluster, Roles};
 
 use super::area::Area;
 use super::frame::Frame;
-use super::geometry::{Point, Shape, Way};
+use super::geometry::{Point, Shape, Way, length};
 
 /// A wall needs so much room to be seen, and has no more than that, in pixels.
 const LEAST: f64 = 4.0;
 const MOST: f64 = 20.0;
+/// The thickness of a wall that winds.
+const WINDING: f64 = 10.0;
 /// It keeps so far away from processes.
 const GAP: f64 = 1.5;
 /// So many directions are tried, of which two are along the edges of the stage.
@@ -48,8 +50,41 @@ impl Split {
 
     /// Whether the wall stands between these two.
     pub fn parts(&self, one: ProcessId, other: ProcessId) -> bool {
-        let is_first = |id: ProcessId| self.sides[0].contains(&id);
-        self.wall.is_some() && is_first(one) != is_first(other)
+        let side = self.sides.iter().find(|side| side.contains(&one));
+        side.is_some_and(|side| !side.contains(&other))
+    }
+
+    /// Returns the path and thickness of the wall, if the network is split. Where no straight wall fits, it winds
+    /// between the sides, always halfway between the nearest processes.
+    pub fn path(
+        &self,
+        figure: &dyn Fn(ProcessId) -> (Point, Shape),
+        frame: Frame,
+    ) -> Option<(String, f64)> {
+        if let Some(Wall { start, end, thick }) = self.wall {
+            return Some((format!("M{start}L{end}"), thick));
+        }
+        let mut sites = Vec::new();
+        for (side, members) in self.sides.iter().enumerate() {
+            sites.extend(members.iter().map(|&id| (side, figure(id).0)));
+        }
+        // A wide card needs more room beside it than above it.
+        let acceptor = frame.shape(Roles::ACCEPTOR);
+        let stretch = acceptor.half_width() / acceptor.half_height();
+        sites.iter_mut().for_each(|(_, at)| at.x /= stretch);
+        let mut path = String::new();
+        for (index, &(side, one)) in sites.iter().enumerate() {
+            for &(_, other) in sites[..index].iter().filter(|(its, _)| *its != side) {
+                if let Some(ends) = border(one, other, &sites, frame.width + frame.height) {
+                    let [start, end] = ends.map(|at| Point {
+                        x: at.x * stretch,
+                        ..at
+                    });
+                    path += &format!("M{start}L{end}");
+                }
+            }
+        }
+        (self.sides.len() > 1).then_some((path, WINDING))
     }
 
     /// At which share of a way it meets the wall, if it does.
@@ -97,6 +132,37 @@ impl Wall {
             }
         })
     }
+}
+
+/// The edge between two cells of the Voronoi diagram of these sites, if they are neighbors, cut off at `far`.
+fn border(one: Point, other: Point, sites: &[(usize, Point)], far: f64) -> Option<[Point; 2]> {
+    let middle = Way {
+        start: one,
+        end: other,
+    }
+    .at(0.5);
+    let apart = length(other.x - one.x, other.y - one.y).max(1e-9);
+    let (dx, dy) = ((one.y - other.y) / apart, (other.x - one.x) / apart);
+    let squared = |at: Point| (at.x - middle.x).powi(2) + (at.y - middle.y).powi(2);
+    let (mut from, mut to) = (-far, far);
+    for &(_, third) in sites.iter().filter(|(_, at)| *at != one && *at != other) {
+        // The point at `t` along the bisector is nearer to `one` than to `third` while `slope * t <= limit`.
+        let slope = 2.0 * (dx * (third.x - middle.x) + dy * (third.y - middle.y));
+        let limit = squared(third) - squared(one);
+        match slope {
+            _ if slope.abs() < 1e-9 && limit < 0.0 => return None,
+            _ if slope.abs() < 1e-9 => {}
+            _ if slope > 0.0 => to = to.min(limit / slope),
+            _ => from = from.max(limit / slope),
+        }
+        if from >= to {
+            return None;
+        }
+    }
+    Some([from, to].map(|t| Point {
+        x: middle.x + dx * t,
+        y: middle.y + dy * t,
+    }))
 }
 
 fn sides(cluster: &Cluster) -> Vec<Vec<ProcessId>> {

@@ -14,18 +14,16 @@ use crate::view::face::{Face, below, face};
 use crate::view::flights::{Flight, flights};
 use crate::view::floor::Floor;
 use crate::view::frame::{Frame, View};
-use crate::view::geometry::{Point, Shape, Way, hull_path};
+use crate::view::geometry::{Point, Shape, Way};
 use crate::view::hues::Hues;
 use crate::view::thread::threads;
-use crate::view::wall::{Split, Wall};
+use crate::view::wall::Split;
 
 use super::draw::{Pen, rectangle, shape};
 use crate::export::svg::{CLASSES, escape};
 
 /// Where somebody stands who has not joined.
 const NOWHERE: Point = Point { x: -1e6, y: -1e6 };
-/// Room around the members of an island.
-const SHORE: f64 = 26.0;
 /// From its outline to the line that says that two quorums meet at a process.
 const HALO: f64 = 6.0;
 
@@ -296,7 +294,13 @@ impl<'a> Stage<'a> {
                 }
             }
         }
-        let mut svg = parted(&split, figure);
+        let wall = split.path(&figure, self.frame);
+        let mut svg = wall.map_or_else(String::new, |(d, thick)| {
+            format!(
+                "<path class=\"wall\" stroke-width=\"{}\" d=\"{d}\"/>",
+                Decimal(thick)
+            )
+        });
         for (class, d) in [("link", whole), ("link cut", cut), ("bar", bars)] {
             if !d.is_empty() {
                 let _ = write!(svg, "<path class=\"{class}\" d=\"{d}\"/>");
@@ -304,23 +308,6 @@ impl<'a> Stage<'a> {
         }
         svg
     }
-}
-
-/// What stands between the sides of a split network, or an outline around each where there is no room for that.
-#[inline(never)]
-fn parted(split: &Split, figure: impl Fn(ProcessId) -> (Point, Shape)) -> String {
-    if let Some(Wall { start, end, thick }) = split.wall {
-        let thick = Decimal(thick);
-        return format!("<path class=\"wall\" stroke-width=\"{thick}\" d=\"M{start}L{end}\"/>");
-    }
-    let sides = split.sides.iter().filter(|_| split.sides.len() > 1);
-    let around = sides.map(|side| {
-        let points: Vec<Point> = side.iter().map(|&id| figure(id).0).collect();
-        let halves = side.iter().map(|&id| figure(id).1.half_height());
-        let d = hull_path(&points, halves.fold(0.0, f64::max) + SHORE);
-        format!("<path class=\"link cut\" d=\"{d}\"/>")
-    });
-    around.collect()
 }
 
 /// The same outline before it is magnified.
