@@ -127,6 +127,8 @@ pub enum ClusterAction {
     SetQuorums(u16, u16),
     /// The same where it matters who is in them: sizes if they decide, and what else does.
     SetUneven(Option<u16>, Option<u16>, Uneven),
+    /// Propose the value that was typed on this process, together with those on other proposers.
+    ProposeDraft(ProcessId),
     /// Put all processes where the page would.
     Tidy,
 }
@@ -151,6 +153,8 @@ pub enum CompareAction {
     AnyRule,
     /// Show two lines of the session, the first one on the left.
     Lines([LineRef; 2]),
+    /// Show the run beside a branch or run that differs from it, or else as for `AnyRule`.
+    Telling,
     /// Swap the sides.
     Swap,
     /// Go on with the run of this side alone, from the moment that is shown: 0 is the left one.
@@ -164,6 +168,10 @@ pub enum CompareAction {
 pub enum OpenAction {
     /// A built-in scenario.
     BuiltIn(&'static str),
+    /// The sandbox, with the user's own cluster if one is shown, or else with a new one.
+    Sandbox,
+    /// The sandbox with no processes.
+    Blank,
     /// The lesson after the one that has ended: it is performed.
     Next(&'static str),
     /// The run of a link.
@@ -239,12 +247,18 @@ pub enum GoalAction {
 /// What can be done to the view.
 #[derive(Clone, Debug)]
 pub enum ViewAction {
-    /// Open the card of a thing, or of none.
+    /// Open the card of a thing, or of none. With the partition tool, pick a process for one side or put it back.
     Select(Option<Thing>),
     /// Change what the pointer does on the stage.
     SetTool(Tool),
     /// Change what the details show.
     ShowTab(Tab),
+    /// Open or close the details.
+    ShowDetails(bool),
+    /// Open or close the space-time diagram.
+    ShowDiagram(bool),
+    /// Type a value on a process, without proposing it yet.
+    Draft(ProcessId, String),
     /// Show another part of the plane.
     SetView(View),
     /// Show what one process knows, or all there is.
@@ -289,7 +303,8 @@ impl Action {
         self.is_by_clock()
             || matches!(
                 self,
-                Self::Cluster(ClusterAction::Move(..)) | Self::View(ViewAction::Select(_))
+                Self::Cluster(ClusterAction::Move(..))
+                    | Self::View(ViewAction::Select(_) | ViewAction::Draft(..))
             )
     }
 
@@ -299,8 +314,12 @@ impl Action {
         self.leaves_notices()
             || matches!(
                 self,
-                Self::View(ViewAction::SetView(_) | ViewAction::ShowTab(_))
-                    | Self::Notice(NoticeAction::Announce(_))
+                Self::View(
+                    ViewAction::SetView(_)
+                        | ViewAction::ShowTab(_)
+                        | ViewAction::ShowDetails(_)
+                        | ViewAction::ShowDiagram(_)
+                ) | Self::Notice(NoticeAction::Announce(_))
                     | Self::Story(_)
                     | Self::Teach(_)
             )
@@ -334,14 +353,21 @@ impl Action {
                     | ClusterAction::SetRoles(..)
                     | ClusterAction::Rename(..)
                     | ClusterAction::Tidy
-            ) | Self::View(
-                ViewAction::SetTool(_) | ViewAction::ShowTab(_) | ViewAction::SetView(_)
-            ) | Self::Time(TimeAction::SetSpeed(_))
+            ) | Self::View(_)
+                | Self::Time(TimeAction::SetSpeed(_))
                 | Self::Notice(NoticeAction::Announce(_))
         )
     }
 
-    /// Whether this builds another cluster, or opens one that the reader has.
+    /// Whether this opens something that the user brought.
+    pub(super) fn opens_file(&self) -> bool {
+        matches!(
+            self,
+            Self::Open(OpenAction::Unread(_) | OpenAction::Files { .. })
+        )
+    }
+
+    /// Whether this needs the sandbox's tools.
     pub(super) fn builds(&self) -> bool {
         matches!(
             self,
@@ -350,8 +376,7 @@ impl Action {
                     | ClusterAction::Remove(_)
                     | ClusterAction::SetRoles(..)
                     | ClusterAction::Rename(..)
-            ) | Self::View(ViewAction::SetTool(_))
-                | Self::Open(OpenAction::Unread(_) | OpenAction::Files { .. })
+            ) | Self::View(ViewAction::SetTool(_) | ViewAction::Draft(..))
         )
     }
 

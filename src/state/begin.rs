@@ -97,6 +97,9 @@ impl Page {
             scenario.forget_story();
             scenario.summary = change.summary.into();
         }
+        if change.is_none() {
+            self.drafts.clear();
+        }
         let why = change.as_ref().map(|change| change.why.clone());
         let old = self.session.borrow().number();
         let kept = self.begin_run(scenario, why, keep);
@@ -216,14 +219,38 @@ impl Page {
         self.begin(scenario, Some(Change::terms(why, because)));
     }
 
-    /// The same scenario anew, with whoever has joined meanwhile.
+    /// The same scenario anew, with the processes that have joined. The sandbox also keeps the user's proposals.
     pub(super) fn restart(&mut self) {
         let mut scenario = Scenario::clone(&self.scenario());
-        {
-            let session = self.session.borrow();
-            scenario.settle_unscripted(&|name| session.run().has(name));
-        }
-        self.begin(scenario, None);
+        // In a challenge, proposals are moves.
+        let keeps = self.is_sandbox() && self.goal.is_none();
+        let is_touched = {
+            let mut session = self.session.borrow_mut();
+            let run = session.run_mut();
+            let cursor = run.cursor();
+            if keeps {
+                run.seek_to(run.end());
+            }
+            for (at, command) in run.commands() {
+                if keeps && matches!(command, Command::Propose { .. }) {
+                    let after = scenario
+                        .script
+                        .partition_point(|&(other, _)| other <= at.time);
+                    scenario.insert_entry(after, at.time, command.clone());
+                    scenario.forget_story();
+                }
+            }
+            scenario.settle_unscripted(&|name| run.has(name));
+            if keeps {
+                run.seek_to(cursor);
+            }
+            run.is_touched()
+        };
+        self.begin_run(
+            scenario,
+            (keeps && is_touched).then(|| "restart".into()),
+            false,
+        );
     }
 
     /// What is dropped before anything has happened never was in the script.

@@ -1,8 +1,10 @@
 //! Changes of the cluster on the stage.
 
+use crate::history::Run;
 use crate::simulation::{Command, Refusal, Uneven, refusal};
 
-use super::{ClusterAction, Mode, NoticeAction, Page};
+use super::undo_step::Target;
+use super::{ClusterAction, Mode, NoticeAction, Page, Tool};
 
 impl Page {
     pub(super) fn reduce_cluster(&mut self, action: ClusterAction) {
@@ -10,8 +12,9 @@ impl Page {
             ClusterAction::Do(command) => self.do_command(command),
             ClusterAction::Apply(command) => self.run_to_command().apply(command),
             ClusterAction::Add(roles, place) => self.add(roles, place),
+            ClusterAction::ProposeDraft(id) => self.propose_draft(id),
             ClusterAction::Move(id, place) => {
-                self.session.borrow_mut().run_mut().move_process(id, place);
+                self.rearrange("move", &|run| run.move_process(id, place))
             }
             ClusterAction::Remove(id) => self.remove(id),
             ClusterAction::SetRoles(id, roles) => self.set_roles(id, roles),
@@ -31,14 +34,24 @@ impl Page {
                 self.set_quorums(phase1, phase2, uneven, "Other quorums.".into());
             }
             ClusterAction::Tidy => {
-                self.session.borrow_mut().run_mut().tidy();
+                self.rearrange("tidy up", &Run::tidy);
                 self.live_region = "Rearranged.".into();
             }
         }
     }
 
+    /// Moves processes, as one step for Undo.
+    fn rearrange(&mut self, what: &str, change: &dyn Fn(&mut Run)) {
+        let before = self.scenario().places.clone();
+        change(self.session.borrow_mut().run_mut());
+        if self.scenario().places != before {
+            let run = self.session.borrow().run().id();
+            self.record_edit(what.into(), Target::Placed(run, before));
+        }
+    }
+
     /// What the reader asks for in the running cluster.
-    fn do_command(&mut self, command: Command) {
+    pub(super) fn do_command(&mut self, command: Command) {
         // A fast second click can name a process or a message that is gone. Recorded, it would make the link unreadable.
         let checked = self.session.borrow().run().cluster().check(&command);
         if let Err(why) = checked
@@ -46,15 +59,18 @@ impl Page {
         {
             return self.reduce_notice(NoticeAction::Explain(refusal(why)));
         }
+        // The card would cover what follows, and the tool is for one partition.
+        if self.has_card() {
+            self.selected = None;
+        }
+        self.tool = Tool::Hand;
+        self.picked.clear();
         // As long as nothing has happened, the first two change the scenario instead of the run.
         let hand = self.is_in_hand();
         if !hand && self.propose_first(&command) || self.cancel_first(&command) || self.is_full() {
             return;
         }
-        // The small card makes room for what follows.
-        if self.embed.is_some() {
-            self.selected = None;
-        }
+        let was_at_rest = self.is_at_rest();
         let before = self.has_messages_in_flight();
         self.run_to_command().apply(command);
         // An act of the reader's ends what went on by itself.
@@ -62,7 +78,7 @@ impl Page {
             self.pause();
         }
         // Whoever goes step by step is not hurried on.
-        if !before && self.has_messages_in_flight() {
+        if !before && self.has_messages_in_flight() || was_at_rest && !hand && !self.is_at_rest() {
             self.mode = Mode::Playing;
         }
     }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::compare::{Comparison, Side, Standing, differing};
 use crate::history::{Branch, Run, Session};
 use crate::protocol::Mutation;
-use crate::scenario::About;
+use crate::scenario::{About, built_in};
 use crate::simulation::Millis;
 use crate::view::address::Controls;
 use crate::view::frame::View;
@@ -16,6 +16,11 @@ use crate::view::title::of_branch;
 use super::{
     Action, Beside, CompareAction, Dialog, DialogAction, LineRef, Mode, Page, Screen, TimeAction,
 };
+
+/// A lesson in which breaking a rule changes the outcome.
+const EXAMPLE: &str = "late-proposer";
+/// How many other branches and runs are played to find one that differs.
+const CANDIDATES: usize = 4;
 
 impl Beside {
     /// How both stand at the instant.
@@ -100,11 +105,9 @@ impl Page {
     pub(super) fn reduce_compare(&mut self, action: CompareAction) {
         match action {
             CompareAction::Rule(rule) => self.compare_rule(rule),
-            CompareAction::AnyRule => {
-                let rule = Comparison::telling_rule(self.session.borrow().run());
-                self.compare_rule(rule);
-            }
+            CompareAction::AnyRule => self.compare_any_rule(),
             CompareAction::Lines(lines) => self.compare_lines(lines),
+            CompareAction::Telling => self.compare_telling(),
             CompareAction::Swap => {
                 if let Some(beside) = self.compared.clone() {
                     let swapped = Comparison::clone(&beside.comparison).swapped();
@@ -116,9 +119,89 @@ impl Page {
         }
     }
 
+    /// Shows this run beside a branch or run that differs from it, or else with and without a rule.
+    fn compare_telling(&mut self) {
+        let differing = {
+            let session = self.session.borrow();
+            let run = session.run();
+            let shown = line_of(run);
+            let branches = run.branches().iter().rev().map(|branch| branch.id());
+            let branches = run
+                .branch()
+                .parent()
+                .into_iter()
+                .chain(branches)
+                .map(|branch| (run.id(), branch));
+            let runs = session
+                .runs()
+                .iter()
+                .rev()
+                .filter(|other| !other.is_fresh());
+            let runs = runs
+                .filter(|other| other.scenario().setup.protocol == run.scenario().setup.protocol);
+            let others = branches
+                .chain(runs.map(line_of))
+                .filter(|other| *other != shown);
+            let compare = |other| {
+                Some(Comparison::new([
+                    side(&session, other)?,
+                    side(&session, shown)?,
+                ]))
+            };
+            others
+                .take(CANDIDATES)
+                .filter_map(compare)
+                .find(|both| both.parting.is_some())
+        };
+        match differing {
+            Some(comparison) => self.put_beside(comparison, None),
+            None => self.compare_any_rule(),
+        }
+    }
+
+    /// Shows the run with and without the rule that changes it most. If none does, it shows a lesson where one does.
+    fn compare_any_rule(&mut self) {
+        let telling = |run: &Run| Comparison::of_rule(run, Comparison::telling_rule(run));
+        let own = telling(self.session.borrow().run());
+        match own {
+            Ok(same) if same.parting.is_none() => {
+                let example = built_in(EXAMPLE).and_then(|scenario| Run::new(scenario.into()).ok());
+                let Some(example) = example else { return };
+                if let Ok(comparison) = telling(&example) {
+                    let text = format!(
+                        "No broken rule changes your run, so this compares the lesson “{}”.",
+                        example.scenario().title
+                    );
+                    self.put_beside(comparison, None);
+                    self.notify(text, false);
+                }
+            }
+            Ok(comparison) => self.put_beside(comparison, None),
+            Err(error) => self.notify(format!("That cannot be compared: {error}."), true),
+        }
+    }
+
+    /// Returns the example's run while it is compared in place of the user's.
+    pub fn compared_example(&self) -> Option<&Run> {
+        let comparison = &self.beside()?.comparison;
+        let is_example = |run: &&Run| {
+            run.scenario().id == EXAMPLE && run.scenario().setup.mutations == Default::default()
+        };
+        let example = comparison
+            .sides
+            .iter()
+            .map(|side| &side.run)
+            .find(is_example);
+        example.filter(|_| comparison.rule.is_some() && self.scenario().id != EXAMPLE)
+    }
+
     /// Shows the run as it goes with a rule beside how it goes without it.
     pub(super) fn compare_rule(&mut self, rule: Mutation) {
-        let compared = Comparison::of_rule(self.session.borrow().run(), rule);
+        let compared = Comparison::of_rule(
+            self.compared_example()
+                .unwrap_or(self.session.borrow().run()),
+            rule,
+        );
         match compared {
             Ok(comparison) => {
                 if self.embed.is_some() {

@@ -64,12 +64,13 @@ impl Page {
         describe(&session, self.command_to_redo(&session), &self.redo_stack)
     }
 
-    /// The run's last command, unless the cluster was edited after it.
+    /// The run's last command, even if the user has rewound past it, unless the cluster was edited after it.
     fn command_to_undo<'s>(&self, session: &'s Session) -> Option<&'s Command> {
         let run = session.run();
         let edit = top(&self.undo_stack, session).filter(|step| step.shown == run.id());
-        run.undoable()
-            .filter(|_| edit.is_none_or(|edit| edit.commands < run.commands_done()))
+        let (index, (_, last)) = run.commands().enumerate().last()?;
+        edit.is_none_or(|edit| edit.commands <= index)
+            .then_some(last)
     }
 
     /// The run's last undone command, unless an edit was undone after it.
@@ -77,7 +78,7 @@ impl Page {
         let run = session.run();
         let edit = top(&self.redo_stack, session).filter(|step| step.shown == run.id());
         run.redoable()
-            .filter(|_| edit.is_none_or(|edit| edit.commands > run.commands_done()))
+            .filter(|_| edit.is_none_or(|edit| edit.commands > run.commands().count()))
     }
 
     /// Makes the edit that was just made the next thing to undo.
@@ -104,6 +105,7 @@ impl Page {
     pub(super) fn undo(&mut self) {
         if self.command_to_undo(&self.session.borrow()).is_some() {
             return self.seek_with(|run| {
+                run.seek_to(run.end());
                 run.undo();
             });
         }
@@ -138,6 +140,13 @@ impl Page {
                 self.set_name(id, &was)?;
                 let (is, was) = (was, is);
                 Target::Renamed(run, Renaming { id, is, was })
+            }
+            Target::Placed(run, places) => {
+                let now = self.scenario().places.clone();
+                for (id, place) in (0..).map(ProcessId).zip(places) {
+                    self.session.borrow_mut().run_mut().move_process(id, place);
+                }
+                Target::Placed(run, now)
             }
             Target::Run(_) => Target::Run(current),
             // What has happened since is kept.
@@ -202,7 +211,11 @@ impl Page {
         drop(session);
         match renamed {
             Ok(()) if *old == *name => None,
-            Ok(()) => Some(old),
+            Ok(()) => {
+                let drafts = self.drafts.iter_mut().filter(|(known, _)| *known == old);
+                drafts.for_each(|(known, _)| *known = name.into());
+                Some(old)
+            }
             Err(_) if taken.is_some() => {
                 let name = shorten(name, NAME_LIMIT);
                 self.notify(format!("Another process is called “{name}” already."), true);

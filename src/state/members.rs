@@ -2,8 +2,9 @@
 
 use crate::base::ProcessId;
 use crate::history::RunId;
-use crate::scenario::{Place, Scenario, tidy};
-use crate::simulation::{Names, Roles, refusal};
+use crate::protocol::ProtocolName;
+use crate::scenario::{Place, Scenario, built_in, tidy};
+use crate::simulation::{Backoff, Command, Names, Roles, refusal};
 use crate::view::arrange::{arranged, is_tidy};
 use crate::view::frame::Frame;
 use crate::view::free_place::free_place;
@@ -18,6 +19,14 @@ impl Page {
     /// The cluster as it stands, as one's own: the script was another's idea.
     fn own(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
+        // Default places depend on who is there, so they would shift with the next change.
+        scenario.places = arranged(&scenario);
+        // A lesson turns retries off to keep its story short. The user's own cluster should not get stuck.
+        let is_lesson = !scenario.notes.is_empty() && built_in(&scenario.id).is_some();
+        let retry = &mut scenario.setup.retry.backoff;
+        if is_lesson && *retry == Backoff::None && scenario.setup.protocol == ProtocolName::Paxos {
+            *retry = Backoff::Random;
+        }
         let session = self.session.borrow();
         scenario.settle(&|name| session.run().has(name));
         scenario.script.clear();
@@ -27,12 +36,13 @@ impl Page {
 
     /// Begin a run of one's own cluster, and offer to do again there what was done here.
     fn begin_own(&mut self, scenario: Scenario, why: String, because: &'static str) {
-        let (old, done, planned) = {
-            let session = self.session.borrow();
-            let run = session.run();
-            let planned = !run.scenario().script.is_empty();
-            (run.id(), !run.given_commands().is_empty(), planned)
+        let old = self.session.borrow().run().id();
+        let done = !self.session.borrow().run().given_commands().is_empty();
+        let is_carried = |(_, command): &(_, Command)| {
+            matches!(command, Command::Propose { .. }) && !self.is_log()
         };
+        let planned = !self.scenario().script.iter().all(is_carried);
+        self.draft_proposals(&scenario);
         // Before `begin`, which takes the notices away.
         let offers = self.notices.iter().map(|notice| notice.offers);
         let is_replay = |offer: &Offer| matches!(offer, Offer::Replay(_));
@@ -59,12 +69,13 @@ impl Page {
     /// A process is put on the stage, where there is room if nobody says where. A proposer and a learner
     /// join the run that goes on.
     pub(super) fn add(&mut self, roles: Roles, place: Option<Place>) {
+        self.selected = None;
         let (is_tidy, free) = {
             let session = self.session.borrow();
             let scenario = session.run().scenario();
             let places = arranged(scenario);
             // How large the stage is, is not known here: one of the usual size has to do.
-            let frame = Frame::UNMEASURED.of(&scenario.setup.processes, &places);
+            let frame = Frame::UNMEASURED.canvas(&scenario.setup.processes);
             let free = free_place(frame, roles, &places);
             (is_tidy(scenario) && place.is_none(), free)
         };
@@ -72,6 +83,18 @@ impl Page {
         // Where everybody is in their place, they make room.
         if is_tidy {
             self.session.borrow_mut().run_mut().tidy();
+        }
+        // A new client needs a command next, and the table has no field for it.
+        if roles.client {
+            let last = self
+                .session
+                .borrow()
+                .run()
+                .cluster()
+                .processes()
+                .last()
+                .map(|(id, _)| id);
+            self.selected = last.map(Thing::Process);
         }
     }
 
@@ -84,19 +107,21 @@ impl Page {
         let id = scenario.add(roles, place);
         let name = scenario.setup.spec(id).name.clone();
         self.begin_own(scenario, format!("{name} joins."), ACCEPTORS);
-        // The new run may have been refused.
-        if self.session.borrow().run().cluster().process(id).is_some() {
-            self.selected = Some(Thing::Process(id));
-        }
     }
 
     fn join(&mut self, roles: Roles, place: Place) {
-        let joined = self.run_to_command().join(roles, place);
-        let id = match joined {
-            Ok(id) => id,
-            Err(error) => return self.notify(format!("That cannot be done: {error}."), true),
-        };
-        self.selected = Some(Thing::Process(id));
+        let places = arranged(&self.scenario());
+        let mut run = self.run_to_command();
+        let joined = run.join(roles, place);
+        if joined.is_ok() {
+            for (id, place) in (0..).map(ProcessId).zip(places) {
+                run.move_process(id, place);
+            }
+        }
+        drop(run);
+        if let Err(error) = joined {
+            self.notify(format!("That cannot be done: {error}."), true);
+        }
     }
 
     /// A process is taken off the stage.
@@ -112,7 +137,9 @@ impl Page {
             true => ACCEPTORS,
             false => "Processes never leave a run",
         };
-        let is_tidy = is_tidy(&scenario);
+        let is_tidy = is_tidy(&self.scenario());
+        self.drafts
+            .retain(|(known, _)| *known != scenario.setup.spec(id).name);
         scenario.remove(id);
         // Where everybody was in their place, the others close the gap.
         if is_tidy {
@@ -171,6 +198,8 @@ impl Page {
             }
             said + "."
         };
+        // The replay has proposed the values that were carried over.
+        self.drafts.clear();
         self.pause();
         self.notify(said, false);
     }

@@ -60,7 +60,8 @@ impl Page {
         }
         // What cannot be opened runs nothing.
         if wanted.autoplay && opened != Some(false) && page.unavailable.is_none() {
-            match page.tells() {
+            // A shared link plays on from its own moment.
+            match page.tells() || page.has_story() && wanted.link.is_none() {
                 _ if page.beside().is_some() => page.play_beside(),
                 true => page.reduce_story(StoryAction::Begin, None),
                 false => page.mode = Mode::Playing,
@@ -98,6 +99,9 @@ impl Page {
                     self.begin_and_keep(scenario, None, own);
                 }
             }
+            OpenAction::Sandbox if !self.has_story() => {}
+            OpenAction::Sandbox => self.open_sandbox(false),
+            OpenAction::Blank => self.open_sandbox(true),
             OpenAction::Next(id) => {
                 self.reduce_open(OpenAction::BuiltIn(id));
                 // In a hall the speaker says when it goes on.
@@ -209,6 +213,7 @@ impl Page {
         });
         self.note = None;
         self.view = View::default();
+        self.drafts.clear();
         self.on_run_switched();
         self.notices.clear();
         if new != old {

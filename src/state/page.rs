@@ -55,8 +55,18 @@ pub struct Page {
     pub(super) held_back: Option<HeldBack>,
     /// What the pointer does on the stage.
     pub tool: Tool,
+    /// The processes picked for one side of a partition, while that tool is in use.
+    pub picked: Vec<ProcessId>,
     /// What the details show.
     pub tab: Tab,
+    /// Whether the details are open in the sandbox.
+    pub details: bool,
+    /// Whether the space-time diagram is open in the sandbox.
+    pub diagram: bool,
+    /// The values that are typed but not proposed yet, by process name.
+    pub(super) drafts: Vec<(Arc<str>, String)>,
+    /// Whether playback is paused only until the open card or the partition tool is closed.
+    pub(super) resumes: bool,
     /// Which dialog covers the page, if one does.
     pub dialog: Option<Dialog>,
     /// Which part of the plane the stage shows.
@@ -100,8 +110,6 @@ pub struct Page {
     /// What the reader should know, oldest first.
     pub notices: Vec<Notice>,
     pub(super) next_notice: u32,
-    /// Whether the card was asked for, and so should come into view.
-    pub reveal: bool,
     /// What was just done, for those who do not see it.
     pub live_region: Rc<str>,
     /// If the page is part of another one, how much of it is shown.
@@ -175,7 +183,12 @@ impl Page {
             seen_as: None,
             held_back: None,
             tool: Tool::default(),
+            picked: Vec::new(),
             tab: Tab::default(),
+            details: false,
+            diagram: false,
+            drafts: Vec::new(),
+            resumes: false,
             dialog: None,
             view: View::default(),
             note: None,
@@ -202,7 +215,6 @@ impl Page {
             pace: Rc::default(),
             notices: Vec::new(),
             next_notice: 0,
-            reveal: false,
             live_region: Rc::default(),
             embed: wanted.embed,
             unavailable: None,

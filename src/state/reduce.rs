@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
+use crate::base::ProcessId;
 use crate::goals::StartedGoal;
 use crate::view::address::Controls;
 
 use super::notices::NOTICES;
 use super::{
-    Action, GoalAction, Mode, Notice, NoticeAction, Offer, Page, StoryAction, Thing, ViewAction,
+    Action, ClusterAction, GoalAction, Mode, Notice, NoticeAction, Offer, Page, StoryAction, Thing,
+    Tool, ViewAction,
 };
 
 impl Page {
@@ -36,13 +38,20 @@ impl Page {
         // Before anything is done: after that the number may be another message's.
         let subject = page.subject();
         page.prepare(&action);
+        let had_notes =
+            matches!(action, Action::Cluster(_)) && page.is_sandbox() && page.has_story();
         // Catching up may reach the note that Next was to hurry to. It has not been seen yet.
         let arrived = self.mode == Mode::Playing && page.mode.is_still();
         if !(arrived && matches!(action, Action::Story(StoryAction::Next))) {
             page.reduce_with(action);
         }
+        // The events take the place of notes that an edit has made obsolete, so that the canvas keeps its size.
+        page.details |= had_notes && !page.has_story();
         // What was done may have taken away what the open card is about.
         page.close_stale_card(subject);
+        if page.selected.is_none() && page.tool == Tool::Hand {
+            page.resume();
+        }
         page.announce(before, by_clock);
         page.latest_mode.set(page.clock_mode());
         page.update_clock();
@@ -61,7 +70,13 @@ impl Page {
         if !action.leaves_note() {
             self.note = None;
         }
-        self.reveal = matches!(action, Action::View(ViewAction::Select(Some(_))));
+        // The user who takes control of time, or goes elsewhere, does not expect playback to resume.
+        self.resumes &= matches!(
+            action,
+            Action::View(_)
+                | Action::Notice(_)
+                | Action::Cluster(ClusterAction::Do(_) | ClusterAction::ProposeDraft(_))
+        );
     }
 
     fn reduce_with(&mut self, action: Action) {
@@ -113,25 +128,31 @@ impl Page {
 
     fn reduce_view(&mut self, action: ViewAction) {
         match action {
+            ViewAction::Select(Some(Thing::Process(id))) if self.tool == Tool::Partition => {
+                self.pick(id)
+            }
             ViewAction::Select(thing) => {
-                // Who looks at something wants to see it as it is.
-                let catches = matches!(thing, Some(Thing::Message(_)));
-                match self.mode {
-                    Mode::Reading if thing.is_some() => self.mode = Mode::Paused,
-                    // It would be gone before one had chosen what to do with it.
-                    Mode::Playing if catches => self.pause(),
+                match thing {
+                    Some(_) if self.mode == Mode::Reading => self.mode = Mode::Paused,
+                    // It would be gone before the user had chosen what to do with it.
+                    Some(Thing::Message(_)) => self.hold_playback(),
+                    Some(_) if self.is_sandbox() => self.hold_playback(),
                     _ => {}
                 }
                 self.selected = thing;
             }
-            ViewAction::SetTool(tool) => self.tool = tool,
-            ViewAction::ShowTab(tab) => {
-                self.tab = tab;
-                // A card stands in the place of the tabs, but for those of messages, which are in theirs.
-                if !matches!(self.selected, Some(Thing::Message(_))) {
+            ViewAction::SetTool(tool) => {
+                if tool == Tool::Partition {
                     self.selected = None;
+                    self.hold_playback();
                 }
+                self.picked.clear();
+                self.tool = tool;
             }
+            ViewAction::ShowTab(tab) => (self.tab, self.details) = (tab, true),
+            ViewAction::ShowDetails(open) => self.details = open,
+            ViewAction::ShowDiagram(open) => self.diagram = open,
+            ViewAction::Draft(id, text) => self.set_draft(id, text),
             ViewAction::SetView(view) => self.view = view,
             ViewAction::SeeAs(id) => {
                 let run = self.session.borrow().run().id();
@@ -140,16 +161,39 @@ impl Page {
         }
     }
 
-    /// Whether this can be done here: an embedded page keeps the cluster that its author chose, and
+    fn pick(&mut self, id: ProcessId) {
+        match self.picked.contains(&id) {
+            true => self.picked.retain(|&other| other != id),
+            false => self.picked.push(id),
+        }
+    }
+
+    /// Pauses while the user picks an action. In the sandbox, playback resumes afterward.
+    fn hold_playback(&mut self) {
+        if self.mode == Mode::Playing {
+            self.resumes =
+                self.is_sandbox() && self.next_stop.take().is_none() && !self.is_in_hand();
+            self.pause();
+        }
+    }
+
+    /// Plays on, if playback was only waiting for the user.
+    pub(super) fn resume(&mut self) {
+        if std::mem::take(&mut self.resumes) {
+            self.mode = Mode::Playing;
+        }
+    }
+
+    /// Whether this can be done here. Only an embed with full controls lets the reader change its cluster, and
     /// without controls the reader changes nothing.
     fn allows(&self, action: &Action) -> bool {
-        if self.embed.is_some() && matches!(action, Action::Compare(_)) {
+        if self.embed.is_some() && (action.opens_file() || matches!(action, Action::Compare(_))) {
             return false;
         }
         match self.embed {
-            None => true,
+            None | Some(Controls::Full) => true,
             Some(Controls::None) => !action.builds() && !action.touches(),
-            Some(_) => !action.builds(),
+            Some(Controls::Minimal) => !action.builds(),
         }
     }
 

@@ -13,6 +13,8 @@ impl Page {
             Action::Open(OpenAction::Log(LogAction::Close)) => self.screen,
             Action::Open(
                 OpenAction::Own(_)
+                | OpenAction::Sandbox
+                | OpenAction::Blank
                 | OpenAction::Link(_)
                 | OpenAction::Files { .. }
                 | OpenAction::Log(_),

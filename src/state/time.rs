@@ -42,7 +42,15 @@ fn run_to(run: &mut Run, time: Millis, room: u64) {
 
 impl Page {
     pub(super) fn reduce_time(&mut self, action: TimeAction) {
+        let starts =
+            matches!(action, TimeAction::Play | TimeAction::Step) && !self.prepared().is_empty();
+        if starts {
+            self.propose_all(self.prepared());
+            self.next_stop = None;
+        }
         match action {
+            // Starting the proposals was the step.
+            TimeAction::Step if starts => self.pause(),
             TimeAction::Play if self.tells() => self.perform(),
             TimeAction::Play => self.mode = Mode::Playing,
             TimeAction::PlayThrough => self.mode = Mode::Playing,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::base::ProcessId;
 use crate::history::{Run, RunId, Session};
-use crate::scenario::Scenario;
+use crate::scenario::{Place, Scenario};
 
 /// A change of the cluster that can be taken back, or done again.
 #[derive(Clone)]
@@ -28,6 +28,8 @@ pub(super) enum Target {
     Replaced(Replaced),
     /// A process of this run had another name.
     Renamed(RunId, Renaming),
+    /// The processes of this run stood elsewhere.
+    Placed(RunId, Vec<Place>),
 }
 
 /// A run that made way, and for which.
@@ -44,6 +46,7 @@ impl Target {
         match *self {
             Target::Run(run)
             | Target::Renamed(run, _)
+            | Target::Placed(run, _)
             | Target::Replaced(Replaced { by: run, .. }) => run,
         }
     }
@@ -56,7 +59,7 @@ impl Target {
             }
         };
         match self {
-            Target::Run(run) | Target::Renamed(run, _) => change(run),
+            Target::Run(run) | Target::Renamed(run, _) | Target::Placed(run, _) => change(run),
             Target::Replaced(Replaced { was, by, .. }) => {
                 change(was);
                 change(by);
@@ -76,7 +79,7 @@ pub(super) struct Renaming {
 impl UndoStep {
     /// A change that has just left this run on the stage.
     pub(super) fn new(what: String, target: Target, run: &Run) -> Self {
-        let (shown, commands) = (run.id(), run.commands_done());
+        let (shown, commands) = (run.id(), run.commands().count());
         Self {
             what,
             target,

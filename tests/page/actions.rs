@@ -8,7 +8,7 @@ use paxos_playground::simulation::{Command, Link, MessageId, Millis, Roles, Sele
 use paxos_playground::state::{
     Action, ClusterAction, CompareAction, Dialog, DialogAction, GoalAction, HandAction,
     HistoryAction, OpenAction, Screen, ScreenAction, StoryAction, TeachAction, Thing, TimeAction,
-    ViewAction, line_of,
+    Tool, ViewAction, line_of,
 };
 use paxos_playground::view::acts::HeldBack;
 
@@ -102,12 +102,27 @@ fn view(dice: &mut Dice, user: &User) -> ViewAction {
         Thing::Message(message(dice, user)),
     ];
     let thing = pick(dice, things);
-    pick(dice, [Select(Some(thing)), Select(None), SeeAs(Some(one))])
+    let (text, tool) = (
+        pick(dice, ["", "set x 1", "cats"]),
+        pick(dice, [Tool::Hand, Tool::Partition]),
+    );
+    pick(
+        dice,
+        [
+            Select(Some(thing)),
+            Select(None),
+            SeeAs(Some(one)),
+            Draft(one, text.into()),
+            SetTool(tool),
+        ],
+    )
 }
 
 fn navigation(dice: &mut Dice, user: &User) -> Action {
     let session = user.page.session.borrow();
-    match dice.below(12) {
+    match dice.below(14) {
+        12 => Action::Open(pick(dice, [OpenAction::Sandbox, OpenAction::Blank])),
+        13 => Action::Compare(CompareAction::Telling),
         0 => Action::Open(OpenAction::Next(pick(dice, BUILT_IN).0)),
         1 => Action::Open(OpenAction::Link(session.run().to_link())),
         2 => Action::Goal(GoalAction::Pursue(Some(pick(dice, &GOALS)))),
@@ -208,7 +223,7 @@ fn edit(dice: &mut Dice, user: &User) -> ClusterAction {
             SetLogMutation(pick(dice, multi::Mutation::ALL), true)
         }
         6 => SetQuorums(dice.below(4) as u16, dice.below(4) as u16),
-        7 => pick(dice, [Move(id, place), Tidy]),
+        7 => pick(dice, [Move(id, place), Tidy, ProposeDraft(id)]),
         _ => Add(roles, pick(dice, [None, Some(place)])),
     }
 }

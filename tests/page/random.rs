@@ -11,6 +11,7 @@ use paxos_playground::state::{
     Action, ClusterAction, CompareAction, DialogAction, HandAction, Mode, NoticeAction, OpenAction,
     Screen, ScreenAction, StoryAction, TimeAction,
 };
+use paxos_playground::view::arrange::arranged;
 
 use crate::actions::{any, pick};
 use crate::dice::Dice;
@@ -68,8 +69,12 @@ fn explore(seed: u64) {
             false => user.act(action),
         }
         user.wait(pick(&mut dice, PAUSES));
-        // Every rendering describes these two.
-        let _ = (user.page.undoable(), user.page.redoable());
+        // Every rendering describes these.
+        let _ = (
+            user.page.undoable(),
+            user.page.redoable(),
+            user.page.advice(),
+        );
         if dice.below(8) == 0 {
             assert_clock_advances(&mut user);
         }
@@ -100,10 +105,9 @@ fn start(case: usize, dice: &mut Dice) -> User {
     user
 }
 
-/// Whether Undo covers this action. It does not cover layout or navigation.
+/// Whether Undo covers this action. It does not cover navigation.
 fn is_edit(action: &Action) -> bool {
     match action {
-        Action::Cluster(ClusterAction::Move(..) | ClusterAction::Tidy) => false,
         Action::Cluster(_) | Action::Hand(HandAction::Take | HandAction::GiveBack) => true,
         _ => false,
     }
@@ -133,6 +137,16 @@ fn snapshot(user: &mut User) -> String {
 }
 
 fn assert_undoable(user: &mut User, action: Action) {
+    let is_layout = matches!(
+        action,
+        Action::Cluster(ClusterAction::Move(..) | ClusterAction::Tidy)
+    );
+    let snapshot = |user: &mut User| {
+        (
+            snapshot(user),
+            is_layout.then(|| arranged(&user.page.scenario())),
+        )
+    };
     let before = snapshot(user);
     user.act(action.clone());
     let after = snapshot(user);

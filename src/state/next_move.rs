@@ -1,0 +1,165 @@
+//! Why a run is not getting anywhere, and what the user can do about it.
+
+use crate::base::ProcessId;
+use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
+use crate::view::address::Controls;
+
+use super::{Action, ClusterAction, Page, TimeAction};
+
+/// No more moves than this are offered at once.
+const MOST: usize = 3;
+
+/// Advice for the status line.
+#[derive(Clone, Debug, Default)]
+pub struct Advice {
+    /// What rules out a decision with the processes that are up.
+    pub obstacle: Option<Obstacle>,
+    /// Why nothing is happening. Empty if nothing is in the way, or if the obstacle says it.
+    pub why: String,
+    /// The label and the action of each button.
+    pub moves: Vec<(String, Action)>,
+}
+
+impl Advice {
+    fn offer(&mut self, cluster: &Cluster, label: String, command: Command) {
+        if self.moves.len() < MOST && cluster.check(&command).is_ok() {
+            self.moves
+                .push((label, Action::Cluster(ClusterAction::Do(command))));
+        }
+    }
+}
+
+/// Whether some running proposer has working links to enough running acceptors for both phases.
+fn reaches_quorum(cluster: &Cluster) -> bool {
+    let running = || {
+        cluster
+            .processes()
+            .filter(|(_, process)| process.up)
+            .map(|(id, _)| id)
+    };
+    running()
+        .filter(|&id| cluster.roles(id).proposer)
+        .any(|proposer| {
+            let hears = |&id: &ProcessId| {
+                cluster.roles(id).acceptor
+                    && !cluster.is_cut(proposer, id)
+                    && !cluster.is_cut(id, proposer)
+            };
+            let reached = running().filter(hears).collect();
+            cluster.quorums().promises().is_filled_by(&reached)
+                && cluster.quorums().votes().is_filled_by(&reached)
+        })
+}
+
+impl Page {
+    /// Returns what stands in the way of a decision, and the moves that would remove it.
+    pub fn advice(&self) -> Advice {
+        let session = self.session.borrow();
+        let run = session.run();
+        let (setup, cluster) = (&run.scenario().setup, run.cluster());
+        let obstacle = cluster.obstacle();
+        let mut advice = Advice {
+            obstacle,
+            ..Advice::default()
+        };
+        // A lesson explains its own stalls, and a challenge would be given away.
+        let is_told = self.tells() && self.has_story() && !run.is_changed();
+        if is_told && !self.is_sandbox() || self.embed == Some(Controls::None) {
+            return advice;
+        }
+        advice.offer(cluster, "Heal".into(), Command::Heal { link: None });
+        if is_told || self.goal.is_some() || cluster.chosen().is_some() {
+            return advice;
+        }
+        let names = Names::new(setup, cluster);
+        let name = |id: ProcessId| names.name(id).to_string();
+        let add = |what: &str, roles| {
+            (
+                format!("Add {what}"),
+                Action::Cluster(ClusterAction::Add(roles, None)),
+            )
+        };
+        let can_add = self.is_sandbox() && !self.is_log();
+        match obstacle {
+            Some(Obstacle::NoAcceptor) if can_add => {
+                advice.moves.push(add("an acceptor", Roles::ACCEPTOR))
+            }
+            Some(Obstacle::NoProposer) if can_add => {
+                advice.moves.push(add("a proposer", Roles::PROPOSER))
+            }
+            Some(Obstacle::SplitVote { .. }) => advice
+                .moves
+                .push(("Start over".into(), Action::Time(TimeAction::Restart))),
+            None if !self.is_at_rest() => {
+                advice.why = match (self.resumes, advice.moves.is_empty()) {
+                    (true, _) => "Paused while you choose; playback resumes afterward.",
+                    (_, true) => "",
+                    _ if reaches_quorum(cluster) => "Some links are cut.",
+                    _ => "No proposer can reach a quorum of running acceptors.",
+                }
+                .into();
+                return advice;
+            }
+            _ => {}
+        }
+        if obstacle.is_none() {
+            let why = self.why_stopped(cluster, &names, &mut advice);
+            advice.why = why;
+        }
+        // Nothing needs to come back before the first proposal.
+        if obstacle.is_some() || !cluster.values().is_empty() {
+            for (process, _) in cluster.processes().filter(|(_, its)| !its.up) {
+                advice.offer(
+                    cluster,
+                    format!("Bring {} back", name(process)),
+                    Command::Restart { process },
+                );
+            }
+        }
+        advice
+    }
+
+    fn why_stopped(&self, cluster: &Cluster, names: &Names, advice: &mut Advice) -> String {
+        match self.prepared()[..] {
+            [] => {}
+            [id] => return format!("Press Play to propose “{}”.", shorten(self.draft(id), 24)),
+            _ => return "Press Play to propose the values together.".into(),
+        }
+        if cluster.held().next().is_some() && !cluster.is_in_hand() {
+            advice.offer(
+                cluster,
+                "Release them".into(),
+                Command::Release { message: None },
+            );
+            return "The remaining messages are held.".into();
+        }
+        let ids = cluster.processes().map(|(id, _)| id);
+        let mut waiting =
+            ids.filter(|&process| cluster.check(&Command::Timeout { process }).is_ok());
+        if let Some(process) = waiting.next().filter(|_| !cluster.values().is_empty()) {
+            let who = names.name(process);
+            advice.offer(
+                cluster,
+                format!("Retry {who} now"),
+                Command::Timeout { process },
+            );
+            return format!("{who} did not hear from a quorum, and has no retry timer.");
+        }
+        let Some(value) = cluster.values().last() else {
+            return match self.is_log() {
+                true => "Select a server or a client, and type a command.".into(),
+                false => "Select a proposer and type a value.".into(),
+            };
+        };
+        let can_propose = |&process: &ProcessId| {
+            let value = value.clone();
+            cluster.check(&Command::Propose { process, value }).is_ok()
+        };
+        if let Some(process) = cluster.processes().map(|(id, _)| id).find(can_propose) {
+            let value = cluster.asked_anew(process, value);
+            let label = format!("Have {} propose again", names.name(process));
+            advice.offer(cluster, label, Command::Propose { process, value });
+        }
+        "No proposal is in progress any more.".into()
+    }
+}

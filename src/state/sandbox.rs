@@ -1,0 +1,195 @@
+//! The sandbox: its starting clusters, and values that are typed but not proposed yet.
+
+use crate::base::ProcessId;
+use crate::protocol::ProtocolName;
+use crate::protocol::multi::Request;
+use crate::scenario::{Scenario, first, limits};
+use crate::simulation::{Backoff, Command, Refusal, Setup, refusal};
+use crate::view::address::Controls;
+use crate::view::arrange::arranged;
+use crate::view::frame::Frame;
+
+use super::{Page, Screen, Tab, Thing};
+
+impl Page {
+    /// Whether the page shows the tools for building a cluster.
+    pub fn is_sandbox(&self) -> bool {
+        match self.embed {
+            Some(controls) => controls == Controls::Full && self.screen != Screen::Compare,
+            None => self.screen == Screen::Build && !self.teaching.presents,
+        }
+    }
+
+    /// Whether the cluster runs Multi-Paxos, which is drawn as a table.
+    pub fn is_log(&self) -> bool {
+        self.scenario().setup.protocol == ProtocolName::MultiPaxos
+    }
+
+    /// Whether the selection has a card of its own. The list of messages, if open, has their actions instead.
+    pub fn has_card(&self) -> bool {
+        let is_listed = self.is_sandbox() && self.details && self.tab == Tab::Messages;
+        self.selected
+            .is_some_and(|thing| !(is_listed && matches!(thing, Thing::Message(_))))
+    }
+
+    /// Returns the layout of a stage of this size.
+    pub fn frame(&self, size: Frame) -> Frame {
+        let scenario = self.scenario();
+        let (processes, places) = (&scenario.setup.processes, arranged(&scenario));
+        let frame = match self.is_sandbox() {
+            true => size.canvas(processes),
+            false => size.of(processes, &places),
+        };
+        frame.showing(self.view, &places)
+    }
+
+    /// Opens a new cluster: the first lesson's, with a value ready to propose, or one with no processes.
+    pub(super) fn open_sandbox(&mut self, blank: bool) {
+        let mut setup = if blank {
+            Setup::default()
+        } else {
+            first().setup
+        };
+        setup.retry.backoff = Backoff::Random;
+        (self.dialog, self.goal, self.selected) = (None, None, None);
+        let keep = self.is_own();
+        self.begin_and_keep(Scenario::new(setup, Vec::new()), None, keep);
+        if !blank {
+            self.set_draft(ProcessId(0), "Hello".into());
+        }
+    }
+
+    /// Returns what is typed on this process.
+    pub fn draft(&self, id: ProcessId) -> &str {
+        let scenario = self.scenario();
+        let name = scenario
+            .setup
+            .processes
+            .get(usize::from(id.0))
+            .map(|spec| &spec.name);
+        let draft = self.drafts.iter().find(|(known, _)| Some(known) == name);
+        draft.map_or("", |(_, text)| text)
+    }
+
+    pub(super) fn set_draft(&mut self, id: ProcessId, text: String) {
+        if let Some(spec) = self.scenario().setup.processes.get(usize::from(id.0)) {
+            self.drafts.retain(|(known, _)| *known != spec.name);
+            self.drafts.push((spec.name.clone(), text));
+        }
+    }
+
+    /// Puts each proposer's latest value back into its field, for a new run of the `next` scenario.
+    pub(super) fn draft_proposals(&mut self, next: &Scenario) {
+        let (scenario, session) = (self.scenario(), self.session.clone());
+        let session = session.borrow();
+        let planned = scenario.script.iter().map(|(_, command)| command);
+        let all: Vec<&Command> = planned
+            .chain(session.run().commands().map(|(_, command)| command))
+            .collect();
+        for command in all.into_iter().rev() {
+            if let Command::Propose { process, value } = command
+                && !self.is_log()
+                && self.draft(*process).is_empty()
+                && next
+                    .setup
+                    .id_of(&scenario.setup.spec(*process).name)
+                    .is_some()
+            {
+                self.set_draft(*process, value.to_string());
+            }
+        }
+    }
+
+    /// Returns the command that proposes this process's draft.
+    ///
+    /// # Errors
+    /// A sentence that says why it cannot be proposed.
+    pub fn proposal(&self, process: ProcessId) -> Result<Command, String> {
+        let session = self.session.borrow();
+        let (setup, cluster) = (&session.run().scenario().setup, session.run().cluster());
+        let value = self.draft(process);
+        if cluster.process(process).is_none() {
+            return Err("That process is gone.".into());
+        }
+        if value.chars().count() > limits::VALUE {
+            return Err(format!("A value has at most {} characters.", limits::VALUE));
+        }
+        let is_log = self.is_log();
+        if is_log
+            && !value.is_empty()
+            && let Err(why) = Request::parse(value)
+        {
+            return Err(format!("This {why}."));
+        }
+        let propose = |value| Command::Propose { process, value };
+        match cluster.check(&propose(value.into())) {
+            Ok(()) => Ok(propose(cluster.asked_anew(process, &value.into()))),
+            Err(Refusal::EmptyValue) if is_log => {
+                Err("Type a command: set x 1, get x, add x 1, cas x 1 2.".into())
+            }
+            Err(Refusal::EmptyValue) => Err("Type a value to propose.".into()),
+            Err(why) => Err(format!(
+                "{} cannot propose: {}.",
+                setup.spec(process).shown(),
+                refusal(why)
+            )),
+        }
+    }
+
+    /// Returns the processes whose drafts Play would propose.
+    pub fn prepared(&self) -> Vec<ProcessId> {
+        let scenario = self.scenario();
+        let is_ready = |&id: &ProcessId| !self.draft(id).is_empty() && self.proposal(id).is_ok();
+        match self.is_sandbox() && !self.drafts.is_empty() {
+            true => scenario.setup.ids().filter(is_ready).collect(),
+            false => Vec::new(),
+        }
+    }
+
+    /// Proposes this process's draft. Values typed on other proposers start with it.
+    pub(super) fn propose_draft(&mut self, id: ProcessId) {
+        match self.proposal(id) {
+            // A replicated log takes one command after another, so the card stays open for the next.
+            Ok(_) if self.is_log() => {
+                let card = self.selected;
+                self.propose_all(vec![id]);
+                self.selected = card;
+                self.resume();
+            }
+            Ok(_) => self.propose_all(self.prepared()),
+            Err(why) => self.notify(why, false),
+        }
+    }
+
+    /// Proposes the drafts of these processes at the same instant.
+    pub(super) fn propose_all(&mut self, ids: Vec<ProcessId>) {
+        // A draft replaces a scripted proposal only while nothing has happened, so those go first.
+        let script = &self.scenario().script;
+        let is_scripted = |id: &ProcessId| {
+            script.iter().any(
+                |(_, command)| matches!(command, Command::Propose { process, .. } if process == id),
+            )
+        };
+        let (first, rest): (Vec<_>, Vec<_>) = ids.into_iter().partition(is_scripted);
+        for id in first.into_iter().chain(rest) {
+            let Ok(command) = self.proposal(id) else {
+                continue;
+            };
+            let before = self.edit_count();
+            self.do_command(command);
+            // A full session refuses the command, and the text must not be lost then.
+            if self.edit_count() != before {
+                self.set_draft(id, String::new());
+            }
+        }
+        // The next note was written for a run without these proposals.
+        if self.session.borrow().run().is_changed() {
+            self.next_stop = None;
+        }
+    }
+
+    fn edit_count(&self) -> (crate::history::RunId, u64) {
+        let session = self.session.borrow();
+        (session.run().id(), session.run().cursor().steps)
+    }
+}

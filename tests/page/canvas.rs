@@ -1,0 +1,263 @@
+//! The sandbox has no dead ends, and loses nothing that the user did.
+
+use paxos_playground::scenario::Place;
+use paxos_playground::simulation::{Command, Millis, Roles};
+use paxos_playground::state::{
+    Action, ClusterAction, CompareAction, Mode, OpenAction, Thing, TimeAction, ViewAction,
+};
+use paxos_playground::view::arrange::arranged;
+use paxos_playground::view::narration::narrate;
+
+use crate::user::User;
+
+/// Five acceptors, with "cats" typed on P and "dogs" on Q.
+fn prepared() -> User {
+    let mut user = User::open("");
+    user.act(Action::Open(OpenAction::Sandbox));
+    for roles in [Roles::ACCEPTOR, Roles::ACCEPTOR, Roles::PROPOSER] {
+        user.add(roles);
+    }
+    for (name, value) in [("P", "cats"), ("Q", "dogs")] {
+        user.act(Action::View(ViewAction::Draft(user.id(name), value.into())));
+    }
+    user
+}
+
+fn partition(user: &mut User, side: &[&str]) {
+    let side: Vec<_> = side.iter().map(|name| user.id(name)).collect();
+    let rest = user
+        .run()
+        .scenario()
+        .setup
+        .ids()
+        .filter(|id| !side.contains(id))
+        .collect();
+    user.edit(ClusterAction::Do(Command::Partition {
+        groups: vec![side, rest],
+    }));
+}
+
+/// Takes the first move that the status line offers, and returns its label.
+fn follow_advice(user: &mut User) -> String {
+    let (label, action) = user
+        .page
+        .advice()
+        .moves
+        .into_iter()
+        .next()
+        .expect("a move is offered");
+    user.act(action);
+    label
+}
+
+#[test]
+fn play_starts_all_typed_values_together() {
+    let mut user = prepared();
+    assert!(!user.page.has_story());
+    assert_eq!(
+        user.page.advice().why,
+        "Press Play to propose the values together."
+    );
+    user.play();
+    assert_eq!(
+        Vec::from_iter(user.run().commands().map(|(at, _)| at.time)),
+        [Millis(0); 2]
+    );
+    assert!(user.learned().is_some());
+    assert_eq!(user.page.draft(user.id("P")), "");
+}
+
+#[test]
+fn a_value_that_cannot_be_proposed_stays_in_its_field() {
+    let mut user = prepared();
+    user.crash("P");
+    user.edit(ClusterAction::ProposeDraft(user.id("P")));
+    assert!(user.is_told("P cannot propose"));
+    user.rename("P", "Pat");
+    assert_eq!(user.page.draft(user.id("Pat")), "cats");
+}
+
+#[test]
+fn enter_starts_all_typed_values_and_a_larger_cluster_keeps_them() {
+    for restarts in [false, true] {
+        let mut user = prepared();
+        user.edit(ClusterAction::ProposeDraft(user.id("Q")));
+        user.settle();
+        assert_eq!(user.run().commands().count(), 2);
+        if restarts {
+            user.act(Action::Time(TimeAction::Restart));
+        }
+        user.add(Roles::ACCEPTOR);
+        assert_eq!(
+            ["P", "Q"].map(|name| user.page.draft(user.id(name))),
+            ["cats", "dogs"]
+        );
+        assert!(!user.is_told("script"));
+    }
+}
+
+#[test]
+fn a_typed_value_replaces_the_scripted_one() {
+    let mut user = User::open("scenario=late-proposer");
+    user.act(Action::View(ViewAction::Draft(user.id("Q"), "dogs".into())));
+    user.play();
+    assert!(user.sees("to propose “dogs”") && !user.sees("to propose “World”"));
+}
+
+#[test]
+fn a_healed_cluster_decides_by_itself() {
+    let mut user = prepared();
+    user.act(Action::Time(TimeAction::Play));
+    user.wait(400);
+    user.crash("C");
+    partition(&mut user, &["P", "A", "B"]);
+    user.wait(15_000);
+    assert_eq!(user.chosen(), None);
+    assert_eq!(
+        user.page.advice().why,
+        "No proposer can reach a quorum of running acceptors."
+    );
+    assert_eq!(follow_advice(&mut user), "Heal");
+    user.settle();
+    assert!(user.learned().is_some());
+}
+
+#[test]
+fn a_stalled_run_without_retries_offers_moves_that_end_it() {
+    let mut user = User::open("scenario=hello");
+    user.step();
+    user.crash("A");
+    user.crash("B");
+    partition(&mut user, &["C"]);
+    user.play();
+    let mut moves = vec![];
+    while user.chosen().is_none() {
+        moves.push(follow_advice(&mut user));
+        user.settle();
+        assert!(moves.len() < 5, "{moves:?}");
+    }
+    assert_eq!(moves, ["Heal", "Bring A back", "Retry P now"]);
+}
+
+#[test]
+fn a_blank_canvas_leads_to_a_first_decision() {
+    let mut user = User::open("");
+    user.act(Action::Open(OpenAction::Blank));
+    let mut moves = [follow_advice(&mut user), follow_advice(&mut user)];
+    moves.sort();
+    assert_eq!(moves, ["Add a proposer", "Add an acceptor"]);
+    assert_eq!(
+        user.page.advice().why,
+        "Select a proposer and type a value."
+    );
+}
+
+#[test]
+fn restart_keeps_the_proposals_and_can_be_undone() {
+    let mut user = prepared();
+    user.play();
+    user.crash("A");
+    let before = user.events();
+    user.act(Action::Time(TimeAction::Restart));
+    assert_eq!((user.time(), user.chosen()), (0, None));
+    user.undo();
+    assert_eq!(user.events(), before);
+    user.redo();
+    user.play();
+    assert!(
+        user.sees("to propose “cats”") && user.sees("to propose “dogs”") && !user.sees("A crashes")
+    );
+}
+
+#[test]
+fn undo_takes_back_the_last_action_after_a_move_or_a_rewind() {
+    let mut user = prepared();
+    user.play();
+    user.crash("A");
+    let places = arranged(&user.page.scenario());
+    user.edit(ClusterAction::Move(
+        user.id("B"),
+        Place { x: 300.0, y: 40.0 },
+    ));
+    user.act(Action::Time(TimeAction::Seek(Millis(0))));
+    user.undo();
+    assert_eq!(arranged(&user.page.scenario()), places);
+    assert_eq!(user.page.undoable().as_deref(), Some("crash A"));
+    user.undo();
+    assert!(user.learned().is_some() && !user.sees("A crashes"));
+}
+
+#[test]
+fn dropping_or_removing_a_node_moves_no_other() {
+    for started in [false, true] {
+        for roles in [Roles::PROPOSER, Roles::ACCEPTOR, Roles::LEARNER] {
+            let mut user = prepared();
+            if started {
+                user.play();
+            }
+            let mut places = arranged(&user.page.scenario());
+            places.push(Place { x: 300.0, y: 40.0 });
+            user.edit(ClusterAction::Add(roles, places.last().copied()));
+            assert_eq!(arranged(&user.page.scenario()), places);
+            user.remove("P");
+            assert_eq!(arranged(&user.page.scenario()), places[1..]);
+        }
+    }
+}
+
+#[test]
+fn playback_waits_while_a_card_is_open() {
+    let mut user = prepared();
+    let select = Action::View(ViewAction::Select(Some(Thing::Process(user.id("A")))));
+    user.act(Action::Time(TimeAction::Play));
+    user.act(select.clone());
+    assert_eq!(user.page.mode, Mode::Paused);
+    user.crash("A");
+    assert_eq!((user.page.mode, user.page.selected), (Mode::Playing, None));
+    user.act(select);
+    user.step();
+    user.act(Action::View(ViewAction::Select(None)));
+    assert_eq!(user.page.mode, Mode::Paused, "the user took over");
+}
+
+#[test]
+fn a_changed_lesson_tells_what_followed() {
+    let mut user = User::open("scenario=hello");
+    user.step();
+    user.crash("A");
+    assert_eq!(
+        narrate(&user.run()),
+        "You crashed A. Press Play to see what follows."
+    );
+    user.play();
+    let told = narrate(&user.run());
+    assert!(
+        told.contains("to A is lost: the receiver is down. “Hello” is chosen: B and C"),
+        "{told}"
+    );
+}
+
+#[test]
+fn autoplay_performs_the_notes() {
+    let mut user = User::open("scenario=hello&autoplay");
+    for note in 0..7 {
+        user.wait_until("the next note is shown", |user| user.note() == Some(note));
+    }
+}
+
+#[test]
+fn compare_opens_on_runs_that_differ() {
+    for id in ["hello", "late-proposer", "minority-down", "duel"] {
+        for action in [CompareAction::AnyRule, CompareAction::Telling] {
+            let mut user = User::open(&format!("scenario={id}"));
+            user.play();
+            user.act(Action::Compare(action));
+            assert!(
+                user.page.beside().unwrap().comparison.parting.is_some(),
+                "{id}"
+            );
+            user.act(Action::Compare(CompareAction::Close));
+            assert_eq!(user.page.scenario().id, id);
+        }
+    }
+}
