@@ -23,7 +23,7 @@ const checks = `
  * checks, with all that the panel shows. */
 const frames = `
   const done = arguments[0];
-  const button = name => [...document.querySelectorAll('button')].find(one => one.textContent.trim() === name);
+  const button = name => [...document.querySelectorAll('button')].find(one => (one.ariaLabel ?? one.textContent).trim() === name);
   const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
   const watch = async () => {
     const gaps = [];

@@ -7,9 +7,9 @@ import { join } from 'node:path';
 const GROUPS = [
   ['the program of the page: wasm', /^playground-[0-9a-f]+_bg\.wasm$/],
   ['its glue', /^playground-[0-9a-f]+\.js$/],
-  ['styles', /^(style|front)-.+\.css$/],
+  ['styles', /^(style|sandbox|front)-.+\.css$/],
   ['rescue.js, offline.js, sw.js, index.html, icon', /^((rescue|offline|sw)\.js|index\.html|icon\.svg)$/],
-  ['everything on a first visit', /^(index\.html|(style|front)-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/],
+  ['everything on a first visit', /^(index\.html|(style|sandbox|front)-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/],
   ['at the first move: the program of the page', /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
   ['at the first check or export: the core as a module, its glue, the worker', /^(paxos_core(\.js|_bg\.wasm)|(checker|check|core|paxos_playground)\.js)$/],
   ['for other pages: embed.js, preview.svg', /^(embed\.js|preview\.svg)$/],

@@ -10,8 +10,7 @@ use crate::simulation::{
 };
 use crate::view::acts::HeldBack;
 
-use super::buttons::{button, command_button};
-use super::focus::focus_stage;
+use super::buttons::{button, command_button, press};
 use super::look::Look;
 use super::state::{Action, Dispatch, HandAction, Page, ViewAction};
 
@@ -45,7 +44,7 @@ pub fn process_actions(
             { command_button(cluster, dispatch, switch, label) }
             // Without ballots nobody tries again.
             if setup.spec(process).roles.proposer && setup.protocol.has_ballots() {
-                { command_button(cluster, dispatch, Command::Timeout { process }, format!("Fire {name}’s timer")) }
+                { command_button(cluster, dispatch, Command::Timeout { process }, "Retry now") }
             }
         </>
     }
@@ -133,13 +132,8 @@ pub fn message_actions(cluster: &Cluster, dispatch: &Dispatch, envelope: &Envelo
 }
 
 /// A card with this in it, and a button that closes it.
-pub fn card_of(title: Html, dispatch: &Dispatch, body: Html) -> Html {
-    let dispatch = dispatch.clone();
-    let close = Callback::from(move |_: MouseEvent| {
-        // The button that was pressed goes with the card.
-        focus_stage();
-        dispatch.dispatch(Action::View(ViewAction::Select(None)));
-    });
+fn card_of(title: Html, dispatch: &Dispatch, body: Html) -> Html {
+    let close = press(dispatch, Action::View(ViewAction::Select(None)), None);
     html! {
         <section class="card inspector" aria-labelledby="card-title">
             <header>
@@ -163,7 +157,7 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
         let message = Selector::Id(id);
         let says = match cluster.check(&Command::Drop { message }) {
             Err(Refusal::NoSuchMessage) => "At this moment it has not been sent yet.",
-            _ => "It has arrived or was lost: Events says which.",
+            _ => "This message is no longer in flight.",
         };
         let gone = html! { <p class="nothing">{ says }</p> };
         return card_of(html! { "A message" }, dispatch, gone);

@@ -13,14 +13,21 @@ use gloo_timers::callback::Interval;
 use wasm_bindgen::prelude::*;
 use yew::{hook, use_effect_with, use_mut_ref};
 
+use super::painter::Painter;
 use super::state::{Clock, Dispatch, Page};
 
 /// A frame that comes later than this lets no more time pass: a hidden page falls behind.
 const LONGEST_FRAME: f64 = 100.0;
 
-/// Runs the clock that the page asks for. `animate` draws an instant between two events.
+/// Runs the clock that the page asks for. `animate` draws an instant between two events, and the painter may hold
+/// playback while the user catches a message.
 #[hook]
-pub fn use_clock(page: Option<&Page>, dispatch: &Dispatch, animate: Rc<dyn Fn(f64)>) {
+pub fn use_clock(
+    page: Option<&Page>,
+    dispatch: &Dispatch,
+    painter: Option<Rc<Painter>>,
+    animate: Rc<dyn Fn(f64)>,
+) {
     let dispatch = dispatch.clone();
     // Each note gets its whole reading time.
     let wanted = page.map_or((Clock::Stopped, None), |page| (page.clock(), page.note));
@@ -33,6 +40,11 @@ pub fn use_clock(page: Option<&Page>, dispatch: &Dispatch, animate: Rc<dyn Fn(f6
         let Some((page, _)) = page else {
             return;
         };
+        let frame = frame.map(|passed| {
+            painter
+                .as_ref()
+                .map_or(passed, |painter| painter.allowed(passed))
+        });
         match page.tick(frame) {
             Some(action) => dispatch.dispatch(action),
             None => animate(page.shown_instant()),

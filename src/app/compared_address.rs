@@ -15,7 +15,7 @@ pub fn address(page: &Page) -> String {
         return format!("#{one}{BETWEEN}{other}");
     };
     let session = page.session.borrow();
-    let run = session.run();
+    let run = page.compared_example().unwrap_or(session.run());
     let scenario = run.scenario();
     let rule = rule.name();
     // What the library has needs no link, and its address says what it is.

@@ -45,10 +45,19 @@ pub fn prefers_reduced_motion() -> bool {
     matches("(prefers-reduced-motion: reduce)")
 }
 
-/// Whether a card comes up from below, as on a phone, with what passes time in reach below it.
-pub fn has_sheets() -> bool {
-    // As in `style.css`.
-    matches("(max-width: 860px) and (min-height: 601px)")
+/// Sets lengths in an element's style, in pixels. The content policy allows no `style` in the markup.
+pub fn set_lengths(node: &HtmlElement, lengths: &[(&str, f64)]) {
+    for (name, length) in lengths {
+        let _ = node
+            .style()
+            .set_property(name, &format!("{}px", crate::view::geometry::px(*length)));
+    }
+}
+
+/// The nearest element around an event's target that matches the selector.
+pub fn closest(event: &Event, selector: &str) -> Option<web_sys::Element> {
+    let target = event.target()?.dyn_into::<web_sys::Element>().ok()?;
+    target.closest(selector).ok()?
 }
 
 fn matches(query: &str) -> bool {

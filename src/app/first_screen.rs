@@ -6,13 +6,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::scenario::{FIRST, Scenario};
-use crate::simulation::Setup;
+use crate::scenario::FIRST;
 
 use super::dialog::open;
 use super::dom::{find, root};
 use super::focus::focus_onward;
-use super::state::{Action, Dialog, Dispatch, OpenAction, Screen, ScreenAction, StoryAction};
+use super::state::{Action, Dialog, Dispatch, OpenAction, StoryAction};
 
 /// Whether it is seen. At first the script in `index.html` decides.
 pub fn is_open() -> bool {
@@ -28,11 +27,8 @@ pub fn enter(dispatch: &Dispatch, door: &str) {
         ],
         "lessons" => vec![open(Dialog::Scenarios)],
         "goals" => vec![open(Dialog::Goals)],
-        "build" => vec![Action::Screen(ScreenAction::Enter(Screen::Build))],
-        "empty" => {
-            let empty = Scenario::new(Setup::default(), Vec::new());
-            vec![Action::Open(OpenAction::Own(empty.into()))]
-        }
+        "build" => vec![Action::Open(OpenAction::Sandbox)],
+        "empty" => vec![Action::Open(OpenAction::Blank)],
         "help" => vec![open(Dialog::Help)],
         _ => return,
     };

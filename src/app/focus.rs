@@ -1,14 +1,16 @@
 //! Where the focus goes when what had it goes away.
 
+use std::cell::Cell;
+
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
-use web_sys::{FocusOptions, HtmlElement, SvgElement};
+use web_sys::{Element, FocusOptions, HtmlElement};
 
 use super::dom::find;
 
 /// Puts the focus on the stage, where it must not fall out of the page with what had it.
 pub fn focus_stage() {
-    if let Some(stage) = find::<SvgElement>("svg.stage") {
+    if let Some(stage) = find::<Element>("svg.stage, .log-stage") {
         // On a phone the reader has scrolled to what they do, and stays there.
         let stay = FocusOptions::new();
         stay.set_prevent_scroll(true);
@@ -33,22 +35,34 @@ pub fn focus_onward() {
     Timeout::new(0, focus).forget();
 }
 
-/// Puts the focus on the process whose card is open: whoever closes it goes on there.
-pub fn focus_selected() {
-    match find::<SvgElement>("g.process.selected") {
-        Some(process) => {
-            let _ = process.focus();
+/// Focuses the first element that matches the selector, once the next rendering has put it there.
+pub fn focus_soon(selector: impl Into<String>) {
+    let selector = selector.into();
+    after_rendering(Box::new(move || {
+        if let Some(found) = find::<HtmlElement>(&selector) {
+            let _ = found.focus();
         }
-        None => focus_stage(),
+    }));
+}
+
+thread_local! {
+    static PENDING: Cell<Option<Box<dyn FnOnce()>>> = const { Cell::new(None) };
+}
+
+/// Moves the focus once the action that is being dispatched is on screen. A timer could fire earlier, because Yew
+/// yields in the middle of a slow rendering.
+pub fn after_rendering(focus: Box<dyn FnOnce()>) {
+    PENDING.set(Some(focus));
+}
+
+/// Runs what was waiting for this rendering.
+pub fn rendered() {
+    if let Some(focus) = PENDING.take() {
+        focus();
     }
 }
 
-/// Puts the focus on the field for a value to propose, once nothing covers it.
-pub fn focus_value() {
-    let focus = || {
-        if let Some(field) = find::<HtmlElement>(".propose input") {
-            let _ = field.focus();
-        }
-    };
-    Timeout::new(0, focus).forget();
+/// Focuses the first action of the card that is opening.
+pub fn enter_card() {
+    focus_soon(".popover .actions :is(button, input)");
 }

@@ -1,9 +1,11 @@
-//! What stands above the stage: during a lesson what the lesson needs, and otherwise all there is.
+//! What stands above the stage: during a lesson what the lesson needs, and otherwise the sandbox's toolbar.
 
 use yew::prelude::*;
 
 use crate::scenario::{LESSONS, Scenario};
 
+use super::buttons::press;
+use super::controls::speed;
 use super::embed::author;
 use super::focus::focus_stage;
 use super::goals::goals;
@@ -14,9 +16,10 @@ use super::panel::{OpenPanel, Panel};
 use super::present::presents;
 use super::rules::badge;
 use super::share::share;
-use super::state::{Action, Dispatch, Page, Screen, ScreenAction};
+use super::state::{Action, Dispatch, Page, Screen, ScreenAction, Tab, ViewAction};
 use super::theme::Theme;
 use super::timeline::any_rule;
+use super::tools::{build_tools, take_or_give_back, view_tools};
 
 /// The header.
 pub fn header(
@@ -24,6 +27,7 @@ pub fn header(
     dispatch: &Dispatch,
     panel: &OpenPanel,
     theme: Option<&'static str>,
+    svg: &NodeRef,
 ) -> Html {
     let session = page.session.borrow();
     let scenario = session.run().scenario();
@@ -48,6 +52,14 @@ pub fn header(
     let brand = html! {
         <h1><button type="button" title="To the first screen" onclick={to(Screen::Front)}>{ "Paxos Playground" }</button></h1>
     };
+    let shows = |name: &'static str, open: bool, action: ViewAction| {
+        html! { <button type="button" aria-expanded={open.to_string()} onclick={press(dispatch, Action::View(action), None)}>{ name }</button> }
+    };
+    let diagram = shows(
+        "Diagram",
+        page.diagram,
+        ViewAction::ShowDiagram(!page.diagram),
+    );
     if page.screen != Screen::Build {
         return html! {
             <header class="top lesson">
@@ -56,9 +68,12 @@ pub fn header(
                 <Menu label="More" sign="⋯">
                     { lessons_button(page, dispatch) }
                     { opens(Panel::Log, "Log") }
+                    // A phone has room for the diagram only at the stage's expense.
+                    <div class="on-phone">{ diagram }</div>
                     { opens(Panel::Check, "Check") }
                     { any_rule(dispatch) }
                     { share(page, dispatch) }
+                    { author(page, dispatch, false) }
                     { presents(dispatch) }
                     { goals(page, dispatch) }
                     <Theme wanted={theme} />
@@ -68,18 +83,42 @@ pub fn header(
             </header>
         };
     }
+    let tab = |name: &'static str, tab: Tab| match page.details && page.tab == tab {
+        true => shows(name, true, ViewAction::ShowDetails(false)),
+        false => shows(name, false, ViewAction::ShowTab(tab)),
+    };
+    // In the toolbar where it has room, and otherwise in the menu.
+    let panels = html! {
+        <div class="panels">
+            { tab("Events", Tab::Events) }
+            { diagram }
+            <button type="button" aria-label="Check every schedule" title="Check every schedule with the model checker"
+                aria-expanded={panel.is(Panel::Check).to_string()} onclick={panel.toggle(Panel::Check)}>{ "Check" }</button>
+        </div>
+    };
+    let skip = Callback::from(|_: MouseEvent| focus_stage());
     html! {
-        <header class="top">
+        <header class="top toolbar">
+            <button type="button" class="skip" onclick={skip}>{ "Skip to the cluster" }</button>
             { brand }
             { library(page, dispatch) }
+            { build_tools(page, dispatch, svg) }
             <p class="summary"><span>{ &scenario.summary }</span></p>
             { badge(page, dispatch) }
-            <Menu label="More" sign="⋯">
-                { opens(Panel::Check, "Check every schedule") }
+            { panels.clone() }
+            { share(page, dispatch) }
+            <Menu label="More" sign="⋯" class="popup">
+                { panels }
+                { tab("Rules", Tab::Mutations) }
+                { badge(page, dispatch) }
+                <button type="button" aria-pressed={page.is_in_hand().to_string()} onclick={press(dispatch, take_or_give_back(page), None)}
+                    title="Be the network: nothing arrives until you let it (H)">{ "By hand" }</button>
+                { opens(Panel::Network, "Network") }
                 { any_rule(dispatch) }
+                { speed(page, dispatch) }
+                { view_tools(page, dispatch) }
                 { goals(page, dispatch) }
-                { share(page, dispatch) }
-                { author(page, dispatch) }
+                { author(page, dispatch, true) }
                 <Theme wanted={theme} />
                 { help(page, dispatch) }
             </Menu>

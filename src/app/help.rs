@@ -63,7 +63,7 @@ fn Help() -> Html {
                 </dt>
                 <dd>{ "No: I have promised a higher ballot, m." }</dd>
             </dl>
-            <p>{ "Round is phase 1, square is phase 2. Hollow is a question, full is an answer." }</p>
+            <p>{ "Round is phase 1, square is phase 2. Hollow is a question, full is an answer. The color is the ballot’s, and the arrowhead points to the receiver." }</p>
             <h3>{ "Keys" }</h3>
             <dl>
                 { for KEYS.iter().map(|&(name, does)| key(name, does)) }
@@ -74,7 +74,7 @@ fn Help() -> Html {
             </label>
             <p>{ "Time is virtual: at speed 1×, 40 ms of it pass each second." }</p>
             <h3>{ "Try things out" }</h3>
-            <p>{ "Click a process, a message or a link: its card shows what can be done to it. A dotted outline in the colour of a proposer is a quorum that is forming; a golden one has chosen a value. The diagram below has a line for each message: click or drag there to go to another moment. If you change something in the past, a new branch begins; the old one is kept." }</p>
+            <p>{ "Type a value on one proposer or on several, and press Enter or Play to start them together. Click, right-click or long-press a process, a message or a link for its actions. A moving message waits while you point at it. A dotted outline is a quorum that is forming; a golden one has chosen a value. Drag the slider, or click in the diagram, to go to another moment. If you change something in the past, a new branch begins; the old one is kept." }</p>
             <h3>{ "Your own Paxos" }</h3>
             <p>{ "Drop its log on the page, or paste it: you see the first line that is no step of Paxos, why it is none, and how the log plays. Scenarios that you have written or saved open in the same way. Under Scenarios there is a sample." }</p>
             <h3>{ "Check every schedule" }</h3>

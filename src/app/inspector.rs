@@ -1,40 +1,25 @@
 //! The card of one process: its roles, what it holds, and what can be done to it.
 
-use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::base::ProcessId;
 use crate::simulation::{Cluster, NAME_LIMIT, Process, Roles, Setup, shorten};
 
+use super::buttons::{button, press};
 use super::cards::{amnesia_actions, card_name, link_actions, process_actions};
-use super::dom::has_sheets;
-use super::focus::{focus_selected, focus_stage, focus_value};
 use super::look::Look;
+use super::propose::propose_form;
 use super::see_as::see_as_button;
 use super::stage::links;
-use super::state::{Action, ClusterAction, Dispatch, Page, Screen, ViewAction};
+use super::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 
 /// No more links than this are listed.
 const PEERS: usize = 24;
 
-/// What the card needs.
-#[derive(Properties, PartialEq)]
-pub struct InspectorProps {
-    /// The page.
-    pub page: Page,
-    /// Takes the gestures.
-    pub dispatch: Dispatch,
-    /// Whose card it is.
-    pub process: ProcessId,
-}
-
-/// The card.
-#[component]
-pub fn Inspector(props: &InspectorProps) -> Html {
-    let id = props.process;
-    let card = use_node_ref();
-    use_reveal(&card, id, props.page.reveal);
-    let session = props.page.session.borrow();
+/// The card. An embed with minimal controls offers only to crash, restart and retry.
+pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
+    let session = page.session.borrow();
     let run = session.run();
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let Some(process) = cluster.process(id) else {
@@ -42,82 +27,46 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     };
     let spec = setup.spec(id);
     let name = &card_name(setup, id);
-    let remove = {
-        let dispatch = props.dispatch.clone();
-        Callback::from(move |_: MouseEvent| {
-            // The card goes with its process, and the focus would go with the card.
-            focus_stage();
-            dispatch.dispatch(Action::Cluster(ClusterAction::Remove(id)));
-        })
-    };
-    let close = {
-        let dispatch = props.dispatch.clone();
-        Callback::from(move |()| {
-            focus_selected();
-            dispatch.dispatch(Action::View(ViewAction::Select(None)));
-        })
-    };
-    let onkeydown = {
-        let close = close.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
-                close.emit(());
-            }
-        })
-    };
+    let close = press(dispatch, Action::View(ViewAction::Select(None)), None);
+    let remove = Action::Cluster(ClusterAction::Remove(id));
+    let is_full = page.embed.is_none() || page.is_sandbox();
     let peers = peers(setup, cluster, id);
     html! {
-        <section ref={card} class="card inspector" aria-labelledby="inspector-title" {onkeydown}>
+        <section class="card inspector" aria-labelledby="inspector-title">
             <header>
-                // It can have the focus, though not by Tab: Enter on the process leads here.
-                <h2 id="inspector-title" tabindex="-1">{ shorten(&spec.name, NAME_LIMIT) }</h2>
-                <button type="button" class="icon" aria-label={format!("Close the card of {name}")} onclick={close.reform(|_: MouseEvent| ())}>{ "×" }</button>
+                <h2 id="inspector-title">{ shorten(&spec.name, NAME_LIMIT) }</h2>
+                <button type="button" class="icon" aria-label={format!("Close the card of {name}")} onclick={close}>{ "×" }</button>
             </header>
-            // A client is no server, and does not become one. What it was told stands in the table.
-            if !spec.roles.client {
-                { roles(&props.dispatch, id, spec.roles) }
-                { condition(&Look::new(setup, cluster), process) }
-            }
+            // What a client was told is in the table.
+            if !spec.roles.client { { condition(&Look::new(setup, cluster), process) } }
+            if spec.roles.can_be_asked() && page.is_sandbox() { { propose_form(page, dispatch, id) } }
             <div class="actions">
-                if spec.roles.can_be_asked() && props.page.screen == Screen::Build {
-                    <button type="button" onclick={propose(&props.dispatch)}>
-                        { if spec.roles.client { "Ask for a command" } else { "Propose a value" } }
-                    </button>
-                }
-                { process_actions(setup, cluster, &props.dispatch, id) }
-                { see_as_button(&props.page, run, &props.dispatch, id) }
-                <button type="button" onclick={remove}>{ format!("Remove {name}") }</button>
+                { process_actions(setup, cluster, dispatch, id) }
+                if page.embed.is_none() { { see_as_button(page, run, dispatch, id) } }
+                if is_full { { button(dispatch, remove, None, format!("Remove {name}").into(), None) } }
             </div>
-            if spec.roles.acceptor {
-                <details>
-                    <summary>{ "Crash with amnesia" }</summary>
-                    <p class="nothing">{ "It forgets what it has stored." }</p>
-                    <div class="actions">{ amnesia_actions(setup, cluster, &props.dispatch, id) }</div>
-                </details>
+            if is_full {
+                // A client is not a server, and cannot become one.
+                if !spec.roles.client { { roles(dispatch, id, spec.roles) } }
+                if spec.roles.acceptor {
+                    <details>
+                        <summary>{ "Crash with amnesia" }</summary>
+                        <p class="nothing">{ "It forgets what it has stored." }</p>
+                        <div class="actions">{ amnesia_actions(setup, cluster, dispatch, id) }</div>
+                    </details>
+                }
+                if !peers.is_empty() {
+                    <details>
+                        <summary>{ "Links" }</summary>
+                        { for peers.iter().map(|&other| link_actions(page, dispatch, (id, other))) }
+                    </details>
+                }
+                // With the key each process has a field of its own, and nobody gets a name that was
+                // typed for another.
+                <Rename key={id.0} {id} name={spec.name.to_string()} dispatch={dispatch.clone()} />
             }
-            if !peers.is_empty() {
-                <details>
-                    <summary>{ "Links" }</summary>
-                    { for peers.iter().map(|&other| link_actions(&props.page, &props.dispatch, (id, other))) }
-                </details>
-            }
-            // With the key each process has a field of its own, and nobody gets a name that was
-            // typed for another.
-            <Rename key={id.0} {id} name={spec.name.to_string()} dispatch={props.dispatch.clone()} />
         </section>
     }
-}
-
-/// Leads to the form for a proposal, which already has this proposer.
-fn propose(dispatch: &Dispatch) -> Callback<MouseEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |_| {
-        // What comes up from below would cover the form.
-        if has_sheets() {
-            dispatch.dispatch(Action::View(ViewAction::Select(None)));
-        }
-        focus_value();
-    })
 }
 
 /// What a process holds, in a list.
@@ -137,24 +86,6 @@ fn peers(setup: &Setup, cluster: &Cluster, id: ProcessId) -> Vec<ProcessId> {
         .filter(|&other| other != id && links::talk(roles(id), roles(other)))
         .filter(|&other| cluster.process(other).is_some());
     peers.take(PEERS).collect()
-}
-
-/// Brings the card into view, if the reader has just asked for it.
-#[hook]
-fn use_reveal(card: &NodeRef, id: ProcessId, reveal: bool) {
-    let card = card.clone();
-    use_effect_with((id, reveal), move |&(_, reveal)| {
-        // What comes up from below is seen, and scrolling would only move the stage away.
-        let in_panel = !has_sheets();
-        let card = card
-            .cast::<web_sys::Element>()
-            .filter(|_| reveal && in_panel);
-        if let Some(card) = card {
-            let options = ScrollIntoViewOptions::new();
-            options.set_block(ScrollLogicalPosition::Nearest);
-            card.scroll_into_view_with_scroll_into_view_options(&options);
-        }
-    });
 }
 
 /// The roles that a process has, and could have.

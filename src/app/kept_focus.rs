@@ -7,6 +7,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::dom::{has_focus, is_attended, on_window};
+use super::focus::rendered;
 
 /// What can have the focus.
 const FOCUSABLE: &str =
@@ -75,5 +76,8 @@ pub fn use_kept_focus() {
             });
         });
     }
-    use_effect(move || trail.pick_up());
+    use_effect(move || {
+        rendered();
+        trail.pick_up();
+    });
 }

@@ -32,8 +32,10 @@ pub struct Child {
     pub last: Cell<Option<Point>>,
     /// From where it flies, and since when; nothing if it flies all of its way.
     pub from: Cell<Option<(f64, Point)>>,
-    /// Whether it lies below another one that says the same, where it is not read.
-    pub below: Mark,
+    /// Whether it shows its label.
+    pub labelled: Mark,
+    /// Whether Tab reaches it.
+    pub focusable: Mark,
     /// Whether it is dimmed.
     pub dim: Mark,
 }
@@ -41,13 +43,19 @@ pub struct Child {
 /// An attribute that a node has or has not; to ask the node would take longer.
 pub struct Mark {
     name: &'static str,
+    value: &'static str,
     is: Cell<bool>,
 }
 
 impl Mark {
-    fn new(name: &'static str) -> Self {
+    fn new(name: &'static str, value: &'static str) -> Self {
         let is = Cell::new(false);
-        Self { name, is }
+        Self { name, value, is }
+    }
+
+    /// Whether the node has it.
+    pub fn get(&self) -> bool {
+        self.is.get()
     }
 
     /// Says whether the node has it.
@@ -56,7 +64,7 @@ impl Mark {
             return;
         }
         let _ = match is {
-            true => node.set_attribute(self.name, "true"),
+            true => node.set_attribute(self.name, self.value),
             false => node.remove_attribute(self.name),
         };
     }
@@ -110,8 +118,9 @@ impl<S: PartialEq + Clone> Keyed<S> {
                     slide: OnceCell::new(),
                     last: Cell::default(),
                     from,
-                    below: Mark::new("data-below"),
-                    dim: Mark::new("data-dim"),
+                    labelled: Mark::new("data-labelled", "true"),
+                    focusable: Mark::new("tabindex", "0"),
+                    dim: Mark::new("data-dim", "true"),
                 };
                 next.push((*key, signature.clone(), child));
             }

@@ -45,12 +45,15 @@ pub const KEYS: [(&str, &str); 19] = [
         "show it to a hall: a clicker leads on and back, 1 to 8 open a lesson",
     ),
     ("?", "this help"),
-    ("Tab", "go to a process, and then:"),
+    (
+        "Tab",
+        "go to a process, or to a message while paused, and then:",
+    ),
     ("Enter", "open its card; Escape closes it"),
     ("Arrows", "move it; with Shift, further"),
     (
         "c, t, Delete",
-        "crash or restart it, fire its timer, remove it",
+        "crash or restart it, make it retry now, remove it",
     ),
 ];
 
@@ -89,7 +92,9 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
             let command = event.ctrl_key() || event.meta_key();
             // With Alt, browsers and systems have commands of their own; in a field a letter is a
             // letter.
-            if event.alt_key() || inside("input:not([type=checkbox]), select, textarea, dialog") {
+            if event.alt_key()
+                || inside("input:not([type=checkbox], .position), select, textarea, dialog")
+            {
                 return;
             }
             let key = event.key();
@@ -112,8 +117,10 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
             }
             // What has the focus has its own use for these.
             let taken = match key.as_str() {
-                " " => inside("button, input, summary, [role=button], [role=slider], a[href]"),
-                "Home" | "End" => inside("[role=slider], [role=tab], [tabindex='0']"),
+                " " => inside(
+                    "button, [type=checkbox], summary, [role=button], [role=slider], a[href]",
+                ),
+                "Home" | "End" => inside("input, [role=slider], [role=tab], [tabindex='0']"),
                 _ => false,
             };
             // A key that is held down repeats: steps may, but nobody wants a crowd of proposers.
@@ -219,6 +226,8 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         "4" => Action::View(ViewAction::ShowTab(Tab::State)),
         "?" => dialog::open(Dialog::Help),
         "Escape" if page.beside().is_some() => Action::Compare(CompareAction::Close),
+        "Escape" if page.tool == Tool::Partition => Action::View(ViewAction::SetTool(Tool::Hand)),
+        "Escape" if page.selected.is_some() => Action::View(ViewAction::Select(None)),
         _ => return None,
     })
 }

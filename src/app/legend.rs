@@ -11,19 +11,19 @@ pub fn legend(protocol: ProtocolName) -> Html {
         return Html::default();
     }
     let sign = |sign: Html, means: &'static str| {
-        html! { <li><svg viewBox="0 0 26 14" aria-hidden="true">{ sign }</svg>{ means }</li> }
+        html! { <li><svg viewBox="0 0 18 14" aria-hidden="true">{ sign }</svg>{ means }</li> }
     };
     let message = |round: &'static str, class: &'static str| {
-        html! { <rect {class} x="1" y="1" width="24" height="12" rx={round} /> }
+        html! { <><path class="answers" d="M12 3.5L18 7L12 10.5Z" /><rect {class} x="1" y="1" width="12" height="12" rx={round} /></> }
     };
     html! {
         <ul class="legend" aria-label="Signs">
-            { sign(html! { <circle class="asks" cx="13" cy="7" r="5.5" /> }, "promised") }
-            { sign(html! { <circle class="answers" cx="13" cy="7" r="5.5" /> }, "voted") }
-            { sign(message("6", "asks"), "asks for a promise") }
-            { sign(message("6", "answers"), "promises") }
-            { sign(message("2", "asks"), "asks for a vote") }
-            { sign(message("2", "answers"), "tells of a vote") }
+            { sign(html! { <circle class="asks" cx="12" cy="7" r="4" /> }, "promised") }
+            { sign(html! { <circle class="answers" cx="12" cy="7" r="4" /> }, "voted") }
+            { sign(message("6", "asks"), "Prepare") }
+            { sign(message("6", "answers"), "Promise") }
+            { sign(message("2", "asks"), "Accept") }
+            { sign(message("2", "answers"), "Accepted") }
         </ul>
     }
 }

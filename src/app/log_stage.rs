@@ -11,11 +11,13 @@ use crate::simulation::Cluster;
 use crate::view::log_table::{Cell, Chip, Client, Column, LogTable, Row, State};
 
 use super::buttons::press;
+use super::focus::enter_card;
 use super::identity::ByAddress;
 use super::log_clients::{commands, use_history, verdict};
 use super::look::Look;
 use super::note::{is_on_stage, note_in_place};
 use super::painter::Painter;
+use super::popover::popover;
 use super::process_keys::on_button;
 use super::size::use_size;
 use super::stage::Stage;
@@ -87,6 +89,7 @@ pub fn LogStage(props: &LogStageProps) -> Html {
     };
     let note = is_on_stage(page).then(|| note_in_place(page, run, dispatch));
     html! {
+        <>
         <div class={classes!("log-stage", (!drawn.about.is_empty()).then_some("lit"))} ref={place} role="group"
             aria-label="Cluster" tabindex="-1">
             { for note }
@@ -114,6 +117,8 @@ pub fn LogStage(props: &LogStageProps) -> Html {
                 <li><i class="chip answers" />{ "has voted" }</li>
             </ul>
         </div>
+        { popover(page, dispatch, None) }
+        </>
     }
 }
 
@@ -159,12 +164,11 @@ impl Drawn<'_> {
         let id = client.id;
         let state = if client.up { "up" } else { "down" };
         let thing = Thing::Process(id);
-        let select = Action::View(ViewAction::Select(Some(thing)));
         let spec = self.run.scenario().setup.spec(id);
         html! {
             <li key={id.0} class={classes!(state, self.is_dim(id).then_some("dim"))}>
                 <button class="client" aria-pressed={(self.page.selected == Some(thing)).to_string()}
-                    onclick={press(self.dispatch, select, None)} onkeydown={on_button(self.dispatch, self.cluster, id)}
+                    onclick={self.opens(thing)} onkeydown={on_button(self.dispatch, self.cluster, id)}
                     data-process={spec.name.to_string()} data-roles="client" data-state={state}>{ spec.shown() }</button>
                 { commands(history, id) }
                 <span class="under">{ for client.messages.iter().map(|chip| self.chip(chip, id)) }</span>
@@ -191,14 +195,13 @@ impl Drawn<'_> {
         });
         let leads = row.up && row.leads.is_some_and(|(_, leads)| leads);
         let dim = self.is_dim(row.id);
-        let select = Action::View(ViewAction::Select(Some(thing)));
         let roles: Vec<&str> = spec.roles.names().collect();
         let waits = row.waits_for.map(|slot| format!(", waits for {slot}"));
         html! {
             <tr key={row.id.0} class={classes!(state, leads.then_some("leads"), dim.then_some("dim"))}>
                 <th scope="row">
                     <button class={classes!("server", row.promised.map(|ballot| self.look.hue(ballot)))}
-                        aria-pressed={(self.page.selected == Some(thing)).to_string()} onclick={press(self.dispatch, select, None)}
+                        aria-pressed={(self.page.selected == Some(thing)).to_string()} onclick={self.opens(thing)}
                         onkeydown={on_button(self.dispatch, self.cluster, row.id)}
                         data-process={spec.name.to_string()} data-roles={roles.join(" ")} data-state={state}>
                         { spec.shown() }
@@ -264,11 +267,25 @@ impl Drawn<'_> {
             },
             hue
         );
-        let select = Action::View(ViewAction::Select(Some(thing)));
         html! {
             <button {class} title={says.clone()} aria-label={says} aria-pressed={(self.page.selected == Some(thing)).to_string()}
-                data-flight={chip.id.0.to_string()} onclick={press(self.dispatch, select, None)}>{ if is_quiet { "♥\u{fe0e}".into() } else { kind } }</button>
+                data-flight={chip.id.0.to_string()} onclick={self.opens(thing)}>{ if is_quiet { "♥\u{fe0e}".into() } else { kind } }</button>
         }
+    }
+
+    /// Opens a card. By keyboard the focus follows, because the card comes after the whole table.
+    fn opens(&self, thing: Thing) -> Callback<MouseEvent> {
+        let select = press(
+            self.dispatch,
+            Action::View(ViewAction::Select(Some(thing))),
+            None,
+        );
+        Callback::from(move |event: MouseEvent| {
+            if event.detail() == 0 {
+                enter_card();
+            }
+            select.emit(event);
+        })
     }
 
     fn ballot(&self, ballot: Ballot) -> String {

@@ -1,21 +1,15 @@
-//! The network's card: how it treats messages, and who reaches whom.
-
-use std::collections::BTreeSet;
+//! The network's card: how it treats messages.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::base::ProcessId;
-use crate::simulation::{Chance, Cluster, Command, DelayRange, NetworkChange, Setup, shorten_name};
+use crate::simulation::{Chance, Cluster, Command, DelayRange, NetworkChange};
 
-use super::buttons::{button, command_button};
-use super::state::{Action, ClusterAction, Dispatch, NoticeAction, Page};
+use super::buttons::command_button;
+use super::state::{Action, ClusterAction, Dispatch, Page};
 
 /// The longest delay that the sliders offer, in milliseconds.
 const LONGEST: u32 = 400;
-
-/// Why nobody is parted.
-const NOBODY: &str = "first tick who is on the other side";
 
 /// What the card shows, and what it does.
 #[derive(Properties, PartialEq)]
@@ -32,11 +26,9 @@ pub struct NetworkProps {
 #[component]
 pub fn Network(props: &NetworkProps) -> Html {
     let (page, dispatch) = (&props.page, &props.dispatch);
-    // By name: in another run somebody else may have the number.
-    let other_side = use_state(BTreeSet::<String>::new);
     let session = page.session.borrow();
     let run = session.run();
-    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+    let cluster = run.cluster();
     let onclose = props.onclose.reform(|_: MouseEvent| ());
     html! {
         <section class="card inspector network" aria-labelledby="network-title">
@@ -54,14 +46,6 @@ pub fn Network(props: &NetworkProps) -> Html {
                     { command_button(cluster, dispatch, Command::Release { message: None }, "Release all messages") }
                 </div>
             }
-            <fieldset class="sides">
-                <p>{ "Partition: who is on the other side?" }</p>
-                { for cluster.processes().map(|(id, _)| side(setup, id, &other_side)) }
-            </fieldset>
-            <div class="actions">
-                { partition(setup, cluster, dispatch, &other_side) }
-                { command_button(cluster, dispatch, Command::Heal { link: None }, "Heal every link") }
-            </div>
         </section>
     }
 }
@@ -112,51 +96,6 @@ fn delay(shortest: u32, longest: u32) -> NetworkChange {
         delay: DelayRange::new(shortest, longest).ok(),
         ..NetworkChange::default()
     }
-}
-
-/// The box that puts a process on the other side of a partition.
-fn side(setup: &Setup, id: ProcessId, other_side: &UseStateHandle<BTreeSet<String>>) -> Html {
-    let name = setup.spec(id).name.to_string();
-    let checked = other_side.contains(&name);
-    let onchange = {
-        let (other_side, name) = (other_side.clone(), name.clone());
-        Callback::from(move |_: Event| {
-            let mut now = (*other_side).clone();
-            if !now.remove(&name) {
-                now.insert(name.clone());
-            }
-            other_side.set(now);
-        })
-    };
-    html! {
-        <label class="check" key={name.clone()}>
-            <input type="checkbox" {checked} {onchange} /><span>{ shorten_name(&name, 12) }</span>
-        </label>
-    }
-}
-
-/// The button that parts the two sides, if there is somebody on each.
-fn partition(
-    setup: &Setup,
-    cluster: &Cluster,
-    dispatch: &Dispatch,
-    other_side: &BTreeSet<String>,
-) -> Html {
-    let (there, here): (Vec<_>, Vec<_>) = cluster
-        .processes()
-        .map(|(id, _)| id)
-        .partition(|&id| other_side.contains(&*setup.spec(id).name));
-    if here.is_empty() || there.is_empty() {
-        let explains = Action::Notice(NoticeAction::Explain(NOBODY));
-        return button(dispatch, explains, Some(NOBODY), "Partition".into(), None);
-    }
-    let groups = vec![here, there];
-    command_button(
-        cluster,
-        dispatch,
-        Command::Partition { groups },
-        "Partition",
-    )
 }
 
 #[derive(Properties, PartialEq)]

@@ -7,12 +7,13 @@ use yew::prelude::*;
 use crate::history::Run;
 use crate::simulation::visible;
 use crate::view::geometry::{Point, px};
+use crate::view::narration::narrate;
 use crate::view::note_place::{NotePlace, NoteText};
 
 use super::asking::{asked_note, spoken_answers};
 use super::buttons::press;
 use super::focus::focus_onward;
-use super::note_texts::{CHANGED, SILENT};
+use super::note_texts::SILENT;
 use super::state::{Action, Dispatch, Mode, Onward, Page, StoryAction};
 
 /// What is read in the place of the notes.
@@ -48,9 +49,12 @@ impl ShownNote {
             text: visible(text),
             last: false,
         };
-        // This comes first, for the notes know nothing of what somebody has changed.
+        // The notes know nothing of the user's changes.
         if run.is_changed() {
-            return Some(plain(CHANGED));
+            return Some(Self {
+                title: "Your experiment".into(),
+                ..plain(&narrate(run))
+            });
         }
         let Some(index) = page.latest_note(run) else {
             return Some(plain(match scenario.summary.as_str() {

@@ -8,19 +8,14 @@ use crate::simulation::visible;
 
 use super::state::Page;
 
-/// What is said where somebody has done something that no note knows of.
-pub const CHANGED: &str = "This run was changed by hand. Its notes were written for the run as it was: \
-    go back to before the change to read them.";
-
-/// And this where the scenario says nothing about itself before its first note.
+/// What is said where the scenario says nothing about itself before its first note.
 pub const SILENT: &str = "Press Play, or Next for the first note.";
 
 /// So many things stand beside the notes in the place of the notes, before them.
-const BESIDE: usize = 2;
+const BESIDE: usize = 1;
 
 /// What may stand in the place of the notes of an embedded page, all of it at once, and whether it is
-/// shown: what the scenario is about before its first note, each note, and that they do not hold any
-/// more.
+/// shown: what the scenario is about before its first note, and each note.
 pub fn note_texts(
     page: &Page,
     run: &Run,
@@ -34,7 +29,6 @@ pub fn note_texts(
         summary => summary,
     };
     let mut all = vec![draw(0, "", &visible(opening), shown.is_none() && !changed)];
-    all.push(draw(1, "", CHANGED, changed));
     let told = |(index, note): (usize, &Note)| {
         let [title, text] =
             [&note.title, &note.text].map(|text| visible(&scenario.filled_in(text)));

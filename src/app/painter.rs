@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use web_sys::Element;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::protocol::Kind;
@@ -12,15 +12,21 @@ use crate::simulation::{Envelope, MessageId, Millis, Network, Phrase};
 
 use super::dom::{prefers_reduced_motion, root};
 use super::keyed::{Child, Keyed, Templates};
+use crate::view::area::Area;
 use crate::view::flights;
-use crate::view::geometry::{px, within};
+use crate::view::geometry::{Point, Way, length, px, within};
 use crate::view::time_scale::TimeScale;
+use crate::view::traffic::{Label, choose};
 
 /// A message on the stage, with its look: its node is the child of the layer at the same position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
     /// The message.
     pub flies: flights::Flight,
+    /// Whether its node has a label at all. In a crowd only one of each broadcast has.
+    pub has_label: bool,
+    /// Its accessible name and its description, while it can be focused.
+    pub says: Option<[String; 2]>,
     /// The class of its ballot.
     pub hue: &'static str,
     /// Whether it is held, while others go on.
@@ -59,7 +65,7 @@ impl Flight {
             copy: *copy,
             held: self.held,
             selected: self.selected,
-            label: self.flies.labelled.then(|| self.flies.label.clone()),
+            label: self.has_label.then(|| self.flies.label.clone()),
             half: self.flies.half,
             hue: self.hue,
         }
@@ -71,6 +77,20 @@ const MANY: usize = 300;
 /// How long messages glide to where they rest, in milliseconds: as `style.css` says.
 const GLIDE: u32 = 260;
 
+/// How long playback waits for a pointer that has stopped on a message, in milliseconds.
+const CAUGHT: f64 = 1_500.0;
+
+/// The rest of the stage, as far as the painter needs it.
+#[derive(Default)]
+pub struct Surroundings {
+    /// What labels must not cover.
+    pub taken: Vec<Area>,
+    /// The size of the stage.
+    pub size: (f64, f64),
+    /// When each retry timer fires.
+    pub dues: Vec<f64>,
+}
+
 /// Knows the nodes that move.
 #[derive(Default)]
 pub struct Painter {
@@ -78,6 +98,14 @@ pub struct Painter {
     pub layer: NodeRef,
     /// The group of the messages that arrive by hand.
     pub leaving: NodeRef,
+    /// The group with a text for each retry timer.
+    pub timers: NodeRef,
+    /// The slider in the transport bar.
+    pub scrubber: NodeRef,
+    /// The rest of the stage.
+    pub around: RefCell<Surroundings>,
+    /// How much longer playback waits for the pointer, in milliseconds.
+    caught: Cell<f64>,
     /// Where the time is written.
     pub readout: NodeRef,
     /// The group that stands at the instant in the space-time diagram.
@@ -85,7 +113,7 @@ pub struct Painter {
     /// Where times are there.
     pub scale: Cell<Option<TimeScale>>,
     /// The nodes of the messages.
-    pub nodes: Keyed<Signature>,
+    pub nodes: Keyed<(Signature, Way)>,
     /// What they are made after.
     pub templates: Templates<Signature>,
     /// Says how time is counted.
@@ -118,6 +146,75 @@ impl Painter {
                 rest(child, flies, instant);
             }
         });
+        self.caught.set(0.0);
+        self.label(&flights, true);
+    }
+
+    /// Decides which messages show their labels where they are now.
+    fn label(&self, flights: &[Flight], still: bool) {
+        let is_candidate = |flight: &&Flight| {
+            if still {
+                flight.flies.labelled
+            } else {
+                flight.has_label
+            }
+        };
+        let placed = |index: usize, child: &Child| {
+            flights
+                .get(index)
+                .filter(is_candidate)
+                .zip(child.last.get())
+        };
+        let mut labels = Vec::new();
+        self.nodes.each(|index, child| {
+            labels.extend(
+                placed(index, child).map(|(Flight { flies, .. }, at)| Label {
+                    area: Area {
+                        at,
+                        w: flies.half.0,
+                        h: flies.half.1,
+                    },
+                    // At rest the layout has already decided how many of a broadcast have room.
+                    group: if still { index } else { flies.group() },
+                    shown: still || child.labelled.get(),
+                }),
+            );
+        });
+        let around = self.around.borrow();
+        choose(&mut labels, &around.taken, around.size);
+        let mut labels = labels.iter();
+        self.nodes.each(|index, child| {
+            let label = placed(index, child).and_then(|_| labels.next());
+            child
+                .labelled
+                .set(&child.node, label.is_some_and(|label| label.shown));
+        });
+    }
+
+    /// Holds playback for a moment because the pointer is on a message, or lets it go.
+    pub fn catch(&self, on: bool) {
+        self.caught.set(if on { CAUGHT } else { 0.0 });
+    }
+
+    /// Returns how much of a frame's real time counts for playback.
+    pub fn allowed(&self, passed: f64) -> f64 {
+        let caught = self.caught.replace((self.caught.get() - passed).max(0.0));
+        if caught > 0.0 { 0.0 } else { passed }
+    }
+
+    /// Returns the node of the message that is nearest to a point.
+    pub fn nearest(&self, to: Point) -> Option<Element> {
+        let mut nearest = (f64::MAX, None);
+        self.nodes.each(|_, child| {
+            let far = child
+                .last
+                .get()
+                .map_or(f64::MAX, |at| length(at.x - to.x, at.y - to.y));
+            if far < nearest.0 {
+                nearest = (far, Some(child.node.clone()));
+            }
+        });
+        nearest.1
     }
 
     /// Draws it while time passes: of very many messages every second one moves, by turns.
@@ -139,10 +236,10 @@ impl Painter {
             if flies.envelope.held {
                 rest(child, flies, instant);
             } else if flies.envelope.arrives.0 as f64 <= until || child.last.get().is_none() {
-                child.below.set(&child.node, false);
                 child.put(flies.at(instant, child.from.get()));
             }
         });
+        self.label(&flights, false);
     }
 
     /// Writes the time, and whether it stands still.
@@ -171,6 +268,24 @@ impl Painter {
             let says = self.network.get().moment(Millis(instant as u64));
             readout.set_text_content(Some(&says));
         }
+        if let Some(slider) = self.scrubber.cast::<HtmlInputElement>() {
+            slider.set_value(&whole);
+        }
+        let mut timer = self
+            .timers
+            .cast::<Element>()
+            .and_then(|timers| timers.first_element_child());
+        for due in &self.around.borrow().dues {
+            let Some(text) = timer else { break };
+            let says = format!(
+                "retry in {} ms",
+                ((due - instant).max(0.0) as u64).next_multiple_of(10)
+            );
+            if text.text_content().as_ref() != Some(&says) {
+                text.set_text_content(Some(&says));
+            }
+            timer = text.next_element_sibling();
+        }
         self.point(instant);
     }
 
@@ -197,7 +312,6 @@ impl Painter {
 /// Puts a message where it rests. When time passes again, it flies on from there.
 fn rest(child: &Child, flight: &flights::Flight, instant: f64) {
     child.from.set(Some((instant, flight.pose.at)));
-    child.below.set(&child.node, flight.pose.below > 0);
     child.put(flight.pose.at);
 }
 

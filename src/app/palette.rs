@@ -6,14 +6,15 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::scenario::{Place, Scenario};
+use crate::scenario::Place;
 use crate::simulation::Roles;
 
 use super::buttons::press;
-use super::identity::ByScenario;
-use super::state::{Action, ClusterAction, Dispatch};
+use super::focus::focus_soon;
+use super::stage::Standing;
+use super::state::{Action, ClusterAction, Dispatch, Page};
 use crate::view::arrange::arranged;
-use crate::view::frame::{Frame, View};
+use crate::view::frame::Frame;
 use crate::view::geometry::{Point, length};
 
 /// Less movement than this is a click.
@@ -24,10 +25,8 @@ const SIGN: f64 = 64.0;
 /// What the palette needs.
 #[derive(Clone, Properties, PartialEq)]
 pub struct PaletteProps {
-    /// Which part of the plane the stage shows.
-    pub view: View,
-    /// What is on the stage already.
-    pub scenario: ByScenario,
+    /// The page.
+    pub page: Page,
     /// Takes the gestures.
     pub dispatch: Dispatch,
     /// The drawing onto which things are dropped.
@@ -88,10 +87,10 @@ impl Table {
         }
         self.dropped.set(true);
         let place = self.props.svg.cast::<Element>();
-        let place = place.and_then(|svg| over(&svg, &self.props.scenario.0, self.props.view, now));
+        let place = place.and_then(|svg| over(&svg, &self.props.page, drag.roles, now));
         // What is dropped beside the stage is not wanted after all.
         if place.is_some() {
-            self.add(drag.roles, place);
+            self.add(drag.roles, place, true);
         }
     }
 
@@ -100,7 +99,11 @@ impl Table {
         self.render.force_update();
     }
 
-    fn add(&self, roles: Roles, place: Option<Place>) {
+    fn add(&self, roles: Roles, place: Option<Place>, by_pointer: bool) {
+        // A new proposer needs a value next. A keyboard user stays on the button, to add more.
+        if roles.proposer && by_pointer {
+            focus_soon(".value-fields .vacant:last-child input");
+        }
         let add = Action::Cluster(ClusterAction::Add(roles, place));
         self.props.dispatch.dispatch(add);
     }
@@ -122,9 +125,9 @@ pub fn Palette(props: &PaletteProps) -> Html {
         };
         let onclick = {
             let table = table.clone();
-            Callback::from(move |_: MouseEvent| {
-                if !table.dropped.replace(false) {
-                    table.add(roles, None);
+            Callback::from(move |event: MouseEvent| {
+                if !table.dropped.replace(false) || event.detail() == 0 {
+                    table.add(roles, None, event.detail() > 0);
                 }
             })
         };
@@ -189,19 +192,17 @@ fn screen(event: &PointerEvent) -> (f64, f64) {
 }
 
 /// The place of the plane that is under the pointer, if the stage is.
-fn over(svg: &Element, scenario: &Scenario, view: View, (x, y): (f64, f64)) -> Option<Place> {
+fn over(svg: &Element, page: &Page, roles: Roles, (x, y): (f64, f64)) -> Option<Place> {
     let area = svg.get_bounding_client_rect();
     let inside =
         (area.left()..=area.right()).contains(&x) && (area.top()..=area.bottom()).contains(&y);
     inside.then(|| {
-        let places = arranged(scenario);
-        // As the stage does it, so that the process stands where it was dropped.
-        let frame = Frame::new(area.width(), area.height())
-            .of(&scenario.setup.processes, &places)
-            .showing(view, &places);
-        frame.place(Point {
+        let frame = page.frame(Frame::new(area.width(), area.height()));
+        let at = Point {
             x: x - area.left(),
             y: y - area.top(),
-        })
+        };
+        let standing = Standing::of(page, arranged(&page.scenario()).into());
+        standing.landing(frame, (at, frame.shape(roles)), None)
     })
 }

@@ -1,10 +1,30 @@
 //! The panel beside the stage: one at a time, so that it has room.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use super::dom::closest;
 use super::focus::focus_stage;
+use super::menu::opener;
+use super::state::Page;
+use super::storage::{read, write};
+use super::tabs::TABS;
+
+/// Where the browser remembers what is open in the sandbox, as words such as `Events Diagram Check`.
+const SAVED: &str = "paxos-panels";
+
+fn was_open(word: &str) -> bool {
+    read(SAVED).is_some_and(|words| words.split(' ').any(|saved| saved == word))
+}
+
+/// Opens the details and the diagram if the user left them open.
+pub fn restore_panels(page: &mut Page) {
+    if let Some(&(tab, _)) = TABS.iter().find(|(_, name)| was_open(name)) {
+        (page.tab, page.details) = (tab, true);
+    }
+    page.diagram = was_open("Diagram");
+}
 
 /// What may be open beside the stage, apart from the card of a thing.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -36,13 +56,29 @@ pub struct OpenPanel {
     opener: std::rc::Rc<std::cell::RefCell<Option<HtmlElement>>>,
 }
 
-/// No panel at first.
+/// Restores the model checker's panel, and remembers every change to what is open in the sandbox.
 #[hook]
-pub fn use_panel() -> OpenPanel {
-    OpenPanel {
-        panel: use_state_eq(|| None),
+pub fn use_panel(page: &Page) -> OpenPanel {
+    let is_own = page.is_sandbox() && page.embed.is_none();
+    let panel = OpenPanel {
+        panel: use_state_eq(|| (is_own && was_open("Check")).then_some(Panel::Check)),
         opener: use_mut_ref(|| None),
-    }
+    };
+    let tab = TABS
+        .iter()
+        .find(|(tab, _)| page.details && *tab == page.tab);
+    let words = [
+        tab.map(|(_, name)| *name),
+        page.diagram.then_some("Diagram"),
+        panel.is(Panel::Check).then_some("Check"),
+    ];
+    let is_first = use_mut_ref(|| true);
+    use_effect_with(words, move |words| {
+        if !is_first.replace(false) && is_own {
+            write(SAVED, &words.map(Option::unwrap_or_default).join(" "));
+        }
+    });
+    panel
 }
 
 impl OpenPanel {
@@ -100,8 +136,7 @@ impl OpenPanel {
     }
 }
 
-/// The button that was pressed: the event itself is at the root of the page.
+/// The button that was pressed, or that of the menu which is about to hide it.
 fn pressed(event: &MouseEvent) -> Option<HtmlElement> {
-    let inside = event.target_dyn_into::<Element>()?;
-    inside.closest("button").ok()??.dyn_into().ok()
+    opener(event).or_else(|| closest(event, "button")?.dyn_into().ok())
 }

@@ -1,164 +1,100 @@
-//! Propose a value: any text, by any proposer.
+//! The field for a value to propose: on the proposer itself, and in its card.
 
+use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::base::ProcessId;
-use crate::history::Run;
-use crate::protocol::ProtocolName;
-use crate::protocol::multi::Request;
-use crate::scenario::limits;
-use crate::simulation::{Command, Refusal, refusal};
+use crate::view::area::Area;
 
-use super::choice::Choice;
-use super::dom::on_typed;
-use super::state::{Action, ClusterAction, Dispatch, Page, Thing, ViewAction};
+use super::dom::{on_typed, set_lengths};
+use super::focus::focus_stage;
+use super::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 
-/// What the form needs.
-#[derive(Properties, PartialEq)]
-pub struct ProposeProps {
-    /// The page.
-    pub page: Page,
-    /// Takes the proposal.
-    pub dispatch: Dispatch,
-}
-
-/// The form.
-#[component]
-pub fn Propose(props: &ProposeProps) -> Html {
-    let ProposeProps { page, dispatch } = props;
-    let value = use_state(String::new);
-    let (proposer, choice) = use_proposer(page, dispatch);
-    let session = page.session.borrow();
-    let run = session.run();
-    let setup = &run.scenario().setup;
-    let obstacle = obstacle(run, proposer, &value);
-    let is_log = setup.protocol == ProtocolName::MultiPaxos;
-    let (called, example) = match is_log {
+/// The form in the card of a process. A crowd and the Multi-Paxos table have no other.
+pub fn propose_form(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
+    let (called, example) = match page.is_log() {
         true => ("Command", "set x 1"),
-        false => ("Value", "any text"),
+        false => ("Value", "Type a value"),
     };
-    let asked = proposer.map(|id| run.cluster().asked_anew(id, &value.as_str().into()));
-    let onsubmit = {
-        let (typed, dispatch) = (value.setter(), dispatch.clone());
-        let off = obstacle.is_some();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            if let (false, Some(process), Some(value)) = (off, proposer, asked.clone()) {
-                let command = Command::Propose { process, value };
-                dispatch.dispatch(Action::Cluster(ClusterAction::Do(command)));
-                typed.set(String::new());
-            }
-        })
-    };
-    let oninput = {
-        let value = value.setter();
-        on_typed(move |typed| value.set(typed))
-    };
+    let obstacle = page.proposal(id).err();
     html! {
-        <form class="propose" {onsubmit} aria-label="Propose a value">
-            { choice }
-            <label class="field above grows">
-                <span>{ called }</span>
-                <input type="text" aria-label={called} autocomplete="off" spellcheck="false" placeholder={example} value={(*value).clone()} {oninput} />
-            </label>
+        <form class="propose actions" onsubmit={submit(dispatch, id, obstacle.is_none() && !page.is_log())} aria-label="Propose a value">
+            <input type="text" aria-label={called} autocomplete="off" spellcheck="false" enterkeyhint="go" placeholder={example}
+                value={page.draft(id).to_owned()} oninput={draft(dispatch, id)} />
             <button type="submit" aria-disabled={obstacle.is_some().to_string()} aria-describedby="propose-why">{ "Propose" }</button>
-            <p id="propose-why" class="why">{ obstacle.unwrap_or_else(|| match proposer {
-                Some(id) if setup.spec(id).roles.client => {
-                    format!("{} asks a server for it.", setup.spec(id).shown())
-                }
-                Some(id) if is_log => {
-                    format!("{} puts it into the log, or wants to lead first.", setup.spec(id).shown())
-                }
-                Some(id) if setup.protocol.has_ballots() => {
-                    format!("{} starts a ballot for it.", setup.spec(id).shown())
-                }
-                Some(id) => format!("{} asks for votes for it.", setup.spec(id).shown()),
-                None => String::new(),
-            }) }</p>
+            <p id="propose-why" class="why">{ obstacle }</p>
         </form>
     }
 }
 
-/// Why this value cannot be proposed, if so.
-fn obstacle(run: &Run, proposer: Option<ProcessId>, value: &str) -> Option<String> {
-    let Some(process) = proposer else {
-        return Some("Add a proposer first.".into());
-    };
-    if value.chars().count() > limits::VALUE {
-        return Some(format!("A value has at most {} characters.", limits::VALUE));
-    }
-    let is_log = run.scenario().setup.protocol == ProtocolName::MultiPaxos;
-    if is_log
-        && !value.is_empty()
-        && let Err(why) = Request::parse(value)
-    {
-        return Some(format!("This {why}."));
-    }
-    let command = Command::Propose {
-        process,
-        value: value.into(),
-    };
-    Some(match run.cluster().check(&command).err()? {
-        Refusal::EmptyValue if is_log => {
-            "Type a command: set x 1, get x, add x 1, cas x 1 2.".into()
+fn draft(dispatch: &Dispatch, id: ProcessId) -> Callback<InputEvent> {
+    let dispatch = dispatch.clone();
+    on_typed(move |text| dispatch.dispatch(Action::View(ViewAction::Draft(id, text))))
+}
+
+fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        // This uncovers the proposer, and puts a phone's keyboard away.
+        if is_done {
+            focus_stage();
         }
-        Refusal::EmptyValue => "Type a value to propose.".into(),
-        why => {
-            let name = run.scenario().setup.spec(process).shown();
-            format!("{name} cannot propose: {}.", refusal(why))
-        }
+        dispatch.dispatch(Action::Cluster(ClusterAction::ProposeDraft(id)));
     })
 }
 
-/// Who is to propose, and the list in which the reader chooses that, if there are several.
-#[hook]
-fn use_proposer(page: &Page, dispatch: &Dispatch) -> (Option<ProcessId>, Option<Html>) {
-    // By name: ids move when a process leaves.
-    let wanted = use_state(String::new);
-    let session = page.session.borrow();
-    let run = session.run();
-    let setup = &run.scenario().setup;
-    let proposers: Vec<ProcessId> = setup
-        .ids()
-        .filter(|&id| setup.spec(id).roles.can_be_asked() && run.cluster().process(id).is_some())
-        .collect();
-    let selected = page.selected_process();
+/// The field on a proposer.
+#[derive(Properties, PartialEq)]
+pub struct ValueFieldProps {
+    /// The proposer.
+    pub id: ProcessId,
+    /// Its name, which the stage's gestures look up.
+    pub owner: AttrValue,
+    /// Its name as it is shown.
+    pub name: AttrValue,
+    /// The slot that the field covers, measured from the lower left corner of the stage.
+    pub area: Area,
+    /// What is typed.
+    pub text: AttrValue,
+    /// Whether that can be proposed.
+    pub is_valid: bool,
+    /// Whether the slot is empty. Otherwise it shows through until the user types.
+    pub is_idle: bool,
+    /// Takes the input.
+    pub dispatch: Dispatch,
+}
+
+/// Enter, like Play, proposes the values of all fields together.
+#[component]
+pub fn ValueField(props: &ValueFieldProps) -> Html {
+    let ValueFieldProps { id, dispatch, .. } = props;
+    let node = use_node_ref();
     {
-        // Whoever looked at a proposer last goes on with it when its card is closed.
-        let wanted = wanted.setter();
-        let name = selected.filter(|id| proposers.contains(id));
-        let name = name.map(|id| setup.spec(id).name.to_string());
-        use_effect_with(name, move |name| {
-            name.iter().for_each(|name| wanted.set(name.clone()))
+        let node = node.clone();
+        use_effect_with(props.area, move |&Area { at, w, h }| {
+            if let Some(form) = node.cast::<HtmlElement>() {
+                set_lengths(
+                    &form,
+                    &[
+                        ("left", at.x - w),
+                        ("top", at.y - h),
+                        ("width", 2.0 * w),
+                        ("height", 2.0 * h),
+                    ],
+                );
+            }
         });
     }
-    // The process whose card is open comes first, then the one that was taken last.
-    let proposer = [selected, setup.id_of(&wanted)]
-        .into_iter()
-        .flatten()
-        .find(|id| proposers.contains(id))
-        .or(proposers.first().copied());
-    if proposers.len() < 2 {
-        return (proposer, None);
+    let onfocus = Callback::from(|event: FocusEvent| {
+        event.target_unchecked_into::<HtmlInputElement>().select()
+    });
+    let is_wrong = !props.is_valid && !props.text.is_empty();
+    html! {
+        <form ref={node} class={classes!(props.is_idle.then_some("vacant"))} onsubmit={submit(dispatch, *id, props.is_valid)}>
+            <input type="text" data-owner={&props.owner} aria-label={format!("Value for {}", props.name)} aria-invalid={is_wrong.to_string()}
+                title="Type a value and press Enter" placeholder="Type a value" autocomplete="off" autocapitalize="off" spellcheck="false"
+                enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} />
+        </form>
     }
-    let name = |id: ProcessId| AttrValue::from(setup.spec(id).name.to_string());
-    let options: Vec<_> = proposers
-        .iter()
-        .map(|&id| (name(id), setup.spec(id).shown().into()))
-        .collect();
-    let onchoose = {
-        let (wanted, dispatch) = (wanted.setter(), dispatch.clone());
-        let names: Vec<_> = proposers.iter().map(|&id| (name(id), id)).collect();
-        Callback::from(move |chosen: String| {
-            let found = names.iter().find(|(name, _)| **name == *chosen);
-            // An open card decides who proposes, so it has to follow the choice.
-            if let (Some(&(_, id)), true) = (found, selected.is_some()) {
-                dispatch.dispatch(Action::View(ViewAction::Select(Some(Thing::Process(id)))));
-            }
-            wanted.set(chosen);
-        })
-    };
-    let value = proposer.map(name).unwrap_or_default();
-    let choice = html! { <Choice class="above" label={if setup.protocol == ProtocolName::MultiPaxos { "Who asks, or is asked" } else { "Proposer" }} {value} {options} {onchoose} /> };
-    (proposer, Some(choice))
 }

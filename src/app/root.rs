@@ -10,7 +10,6 @@ use yew::prelude::*;
 use super::asking::use_teaching_attributes;
 use super::autosave::use_autosave;
 use super::brought::{use_dropping, use_pasting};
-use super::cards::{link_card, message_card};
 use super::check::Check;
 use super::clock::use_clock;
 use super::compare::Compare;
@@ -20,36 +19,32 @@ use super::embed::{Around, embedded};
 use super::first_screen::{is_open, use_front};
 use super::goals::goal_card;
 use super::header::header;
-use super::identity::{ByAddress, ByScenario};
-use super::inspector::Inspector;
+use super::identity::ByAddress;
 use super::kept_focus::use_kept_focus;
 use super::keys::use_keys;
 use super::legend::legend;
 use super::log_stage::stage_of;
-use super::menu::Menu;
 use super::network::Network;
 use super::next_acts::NextActs;
 use super::note::note_aloud;
 use super::notices::notices;
 use super::own_log::{bring, log_card};
 use super::painter::Painter;
-use super::palette::{Palette, to_a_log};
-use super::panel::{OpenPanel, Panel, use_panel};
+use super::panel::{OpenPanel, Panel, restore_panels, use_panel};
+use super::partition::partition_bar;
 use super::present::{hall, use_clicker, use_full_screen};
 use super::progress::seen;
-use super::propose::Propose;
 use super::see_as::see_as;
-use super::state::{Action, Dispatch, Mode, OpenAction, Page, Screen, Tab, Thing};
+use super::spoken_messages::spoken_messages;
+use super::state::{Action, Dispatch, Mode, OpenAction, Page, Screen};
 use super::status::status;
 use super::storage::load_session;
 use super::story::story;
 use super::tab_session;
 use super::tabs::tabs;
 use super::timeline::Timeline;
-use super::tools::tools;
 use super::way_back::{stop_before, use_way_back};
 use crate::goals::{GOALS, StartedGoal};
-use crate::protocol::ProtocolName;
 use crate::view::address;
 use crate::view::address::Wanted;
 
@@ -150,6 +145,7 @@ fn open(wanted: &Wanted) -> Page {
         false => tab_session::take().map(Ok),
     };
     let mut page = Page::open(wanted, saved, prefers_reduced_motion);
+    restore_panels(&mut page);
     // The script in `index.html` has decided that, before the core was there.
     if is_open() {
         page.screen = Screen::Front;
@@ -175,13 +171,18 @@ fn App(props: &AppProps) -> Html {
     use_autosave(&page, wanted.keeps);
     let painter = use_memo((), |()| Painter::default());
     let svg = use_node_ref();
-    let panel = use_panel();
+    let panel = use_panel(&page);
     let dispatch = page.dispatcher();
     // A comparison runs the clock for its own two stages.
-    use_clock(page.beside().is_none().then_some(&*page), &dispatch, {
-        let painter = painter.clone();
-        Rc::new(move |instant| painter.animate(instant))
-    });
+    use_clock(
+        page.beside().is_none().then_some(&*page),
+        &dispatch,
+        Some(painter.clone()),
+        {
+            let painter = painter.clone();
+            Rc::new(move |instant| painter.animate(instant))
+        },
+    );
     let alone = page.embed.is_none();
     use_root_attributes(&page);
     use_teaching_attributes(&page);
@@ -206,12 +207,12 @@ fn App(props: &AppProps) -> Html {
         };
     }
     let stage = stage_of(&snapshot, &painter, &dispatch, &svg);
-    let timeline = html! { <Timeline playback={snapshot.playback()} dispatch={dispatch.clone()} painter={painter.clone()} /> };
+    let timeline = html! { <Timeline playback={snapshot.playback()} dispatch={dispatch.clone()} painter={painter.clone()} folds={snapshot.tells()} /> };
     let around = html! { <Around page={snapshot.clone()} dispatch={dispatch.clone()} wanted={wanted.clone()} /> };
     if !alone {
         return html! {
             <>
-                { embedded(&snapshot, &dispatch, &painter.0, &stage, &timeline) }
+                { embedded(&snapshot, &dispatch, &painter.0, &svg, &stage, &timeline) }
                 { around }
             </>
         };
@@ -223,27 +224,29 @@ fn App(props: &AppProps) -> Html {
     let screen = if builds { "builds" } else { "tells" };
     html! {
         <>
-            { header(&snapshot, &dispatch, &panel, wanted.theme) }
-            <main class={classes!("middle", screen)}>
+            { header(&snapshot, &dispatch, &panel, wanted.theme, &svg) }
+            <main class={classes!("middle", screen, snapshot.diagram.then_some("with-diagram"))}>
                 <div class="theatre">
-                    if builds { { above_stage(&snapshot, &dispatch, &panel, &svg) } }
                     { notices(&snapshot, &dispatch) }
                     { note_aloud(&snapshot) }
                     { stage }
-                    { status(&snapshot) }
+                    { status(&snapshot, &dispatch) }
+                    { partition_bar(&snapshot, &dispatch) }
                     { legend(snapshot.scenario().setup.protocol) }
                     { see_as(&snapshot, &dispatch) }
                 </div>
                 <div class="bottom">
                     if !builds { { story(&snapshot, &dispatch) } }
                     // A story has a row of its own, with Play in it.
-                    if builds || !snapshot.has_story() { { controls(&snapshot, &dispatch, &painter.0) } }
+                    if !builds && !snapshot.has_story() { { controls(&snapshot, &dispatch, &painter.0) } }
                     if snapshot.is_in_hand() {
                         <NextActs page={snapshot.clone()} dispatch={dispatch.clone()} painter={painter.clone()} />
                     }
-                    { timeline }
+                    if !builds || snapshot.diagram { { timeline } }
+                    if builds { { controls(&snapshot, &dispatch, &painter.0) } }
                 </div>
                 { side(&snapshot, &dispatch, &panel) }
+                if builds && !snapshot.details { { spoken_messages(&snapshot) } }
             </main>
             { bring(&snapshot, &dispatch) }
             { around }
@@ -252,33 +255,17 @@ fn App(props: &AppProps) -> Html {
     }
 }
 
-/// What puts things on the stage, and what is done to the network.
-fn above_stage(page: &Page, dispatch: &Dispatch, panel: &OpenPanel, svg: &NodeRef) -> Html {
-    let networking = panel.is(Panel::Network);
-    html! {
-        <>
-            <Menu label="Add" sign="+" class="adds">
-                if page.scenario().setup.protocol == ProtocolName::MultiPaxos {
-                    { to_a_log(dispatch) }
-                } else {
-                    <Palette view={page.view} scenario={ByScenario(page.scenario())} dispatch={dispatch.clone()} svg={svg.clone()} />
-                }
-            </Menu>
-            <Menu label="Tools" sign="⋯" class="does">
-                { tools(page, dispatch, networking, &panel.toggle(Panel::Network)) }
-            </Menu>
-        </>
-    }
-}
-
-/// What stands beside the stage: the panel or the card that was opened, and otherwise, where one builds, the
-/// log and what belongs to it. During a lesson there is nothing but what was asked for.
+/// What stands beside the stage: only what the user opened, and in the sandbox a challenge, a trace or a scenario's notes.
 fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
     let builds = page.screen == Screen::Build;
-    // In their tab, messages have their actions beside them.
-    let has_card = |thing: &Thing| !matches!(thing, Thing::Message(_)) || page.tab != Tab::Messages;
-    let card = page.selected.filter(has_card);
-    if !builds && panel.get().is_none() && card.is_none() && page.goal.is_none() {
+    let details = if builds {
+        page.details
+    } else {
+        panel.is(Panel::Log)
+    };
+    let has_card = page.goal.is_some()
+        || builds && (page.has_story() || page.judged().is_some() || page.asks_or_tells());
+    if !details && !has_card && panel.get().is_none_or(|open| open == Panel::Log) {
         return Html::default();
     }
     let close = panel.close();
@@ -298,21 +285,8 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
                     html! { <Check page={page.clone()} dispatch={dispatch.clone()} begins={open == Some(Panel::Proof)} onclose={close} /> }
                 }
             } }
-            { card.map_or_else(Html::default, |thing| card_of(page, dispatch, thing)) }
-            if builds { <Propose page={page.clone()} dispatch={dispatch.clone()} /> }
-            if builds || open == Some(Panel::Log) { { tabs(page, dispatch, &panel.make_room()) } }
+            if details { { tabs(page, dispatch, &panel.make_room()) } }
         </aside>
-    }
-}
-
-/// The card of what is selected.
-fn card_of(page: &Page, dispatch: &Dispatch, thing: Thing) -> Html {
-    match thing {
-        Thing::Process(process) => html! {
-            <Inspector page={page.clone()} dispatch={dispatch.clone()} {process} />
-        },
-        Thing::Message(id) => message_card(page, dispatch, id),
-        Thing::Link(one, other) => link_card(page, dispatch, one, other),
     }
 }
 

@@ -11,8 +11,9 @@ use yew::prelude::*;
 use crate::history::Run;
 use crate::simulation::Millis;
 
+use super::buttons::button;
 use super::compared_address::address as compared;
-use super::dialog::{coming, dialog};
+use super::dialog::{coming, dialog, open};
 use super::file::{address, of_run};
 use super::state::{Dialog, Dispatch, Page};
 
@@ -22,7 +23,7 @@ const COMFORTABLE: usize = 2_000;
 /// The button and what it opens.
 pub fn share(page: &Page, dispatch: &Dispatch) -> Html {
     dialog(Dialog::Share, None, page, dispatch, || {
-        html! { <Share page={page.clone()} /> }
+        html! { <Share page={page.clone()} dispatch={dispatch.clone()} /> }
     })
 }
 
@@ -107,6 +108,8 @@ fn copy(text: &str, then: Callback<bool>) {
 pub struct ShareProps {
     /// The page.
     pub page: Page,
+    /// Opens the dialog for embedding.
+    pub dispatch: Dispatch,
 }
 
 /// The address, or why there is none.
@@ -176,6 +179,7 @@ pub fn Share(props: &ShareProps) -> Html {
             { moment }
             // Formats are of one run.
             if !compares {
+                <p>{ button(&props.dispatch, open(Dialog::Embed), None, "Embed in your page".into(), None) }</p>
                 <section aria-labelledby="take-along">
                     <h3 id="take-along">{ "Export" }</h3>
                     <p>{ "The run as played so far, for pages, slides and other tools." }</p>

@@ -8,21 +8,31 @@ use crate::protocol::single::Tally;
 use crate::simulation::{Cluster, Obstacle, Phrase, Token};
 use crate::view::log_table::LogTable;
 
+use super::buttons::press;
+use super::focus::focus_soon;
 use super::look::Look;
-use super::state::{Page, Screen};
+use super::state::{Action, Advice, Dispatch, Page, Screen};
+
+/// The line has room for more of a value than a card has.
+const SHOWN: usize = 60;
 
 /// The line.
-pub fn status(page: &Page) -> Html {
+pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     if let Some(id) = page.seen_as(run) {
         return knowledge_of(run, id);
     }
     let cluster = run.cluster();
-    let look = Look::new(&run.scenario().setup, cluster);
+    let look = Look::new(&run.scenario().setup, cluster).shortened(SHOWN);
     let log = LogTable::of(cluster, usize::MAX);
     let is_log = log.is_some();
-    let obstacle = cluster.obstacle().map(|obstacle| {
+    let Advice {
+        obstacle,
+        why,
+        moves,
+    } = page.advice();
+    let obstacle = obstacle.map(|obstacle| {
         let effect = match (cluster.chosen(), obstacle) {
             (Some(_), _) => "No further ballot can succeed",
             (None, Obstacle::SplitVote { .. }) => "Nothing can ever be chosen",
@@ -34,6 +44,9 @@ pub fn status(page: &Page) -> Html {
         html! { <p class="obstacle" data-obstacle="">{ format!("{effect}: {obstacle}.") }</p> }
     });
     let line = match cluster.chosen() {
+        None if !why.is_empty() => {
+            html! { <p class="open">{ format!("Nothing is chosen yet. {why}") }</p> }
+        }
         None if obstacle.is_some() => Html::default(),
         None if log.is_none() => html! { <p class="open">{ "Nothing is chosen yet." }</p> },
         _ if log.is_some() => {
@@ -80,7 +93,17 @@ pub fn status(page: &Page) -> Html {
     };
     // In a lesson the notes say it, and are read aloud.
     let role = (page.screen != Screen::Lesson).then_some("status");
-    html! { <div class="status" {role}>{ line }{ for broken }{ for obstacle }</div> }
+    let offer = |(label, action): (String, Action)| {
+        let does = press(dispatch, action, None);
+        let onclick = Callback::from(move |event: MouseEvent| {
+            // The button is about to go, and Space should then play and pause.
+            focus_soon(".controls .primary, .bar .primary, .walk .next");
+            does.emit(event);
+        });
+        html! { <button type="button" {onclick}>{ label }</button> }
+    };
+    let moves = moves.into_iter().map(offer);
+    html! { <div class="status" {role}>{ line }{ for broken }{ for obstacle }{ for moves }</div> }
 }
 
 /// Whether one process can tell that a value is chosen.

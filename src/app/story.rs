@@ -8,7 +8,9 @@ use crate::simulation::visible;
 use super::asking::{self, answers, ask_first};
 use super::buttons::press;
 use super::note::{Ring, is_on_stage, note_in_place};
-use super::state::{Action, Dispatch, Onward, Page, Screen, ScreenAction, StoryAction, TimeAction};
+use super::state::{
+    Action, Dispatch, Onward, Page, Screen, ScreenAction, StoryAction, Tab, TimeAction, ViewAction,
+};
 
 /// The row, and above it the note where one builds.
 pub fn story(page: &Page, dispatch: &Dispatch) -> Html {
@@ -116,9 +118,7 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
                 <svg class={classes!("icon", line)} viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>
             </button>
             if ends(page, run) {
-                // What the last note proposes needs the tools.
-                <button type="button" class="tries" title="Leave the lesson, keep the cluster"
-                    onclick={send(Action::Screen(ScreenAction::Enter(Screen::Build)))}>{ "Try it" }</button>
+                <button type="button" class="tries" onclick={open_sandbox(run, dispatch)}>{ "Open sandbox" }</button>
             } else if !over {
                 <button type="button" class="through" title="Without the notes"
                     onclick={send(Action::Time(TimeAction::PlayThrough))}>{ "Play through" }</button>
@@ -126,6 +126,20 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             }
         </>
     }
+}
+
+/// Leads to the tools that the last note's suggestion needs, which may include the rules.
+fn open_sandbox(run: &Run, dispatch: &Dispatch) -> Callback<MouseEvent> {
+    let last = run.scenario().notes.last();
+    let needs_rules =
+        last.is_some_and(|note| note.text.contains("Rules") || note.text.contains(" rule"));
+    let dispatch = dispatch.clone();
+    Callback::from(move |_| {
+        dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Build)));
+        if needs_rules {
+            dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Mutations)));
+        }
+    })
 }
 
 /// Whether the last note is read.

@@ -3,6 +3,7 @@
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use super::buttons::press;
 use super::dom::find;
 use super::log::Log;
 use super::message_list::in_flight;
@@ -13,7 +14,7 @@ use super::stage::plans::plan_list;
 use super::state::{Action, Dispatch, Page, Tab, ViewAction};
 
 /// All tabs, with their names.
-const TABS: [(Tab, &str); 4] = [
+pub const TABS: [(Tab, &str); 4] = [
     (Tab::Events, "Events"),
     (Tab::Mutations, "Rules"),
     (Tab::Messages, "Messages"),
@@ -59,10 +60,14 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
             </button>
         }
     };
+    let close = press(dispatch, Action::View(ViewAction::ShowDetails(false)), None);
     let name = shown.map_or("", |index| TABS[index].1);
     html! {
         <div class="details">
             <div class="tabs" role="tablist" aria-label="Details">{ for (0..TABS.len()).map(tab) }</div>
+            if page.is_sandbox() {
+                <button type="button" class="icon closes" aria-label="Close the details" onclick={close}>{ "×" }</button>
+            }
             <div class="panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{name}")}>
                 { match page.tab {
                     Tab::Events => html! { <Log playback={page.playback()} dispatch={dispatch.clone()} /> },

@@ -1,11 +1,10 @@
-//! The tools over the stage: parting, holding, the network's card, and how close the stage is.
+//! The sandbox's tools: adding processes, partitioning, and the view.
 
 use yew::prelude::*;
 
-use crate::protocol::ProtocolName;
-use crate::simulation::{Command, refusal};
-
-use super::buttons::{button, press};
+use super::buttons::button;
+use super::focus::focus_soon;
+use super::palette::{Palette, to_a_log};
 use super::state::{Action, ClusterAction, Dispatch, HandAction, Page, Tool, ViewAction};
 use crate::view::geometry::Point;
 
@@ -27,50 +26,47 @@ pub fn take_or_give_back(page: &Page) -> Action {
     })
 }
 
-/// The tools; the network's card may be open, and is opened and closed by `onnetwork`.
-pub fn tools(
-    page: &Page,
-    dispatch: &Dispatch,
-    networking: bool,
-    onnetwork: &Callback<MouseEvent>,
-) -> Html {
-    let session = page.session.borrow();
-    let run = session.run();
-    let cluster = run.cluster();
+/// The tools that are always in view: the palette and the partition tool.
+pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
     let parting = page.tool == Tool::Partition;
     let toggle = {
         let dispatch = dispatch.clone();
         let other = if parting { Tool::Hand } else { Tool::Partition };
-        Callback::from(move |_: MouseEvent| {
-            dispatch.dispatch(Action::View(ViewAction::SetTool(other)))
+        Callback::from(move |event: MouseEvent| {
+            // A keyboard cannot draw a line.
+            if event.detail() == 0 {
+                focus_soon(".sides button");
+            }
+            dispatch.dispatch(Action::View(ViewAction::SetTool(other)));
         })
     };
-    let by_hand = press(dispatch, take_or_give_back(page), None);
-    let heal = Command::Heal { link: None };
-    let why = |command: &Command| cluster.check(command).err().map(refusal);
+    html! {
+        <div class="build">
+            if page.is_log() {
+                { to_a_log(dispatch) }
+            } else {
+                <Palette page={page.clone()} dispatch={dispatch.clone()} svg={svg.clone()} />
+            }
+            <button type="button" aria-pressed={parting.to_string()} onclick={toggle}
+                title="Split the network in two (X)">{ "Partition" }</button>
+        </div>
+    }
+}
+
+/// Tidying up and zooming. The Multi-Paxos table has neither.
+pub fn view_tools(page: &Page, dispatch: &Dispatch) -> Html {
+    if page.is_log() {
+        return Html::default();
+    }
     let reached = |scale: f64, why: &'static str| (page.view.scale == scale).then_some(why);
     let whole = reached(1.0, "everything is shown");
     let close = reached(crate::view::frame::CLOSEST, "this is as close as it gets");
-    // A table has no plane on which one could draw or come closer.
-    let is_plane = run.scenario().setup.protocol != ProtocolName::MultiPaxos;
     html! {
-        <>
-            <div class="tools" role="group" aria-label="Network tools">
-                if is_plane {
-                    <button type="button" aria-pressed={parting.to_string()} onclick={toggle}
-                        title="Draw a line across the stage: no message gets through it">{ "Partition" }</button>
-                }
-                { button(dispatch, Action::Cluster(ClusterAction::Do(heal.clone())), why(&heal), "Heal".into(), Some("Heal every link".into())) }
-                <button type="button" aria-pressed={page.is_in_hand().to_string()} onclick={by_hand}
-                    title="Be the network: nothing arrives until you let it (H)">{ "By hand" }</button>
-                <button type="button" aria-expanded={networking.to_string()} onclick={onnetwork.clone()}>{ "Network" }</button>
-            </div>
-            if is_plane { <div class="tools zoom" role="group" aria-label="View">
-                { button(dispatch, Action::Cluster(ClusterAction::Tidy), None, "Tidy".into(), Some("Tidy up: arrange all processes".into())) }
-                { button(dispatch, zoom(page, 1.0 / NEARER), whole, "−".into(), Some("Zoom out".into())) }
-                { button(dispatch, zoom(page, NEARER), close, "+".into(), Some("Zoom in".into())) }
-                { button(dispatch, zoom(page, 0.01), whole, "Fit".into(), Some("Fit: show everything".into())) }
-            </div> }
-        </>
+        <div class="zoom" role="group" aria-label="View">
+            { button(dispatch, Action::Cluster(ClusterAction::Tidy), None, "Tidy".into(), Some("Tidy up: arrange all processes".into())) }
+            { button(dispatch, zoom(page, 1.0 / NEARER), whole, "−".into(), Some("Zoom out".into())) }
+            { button(dispatch, zoom(page, NEARER), close, "+".into(), Some("Zoom in".into())) }
+            { button(dispatch, zoom(page, 0.01), whole, "Fit".into(), Some("Fit: show everything".into())) }
+        </div>
     }
 }

@@ -48,7 +48,7 @@ pub fn Compare(props: &CompareProps) -> Html {
     let stages = [use_node_ref(), use_node_ref()];
     let (area, track) = (use_node_ref(), use_node_ref());
     let size = use_size(&area);
-    use_clock(Some(page), dispatch, {
+    use_clock(Some(page), dispatch, None, {
         let needle = needle.clone();
         Rc::new(move |instant| needle.animate(instant))
     });

@@ -6,14 +6,14 @@ use crate::app::buttons::{button, press, shape_icon};
 use crate::app::note::Ring;
 use crate::app::state::{Action, Dispatch, Page, StoryAction, TimeAction};
 use crate::history::Run;
-use crate::scenario::BUILT_IN;
+use crate::scenario::built_in;
 use crate::view::acts::is_at_rest;
 
 /// More notes than this are counted instead of drawn.
 const DOTS: usize = 8;
 
-const BACK: &str = "M15 4L7 10l8 6z";
-const NEXT: &str = "M5 4l8 6-8 6z";
+const BACK: &str = "M15 4L7 10l8 6zM4 4v12";
+const NEXT: &str = "M5 4l8 6-8 6zM16 4v12";
 
 /// The controls; `told` says whether there is a story to go through.
 pub(super) fn bar(page: &Page, dispatch: &Dispatch, told: bool) -> Html {
@@ -165,7 +165,7 @@ fn address(page: &Page) -> String {
     let run = session.run();
     let id = &run.scenario().id;
     // What the library has needs no link, and its address says what it is.
-    match BUILT_IN.iter().any(|(known, _)| known == id) && run.is_fresh() {
+    match run.is_fresh() && built_in(id).is_some_and(|known| known == **run.scenario()) {
         true => format!("./?scenario={id}"),
         false => format!("./#{}", run.to_link()),
     }

@@ -4,25 +4,28 @@ use yew::prelude::*;
 
 use crate::app::asking::{answers, asked_note};
 use crate::app::controls::controls;
+use crate::app::legend::legend;
 use crate::app::note_texts::note_texts;
 use crate::app::notices::notices;
 use crate::app::painter::Painter;
+use crate::app::partition::partition_bar;
 use crate::app::spoken_messages::spoken_messages;
 use crate::app::state::{Dispatch, Page};
 use crate::app::status::status;
 use crate::app::story::story;
+use crate::app::tools::build_tools;
 use crate::view::address::Controls;
 
 use crate::scenario::BUILT_IN;
 
 use super::bar::{bar, open};
-use super::card::card;
 
 /// The page, as its address wants it, with its stage and, where all of time is shown, the diagram.
 pub fn embedded(
     page: &Page,
     dispatch: &Dispatch,
     painter: &Painter,
+    svg: &NodeRef,
     stage: &Html,
     timeline: &Html,
 ) -> Html {
@@ -44,13 +47,15 @@ pub fn embedded(
     html! {
         <main class={look(kind)}>
             <h1 class="unseen">{ title }</h1>
+            if full { { build_tools(page, dispatch, svg) } }
             if !hidden { { notices(page, dispatch) } }
             { stage.clone() }
+            if !hidden { { legend(page.scenario().setup.protocol) } }
             <div class={if hidden { "unseen" } else { "below" }}>
-                { telling(page) }
+                { telling(page, dispatch) }
                 { asking(page, dispatch, full) }
                 if full { { story(page, dispatch) } }
-                { card(page, dispatch, full) }
+                { partition_bar(page, dispatch) }
             </div>
             if full {
                 { controls(page, dispatch, painter) }
@@ -86,7 +91,7 @@ fn is_told(page: &Page) -> bool {
 
 /// The note of the moment, or how things stand. All notes are there and one is seen, so that the
 /// page is as high as the longest and never jumps.
-fn telling(page: &Page) -> Html {
+fn telling(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     let asked = asked_note(page);
@@ -120,7 +125,7 @@ fn telling(page: &Page) -> Html {
                     <p key="asked" class="note shown"><strong>{ title }{ ". " }</strong>{ text }</p>
                 }
             </div>
-            if told { { broken(page) } } else { { status(page) } }
+            if told { { broken(page) } } else { { status(page, dispatch) } }
         </section>
     }
 }

@@ -7,7 +7,7 @@ use js_sys::{JsString, Reflect};
 use web_sys::CustomEvent;
 use yew::prelude::*;
 
-use crate::app::dialog::{coming, dialog};
+use crate::app::dialog::{coming, dialog, hidden_dialog};
 use crate::app::state::{Dialog, Dispatch, Page};
 use crate::history::Run;
 use crate::scenario::{Scenario, built_in};
@@ -15,9 +15,13 @@ use crate::scenario::{Scenario, built_in};
 /// Asks for the scenario that is shown.
 pub(super) const ASKS: &str = "paxos:author";
 
-/// The button and its dialog.
-pub fn author(page: &Page, dispatch: &Dispatch) -> Html {
-    dialog(Dialog::Embed, None, page, dispatch, || html! { <Author /> })
+/// The dialog, which Share opens too, and its own button if it is to have one.
+pub fn author(page: &Page, dispatch: &Dispatch, has_button: bool) -> Html {
+    let content = || html! { <Author /> };
+    match has_button {
+        true => dialog(Dialog::Embed, None, page, dispatch, content),
+        false => hidden_dialog(Dialog::Embed, page, dispatch, content),
+    }
 }
 
 /// What is in it.

@@ -4,7 +4,6 @@
 //! tells authors what to paste.
 
 mod bar;
-mod card;
 mod chrome;
 mod dialog;
 mod document;

@@ -8,14 +8,16 @@ use gloo_events::{EventListener, EventListenerOptions};
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::app::dom::window_size;
+use crate::app::dom::{closest, window_size};
+use crate::app::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, Thing, ViewAction};
 use crate::base::ProcessId;
 use crate::history::{RunId, Session};
 use crate::scenario::Place;
 use crate::simulation::Process;
 use crate::view::frame::Frame;
-use crate::view::geometry::{Point, length};
+use crate::view::free_place::landing;
+use crate::view::geometry::{Point, Shape, length};
 use crate::view::lecture::magnification;
 
 /// Less movement than this is a click.
@@ -36,6 +38,8 @@ struct Drag {
     offset: Point,
     /// Where the process is now, once the pointer has moved.
     place: Option<Place>,
+    /// Whether it began on the value field, where a click is for typing.
+    on_field: bool,
 }
 
 impl Drag {
@@ -45,6 +49,7 @@ impl Drag {
 }
 
 /// The gestures that processes understand: their group has them.
+#[derive(Clone)]
 pub(super) struct Gestures {
     pub(super) down: Callback<PointerEvent>,
     pub(super) shift: Callback<PointerEvent>,
@@ -143,9 +148,16 @@ impl Dragging {
         let Some((id, place, group)) = hit else {
             return;
         };
+        // In a field that is being edited, dragging selects text.
+        if group.matches("input:focus").unwrap_or_default() {
+            return;
+        }
         // The group itself: what is in it may be drawn anew during the drag.
         let _ = group.set_pointer_capture(event.pointer_id());
-        let (pointer, centre) = (on_stage(&self.svg, event), self.frame.point(place));
+        let (pointer, centre) = (
+            on_stage(&self.svg, event),
+            standing.figure(self.frame, id, place).0,
+        );
         *self.drag.borrow_mut() = Some(Drag {
             id,
             run: standing.run(),
@@ -159,6 +171,7 @@ impl Dragging {
                 y: centre.y - pointer.y,
             },
             place: None,
+            on_field: group.has_attribute("data-owner"),
         });
     }
 
@@ -193,9 +206,18 @@ impl Dragging {
         };
         match drag.place {
             Some(place) => {
-                let to = Action::Cluster(ClusterAction::Move(drag.id, place));
-                self.dispatch.dispatch(to);
+                if drag.on_field {
+                    focus_stage();
+                }
+                let place = standing.landing(
+                    self.frame,
+                    standing.figure(self.frame, drag.id, place),
+                    Some(drag.id),
+                );
+                self.dispatch
+                    .dispatch(Action::Cluster(ClusterAction::Move(drag.id, place)));
             }
+            None if drag.on_field => {}
             None => self.select(drag.id),
         }
     }
@@ -216,26 +238,56 @@ impl Dragging {
 
 /// Who stands where on the stage as it is drawn. Something may have happened to the session since.
 #[derive(Clone)]
-pub(super) struct Standing {
+pub struct Standing {
     session: Rc<RefCell<Session>>,
     places: Rc<Vec<Place>>,
 }
 
 impl Standing {
-    pub(super) fn of(page: &Page, places: Rc<Vec<Place>>) -> Self {
+    /// The processes of the page, at these places.
+    pub fn of(page: &Page, places: Rc<Vec<Place>>) -> Self {
         let session = page.session.clone();
         Self { session, places }
     }
 
     /// The process that something happens to, where it stands, and its node.
     pub(super) fn whose(&self, event: &Event) -> Option<(ProcessId, Place, Element)> {
-        let hit = event.target_dyn_into::<Element>()?;
-        let group = hit.closest("[data-process]").ok()??;
-        let name = group.get_attribute("data-process")?;
+        let group = closest(event, "[data-process], [data-owner]")?;
+        let name = group
+            .get_attribute("data-process")
+            .or_else(|| group.get_attribute("data-owner"))?;
         let session = self.session.borrow();
         let id = session.run().scenario().setup.id_of(&name)?;
         let place = *self.places.get(usize::from(id.0))?;
         Some((id, place, group))
+    }
+
+    /// Where and in which shape a process is drawn if it has this place.
+    fn figure(&self, frame: Frame, id: ProcessId, place: Place) -> (Point, Shape) {
+        let shape = frame.shape(self.session.borrow().run().scenario().setup.spec(id).roles);
+        (frame.kept_inside(frame.point(place), shape), shape)
+    }
+
+    /// Where a figure lands when it is dropped. `moved` is the process that it is, unless it is new.
+    pub fn landing(&self, frame: Frame, figure: (Point, Shape), moved: Option<ProcessId>) -> Place {
+        let others = self
+            .figures(frame)
+            .into_iter()
+            .filter(|&(id, _)| Some(id) != moved);
+        landing(
+            frame,
+            figure,
+            &others.map(|(_, other)| other).collect::<Vec<_>>(),
+        )
+    }
+
+    /// The processes that have joined, as they are drawn.
+    pub(super) fn figures(&self, frame: Frame) -> Vec<(ProcessId, (Point, Shape))> {
+        let all = (0..).map(ProcessId).zip(self.places.iter());
+        let there = all.filter(|&(id, _)| self.is(id, |_| true));
+        there
+            .map(|(id, &place)| (id, self.figure(frame, id, place)))
+            .collect()
     }
 
     /// The run on the stage.

@@ -4,25 +4,31 @@
 //! has six corners. Their nodes are made once and the painter moves them; nothing here depends on
 //! the time.
 
+use std::rc::Rc;
+
 use web_sys::{Document, Element};
 use yew::prelude::*;
 
-use crate::app::dom::prefers_reduced_motion;
+use crate::app::dom::{closest, prefers_reduced_motion};
+use crate::app::focus::enter_card;
 use crate::app::keyed::{Templates, drawn, set_all};
 use crate::app::look::Look;
 use crate::app::message_entries::MOST;
 use crate::app::note::{ShownNote, is_on_stage, note_in_place, note_on_stage, pointer};
 use crate::app::painter::{Flight, Painter, Signature};
-use crate::app::state::{Dispatch, Page, Thing};
+use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
 use crate::protocol::Kind;
 use crate::scenario::About;
 use crate::simulation::{Cluster, Envelope, MessageId, Phrase, Token};
+use crate::view::address::Controls;
 use crate::view::area::Area;
-use crate::view::flights::{self, HALF_HEIGHT, SIGN};
+use crate::view::flights::{self, CROWD, HALF_HEIGHT, SIGN};
 use crate::view::frame::Frame;
-use crate::view::geometry::{Point, Shape, px};
+use crate::view::geometry::{Point, Shape, Way, length, px};
 use crate::view::note_place::{NARROWEST, around_note, spans};
 use crate::view::thread::{Thread, threads};
+
+use super::ground::message;
 
 /// What is between the processes, and what is said of it.
 pub struct Scene {
@@ -32,6 +38,8 @@ pub struct Scene {
     pub lines: Html,
     /// The note, which is over the stage or on top of it.
     pub note: Html,
+    /// What a label must not cover.
+    pub taken: Vec<Area>,
 }
 
 /// What is between the processes, which stand where their figures are; these areas are written on. The
@@ -50,7 +58,7 @@ pub fn scene(
     // Whoever prefers little movement sees messages at rest also while time passes.
     let still = page.mode.is_still() || prefers_reduced_motion();
     let nodes = figures.iter().map(|&figure| Area::around(figure));
-    let taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
+    let mut taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
     // Messages make room for what is said about the votes.
     let threads = threads(&look.names, cluster, frame, figures, &taken);
     let mut written = written.to_vec();
@@ -83,7 +91,20 @@ pub fn scene(
         true => page.held_back().is_some_and(|its| its.holds(envelope)),
         false => envelope.held,
     };
+    taken.extend(
+        threads
+            .iter()
+            .map(|thread| thread.area)
+            .chain(place.map(|place| place.area)),
+    );
+    let crowded = all.len() > CROWD;
+    let is_offered = page.mode.is_still()
+        && !crowded
+        && !page.teaching.presents
+        && page.embed != Some(Controls::None);
     let dressed = all.into_iter().map(|flies| Flight {
+        has_label: flies.labelled || !crowded,
+        says: is_offered.then(|| describe(&look, &flies)),
         held: holds(&flies.envelope),
         hue: look.hue_of_message(&flies.envelope.message),
         selected: page.selected == Some(Thing::Message(flies.envelope.id)),
@@ -99,7 +120,22 @@ pub fn scene(
         flights: dressed.collect(),
         lines: html! { <>{ draw_threads(&look, &threads) }{ pointer(place) }</> },
         note,
+        taken,
     }
+}
+
+/// A message's accessible name, which begins with its label, and its description in full.
+fn describe(look: &Look, flight: &flights::Flight) -> [String; 2] {
+    let [from, to] = [flight.envelope.from, flight.envelope.to].map(|id| look.names.name(id));
+    let copy = if flight.envelope.copy {
+        format!(", duplicate {}", flight.envelope.id.0)
+    } else {
+        String::new()
+    };
+    [
+        format!("{} from {from} to {to}{copy}", flight.label),
+        look.names.travels(&flight.envelope).to_string(),
+    ]
 }
 
 /// The threads, each with what it says.
@@ -128,12 +164,56 @@ pub fn draw(painter: &Painter, flights: &[Flight]) {
     if let Some(layer) = painter.layer.cast::<Element>() {
         let wanted = flights.iter();
         let wanted: Vec<_> = wanted
-            .map(|flight| (flight.flies.envelope.id.0, flight.signature()))
+            .map(|flight| {
+                (
+                    flight.flies.envelope.id.0,
+                    (flight.signature(), flight.flies.way),
+                )
+            })
             .collect();
         painter.nodes.sync(&layer, &wanted, |document, index| {
             node(document, &painter.templates, &flights[index])
         });
+        // A message at rest can be reached with Tab.
+        painter.nodes.each(|index, child| {
+            let says = flights.get(index).and_then(|flight| flight.says.as_ref());
+            child.focusable.set(&child.node, says.is_some());
+            if let (Some([name, whole]), Some(title)) =
+                (says, says.and_then(|_| child.node.last_element_child()))
+            {
+                title.set_text_content(Some(whole));
+                let _ = child.node.set_attribute("aria-label", name);
+            }
+        });
     }
+}
+
+/// The message under the pointer waits to be caught, and the diagram highlights it.
+pub fn point(painter: &Rc<Painter>, on: bool) -> Callback<PointerEvent> {
+    let painter = painter.clone();
+    Callback::from(move |event: PointerEvent| {
+        let flight = closest(&event, "[data-flight]").filter(|_| on);
+        let id = flight.and_then(|it| it.get_attribute("data-flight")?.parse().ok());
+        // A press moves the pointer's capture to the stage, which is not the pointer leaving.
+        if on || event.buttons() == 0 {
+            painter.catch(on);
+        }
+        painter.onpoint.borrow().emit(id.map(MessageId));
+        painter.onforesee.borrow().emit(id.map(MessageId));
+    })
+}
+
+/// Enter or Space opens the card of the focused message.
+pub fn keys(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            enter_card();
+            let thing = closest(&event, "[data-flight]").and_then(|flight| message(&flight));
+            dispatch.dispatch(Action::View(ViewAction::Select(thing)));
+        }
+    })
 }
 
 /// The node of a message.
@@ -142,9 +222,31 @@ fn node(document: &Document, templates: &Templates<Signature>, flight: &Flight) 
     let Flight { flies, .. } = flight;
     let id = flies.envelope.id.0.to_string();
     node.set_attribute("data-flight", &id).ok()?;
-    // Where it is not written it is there for those who point at it.
-    if let Some(title) = node.last_element_child().filter(|_| !flies.labelled) {
-        title.set_text_content(Some(&flies.label.to_string()));
+    node.last_element_child()?
+        .set_text_content(Some(&flies.label.to_string()));
+    // The marker and the label each begin with an arrowhead, which goes where the link leaves them.
+    let Way { start, end } = flies.way;
+    let long = length(end.x - start.x, end.y - start.y).max(1e-9);
+    let (dx, dy) = ((end.x - start.x) / long, (end.y - start.y) / long);
+    let label = (flies.half.0 * HALF_HEIGHT / flies.half.1, HALF_HEIGHT);
+    let mut part = node.first_element_child()?;
+    for (w, h) in [(SIGN, SIGN), label]
+        .into_iter()
+        .take(1 + usize::from(flight.has_label))
+    {
+        part = part.next_element_sibling()?;
+        // On a wide label it sits at the end, unless the link is steep.
+        let (x, y) = match w > h && dx.abs() > 0.6 {
+            true => (w.copysign(dx) - 2.0 * dx, h * dy),
+            false => [dx, dy]
+                .map(|part| part * (h + 1.0) / dx.abs().max(dy.abs()).max(0.8))
+                .into(),
+        };
+        let [x, y, dx, dy, back] = [x, y, dx, dy, -dy].map(px);
+        let turned = format!("matrix({dx} {dy} {back} {dx} {x} {y})");
+        part.first_element_child()?
+            .set_attribute("transform", &turned)
+            .ok()?;
     }
     Some(node)
 }
@@ -166,18 +268,21 @@ fn template(document: &Document, flight: &Flight) -> Option<Element> {
         }
     }
     // Where it is is the painter's, which begins with this.
-    let whole = drawn(document, "g", &[("transform", "translate(0)")])?;
+    let whole = drawn(
+        document,
+        "g",
+        &[("transform", "translate(0)"), ("role", "button")],
+    )?;
     whole.set_attribute("class", &class).ok()?;
     add(
         &whole,
         // The sign is too small for a finger: this is what it hits.
-        drawn(document, "circle", &[("class", "touch"), ("r", "20")]),
+        drawn(document, "circle", &[("class", "touch"), ("r", "22")]),
     );
+    add(&whole, part(document, "sign", &signature, (SIGN, SIGN)));
     if let Some(label) = &signature.label {
         add(&whole, labelled(document, &signature, label));
-        return Some(whole);
     }
-    add(&whole, part(document, "sign", &signature, (SIGN, SIGN)));
     add(&whole, drawn(document, "title", &[]));
     Some(whole)
 }
@@ -196,6 +301,14 @@ fn part(
     (w, h): (f64, f64),
 ) -> Option<Element> {
     let group = drawn(document, "g", &[("class", name)])?;
+    add(
+        &group,
+        drawn(
+            document,
+            "path",
+            &[("class", "heading"), ("d", "M-1 -5.5L7 0L-1 5.5Z")],
+        ),
+    );
     let body = || body(document, signature.kind, w, h);
     if signature.copy {
         // A copy looks like two sheets, one behind the other.

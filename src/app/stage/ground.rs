@@ -9,17 +9,19 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgGraphicsElement, SvgTransform};
 use yew::prelude::*;
 
-use crate::app::state::{Action, ClusterAction, Dispatch, NoticeAction, Thing, Tool, ViewAction};
+use crate::app::dom::closest;
+use crate::app::painter::Painter;
+use crate::app::state::{
+    Action, ClusterAction, Dispatch, NoticeAction, Page, Thing, Tool, ViewAction,
+};
 use crate::app::wheel::{factor, use_wheel};
 use crate::base::ProcessId;
 use crate::simulation::{Command, MessageId, Selector};
+use crate::view::area::Area;
 use crate::view::frame::{Frame, View};
-use crate::view::geometry::{Point, length};
+use crate::view::geometry::{Point, Shape, length};
 
-use super::drag::on_stage;
-
-/// Where nobody is seen.
-pub(super) const NOWHERE: Point = Point { x: -1e6, y: -1e6 };
+use super::drag::{Standing, on_stage};
 
 /// Less movement than this is a click.
 const SLACK: f64 = 5.0;
@@ -68,9 +70,9 @@ impl Ground {
 pub(super) fn use_ground(
     svg: &NodeRef,
     frame: Frame,
-    tool: Tool,
-    hand: bool,
-    points: Vec<Point>,
+    page: &Page,
+    standing: &Standing,
+    painter: &Rc<Painter>,
     dispatch: &Dispatch,
 ) -> Ground {
     let going = use_mut_ref(Going::default);
@@ -93,9 +95,10 @@ pub(super) fn use_ground(
         render,
         svg: svg.clone(),
         frame,
-        tool,
-        hand,
-        points,
+        tool: page.tool,
+        hand: page.is_in_hand(),
+        standing: standing.clone(),
+        painter: painter.clone(),
         dispatch: dispatch.clone(),
     });
     let hears = |what: fn(&Stage, &PointerEvent)| {
@@ -121,17 +124,20 @@ struct Stage {
     tool: Tool,
     /// Whether the reader has the network in hand: then a message can be clicked and flicked.
     hand: bool,
-    points: Vec<Point>,
+    standing: Standing,
+    painter: Rc<Painter>,
     dispatch: Dispatch,
 }
 
 impl Stage {
     fn down(&self, event: &PointerEvent) {
-        let hit = event.target_dyn_into::<Element>();
-        let inside = |selector| hit.as_ref()?.closest(selector).ok().flatten();
         // A process has gestures of its own, in `drag`.
-        if event.button() != 0 || inside("[data-process]").is_some() {
+        if event.button() != 0 || closest(event, "[data-process]").is_some() {
             return;
+        }
+        let flight = self.flight(event);
+        if flight.is_some() {
+            self.painter.catch(true);
         }
         let at = on_stage(&self.svg, event);
         let parts = self.tool == Tool::Partition;
@@ -140,17 +146,15 @@ impl Stage {
         if going.pointers.is_empty() {
             *going = Going {
                 origin: Some(at),
-                // A message lies on a link, and is what was meant.
-                thing: inside("[data-flight]")
-                    .and_then(|flight| message(&flight))
-                    .or_else(|| inside("[data-link]").and_then(|way| link(&way))),
+                thing: self.thing(event),
                 line: parts.then_some((at, at)),
                 ..Going::default()
             };
         }
-        let flight = inside("[data-flight]").filter(|_| self.hand && going.pointers.is_empty());
-        if let Some(flight) = flight {
-            going.flicked = place_of(&flight);
+        if going.pointers.is_empty() && going.thing.is_some() && !parts {
+            going.flicked = flight
+                .filter(|_| self.hand)
+                .and_then(|flight| place_of(&flight));
             going.long = Some(self.card_of(going.thing));
         } else {
             // A second finger means something else.
@@ -171,19 +175,25 @@ impl Stage {
         let Some(index) = going.pointers.iter().position(|&(known, _)| known == id) else {
             return;
         };
-        let is_far = |from: Point| length(at.x - from.x, at.y - from.y) > SLACK;
+        // A hand that goes after a moving message does not hold still.
+        let slack = if matches!(going.thing, Some(Thing::Message(_))) {
+            2.0 * SLACK
+        } else {
+            SLACK
+        };
+        let is_far = |from: Point| length(at.x - from.x, at.y - from.y) > slack;
         // Whoever comes back to where the pointer went down has moved all the same: that is no
         // click.
         going.moved |= going.origin.is_some_and(is_far);
         if !going.moved {
             return;
         }
+        going.long = None;
         if let (Some((slide, home)), Some(origin)) = (&going.flicked, going.origin) {
             let _ = slide.set_translate(
                 (home.x + at.x - origin.x) as f32,
                 (home.y + at.y - origin.y) as f32,
             );
-            going.long = None;
             return;
         }
         let before = std::mem::replace(&mut going.pointers[index].1, at);
@@ -232,7 +242,15 @@ impl Stage {
         let pressed = ended.flicked.is_some() && ended.long.is_none() && !ended.moved;
         match (ended.line, ended.moved) {
             _ if pressed => {}
-            (Some(line), true) => part(&self.points, line, &self.dispatch),
+            (Some(line), true) => part(&self.standing.figures(self.frame), line, &self.dispatch),
+            (Some((at, _)), false) => {
+                let finger = Area { at, w: 4.0, h: 4.0 };
+                let mut figures = self.standing.figures(self.frame).into_iter();
+                let hit = figures.find(|&(_, figure)| Area::around(figure).covers(&finger) > 0.0);
+                self.dispatch.dispatch(Action::View(ViewAction::Select(
+                    hit.map(|(id, _)| Thing::Process(id)),
+                )));
+            }
             (None, moved) if ended.flicked.is_some() => match ended.thing {
                 Some(Thing::Message(id)) if !moved || far > FLICK => {
                     let message = Selector::Id(id);
@@ -250,7 +268,7 @@ impl Stage {
                 let card = Action::View(ViewAction::Select(ended.thing));
                 self.dispatch.dispatch(card);
             }
-            // A stage that was moved stays so; and with the tool for partitions a click is no line.
+            // A stage that was moved stays so.
             _ => {}
         }
         self.render.force_update();
@@ -264,11 +282,26 @@ impl Stage {
         self.render.force_update();
     }
 
-    /// The other button opens the card of a message that a click lets arrive.
+    /// The message under the pointer. Their touch targets overlap, so the nearest one wins.
+    fn flight(&self, event: &MouseEvent) -> Option<Element> {
+        let hit = closest(event, "[data-flight]")?;
+        let nearest =
+            closest(event, ".touch").and_then(|_| self.painter.nearest(on_stage(&self.svg, event)));
+        Some(nearest.unwrap_or(hit))
+    }
+
+    /// What is under the pointer. A message lies on its link, and wins over it.
+    fn thing(&self, event: &MouseEvent) -> Option<Thing> {
+        let flight = self.flight(event).and_then(|flight| message(&flight));
+        flight.or_else(|| link(&closest(event, "[data-link]")?))
+    }
+
+    /// The other button opens the card of what it is pressed on.
     fn menu(&self, event: &MouseEvent) {
-        let hit = event.target_dyn_into::<Element>();
-        let flight = hit.and_then(|hit| hit.closest("[data-flight]").ok().flatten());
-        if let Some(thing) = flight.filter(|_| self.hand).and_then(|its| message(&its)) {
+        let process = || Some(Thing::Process(self.standing.whose(event)?.0));
+        // In a field with text, the browser's menu is needed for copying.
+        let is_editing = closest(event, "input:focus:not(:placeholder-shown)").is_some();
+        if let Some(thing) = self.thing(event).or_else(process).filter(|_| !is_editing) {
             event.prevent_default();
             self.dispatch
                 .dispatch(Action::View(ViewAction::Select(Some(thing))));
@@ -308,30 +341,25 @@ fn place_of(flight: &Element) -> Option<(SvgTransform, Point)> {
 }
 
 /// Whoever is on one side of the line hears nobody on the other side any more.
-fn part(points: &[Point], (from, to): (Point, Point), dispatch: &Dispatch) {
+fn part(figures: &[(ProcessId, (Point, Shape))], (from, to): (Point, Point), dispatch: &Dispatch) {
     let left = |point: &Point| {
         (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x) > 0.0
     };
     let side = |wanted: bool| -> Vec<ProcessId> {
-        let ids = (0..).map(ProcessId).zip(points);
-        // Who has not joined stands nowhere, and so on neither side.
-        ids.filter(|(_, point)| **point != NOWHERE && left(point) == wanted)
-            .map(|(id, _)| id)
-            .collect()
+        let members = figures.iter().filter(|(_, (at, _))| left(at) == wanted);
+        members.map(|&(id, _)| id).collect()
     };
     let groups = vec![side(true), side(false)];
     if groups.iter().any(Vec::is_empty) {
-        let why = "All processes are on one side of that line: draw it between them.";
-        return dispatch.dispatch(Action::Notice(NoticeAction::Announce(why.into())));
+        let why = "all processes are on one side of that line; draw it between them";
+        return dispatch.dispatch(Action::Notice(NoticeAction::Explain(why)));
     }
-    // The tool is for one line: the next gesture is to move things again.
-    dispatch.dispatch(Action::View(ViewAction::SetTool(Tool::Hand)));
     dispatch.dispatch(Action::Cluster(ClusterAction::Do(Command::Partition {
         groups,
     })));
 }
 
-fn message(flight: &Element) -> Option<Thing> {
+pub(super) fn message(flight: &Element) -> Option<Thing> {
     let id = flight.get_attribute("data-flight")?.parse().ok()?;
     Some(Thing::Message(MessageId(id)))
 }

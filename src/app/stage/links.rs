@@ -7,11 +7,10 @@ use crate::base::ProcessId;
 use crate::simulation::{Cluster, Roles, Setup, shorten_name};
 use crate::view::barriers::barred;
 pub(crate) use crate::view::barriers::talk;
-use crate::view::geometry::{Point, Shape, Way, hull_path, px};
-use crate::view::wall::{Split, Wall};
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, Shape, Way, px};
+use crate::view::wall::Split;
 
-/// Room around the members of an island.
-const SHORE: f64 = 26.0;
 /// From so many links on they are drawn as one, and are reached through the cards alone.
 const MANY: usize = 80;
 
@@ -106,26 +105,19 @@ pub(super) fn links(
     }
 }
 
-/// The sides of a split network: a wall between two of them where there is room for it, and otherwise an outline
-/// around each.
-pub(super) fn draw_split(split: &Split, figure: impl Fn(ProcessId) -> (Point, Shape)) -> Html {
-    if let Some(Wall { start, end, thick }) = split.wall {
-        let d = format!("M{start}L{end}");
-        return html! {
-            <>
-                <path class="wall" d={d.clone()} stroke-width={px(thick)} />
-                <path class="wall stones" {d} stroke-width={px(thick - 2.0)} />
-            </>
-        };
-    }
-    if split.sides.len() < 2 {
+/// The wall between the sides of a split network.
+pub(super) fn draw_split(
+    split: &Split,
+    figure: &dyn Fn(ProcessId) -> (Point, Shape),
+    frame: Frame,
+) -> Html {
+    let Some((d, thick)) = split.path(figure, frame) else {
         return Html::default();
-    }
-    let outline = |side: &Vec<ProcessId>| {
-        let points: Vec<Point> = side.iter().map(|&id| figure(id).0).collect();
-        let shapes = side.iter().map(|&id| figure(id).1.half_height());
-        let d = hull_path(&points, shapes.fold(0.0, f64::max) + SHORE);
-        html! { <path class="island" {d} /> }
     };
-    split.sides.iter().map(outline).collect()
+    html! {
+        <>
+            <path class="wall" d={d.clone()} stroke-width={px(thick)} />
+            <path class="wall stones" {d} stroke-width={px(thick - 2.0)} />
+        </>
+    }
 }

@@ -8,50 +8,52 @@ mod ghosts;
 mod ground;
 mod leaving;
 pub(crate) mod links;
+mod overlays;
 pub(crate) mod plans;
 mod process;
 mod quorums;
 
 use std::rc::Rc;
-use std::sync::Arc;
 
-use gloo_timers::callback::Timeout;
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::base::ProcessId;
 use crate::history::Run;
 use crate::protocol::single::Proposer;
 use crate::scenario::{About, Place};
-use crate::simulation::{Cluster, Command, Fact, MessageId, Process, Setup};
+use crate::simulation::{Cluster, Fact, MessageId, Process, Setup};
 
-use super::dom::{find, prefers_reduced_motion, window_size};
-use super::focus::focus_stage;
+use super::dom::{prefers_reduced_motion, window_size};
+use super::focus::{enter_card, focus_stage};
 use super::identity::{ByAddress, ByScenario};
 use super::look::Look;
 use super::message_entries::MOST;
-use super::painter::{Flight, Painter};
+use super::painter::{Flight, Painter, Surroundings};
+use super::popover::popover;
 use super::process_keys::act;
 use super::size::use_size;
 use super::state::{Action, ClusterAction, Dispatch, Mode, Page, Thing, Tool, ViewAction};
+use crate::view::area::Area;
 use crate::view::arrange::arranged;
 use crate::view::captions;
 use crate::view::flights::CROWD;
 use crate::view::floor::Floor;
 use crate::view::frame::Frame;
-use crate::view::geometry::{Point, Shape, px};
+use crate::view::geometry::{Point, Shape, Way, px};
 use crate::view::lecture::magnification;
 use crate::view::partial_quorums::PartialQuorum;
 use crate::view::wall::Split;
 
-pub use drag::on_stage;
-use drag::{Dragging, Standing, use_drag};
-use flights::Scene;
-use ground::{NOWHERE, use_ground};
+use drag::{Dragging, use_drag};
+pub use drag::{Standing, on_stage};
+use ground::use_ground;
 use process::Figure;
 
 /// How far an arrow key moves a process, in pixels.
 const NUDGE: f64 = 16.0;
+/// Where a process stands that has not joined.
+const NOWHERE: Point = Point { x: -1e6, y: -1e6 };
+
 /// What the stage needs.
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
@@ -80,10 +82,7 @@ pub fn Stage(props: &StageProps) -> Html {
     // Laid out for a smaller stage, and shown larger.
     let layout = page.teaching.presents.then(|| in_hall(size));
     let view_box = layout.map(|frame| format!("0 0 {} {}", px(frame.width), px(frame.height)));
-    let frame = layout
-        .unwrap_or(size)
-        .of(&scenario.setup.processes, &places)
-        .showing(page.view, &places);
+    let frame = page.frame(layout.unwrap_or(size));
     let drag = use_drag(svg, frame, dispatch);
     let session = page.session.borrow();
     let run = session.run();
@@ -97,39 +96,46 @@ pub fn Stage(props: &StageProps) -> Html {
 
     let figures = figures(run, &places, frame, &drag);
     let figure = |id: ProcessId| figures[usize::from(id.0)];
-    let points = figures.iter().map(|figure| figure.0).collect();
-    let hand = page.is_in_hand();
-    let ground = use_ground(svg, frame, page.tool, hand, points, dispatch);
+    let standing = Standing::of(page, places);
+    let ground = use_ground(svg, frame, page, &standing, &painter.0, dispatch);
     let links = use_links(run, cluster, page.selected, frame, &figures);
     // From here on each part keeps off what those before it have taken.
     let floor = Floor::new(cluster, &look.names, frame, &figures);
-    let plans = match seen_as {
-        None => plans::plans(page, run, frame, &figures),
-        Some(_) => Vec::new(),
-    };
+    let timers = overlays::timers(page, cluster, frame, &figures);
     let mut written = floor.written.clone();
+    written.extend(timers.iter().map(|(area, _)| area));
+    let plans = plans::plans(page, run, frame, &figures, &written);
     written.extend(plans.iter().map(|plan| plan.area));
-    let Scene {
-        flights,
-        lines,
-        note,
-    } = flights::scene(page, cluster, dispatch, frame, &figures, &written);
-    let many = (flights.len() > CROWD).then_some("many");
-    use_painting(painter, page, run, flights);
+    let scene = flights::scene(page, cluster, dispatch, frame, &figures, &written);
+    let anchor = anchor(page.selected, &figures, &scene.flights);
+    let many = (scene.flights.len() > CROWD).then_some("many");
+    let is_offered = scene.flights.iter().any(|flight| flight.says.is_some());
+    let dues = timers.iter().map(|&(_, due)| due).collect();
+    use_painting(
+        painter,
+        page,
+        run,
+        scene.flights,
+        Surroundings {
+            taken: scene.taken,
+            size: (frame.width, frame.height),
+            dues,
+        },
+    );
 
-    let standing = Standing::of(page, places);
     let gestures = drag.gestures(&standing);
+    let held = gestures.clone();
     let class = looks(page, run, frame, &floor);
     html! {
         <>
-        { note }
+        { scene.note }
         // The focus comes here when what had it goes, but not by Tab.
         <svg ref={svg.clone()} viewBox={view_box} {class} role="group" aria-label="Cluster" tabindex="-1"
             onpointerdown={ground.down.clone()} onpointermove={ground.shift.clone()}
             onpointerup={ground.up.clone()} onpointercancel={ground.cancel.clone()} oncontextmenu={ground.menu.clone()}>
             // What comes later lies on top: messages over processes, and crosses over both.
-            <g class="islands">{ links.0.clone() }</g>
             <g class="quorum">{ floor::outlines(&floor, &look) }</g>
+            <g class="islands">{ links.0.clone() }</g>
             <g class="links">{ links.1.clone() }</g>
             <g class="processes"
                 onpointerdown={gestures.down} onpointermove={gestures.shift}
@@ -138,10 +144,11 @@ pub fn Stage(props: &StageProps) -> Html {
                 { processes(page, run, cluster, frame, &floor, &look) }
             </g>
             <g class="tags" aria-hidden="true">{ floor::tags(&floor, &look) }</g>
-            <g class="threads" aria-hidden="true">{ lines }</g>
+            <g class="threads" aria-hidden="true">{ scene.lines }</g>
+            <g class="timers" aria-hidden="true" ref={painter.0.timers.clone()}>{ overlays::draw_timers(&timers) }</g>
             // Renderings leave this group empty and alone: the painter keeps the nodes in it.
-            <g class={classes!("flights", many)} aria-hidden="true" ref={painter.0.layer.clone()}
-                onpointerover={point(&painter.0, true)} onpointerout={point(&painter.0, false)}></g>
+            <g class={classes!("flights", many)} aria-hidden={(!is_offered).to_string()} ref={painter.0.layer.clone()}
+                onpointermove={flights::point(&painter.0, true)} onpointerout={flights::point(&painter.0, false)} onkeydown={flights::keys(dispatch)}></g>
             // So does what arrives by hand.
             <g class="leaving" aria-hidden="true" ref={painter.0.leaving.clone()}></g>
             { plans::draw(plans, setup, dispatch) }
@@ -151,9 +158,29 @@ pub fn Stage(props: &StageProps) -> Html {
             if let Some((from, to)) = ground.line() {
                 <path class="parting" d={format!("M{from}L{to}")} />
             }
-            { hints(page.tool, cluster, setup, frame) }
+            { hints(cluster, setup) }
         </svg>
+        <div class="value-fields" onpointerdown={held.down} onpointermove={held.shift} onpointerup={held.up} onpointercancel={held.cancel}
+            oncontextmenu={ground.menu.clone()}>{ overlays::fields(page, run, &look, frame, &figures, dispatch) }</div>
+        { popover(page, dispatch, anchor) }
         </>
+    }
+}
+
+/// Where the selected thing is.
+fn anchor(selected: Option<Thing>, figures: &[(Point, Shape)], flights: &[Flight]) -> Option<Area> {
+    let around = |id: ProcessId| figures.get(usize::from(id.0)).copied().map(Area::around);
+    match selected? {
+        Thing::Process(id) => around(id),
+        Thing::Link(one, other) => {
+            let (start, end) = (around(one)?.at, around(other)?.at);
+            let at = Way { start, end }.at(0.5);
+            Some(Area { at, w: 8.0, h: 8.0 })
+        }
+        Thing::Message(_) => {
+            let flight = &flights.iter().find(|flight| flight.selected)?.flies;
+            Some(flight.label_area(flight.pose.at))
+        }
     }
 }
 
@@ -210,18 +237,30 @@ fn use_links(
     // thousand of them anew.
     let picked = selected.filter(|thing| matches!(thing, Thing::Link(..)) || many);
     let cuts = cluster.cuts().to_vec();
-    let about = (figures.to_vec(), cuts, picked, ByScenario(scenario.clone()));
+    let about = (
+        figures.to_vec(),
+        cuts,
+        picked,
+        ByScenario(scenario.clone()),
+        frame,
+    );
     use_memo(about, |(figures, ..)| {
         let figure = |id: ProcessId| figures[usize::from(id.0)];
         let split = Split::of(cluster, figure, frame);
         let links = links::links(picked, &scenario.setup, cluster, &split, figure);
-        (links::draw_split(&split, figure), links)
+        (links::draw_split(&split, &figure, frame), links)
     })
 }
 
 /// Hands what flies to the painter, which also sets the positions after every rendering: they are its own.
 #[hook]
-fn use_painting(painter: &ByAddress<Painter>, page: &Page, run: &Run, flights: Vec<Flight>) {
+fn use_painting(
+    painter: &ByAddress<Painter>,
+    page: &Page,
+    run: &Run,
+    flights: Vec<Flight>,
+    around: Surroundings,
+) {
     let painter = painter.0.clone();
     let instant = page.instant.get();
     let still = page.mode.is_still() || prefers_reduced_motion();
@@ -233,6 +272,7 @@ fn use_painting(painter: &ByAddress<Painter>, page: &Page, run: &Run, flights: V
         leaving::fly(&painter, &arrived);
         flights::draw(&painter, &flights);
         *painter.flights.borrow_mut() = flights;
+        painter.around.replace(around);
         painter.until.set(until);
         match still {
             true => painter.pose(instant),
@@ -287,9 +327,9 @@ fn processes(
             quorums: cluster.quorums(),
             point,
             shape,
-            selected: page.selected == Some(Thing::Process(id)),
+            selected: page.selected == Some(Thing::Process(id)) || page.picked.contains(&id),
             frame,
-            planned: planned(cluster, id).filter(|_| frame.cards().is_some()),
+            planned: plans::planned(cluster, id).filter(|_| frame.cards().is_some()),
             chooser: choosers.contains(&id),
             in_both,
             stranger: seen_as.is_some_and(|by| by != id),
@@ -303,7 +343,7 @@ fn processes(
 }
 
 /// What is to be done, or is left out of the picture.
-fn hints(tool: Tool, cluster: &Cluster, setup: &Setup, frame: Frame) -> Html {
+fn hints(cluster: &Cluster, setup: &Setup) -> Html {
     let left_out = if links::are_many(setup) {
         Some("There are too many links to draw: select a process to see its own.")
     } else if cluster.count_under_way() > MOST {
@@ -316,28 +356,11 @@ fn hints(tool: Tool, cluster: &Cluster, setup: &Setup, frame: Frame) -> Html {
             if let Some(why) = left_out {
                 <text class="empty" x="50%" y="98%">{ why }</text>
             }
-            if tool == Tool::Partition {
-                <text class="hint" x="50%" y={if frame.compact() { "97%" } else { "24" }}>
-                    { "Draw a line between the two sides." }
-                    // On a phone there is no room for that, and hardly a keyboard.
-                    if !frame.compact() { { " By keyboard: Network." } }
-                </text>
-            }
             if setup.processes.is_empty() {
                 <text class="empty" x="50%" y="50%">{ "Add a proposer and some acceptors to begin." }</text>
             }
         </>
     }
-}
-
-/// Puts the focus into the card of the process, once it is there: other cards may be open above it.
-fn enter_card() {
-    let enter = || {
-        if let Some(title) = find::<HtmlElement>("#inspector-title") {
-            let _ = title.focus();
-        }
-    };
-    Timeout::new(0, enter).forget();
 }
 
 /// What the keyboard does to a process.
@@ -412,24 +435,4 @@ fn tool_class(page: &Page) -> &'static str {
         Tool::Hand => "hand",
         Tool::Partition => "parts",
     }
-}
-
-/// The value that the script is going to have a process propose next.
-fn planned(cluster: &Cluster, id: ProcessId) -> Option<Arc<str>> {
-    cluster.planned().find_map(|(_, _, command)| match command {
-        Command::Propose { process, value } if *process == id => Some(value.clone()),
-        _ => None,
-    })
-}
-
-/// The diagram shows the message that the pointer is on.
-fn point(painter: &Rc<Painter>, on: bool) -> Callback<PointerEvent> {
-    let painter = painter.clone();
-    Callback::from(move |event: PointerEvent| {
-        let target = event.target_dyn_into::<Element>().filter(|_| on);
-        let flight = target.and_then(|it| it.closest("[data-flight]").ok().flatten());
-        let id = flight.and_then(|it| it.get_attribute("data-flight")?.parse().ok());
-        painter.onpoint.borrow().emit(id.map(MessageId));
-        painter.onforesee.borrow().emit(id.map(MessageId));
-    })
 }

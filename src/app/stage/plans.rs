@@ -1,5 +1,7 @@
 //! What the script is still going to do: at the process that it is done to, and as a list.
 
+use std::sync::Arc;
+
 use yew::prelude::*;
 
 use crate::app::buttons::{button, press};
@@ -8,7 +10,7 @@ use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::base::{ProcessId, ProcessSet};
 use crate::history::Run;
-use crate::simulation::{Command, Millis, Setup};
+use crate::simulation::{Cluster, Command, Millis, Setup};
 use crate::view::area::Area;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, px, within};
@@ -39,23 +41,30 @@ pub struct Plan {
     pub area: Area,
 }
 
-/// The next plan for each process; the list in *Messages* has all. Where a story is told, it
+/// The next plan for each process, where it covers nothing `written`; the list in *Messages* has all. Where a story is told, it
 /// says what comes.
-pub fn plans(page: &Page, run: &Run, frame: Frame, figures: &[(Point, Shape)]) -> Vec<Plan> {
-    if page.tells() || !frame.has_captions() {
+pub fn plans(
+    page: &Page,
+    run: &Run,
+    frame: Frame,
+    figures: &[(Point, Shape)],
+    written: &[Area],
+) -> Vec<Plan> {
+    if page.tells() || page.seen_as(run).is_some() || !frame.has_captions() {
         return Vec::new();
     }
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let look = Look::new(setup, cluster).shortened(frame.shown());
     let hand = cluster.is_in_hand();
     let mut known = ProcessSet::new();
-    let mut plans = Vec::new();
+    let mut plans: Vec<Plan> = Vec::new();
     for (at, entry, command) in cluster.planned() {
         // What comes after so many events goes only with all the rest: the list has it.
         let Some(process) = command.process().filter(|_| entry.is_some()) else {
             continue;
         };
-        if !known.insert(process) {
+        // A value that is typed is about to replace the script's.
+        if !known.insert(process) || !page.draft(process).is_empty() {
             continue;
         }
         let Some(&(Point { x, y }, shape)) = figures.get(usize::from(process.0)) else {
@@ -69,6 +78,25 @@ pub fn plans(page: &Page, run: &Run, frame: Frame, figures: &[(Point, Shape)]) -
             false => format!("will {doing} at {at} ms ×"),
         };
         let half = says.chars().count() as f64 * CHARACTER / 2.0 + ENDS;
+        let beside = |side: f64| Area {
+            at: Point {
+                x: within(x, half + 2.0, frame.width - half - 2.0),
+                y: y + side * (shape.half_height() + ABOVE),
+            },
+            w: half,
+            h: HALF,
+        };
+        let is_free = |area: &Area| {
+            let nodes = figures.iter().map(|&figure| Area::around(figure));
+            let mut taken = nodes
+                .chain(written.iter().copied())
+                .chain(plans.iter().map(|plan| plan.area));
+            area.is_inside((frame.width, frame.height))
+                && taken.all(|other| area.covers(&other) == 0.0)
+        };
+        let Some(area) = [-1.0, 1.0].map(beside).into_iter().find(is_free) else {
+            continue;
+        };
         plans.push(Plan {
             name: match hand {
                 true => format!("Let {} {doing}", look.names.name(process)),
@@ -82,14 +110,7 @@ pub fn plans(page: &Page, run: &Run, frame: Frame, figures: &[(Point, Shape)]) -
                 false => drops(entry),
             },
             process,
-            area: Area {
-                at: Point {
-                    x: within(x, half + 2.0, frame.width - half - 2.0),
-                    y: y - shape.half_height() - ABOVE,
-                },
-                w: half,
-                h: HALF,
-            },
+            area,
             says,
         });
     }
@@ -164,4 +185,12 @@ pub fn plan_list(page: &Page, dispatch: &Dispatch) -> Html {
             <div class="actions">{ button(dispatch, drops(None), None, "Remove all of the script".into(), None) }</div>
         </section>
     }
+}
+
+/// The value that the script is going to have a process propose next.
+pub(super) fn planned(cluster: &Cluster, id: ProcessId) -> Option<Arc<str>> {
+    cluster.planned().find_map(|(_, _, command)| match command {
+        Command::Propose { process, value } if *process == id => Some(value.clone()),
+        _ => None,
+    })
 }

@@ -25,6 +25,7 @@ pub(super) fn draw_outlines(
     };
     let pairs = outlines.iter().enumerate().flat_map(|(index, outline)| {
         let before = outlines[..index].iter().enumerate();
+        let before = before.filter(|(_, first)| all[first.quorum].meets(&all[outline.quorum]));
         before.map(move |(other, first)| (format!("meet-{other}-{index}"), first, outline))
     });
     // No path says where two others overlap, but one can be shown through the other.

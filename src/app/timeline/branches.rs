@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::app::buttons::{button, press};
 use crate::app::choice::Choice;
-use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction, line_of};
+use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction};
 use crate::history::{Branch, Run, RunId, Session};
 use crate::view::geometry::{Point, px};
 use crate::view::time_scale::TimeScale;
@@ -109,30 +109,16 @@ pub fn runs(session: &Session, dispatch: &Dispatch) -> Html {
     html! { <Choice label="Run" value={shown} {options} {onchoose} /> }
 }
 
-/// The button that shows two runs beside each other: this branch and the one that it left, this run and the
-/// one before it, or else the same run with and without a rule.
+/// The button that shows this run beside a branch or run that differs from it, or else with and without a rule.
 pub fn compare(session: &Session, dispatch: &Dispatch) -> Html {
-    let run = session.run();
-    let shown = run.branch();
-    let others = || {
-        run.branches()
-            .iter()
-            .filter(|branch| branch.id() != shown.id())
-    };
-    let parent = others().find(|branch| Some(branch.id()) == shown.parent());
-    let at = session.number() - 1;
-    let before = session.runs().get(if at == 0 { 1 } else { at - 1 });
-    let (lines, what) = if let Some(other) = parent.or(others().next_back()) {
-        let what = format!("{} and {}", name(other), name(shown));
-        ([(run.id(), other.id()), line_of(run)], what)
-    } else if let Some(other) = before {
-        let what = format!("run {} with another run", at + 1);
-        ([line_of(other), line_of(run)], what)
-    } else {
+    if session.runs().len() == 1 && session.run().branches().len() == 1 {
         return any_rule(dispatch);
-    };
-    let action = Action::Compare(CompareAction::Lines(lines));
-    labelled(dispatch, action, format!("Compare {what}"))
+    }
+    labelled(
+        dispatch,
+        Action::Compare(CompareAction::Telling),
+        "Compare with another branch or run".into(),
+    )
 }
 
 /// The button that shows the same run with and without a rule.

@@ -30,10 +30,15 @@ use super::margin::{ALL, Margin, filter};
 use super::time_window::TimeWindow;
 use super::writing::{ROOM, find, highlighted, phases, sentence, words};
 
-/// A lane is at least so high.
-const LEAST_LANE: f64 = 15.0;
+/// A lane is at least so high, and so high where the panel can grow.
+const LEAST_LANE: f64 = 12.0;
+const LANE: f64 = 15.0;
+/// The room for lanes in the sandbox, whose canvas must not shrink when a process is added.
+const SANDBOX_LANES: f64 = 9.0 * LEAST_LANE;
 /// How much of the panel is not the picture.
 const BAR: f64 = 58.0;
+/// The height of the row of branches.
+const BRANCHES: f64 = 40.0;
 /// Room for the time axis.
 const AXIS: f64 = 18.0;
 
@@ -46,6 +51,8 @@ pub struct TimelineProps {
     pub dispatch: Dispatch,
     /// Moves the cursor.
     pub painter: ByAddress<Painter>,
+    /// Whether it has its own button to fold it away. The sandbox's toolbar has one instead.
+    pub folds: bool,
 }
 
 /// The diagram.
@@ -60,7 +67,8 @@ fn Drawn(props: &TimelineProps) -> Html {
     let (playback, dispatch) = (&props.playback, &props.dispatch);
     let window = use_mut_ref(TimeWindow::default);
     let chosen = use_state_eq(|| String::from(ALL));
-    let open = use_state_eq(|| true);
+    let unfolded = use_state_eq(|| true);
+    let open = *unfolded || !props.folds;
     let (why, height) = (use_state_eq(|| false), use_state_eq(|| None::<f64>));
     let lit = use_lit(&props.painter.0);
     let render = use_force_update();
@@ -101,19 +109,29 @@ fn Drawn(props: &TimelineProps) -> Html {
         use_callback((), move |now: String, ()| chosen.set(now))
     };
     // Closed, it is as high as its buttons need.
-    let least = scale.top + setup.processes.len() as f64 * LEAST_LANE + AXIS + BAR;
-    use_height(&section, height.filter(|_| *open), least);
+    let lanes = if props.folds {
+        setup.processes.len() as f64 * LANE
+    } else {
+        SANDBOX_LANES
+    };
+    let branches = if run.branches().len() > 1 {
+        BRANCHES
+    } else {
+        0.0
+    };
+    let least = scale.top + lanes + AXIS + BAR + branches;
+    use_height(&section, height.filter(|_| open), least);
     let onheight = {
         let height = height.setter();
         use_callback((), move |now: f64, ()| height.set(Some(now)))
     };
     html! {
-        <section ref={section.clone()} class={classes!("timeline", (!*open).then_some("closed"))} aria-label="Space-time diagram">
-            if *open { <Edge {section} {onheight} /> }
+        <section ref={section.clone()} class={classes!("timeline", (!open).then_some("closed"))} aria-label="Space-time diagram">
+            if open { <Edge {section} {onheight} /> }
             <div class="bar">
-                <button type="button" aria-expanded={open.to_string()} onclick={toggle(&open)}>{ "Diagram" }</button>
+                if props.folds { <button type="button" aria-expanded={open.to_string()} onclick={toggle(&unfolded)}>{ "Diagram" }</button> }
                 { branches::runs(&session, dispatch) }
-                if *open {
+                if open {
                     <Choice class="show" label="Show" value={shown_choice(gestures.filter, &chosen)} options={margin.options.clone()} {onchoose} />
                     <button type="button" aria-pressed={why.to_string()} onclick={toggle(&why)}
                         title="Highlight the messages that led to the last event">{ "Why?" }</button>
@@ -123,7 +141,7 @@ fn Drawn(props: &TimelineProps) -> Html {
             </div>
             { branches::buttons(run, dispatch) }
             // Hidden and not left out: its size is watched from the first rendering on.
-            <div class="area" ref={area} hidden={!*open}>
+            <div class="area" ref={area} hidden={!open}>
                 { picture(run, instant, &props.painter.0, &margin, &gestures, (*why, playback.round)) }
             </div>
         </section>

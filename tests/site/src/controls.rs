@@ -62,10 +62,26 @@ impl Page {
 
     /// Press a button that is in this menu where there is little room.
     pub async fn press_in(&self, menu: &str, name: &str) {
-        if self.has_button(menu).await {
+        if !self.has_button(name).await && self.has_button(menu).await {
             self.press(menu).await;
         }
         self.press(name).await;
+    }
+
+    /// Type a value on a proposer, and press Enter.
+    pub async fn propose(&self, proposer: &str, value: &str) {
+        self.paste_into(&format!("Value for {proposer}"), value)
+            .await;
+        self.strike(key::ENTER).await;
+    }
+
+    /// Whether the control with this name is out of sight in the sandbox's closed menu.
+    pub(crate) async fn is_in_menu(&self, name: &str) -> bool {
+        let script = "const named = [...document.querySelectorAll('button, select')]
+                .filter(e => !e.closest('dialog') && (e.ariaLabel ?? e.textContent) === arguments[0]);
+            return !document.querySelector('dialog:modal') && !named.some(e => e.checkVisibility({ visibilityProperty: true }))
+                && named.some(e => e.closest('.popup:not(.open) .items')) && document.querySelector('.popup').checkVisibility({ visibilityProperty: true })";
+        self.ask_with(script, vec![name.into()]).await
     }
 
     /// Choose what a select offers, by the position of the option, and say its text.
@@ -85,6 +101,12 @@ impl Page {
         let select = select.to_json().expect("an element is JSON");
         self.ask_with::<()>(script, vec![select]).await;
         option.click().await.expect("an option can be chosen");
+        if self
+            .ask("return document.querySelector('.popup.open') !== null")
+            .await
+        {
+            self.press("More").await;
+        }
         text
     }
 
@@ -221,8 +243,17 @@ impl Page {
 
     async fn control(&self, role: Role, name: &str) -> WebElement {
         let what = format!("there is a {role:?} called {name:?}");
-        self.wait_for(&what, async |page| page.look_for(role, name).await)
-            .await
+        self.wait_for(&what, async |page| {
+            let found = page.look_for(role, name).await?;
+            if found.is_none()
+                && page.is_in_menu(name).await
+                && let Some(menu) = page.look_for(Role::Button, "More").await?
+            {
+                page.click(&menu).await?;
+            }
+            Ok(found)
+        })
+        .await
     }
 
     async fn look_for(&self, role: Role, name: &str) -> WebDriverResult<Option<WebElement>> {
@@ -245,7 +276,10 @@ impl Page {
                 ...[...(e.labels ?? [])].map(label => label.textContent)];
             const plain = text => String(text ?? '').replace(/\\s+/g, '');
             const modal = document.querySelector('dialog:modal') ?? document;
+            // A button that opens the details has the name of their tab, which stands in for it once it is there.
+            const tabs = [...modal.querySelectorAll('[role=tab]')].map(tab => tab.textContent);
             return [...modal.querySelectorAll(arguments[0])]
+                .filter(e => !e.closest('.toolbar') || !tabs.includes(e.textContent))
                 .filter(e => e.checkVisibility({ visibilityProperty: true }) && !e.closest('[inert]'))
                 .filter(e => sources(e).map(plain).join('').includes(plain(arguments[1])))";
         let arguments = vec![role.candidates().into(), name.into()];

@@ -65,6 +65,10 @@ impl Page {
 
     /// Strike Tab until the control with this name has the focus.
     pub async fn tab_to(&self, name: &str) {
+        if self.is_in_menu(name).await {
+            Box::pin(self.tab_to("More")).await;
+            self.strike(key::ENTER).await;
+        }
         let what = format!("{name:?} has the focus");
         self.tab_until(&what, async |page| {
             let focused = page.focused_name().await;
@@ -84,6 +88,14 @@ impl Page {
             release(),
         ];
         self.point(pointer, parts).await;
+    }
+
+    /// Click at a point with the secondary button.
+    pub async fn right_click(&self, at: Point) {
+        self.did(format!("right-clicks at {at:?}"));
+        let [down, up] =
+            ["pointerDown", "pointerUp"].map(|kind| json!({ "type": kind, "button": 2 }));
+        self.point(Pointer::Mouse, vec![go(at, 0), down, up]).await;
     }
 
     /// Press at a point, go to another, and let go.

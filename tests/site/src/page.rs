@@ -48,6 +48,16 @@ const WITNESS: &str = r"
   };
 ";
 
+/// A user who opens a URL has left the events and the diagram open before, so that tests can read them. One who
+/// [arrives](Page::arrive) has not.
+const RETURNING: &str = r"
+  try {
+    if (window === top && (location.search || location.hash) && localStorage.getItem('paxos-panels') === null) {
+      localStorage.setItem('paxos-panels', 'Events Diagram');
+    }
+  } catch {}
+";
+
 /// The open page, in the hands of one user.
 #[derive(Clone)]
 pub struct Page {
@@ -79,7 +89,7 @@ pub struct State {
 
 impl Page {
     pub(crate) async fn new(engine: Rc<Engine>, base: String) -> Self {
-        let witness = engine.before_load(WITNESS).await;
+        let witness = engine.before_load(&format!("{RETURNING}{WITNESS}")).await;
         witness.expect("a fresh browser takes a script");
         Self {
             session: engine.session().clone(),

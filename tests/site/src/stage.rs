@@ -137,7 +137,13 @@ impl Page {
     /// Click on a process, which selects it.
     pub async fn select_process(&self, process: &str) {
         self.did(format!("selects {process}"));
-        let place = self.place_of(process).await;
+        // Another card may cover it.
+        let close = "document.querySelector('.popover header button')?.click(); return null";
+        self.ask::<()>(close).await;
+        let mut place = self.place_of(process).await;
+        // The middle of a proposer is its value field.
+        let name = "(r => r && { x: r.x + r.width / 2, y: r.y + r.height / 2 })(e.querySelector('.who')?.getBoundingClientRect()) ?? false";
+        place = serde_json::from_value(self.of_process(process, name).await).unwrap_or(place);
         self.tap(Pointer::Mouse, place).await;
         let what = format!("{process} can be removed");
         let remove = format!("Remove {process}");

@@ -184,7 +184,7 @@ fn the_end_of_a_lesson_leads_to_the_next() {
         };
         page.ask::<()>(last).await;
         arrives(&page, 6).await;
-        assert!(page.has_button("Try it").await, "it needs the tools");
+        assert!(page.has_button("Open sandbox").await, "it needs the tools");
         page.press("What if somebody comes late? Lesson 2 of 10 →")
             .await;
         is_lesson(2).await;

@@ -25,12 +25,14 @@ fn a_process_crashes_and_comes_back() {
     story(async |page| {
         page.open("?speed=50").await;
         crash(&page, "A").await;
+        page.select_process("A").await;
         assert!(page.has_button("Restart A").await);
         assert!(!page.has_button("Crash A").await, "it is down already");
         assert!(page.log_says("A crashes").await);
         assert_eq!(page.obstacle().await, None, "two of three are enough");
 
         restart(&page, "A").await;
+        page.select_process("A").await;
         assert!(page.has_button("Crash A").await);
         assert!(page.log_says("A restarts").await);
     });
@@ -76,8 +78,7 @@ fn with_two_of_three_acceptors_down_nothing_can_be_chosen() {
             page.obstacle().await.is_none()
         })
         .await;
-        page.type_into("Value", "Again").await;
-        page.press("Propose").await;
+        page.propose("P", "Again").await;
         page.play_until_learned("Again").await;
     });
 }

@@ -130,7 +130,7 @@ fn a_drag_that_ends_outside_the_stage_adds_nothing() {
         page.open("").await;
         let before = page.processes().await;
         let palette = page.place_of_button("Add acceptor").await;
-        let outside = page.place_of_button("Propose").await;
+        let outside = page.place_of_button("Play").await;
         page.drag(Pointer::Mouse, palette, outside).await;
         // Whatever the page does about it is done when the next gesture has had its effect.
         page.select_process("A").await;
@@ -252,8 +252,7 @@ fn delete_removes_the_focused_process() {
             .await;
         page.strike(key::DELETE).await;
         is_gone(&page, "B").await;
-        page.type_into("Value", "Hello").await;
-        page.press("Propose").await;
+        page.propose("P", "Hello").await;
         page.play_until_learned("Hello").await;
         assert!(
             page.log_says("promise reaches P: 1 of 2").await,
@@ -266,11 +265,10 @@ fn delete_removes_the_focused_process() {
 fn delete_in_the_value_field_removes_no_process() {
     story(async |page| {
         page.open("").await;
-        page.select_process("A").await;
-        page.type_into("Value", "ab").await;
+        page.type_into("Value for P", "ab").await;
         page.strike(key::LEFT).await;
         page.strike(key::DELETE).await;
-        let field = page.field("Value").await;
+        let field = page.field("Value for P").await;
         page.wait_until("a character is deleted", async |_| {
             field.value().await.unwrap().as_deref() == Some("a")
         })
@@ -314,8 +312,7 @@ fn an_empty_stage_can_be_filled_again() {
                 added(&page, &before).await;
             }
         }
-        page.type_into("Value", "Anew").await;
-        page.press("Propose").await;
+        page.propose("P", "Anew").await;
         page.play_until_learned("Anew").await;
         assert_eq!(page.obstacle().await, None);
     });

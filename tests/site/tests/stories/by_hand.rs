@@ -166,7 +166,7 @@ fn a_run_is_taken_in_hand_where_it_is_and_given_back() {
             page.step().await;
         }
         let before = page.messages().await;
-        page.press_in("Tools", "By hand").await;
+        page.press("By hand").await;
         page.wait_until("time is counted in acts", async |page| {
             time(page).await == 4
         })
@@ -177,7 +177,7 @@ fn a_run_is_taken_in_hand_where_it_is_and_given_back() {
             page.state().await.learned.is_some()
         })
         .await;
-        page.press_in("Tools", "By hand").await;
+        page.press("By hand").await;
         page.wait_until("it begins anew", async |page| page.runs().await == 3)
             .await;
         assert!(!page.has_button("Surprise me").await);

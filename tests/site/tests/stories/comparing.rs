@@ -151,7 +151,7 @@ fn two_branches_are_compared_shared_and_one_of_them_kept() {
             page.branches().await.len() == 2
         })
         .await;
-        page.press("Compare Branch 1 and Branch 2").await;
+        page.press("Compare with another branch or run").await;
         are_compared(&page).await;
         assert_eq!(sides(&page).await, ["Branch 1", "Branch 2"]);
         assert!(lit(&page, 1).await.contains(&"A".to_owned()));
@@ -184,7 +184,7 @@ fn runs_with_other_processes_are_compared_by_their_names() {
         page.press("Add acceptor").await;
         page.wait_until("there are two runs", async |page| page.runs().await == 2)
             .await;
-        page.press("Compare run 2 with another run").await;
+        page.press("Compare with another branch or run").await;
         are_compared(&page).await;
         assert_eq!(sides(&page).await, ["Run 1", "Run 2"]);
         page.strike(key::HOME).await;

@@ -214,7 +214,7 @@ fn a_reader_walks_and_crashes_by_touch() {
         page.wait_until("A is down", async |page| !page.is_up("A").await)
             .await;
         assert!(
-            !page.has_button("Close the card").await,
+            !page.has_button("Close the card of A").await,
             "the card has closed"
         );
         page.play().await;
@@ -306,7 +306,14 @@ fn all_controls_are_there_if_one_wants_them() {
         .await;
         page.ask::<()>(AS_THE_READER).await;
         page.enter(0).await;
-        for name in ["Play", "Step", "Step back", "Restart", "Undo"] {
+        for name in [
+            "Play",
+            "Step",
+            "Step back",
+            "Restart",
+            "Add acceptor",
+            "Partition",
+        ] {
             assert!(page.has_button(name).await, "{name}");
         }
         let place = page.place_of("A").await;
@@ -315,12 +322,14 @@ fn all_controls_are_there_if_one_wants_them() {
         page.wait_until("A is down", async |page| !page.is_up("A").await)
             .await;
         page.tap(Pointer::Mouse, place).await;
+        page.press("Crash with amnesia").await;
         page.wait_until(
             "what it has on its disk can be lost no more",
             async |page| page.has_button("Crash, forgetting the vote").await,
         )
         .await;
-        page.press("Close the card").await;
+        page.press("Close the card of A").await;
+        assert!(page.has_button("Undo").await);
         page.choose("Speed", 6).await;
         page.play_until_learned("Hello").await;
         is_fine(&page, "an embed with all controls").await;

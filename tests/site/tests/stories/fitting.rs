@@ -8,7 +8,7 @@ const WRONG: &str = r"
     const wrong = [], root = document.documentElement;
     if (root.scrollWidth > innerWidth) wrong.push(`scrolls sideways to ${root.scrollWidth}`);
     const header = document.querySelector('header.top');
-    const controls = [...header.querySelectorAll('h1 button, :scope > button, .menu .opener, .menu .items > button')];
+    const controls = [...header.querySelectorAll('h1 button, :scope > button:not(.skip), .build button, .panels button, .menu .opener, .menu .items > button')];
     if (controls.length < 6) wrong.push(`only ${controls.length} controls`);
     for (const control of controls) {
         if (!control.checkVisibility({ visibilityProperty: true })) continue;
@@ -147,7 +147,7 @@ fn the_page_fits_on_paper_light_and_without_what_only_a_screen_can_do() {
                     if (box.left < stage.left || box.right > stage.right || box.top < stage.top || box.bottom > stage.bottom)
                         wrong.push(`${process.dataset.process} is cut`);
                 }
-                for (const hidden of ['.palette', '.tools', '.propose', '.controls button', '.tabs', '.walk', 'select'])
+                for (const hidden of ['.build', '.value-fields input', '.controls button', '.tabs', '.walk', 'select'])
                     for (const one of document.querySelectorAll(hidden)) if (one.checkVisibility()) wrong.push(`${hidden} is there`);
                 const light = getComputedStyle(document.querySelector('.stage .who')).fill.match(/[0-9]+/g);
                 if (light[0] > 100) wrong.push('the ink is light');

@@ -17,7 +17,7 @@ async fn out_of_reach(page: &Page) -> Vec<String> {
         "const bad = [];
         for (const one of document.querySelectorAll('.figure > .bar button, .figure > .bar a, .controls button')) {
             const { left, top, right, bottom } = one.getBoundingClientRect();
-            if (left === right) continue;
+            if (!one.checkVisibility({ visibilityProperty: true })) continue;
             const hit = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
             const seen = top >= 0 && bottom <= innerHeight && (hit === one || one.contains(hit));
             if (!seen) bad.push(`${one.getAttribute('aria-label') ?? one.textContent} ${top} ${bottom}`);

@@ -89,7 +89,8 @@ fn a_session_is_had_by_roles_and_names_alone() {
             ("complementary", "Details"),
             ("region", "Story"),
             ("heading", "A late proposer"),
-            ("form", "Propose a value"),
+            ("textbox", "Value for P"),
+            ("slider", "Position"),
         ] {
             let is = |(r, n): &(String, String)| r == role && (name.is_empty() || n == name);
             assert!(heard.iter().any(is), "no {role} {name:?} in {heard:#?}");

@@ -223,8 +223,7 @@ fn what_is_typed_is_text() {
         page.ask::<()>(GUARD).await;
         for evil in typable() {
             page.press("Restart").await;
-            page.paste_into("Value", evil).await;
-            page.press("Propose").await;
+            page.propose("P", evil).await;
             page.play_until_learned(evil).await;
             look_around(&page).await;
             nothing_ran(&page, &format!("the value {evil}")).await;

@@ -86,9 +86,7 @@ fn the_card_of_a_message_does_not_become_that_of_another_one() {
         })
         .await;
         // On this branch Q is the first to send something.
-        page.choose("Proposer", 1).await;
-        page.type_into("Value", "World").await;
-        page.press("Propose").await;
+        page.propose("Q", "World").await;
         page.wait_until("Q has sent it", async |page| {
             page.has_button("Act on Prepare(1.Q), Q → A").await
         })
@@ -141,14 +139,7 @@ fn undo_does_not_take_another_run_for_the_one_that_is_gone() {
             page.with_role("acceptor").await.len() == 4
         })
         .await;
-        page.press("Undo").await;
-        page.wait_until("it says that there is nothing", async |page| {
-            page.notices()
-                .await
-                .join(" ")
-                .contains("there is nothing to undo")
-        })
-        .await;
+        assert!(!page.has_button("Undo").await, "there is nothing to undo");
         assert_eq!(page.with_role("acceptor").await.len(), 4);
     });
 }

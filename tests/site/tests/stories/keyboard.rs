@@ -79,11 +79,11 @@ fn space_on_play_plays_once() {
 fn space_in_the_value_field_is_a_character() {
     story(async |page| {
         page.open("").await;
-        page.tab_to("Value").await;
+        page.tab_to("Value for P").await;
         for character in ["a", key::SPACE, "b"] {
             page.strike(character).await;
         }
-        let field = page.field("Value").await;
+        let field = page.field("Value for P").await;
         assert_eq!(field.value().await.unwrap().as_deref(), Some("a b"));
         assert!(!page.state().await.playing);
     });
@@ -108,11 +108,15 @@ fn a_cluster_is_built_broken_and_mended_with_keys_alone() {
             page.has_button("Crash A").await
         })
         .await;
-        press_by_key(&page, "Crash A").await;
+        page.wait_until("its first action has the focus", async |page| {
+            page.focused_name().await == "Crash A"
+        })
+        .await;
+        page.strike(key::ENTER).await;
         page.wait_until("A is down", async |page| !page.is_up("A").await)
             .await;
 
-        page.tab_to("Value").await;
+        page.tab_to("Value for P").await;
         for character in ["K", "e", "y"] {
             page.strike(character).await;
         }
@@ -131,6 +135,14 @@ fn a_cluster_is_built_broken_and_mended_with_keys_alone() {
     });
 }
 
+/// What has the focus after this button's dialog or panel closes: the button, or the menu that it is in.
+fn opener(button: &str) -> &str {
+    match button {
+        "Goals" | "Embed" | "Help" | "Network" => "More",
+        shown => shown,
+    }
+}
+
 /// Opens what this button opens, and closes it with Escape: the focus is inside, and then back.
 async fn opens_and_closes(page: &Page, button: &str) {
     press_by_key(page, button).await;
@@ -141,7 +153,7 @@ async fn opens_and_closes(page: &Page, button: &str) {
     .await;
     page.strike(key::ESCAPE).await;
     page.wait_until("the focus is back", async |page| {
-        page.focused_name().await == button
+        page.focused_name().await == opener(button)
     })
     .await;
 }
@@ -231,8 +243,7 @@ fn enter_on_a_process_leads_into_its_card_also_below_another() {
             .await;
             page.strike(key::ENTER).await;
             page.wait_until("the focus is in the card of A", async |page| {
-                page.ask("return document.activeElement.id === 'inspector-title'")
-                    .await
+                page.focused_name().await == "Crash A"
             })
             .await;
             page.strike(key::ESCAPE).await;
@@ -252,7 +263,7 @@ fn whoever_closes_a_panel_goes_on_where_it_was_opened() {
             press_by_key(page, button).await;
             press_by_key(page, close).await;
             page.wait_until("the focus is back", async |page| {
-                page.focused_name().await == button
+                page.focused_name().await == opener(button)
             })
             .await;
         };
@@ -316,12 +327,12 @@ fn the_focus_is_never_lost_and_always_seen() {
         for name in [
             "Play",
             "Step",
-            "Speed",
+            "Position",
+            "More",
             "Add proposer",
             "Add acceptor",
             "Add learner",
-            "Value",
-            "Propose",
+            "Value for P",
         ] {
             assert!(
                 visited.iter().any(|seen| seen == name),
@@ -388,13 +399,13 @@ fn a_dialog_returns_the_focus_to_its_button_even_if_it_moved_before_the_dialog_a
         page.open("").await;
         // Firefox builds its accessibility tree at the first question, and has no names for a modal that is open by then.
         page.button("Share").await;
-        let script = "document.querySelector('.opens-goals').click();
-            document.querySelector('.opens-share').focus();
+        let script = "document.querySelector('.opens-share').click();
+            document.querySelector('.opens-scenarios').focus();
             return null";
         page.ask::<()>(script).await;
-        page.press("Close goals").await;
+        page.press("Close share").await;
         page.wait_until("the focus is back", async |page| {
-            page.focused_name().await == "Goals"
+            page.focused_name().await == "Share"
         })
         .await;
     });

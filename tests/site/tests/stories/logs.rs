@@ -61,6 +61,7 @@ fn a_command_is_asked_for_and_what_is_none_is_said() {
         page.open("?scenario=log-one-leader&speed=50").await;
         page.press("Play").await;
         executed(&page, 2, "get x").await;
+        page.select_process("B").await;
         page.type_into("Command", "put x 1").await;
         let why = "return document.querySelector('#propose-why').innerText";
         let said: String = page.ask(why).await;

@@ -80,8 +80,7 @@ fn ones_own_cluster_is_pasted_with_all_it_says() {
     story(async |page| {
         page.open("?speed=50").await;
         page.press("Add acceptor").await;
-        page.type_into("Value", "</script><b>&").await;
-        page.press("Propose").await;
+        page.propose("P", "</script><b>&").await;
         page.press("Embed").await;
         let text = snippet(&page).await;
         assert!(text.contains("<paxos-playground link=\"1"), "{text}");
@@ -142,8 +141,7 @@ fn a_frame_shows_the_same_without_a_script() {
 fn what_is_too_large_for_a_link_stands_inside() {
     story(async |page| {
         page.open("?speed=50").await;
-        page.paste_into("Value", &"</script>".repeat(1_200)).await;
-        page.press("Propose").await;
+        page.propose("P", &"</script>".repeat(1_200)).await;
         page.press("Embed").await;
         let text = snippet(&page).await;
         assert_eq!(text.matches("</script>").count(), 2, "{text}");

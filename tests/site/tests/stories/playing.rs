@@ -56,6 +56,7 @@ fn the_run_comes_to_rest_when_nothing_is_left_to_happen() {
 fn the_speed_can_be_chosen() {
     story(async |page| {
         page.open("").await;
+        page.select("Speed").await;
         let speeds: Vec<f64> = page
             .options("Speed")
             .await

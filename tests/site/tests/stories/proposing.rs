@@ -36,16 +36,17 @@ fn shown(value: &str) -> String {
 }
 
 #[test]
-fn who_was_looked_at_last_proposes() {
+fn a_new_proposer_waits_for_its_value() {
     story(async |page| {
         page.open("?speed=50").await;
         page.press("Add proposer").await;
-        // Its card is open, and leads to the field.
-        page.press("Propose a value").await;
-        assert_eq!(page.focused_name().await, "Value");
-        page.press("Close the card of Q").await;
-        page.type_into("Value", "World").await;
-        page.press("Propose").await;
+        page.wait_until("its field has the focus", async |page| {
+            page.focused_name().await == "Value for Q"
+        })
+        .await;
+        for key in ["W", "o", "r", "l", "d", site_tests::key::ENTER] {
+            page.strike(key).await;
+        }
         page.wait_until("Q has begun", async |page| {
             page.log_says("Q starts ballot 1.Q to propose “World”")
                 .await
@@ -58,38 +59,29 @@ fn who_was_looked_at_last_proposes() {
 fn enter_in_the_field_proposes() {
     story(async |page| {
         page.open("?speed=50").await;
-        replace_the_proposer(&page).await;
-        page.type_into("Value", "World").await;
+        let proposer = replace_the_proposer(&page).await;
+        page.type_into(&format!("Value for {proposer}"), "World")
+            .await;
         page.strike(site_tests::key::ENTER).await;
         page.play_until_learned("World").await;
     });
 }
 
 #[test]
-fn the_proposer_can_be_chosen_when_there_are_two() {
+fn each_proposer_has_its_own_field_and_its_card_has_another() {
     story(async |page| {
         page.open("?speed=50").await;
-        assert_eq!(
-            page.options("Proposer").await.len(),
-            0,
-            "no choice with one"
-        );
         page.press("Add proposer").await;
-        page.wait_until("there is a choice", async |page| {
-            page.options("Proposer").await.len() == 2
-        })
-        .await;
-        page.type_into("Value", "Hello").await;
-        page.press("Propose").await;
+        page.propose("P", "Hello").await;
         page.play_until_learned("Hello").await;
 
-        let second = page.choose("Proposer", 1).await;
+        page.select_process("Q").await;
         page.type_into("Value", "World").await;
         page.press("Propose").await;
-        page.play().await;
-        let words = format!("{second} starts ballot");
-        page.wait_until(&words, async |page| page.log_says(&words).await)
-            .await;
+        page.wait_until("Q has begun", async |page| {
+            page.log_says("Q starts ballot").await
+        })
+        .await;
     });
 }
 
@@ -97,6 +89,7 @@ fn the_proposer_can_be_chosen_when_there_are_two() {
 fn an_empty_value_cannot_be_proposed_and_the_button_says_why() {
     story(async |page| {
         page.open("").await;
+        page.select_process("P").await;
         for nothing in ["", "   "] {
             page.type_into("Value", nothing).await;
             let what = format!("the button is off for {nothing:?}");
@@ -128,6 +121,7 @@ fn a_proposer_that_is_down_cannot_propose_and_the_button_says_why() {
         page.open("").await;
         page.select_process("P").await;
         page.press("Crash P").await;
+        page.select_process("P").await;
         page.type_into("Value", "World").await;
         page.wait_until("the button is off", async |page| {
             let propose = page.button("Propose").await;
@@ -145,8 +139,7 @@ fn a_very_long_value_is_shown_shortened() {
     story(async |page| {
         page.open("?speed=50").await;
         let value = "long".repeat(LONG / 4);
-        page.paste_into("Value", &value).await;
-        page.press("Propose").await;
+        page.propose("P", &value).await;
         page.play().await;
         choosing(&page, &value).await;
         page.wait_until("the long value is learned", async |page| {
@@ -170,8 +163,7 @@ fn a_very_long_value_is_shown_shortened() {
 fn markup_is_text() {
     story(async |page| {
         page.open("?speed=50").await;
-        page.type_into("Value", MARKUP).await;
-        page.press("Propose").await;
+        page.propose("P", MARKUP).await;
         page.play().await;
         choosing(&page, MARKUP).await;
         page.wait_until("the markup is learned", async |page| {

@@ -10,10 +10,12 @@ use crate::library::give;
 
 const DESK: (u32, u32) = (1440, 900);
 const PHONE: (u32, u32) = (390, 844);
+/// The controls of an open card, which covers part of the page.
+const CARD: &str = ".popover :is(button, input)";
 
 /// Everything fits the width of the screen, and every button can be hit.
 pub async fn fits(page: &Page, width: u32) {
-    fits_in(page, width, "button, select, input").await;
+    fits_in(page, width, "button:not(.skip), select, input").await;
 }
 
 /// The same for these controls.
@@ -31,7 +33,7 @@ async fn fits_in(page: &Page, width: u32, controls: &str) {
     let unreachable: Vec<String> = page
         .ask_with(
             "return [...document.querySelectorAll(arguments[0])]
-            .filter(e => e.checkVisibility())
+            .filter(e => e.checkVisibility({ visibilityProperty: true }))
             .map(e => {
                 e.scrollIntoView({ block: 'center' });
                 const r = e.getBoundingClientRect();
@@ -52,13 +54,11 @@ async fn fits_in(page: &Page, width: u32, controls: &str) {
     assert_eq!(unreachable, [""; 0]);
 }
 
-/// Where there is little room, buttons are in menus: each of them opens and fits too.
-async fn menus_fit(page: &Page, width: u32) {
-    for menu in ["Add", "Tools", "More"] {
-        page.press(menu).await;
-        fits_in(page, width, ".menu.open button").await;
-        page.press(menu).await;
-    }
+/// The menu opens and fits too.
+async fn menu_fits(page: &Page, width: u32) {
+    page.press("More").await;
+    fits_in(page, width, ".menu.open button").await;
+    page.press("More").await;
 }
 
 async fn play_by_touch(page: &Page) {
@@ -120,11 +120,11 @@ fn everything_fits_on_a_phone() {
         page.use_screen(PHONE.0, PHONE.1).await;
         page.open("?speed=50").await;
         fits(&page, PHONE.0).await;
-        menus_fit(&page, PHONE.0).await;
+        menu_fits(&page, PHONE.0).await;
         play_by_touch(&page).await;
         fits(&page, PHONE.0).await;
         page.select_process("A").await;
-        fits(&page, PHONE.0).await;
+        fits_in(&page, PHONE.0, CARD).await;
     });
 }
 
@@ -155,11 +155,11 @@ fn nothing_lies_over_what_has_become_of_the_run() {
             let free: Vec<bool> = page
                 .ask(
                     "const said = [...document.querySelectorAll('.status p')].map(e => e.getBoundingClientRect());
-                    return [...document.querySelectorAll('.tools button')].map(e => e.getBoundingClientRect())
+                    return [...document.querySelectorAll('.build button, .legend li')].map(e => e.getBoundingClientRect())
                         .map(b => said.every(p => b.bottom <= p.top || b.top >= p.bottom || b.right <= p.left || b.left >= p.right))",
                 )
                 .await;
-            assert_eq!(free, [true; 8], "on {width} by {height}");
+            assert_eq!(free, [true; 10], "on {width} by {height}");
             assert!(page.obstacle().await.is_some());
         }
     });
@@ -187,7 +187,7 @@ fn everything_fits_at_twice_the_size() {
             page.play_until_learned("Hello").await;
             fits(&page, width).await;
             page.select_process("A").await;
-            fits(&page, width).await;
+            fits_in(&page, width, CARD).await;
         }
     });
 }
@@ -197,7 +197,6 @@ fn a_finger_builds_a_cluster_on_a_phone() {
     story(async |page| {
         page.use_screen(PHONE.0, PHONE.1).await;
         page.open("?speed=50").await;
-        page.press("Add").await;
         let add = page.place_of_button("Add acceptor").await;
         page.tap(Pointer::Touch, add).await;
         page.wait_until("there are four acceptors", async |page| {
@@ -212,8 +211,8 @@ fn a_finger_builds_a_cluster_on_a_phone() {
             page.place_of("B").await.distance(spot) < 30.0
         })
         .await;
-        page.type_into("Value", "Hello").await;
-        let propose = page.place_of_button("Propose").await;
+        page.type_into("Value for P", "Hello").await;
+        let propose = page.place_of_button("Play").await;
         page.tap(Pointer::Touch, propose).await;
         page.wait_until("\"Hello\" is learned", async |page| {
             page.state().await.learned.as_deref() == Some("Hello")
@@ -250,14 +249,13 @@ fn no_process_covers_another_ones_text() {
             page.use_screen(width, height).await;
             page.open("?scenario=hello&speed=50").await;
             covers_no_text(&page, "as it opens").await;
-            page.press_in("Add", "Add acceptor").await;
+            page.press("Add acceptor").await;
             page.wait_until("there are four acceptors", async |page| {
                 page.with_role("acceptor").await.len() == 4
             })
             .await;
             covers_no_text(&page, "with four acceptors").await;
-            page.type_into("Value", "Hello").await;
-            page.press("Propose").await;
+            page.propose("P", "Hello").await;
             page.play_until_learned("Hello").await;
             covers_no_text(&page, "when all have something to tell").await;
         }
@@ -397,9 +395,9 @@ async fn is_accessible(page: &Page, (width, height): (u32, u32)) {
         page.press(tab).await;
         look("with another tab").await;
     }
-    page.press_in("Tools", "Network").await;
+    page.press("Network").await;
     look("with a card").await;
-    page.press_in("Tools", "Network").await;
+    page.press("Network").await;
 
     page.play_until_learned("Hello").await;
     look("when the value is learned").await;

@@ -93,8 +93,7 @@ fn what_is_shared_is_seen_by_somebody_else() {
         let spot = page.free_spot().await;
         let from = page.place_of("B").await;
         page.drag(Pointer::Mouse, from, spot).await;
-        page.type_into("Value", "Hello").await;
-        page.press("Propose").await;
+        page.propose("P", "Hello").await;
         page.play_until_learned("Hello").await;
         for _ in 0..8 {
             page.press("Step back").await;
@@ -310,8 +309,7 @@ fn what_is_too_long_for_an_address_is_a_file() {
             return null",
         )
         .await;
-        page.paste_into("Value", &"long ".repeat(2_000)).await;
-        page.press("Propose").await;
+        page.propose("P", &"long ".repeat(2_000)).await;
         page.wait_until("it is proposed", async |page| page.state().await.playing)
             .await;
         page.press("Share").await;

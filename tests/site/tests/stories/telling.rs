@@ -105,8 +105,7 @@ fn two_quick_presses_go_two_notes_back() {
 fn notes_speak_of_the_value_and_the_names_that_the_reader_gave() {
     story(async |page| {
         page.open("?speed=50").await;
-        page.type_into("Value", "Ahoy").await;
-        page.press("Propose").await;
+        page.propose("P", "Ahoy").await;
         page.play_until_learned("Ahoy").await;
         page.press(BACK).await;
         walk(&page, BACK, "Chosen").await;
@@ -127,9 +126,7 @@ fn notes_give_way_to_what_the_reader_did_and_come_back_before_it() {
         page.select_process("A").await;
         page.press("Crash A").await;
         page.wait_until("the notes give way", async |page| {
-            read(page)
-                .await
-                .starts_with("This run was changed by hand.")
+            read(page).await.starts_with("Your experiment")
         })
         .await;
         page.press(BACK).await;
@@ -143,7 +140,10 @@ fn notes_give_way_to_what_the_reader_did_and_come_back_before_it() {
 #[test]
 fn a_scenario_ends_where_it_says_and_goes_on_if_one_likes() {
     story(async |page| {
-        page.open("?scenario=duel&speed=100&autoplay").await;
+        page.open("?scenario=duel&speed=100").await;
+        page.press("Play").await;
+        page.wait_until("it has begun", async |page| page.time().await > 0.0)
+            .await;
         page.wait_until("it stands still", async |page| !page.state().await.playing)
             .await;
         let said = page.notices().await.join(" ");

@@ -44,6 +44,7 @@ fn a_message_is_doubled_and_delivered_by_touch() {
             page.messages().await.len() == 4
         })
         .await;
+        touch_a_flight(&page, Pointer::Touch).await;
         page.press("Deliver now").await;
         page.wait_until("an acceptor has promised", async |page| {
             page.log_says("promises").await
@@ -108,10 +109,26 @@ fn a_line_parts_the_cluster_and_it_heals() {
             page.log_says("lost").await
         })
         .await;
-        page.press("Heal every link").await;
+        page.press("Heal").await;
         page.wait_until("it is whole", async |page| {
             page.ask::<bool>("return document.querySelectorAll('.islands path').length === 0")
                 .await
+        })
+        .await;
+    });
+}
+
+#[test]
+fn a_finger_picks_one_side_on_the_stage() {
+    story(async |page| {
+        page.open("").await;
+        page.press("Partition").await;
+        page.button("Split").await;
+        page.tap(Pointer::Touch, page.place_of("P").await).await;
+        page.press("Split").await;
+        page.press("Play").await;
+        page.wait_until("P reaches nobody", async |page| {
+            page.log_says("from P to C is lost").await
         })
         .await;
     });
