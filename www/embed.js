@@ -47,7 +47,9 @@
     const stage = width <= 440 ? width * 1.04 : Math.min(Math.max(300, width * 0.5), 420);
     if (controls === 'none') return Math.ceil(stage + 2);
     const story = (width <= 440 ? 164 : width <= 640 ? 118 : 92) + (asks && controls !== 'full' ? 54 : 0);
-    return Math.ceil(stage + story + 63 + (controls !== 'full' ? 0 : width <= 560 ? 130 : 330));
+    const legend = width <= 520 ? 34 : 22;
+    const tools = controls !== 'full' ? 0 : Math.max(0, 420 - stage) + (width <= 560 ? 184 : 384);
+    return Math.ceil(stage + legend + story + 63 + tools);
   }
 
   /** Whether what is behind an element is dark. */

@@ -142,7 +142,13 @@ fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
             )
         }
     };
-    let (own, (width, height)) = (on_screen(card), window_size());
+    let (width, height) = window_size();
+    // The toolbar stays within reach.
+    let ceiling = find::<Element>(".toolbar")
+        .map_or(0.0, |bar| bar.get_bounding_client_rect().bottom())
+        + GAP;
+    set_lengths(card, &[("max-height", height - ceiling - GAP)]);
+    let own = on_screen(card);
     let (wide, high) = (2.0 * own.w, 2.0 * own.h);
     let (right, left) = (at.x + w + GAP, at.x - w - GAP - wide);
     let (below, above) = (at.y + h + GAP, at.y - h - GAP - high);
@@ -151,14 +157,18 @@ fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
     let (x, y) = match () {
         () if right + wide < width => (right, at.y - 40.0),
         () if left > 0.0 => (left, at.y - 40.0),
-        () if below + high < floor || above < 0.0 => (at.x - own.w, below),
+        () if below + high < floor || above < ceiling => (at.x - own.w, below),
         () => (at.x - own.w, above),
     };
     let lengths = [
         ("left", within(x, GAP, width - wide - GAP)),
         (
             "top",
-            within(y, GAP, if y == below { height - GAP } else { floor } - high),
+            within(
+                y,
+                ceiling,
+                if y == below { height - GAP } else { floor } - high,
+            ),
         ),
     ];
     set_lengths(card, &lengths);

@@ -249,7 +249,7 @@ impl Page {
             let opened = count - wrong.len();
             self.notify(
                 format!(
-                    "{opened} of {count} files are opened. Run {runs} is shown; the others are under Run, below the stage."
+                    "{opened} of {count} files are opened. Run {runs} is shown; the others are under Run in the diagram."
                 ),
                 false,
             );

@@ -9,7 +9,7 @@ use crate::view::address::Controls;
 use super::notices::NOTICES;
 use super::{
     Action, ClusterAction, GoalAction, Mode, Notice, NoticeAction, Offer, Page, StoryAction, Thing,
-    Tool, ViewAction,
+    TimeAction, Tool, ViewAction,
 };
 
 impl Page {
@@ -75,6 +75,7 @@ impl Page {
             action,
             Action::View(_)
                 | Action::Notice(_)
+                | Action::Time(TimeAction::SetSpeed(_))
                 | Action::Cluster(ClusterAction::Do(_) | ClusterAction::ProposeDraft(_))
         );
     }

@@ -3,7 +3,9 @@
 use super::area::Area;
 
 /// A label appears only with this much clearance, so that it does not flicker at the edge of an obstacle.
-const CLEARANCE: f64 = 6.0;
+const CLEARANCE: f64 = 8.0;
+/// It stays while it has this much, which keeps two outlines apart.
+const KEPT: f64 = 4.0;
 
 /// The label of a message where that message is now.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -20,7 +22,7 @@ pub struct Label {
 /// Labels that are already shown have priority.
 pub fn choose(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
     let mut chosen: Vec<(usize, Label)> = Vec::new();
-    for (was_shown, clearance) in [(true, 0.0), (false, CLEARANCE)] {
+    for (was_shown, clearance) in [(true, KEPT), (false, CLEARANCE)] {
         for (index, label) in labels.iter().enumerate() {
             let area = label.area.grown(clearance);
             let is_clear = |other: &Area| area.covers(other) == 0.0;

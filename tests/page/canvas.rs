@@ -212,6 +212,7 @@ fn playback_waits_while_a_card_is_open() {
     user.act(Action::Time(TimeAction::Play));
     user.act(select.clone());
     assert_eq!(user.page.mode, Mode::Paused);
+    user.act(Action::Time(TimeAction::SetSpeed(0.5)));
     user.crash("A");
     assert_eq!((user.page.mode, user.page.selected), (Mode::Playing, None));
     user.act(select);

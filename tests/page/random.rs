@@ -107,10 +107,10 @@ fn start(case: usize, dice: &mut Dice) -> User {
 
 /// Whether Undo covers this action. It does not cover navigation.
 fn is_edit(action: &Action) -> bool {
-    match action {
-        Action::Cluster(_) | Action::Hand(HandAction::Take | HandAction::GiveBack) => true,
-        _ => false,
-    }
+    matches!(
+        action,
+        Action::Cluster(_) | Action::Hand(HandAction::Take | HandAction::GiveBack)
+    )
 }
 
 /// The cluster's configuration, state, past and script, as text.

@@ -93,6 +93,14 @@ impl Page {
     /// Click at a point with the secondary button.
     pub async fn right_click(&self, at: Point) {
         self.did(format!("right-clicks at {at:?}"));
+        // After a real one, WebKit's driver delivers no more pointer clicks, even to later tests.
+        if self.browser() == "webkit" {
+            let script = "const [clientX, clientY] = arguments;
+                const event = new MouseEvent('contextmenu', { bubbles: true, cancelable: true, button: 2, clientX, clientY });
+                document.elementFromPoint(clientX, clientY).dispatchEvent(event);
+                return null";
+            return self.ask_with(script, vec![at.x.into(), at.y.into()]).await;
+        }
         let [down, up] =
             ["pointerDown", "pointerUp"].map(|kind| json!({ "type": kind, "button": 2 }));
         self.point(Pointer::Mouse, vec![go(at, 0), down, up]).await;

@@ -106,12 +106,11 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
     write("Value for P", "cats").await;
     let acceptors = [page.place_of("B").await, page.place_of("C").await];
     // The pointer of a test is slower than a hand, and cannot follow a message.
-    page.ask::<()>(
-        "document.activeElement.blur();
-        for (let i = 0; i < 3; i++) setTimeout(() => document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '<' })), 100 * i);
-        return null",
-    )
-    .await;
+    page.ask::<()>("document.activeElement.blur(); return null")
+        .await;
+    for _ in 0..3 {
+        page.strike("<").await;
+    }
     press("Play").await;
     until(
         page,
