@@ -43,6 +43,7 @@ impl Page {
     /// Another run is shown, and rests where it was left.
     pub(super) fn on_run_switched(&mut self) {
         self.selected = None;
+        self.drop_proposed_drafts();
         {
             let session = self.session.borrow();
             let run = session.run();

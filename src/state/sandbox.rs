@@ -1,5 +1,7 @@
 //! The sandbox: its starting clusters, and values that are typed but not proposed yet.
 
+use std::sync::Arc;
+
 use crate::base::ProcessId;
 use crate::protocol::ProtocolName;
 use crate::protocol::multi::Request;
@@ -78,24 +80,35 @@ impl Page {
         }
     }
 
+    /// Returns the script's proposals and the user's, the latest last.
+    fn proposals(&self) -> Vec<(ProcessId, Arc<str>)> {
+        let session = self.session.borrow();
+        let run = session.run();
+        let planned = run.scenario().script.iter().map(|(_, command)| command);
+        let all = planned.chain(run.commands().map(|(_, command)| command));
+        let proposal = |command: &Command| match command {
+            Command::Propose { process, value } => Some((*process, value.clone())),
+            _ => None,
+        };
+        all.filter_map(proposal).collect()
+    }
+
     /// Puts each proposer's latest value back into its field, for a new run of the `next` scenario.
     pub(super) fn draft_proposals(&mut self, next: &Scenario) {
-        let (scenario, session) = (self.scenario(), self.session.clone());
-        let session = session.borrow();
-        let planned = scenario.script.iter().map(|(_, command)| command);
-        let all: Vec<&Command> = planned
-            .chain(session.run().commands().map(|(_, command)| command))
-            .collect();
-        for command in all.into_iter().rev() {
-            if let Command::Propose { process, value } = command
-                && !self.is_log()
-                && self.draft(*process).is_empty()
-                && next
-                    .setup
-                    .id_of(&scenario.setup.spec(*process).name)
-                    .is_some()
-            {
-                self.set_draft(*process, value.to_string());
+        let scenario = self.scenario();
+        for (id, value) in self.proposals().into_iter().rev() {
+            let stays = next.setup.id_of(&scenario.setup.spec(id).name).is_some();
+            if stays && !self.is_log() && self.draft(id).is_empty() {
+                self.set_draft(id, value.to_string());
+            }
+        }
+    }
+
+    /// Empties the fields whose values the shown run proposes anyway, so that Play does not propose them twice.
+    pub(super) fn drop_proposed_drafts(&mut self) {
+        for (id, value) in self.proposals() {
+            if self.draft(id) == &*value {
+                self.set_draft(id, String::new());
             }
         }
     }

@@ -93,6 +93,8 @@ fn enter_starts_all_typed_values_and_a_larger_cluster_keeps_them() {
             ["cats", "dogs"]
         );
         assert!(!user.is_told("script"));
+        user.undo();
+        assert_eq!(user.page.prepared(), []);
     }
 }
 
