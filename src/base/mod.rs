@@ -9,6 +9,7 @@ mod phrase;
 mod process_set;
 mod quorum;
 mod roles;
+mod sort;
 mod text;
 
 pub use amnesia::Amnesia;
@@ -20,5 +21,6 @@ pub use phrase::{Phrase, Token, Vocabulary};
 pub use process_set::ProcessSet;
 pub use quorum::{Quorum, QuorumError, Quorums};
 pub use roles::Roles;
+pub(crate) use sort::sort_by_numbers;
 pub(crate) use text::{is_blank, is_showable};
 pub use text::{shorten, shorten_name, visible};

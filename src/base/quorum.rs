@@ -70,7 +70,9 @@ impl Quorum {
         }
         let mut all: Vec<ProcessId> = members.iter().collect();
         if let Quorum::Weight { weights, .. } = self {
-            all.sort_by_key(|id| std::cmp::Reverse(weight(weights, *id)));
+            super::sort_by_numbers(&mut all, |id| {
+                (u64::MAX - u64::from(weight(weights, *id)), 0)
+            });
         }
         let mut some = ProcessSet::new();
         for id in all {

@@ -190,7 +190,7 @@ impl<'s> Watch<'s> {
             }
         }
         // The steps decide first, since many of them may happen at one time.
-        story.beats.sort_by_key(|beat| (beat.steps, beat.time));
+        crate::base::sort_by_numbers(&mut story.beats, |beat| (beat.steps, beat.time.0));
         story
     }
 

@@ -1,6 +1,5 @@
 //! What an event can have known of.
 
-use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use crate::base::ProcessId;
@@ -18,7 +17,7 @@ pub fn past(strokes: &[Stroke], process: ProcessId, event: usize) -> Vec<&Stroke
         .filter(|its| its.fate == Fate::Arrived)
         .collect();
     // The latest first: what a sender had got by then came earlier.
-    arrived.sort_by_key(|stroke| Reverse(stroke.event));
+    crate::base::sort_by_numbers(&mut arrived, |stroke| (u64::MAX - stroke.event as u64, 0));
     arrived.retain(|stroke| {
         let counts = until
             .get(&stroke.to)
