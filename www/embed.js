@@ -48,7 +48,7 @@
     if (controls === 'none') return Math.ceil(stage + 2);
     const story = (width <= 440 ? 164 : width <= 640 ? 118 : 92) + (asks && controls !== 'full' ? 54 : 0);
     const legend = width <= 520 ? 34 : 22;
-    const tools = controls !== 'full' ? 0 : Math.max(0, 420 - stage) + (width <= 560 ? 184 : 384);
+    const tools = controls !== 'full' ? 0 : Math.max(0, 420 - stage) + 184;
     return Math.ceil(stage + legend + story + 63 + tools);
   }
 

@@ -61,12 +61,21 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
                 _ => look.names.list(&tally.voted_by),
             });
             let value = look.names.value(vote.value);
+            // The cards show the latest votes, which may be from a later ballot.
+            let votes = cluster.votes_cast().iter().map(|tally| tally.vote);
+            let later =
+                votes.filter(|other| other.value == vote.value && other.ballot > vote.ballot);
+            let again = later
+                .map(|vote| vote.ballot)
+                .max()
+                .map(|ballot| look.names.ballot(ballot));
             html! {
                 <p class="chosen">
                     <span class="mark" aria-hidden="true">{ "◆" }</span>
                     <strong>{ look.phrase(&Phrase(vec![value, " is chosen".into()])) }</strong>
                     { ": " }{ look.phrase(&who) }
                     { look.phrase(&Phrase(voted(&look, vote.ballot))) }
+                    { again.map(|ballot| look.phrase(&Phrase(vec!["; ".into(), ballot, " carries the same value".into()]))) }
                     { ". " }{ knowledge(cluster, &look, vote.value) }
                 </p>
             }

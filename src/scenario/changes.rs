@@ -166,7 +166,7 @@ impl Scenario {
         } else if roles.proposer && !roles.acceptor {
             ["P", "Q", "R", "S"].as_slice()
         } else if roles.acceptor {
-            ["A", "B", "C", "D", "E", "F", "G", "H"].as_slice()
+            ["A", "B", "C", "D", "E", "F", "G", "H", "I", "J", "K"].as_slice()
         } else {
             ["L", "M", "N"].as_slice()
         };

@@ -145,6 +145,7 @@ impl Page {
         }
         // What was wrong with something else is settled.
         self.notices.clear();
+        self.picked.clear();
         self.redo_stack.clear();
         self.past_end = false;
         self.sync_clock();

@@ -43,6 +43,7 @@ impl Page {
     /// Another run is shown, and rests where it was left.
     pub(super) fn on_run_switched(&mut self) {
         self.selected = None;
+        self.picked.clear();
         self.drop_proposed_drafts();
         {
             let session = self.session.borrow();
@@ -133,6 +134,16 @@ impl Page {
     /// Makes things as they were; returns how they are now.
     fn restore(&mut self, UndoStep { what, target, .. }: UndoStep) -> Option<UndoStep> {
         let current = self.session.borrow().run().id();
+        // Redoing a change of the cluster carries the values over, as the change itself did.
+        let other = self
+            .session
+            .borrow()
+            .get(target.run())
+            .filter(|run| run.is_fresh())
+            .map(|run| run.scenario().clone());
+        if let (Some(next), Target::Run(_)) = (other, &target) {
+            self.draft_proposals(&next);
+        }
         if !self.session.borrow_mut().show(target.run()) {
             return None;
         }

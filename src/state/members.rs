@@ -79,23 +79,27 @@ impl Page {
             let free = free_place(frame, roles, &places);
             (is_tidy(scenario) && place.is_none(), free)
         };
+        let before = self.process_ids().len();
         self.add_at(roles, place.unwrap_or(free));
         // Where everybody is in their place, they make room.
         if is_tidy {
             self.session.borrow_mut().run_mut().tidy();
         }
         // A new client needs a command next, and the table has no field for it.
-        if roles.client {
-            let last = self
-                .session
-                .borrow()
-                .run()
-                .cluster()
-                .processes()
-                .last()
-                .map(|(id, _)| id);
-            self.selected = last.map(Thing::Process);
+        let ids = self.process_ids();
+        if roles.client && ids.len() > before {
+            self.selected = ids.last().copied().map(Thing::Process);
         }
+    }
+
+    fn process_ids(&self) -> Vec<ProcessId> {
+        let session = self.session.borrow();
+        session
+            .run()
+            .cluster()
+            .processes()
+            .map(|(id, _)| id)
+            .collect()
     }
 
     fn add_at(&mut self, roles: Roles, place: Place) {
@@ -199,7 +203,7 @@ impl Page {
             said + "."
         };
         // The replay has proposed the values that were carried over.
-        self.drafts.clear();
+        self.drop_proposed_drafts();
         self.pause();
         self.notify(said, false);
     }

@@ -1,9 +1,10 @@
 //! The sandbox has no dead ends, and loses nothing that the user did.
 
+use paxos_playground::base::Value;
 use paxos_playground::scenario::Place;
-use paxos_playground::simulation::{Command, Millis, Roles};
+use paxos_playground::simulation::{Command, Millis, Names, Roles};
 use paxos_playground::state::{
-    Action, ClusterAction, CompareAction, Mode, OpenAction, Thing, TimeAction, ViewAction,
+    Action, ClusterAction, CompareAction, Mode, OpenAction, Thing, TimeAction, Tool, ViewAction,
 };
 use paxos_playground::view::arrange::arranged;
 use paxos_playground::view::narration::narrate;
@@ -95,7 +96,35 @@ fn enter_starts_all_typed_values_and_a_larger_cluster_keeps_them() {
         assert!(!user.is_told("script"));
         user.undo();
         assert_eq!(user.page.prepared(), []);
+        user.redo();
+        assert_eq!(user.page.draft(user.id("Q")), "dogs");
     }
+}
+
+#[test]
+fn removing_a_process_clears_the_side_picked_for_a_partition() {
+    let mut user = prepared();
+    user.act(Action::View(ViewAction::SetTool(Tool::Partition)));
+    let side = Thing::Process(user.id("C"));
+    user.act(Action::View(ViewAction::Select(Some(side))));
+    assert_eq!(user.page.picked, [user.id("C")]);
+    user.edit(ClusterAction::Remove(user.id("A")));
+    assert_eq!(user.page.picked, []);
+}
+
+#[test]
+fn values_that_begin_alike_are_told_apart_on_small_cards() {
+    let mut user = prepared();
+    for (name, value) in [("P", "deploy build 41"), ("Q", "deploy build 42")] {
+        user.act(Action::View(ViewAction::Draft(user.id(name), value.into())));
+    }
+    user.edit(ClusterAction::ProposeDraft(user.id("P")));
+    let run = user.run();
+    let names = Names::new(&run.scenario().setup, run.cluster()).shortened(6);
+    assert_eq!(
+        [0, 1].map(|id| names.value_text(Value(id))),
+        ["dep…41", "dep…42"]
+    );
 }
 
 #[test]

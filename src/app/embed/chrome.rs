@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::app::asking::{answers, asked_note};
+use crate::app::buttons::press;
 use crate::app::controls::controls;
 use crate::app::legend::legend;
 use crate::app::note_texts::note_texts;
@@ -10,7 +11,7 @@ use crate::app::notices::notices;
 use crate::app::painter::Painter;
 use crate::app::partition::partition_bar;
 use crate::app::spoken_messages::spoken_messages;
-use crate::app::state::{Dispatch, Page};
+use crate::app::state::{Action, Dispatch, Page, ViewAction};
 use crate::app::status::status;
 use crate::app::story::story;
 use crate::app::tools::build_tools;
@@ -42,6 +43,11 @@ pub fn embedded(
         };
     }
     let full = kind == Controls::Full;
+    let toggle_diagram = press(
+        dispatch,
+        Action::View(ViewAction::ShowDiagram(!page.diagram)),
+        None,
+    );
     let hidden = kind == Controls::None;
     let title = page.session.borrow().run().scenario().title.clone();
     html! {
@@ -59,8 +65,11 @@ pub fn embedded(
             </div>
             if full {
                 { controls(page, dispatch, painter) }
-                { timeline.clone() }
-                { open(Some(page)) }
+                if page.diagram { { timeline.clone() } }
+                <div class="onward">
+                    <button type="button" aria-expanded={page.diagram.to_string()} onclick={toggle_diagram}>{ "Diagram" }</button>
+                    { open(Some(page)) }
+                </div>
             } else if !hidden {
                 { bar(page, dispatch, is_told(page)) }
             }

@@ -46,10 +46,17 @@ impl Vocabulary for Names<'_> {
     fn value_text(&self, value: Value) -> String {
         // An event may be told before its cluster has seen it, and the value in it.
         let text = self.values.get(value.0 as usize);
-        text.map_or_else(
-            || format!("value {}", value.0),
-            |text| shorten(text, self.shown),
-        )
+        let Some(text) = text else {
+            return format!("value {}", value.0);
+        };
+        let short = shorten(text, self.shown);
+        let is_alike = |other: &Arc<str>| other != text && shorten(other, self.shown) == short;
+        // Values that begin alike show their ends. A log has too many to compare.
+        match short.ends_with('…') && self.values.len() <= 16 && self.values.iter().any(is_alike)
+        {
+            true => shorten_name(text, self.shown),
+            false => short,
+        }
     }
 }
 
