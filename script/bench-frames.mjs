@@ -68,7 +68,9 @@ const watch = compares => `
     const counts = [];
     for (let i = 0; i < 8; i += 1) {
       await pause(1000);
-      counts.push(document.querySelectorAll('[data-flight]').length);
+      // A moving crowd's markers are subpaths, not nodes.
+      const markers = [...document.querySelectorAll('.swarm path[d]')].map(path => path.getAttribute('d').split('M').length - 1);
+      counts.push(markers.reduce((sum, count) => sum + count, document.querySelectorAll('[data-flight]').length));
     }
     const frames = took.length / 8;
     took.sort((a, b) => a - b);

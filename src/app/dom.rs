@@ -42,7 +42,12 @@ pub fn window_size() -> (f64, f64) {
 
 /// Whether the reader asked for little movement.
 pub fn prefers_reduced_motion() -> bool {
-    matches("(prefers-reduced-motion: reduce)")
+    thread_local! {
+        // Every rendering asks several times, and parsing the query costs more than reading its result.
+        static QUERY: Option<web_sys::MediaQueryList> =
+            web_sys::window().and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok()?);
+    }
+    QUERY.with(|query| query.as_ref().is_some_and(web_sys::MediaQueryList::matches))
 }
 
 /// Sets lengths in an element's style, in pixels. The content policy allows no `style` in the markup.
@@ -58,12 +63,6 @@ pub fn set_lengths(node: &HtmlElement, lengths: &[(&str, f64)]) {
 pub fn closest(event: &Event, selector: &str) -> Option<web_sys::Element> {
     let target = event.target()?.dyn_into::<web_sys::Element>().ok()?;
     target.closest(selector).ok()?
-}
-
-fn matches(query: &str) -> bool {
-    let query = web_sys::window().map(|own| own.match_media(query));
-    let query = query.and_then(|query| query.ok().flatten());
-    query.is_some_and(|query| query.matches())
 }
 
 /// Whether anything in the page has the focus.

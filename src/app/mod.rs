@@ -74,6 +74,7 @@ mod status;
 mod steady;
 mod storage;
 mod story;
+mod swarm;
 mod tab_session;
 mod tabs;
 mod theme;

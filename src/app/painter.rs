@@ -12,6 +12,7 @@ use crate::simulation::{Envelope, MessageId, Millis, Network, Phrase};
 
 use super::dom::{prefers_reduced_motion, root};
 use super::keyed::{Child, Keyed, Templates};
+use super::swarm::Swarm;
 use crate::view::area::Area;
 use crate::view::flights;
 use crate::view::geometry::{Point, Way, length, px, within};
@@ -57,6 +58,11 @@ pub struct Signature {
 }
 
 impl Flight {
+    /// Whether nothing but its kind, color and direction is shown.
+    pub fn is_plain_marker(&self) -> bool {
+        !(self.has_label || self.held || self.selected || self.dim || self.flies.envelope.held)
+    }
+
     /// What its node shows: as long as this stays, the node does.
     pub fn signature(&self) -> Signature {
         let Envelope { message, copy, .. } = &self.flies.envelope;
@@ -72,8 +78,6 @@ impl Flight {
     }
 }
 
-/// Of more messages than this, half move with each frame.
-const MANY: usize = 300;
 /// How long messages glide to where they rest, in milliseconds: as `style.css` says.
 const GLIDE: u32 = 260;
 
@@ -118,8 +122,10 @@ pub struct Painter {
     pub templates: Templates<Signature>,
     /// Says how time is counted.
     pub network: Cell<Network>,
-    /// Whose turn it is to move, where there are very many.
-    turn: Cell<bool>,
+    /// The group that holds the paths of `swarm`.
+    pub swarm_layer: NodeRef,
+    /// The messages that have no node while a crowd moves.
+    pub swarm: RefCell<Swarm>,
     /// What is in the layer, in its order.
     pub flights: RefCell<Vec<Flight>>,
     /// While one thing is to happen: when it does. Only what arrives then flies.
@@ -146,6 +152,7 @@ impl Painter {
                 rest(child, flies, instant);
             }
         });
+        self.swarm.borrow_mut().draw(instant);
         self.caught.set(0.0);
         self.label(&flights, true);
     }
@@ -217,18 +224,14 @@ impl Painter {
         nearest.1
     }
 
-    /// Draws it while time passes: of very many messages every second one moves, by turns.
+    /// Draws it while time passes.
     pub fn animate(&self, instant: f64) {
         self.tell(instant, false);
-        let turn = !self.turn.get();
-        self.turn.set(turn);
+        self.swarm.borrow_mut().draw(instant);
         let flights = self.flights.borrow();
-        let many = flights.len() > MANY;
         let until = self.until.get().unwrap_or(f64::INFINITY);
         self.nodes.each(|index, child| {
-            // A new one has no place yet, and cannot wait for its turn.
-            let waits = many && (index % 2 == 0) != turn && child.last.get().is_some();
-            let Some(Flight { flies, dim, .. }) = flights.get(index).filter(|_| !waits) else {
+            let Some(Flight { flies, dim, .. }) = flights.get(index) else {
                 return;
             };
             // While time passes no note is read that could speak of others, but runs can differ.

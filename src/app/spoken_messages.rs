@@ -6,6 +6,8 @@ use gloo_timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::view::flights::CROWD;
+
 use super::message_entries::Entries;
 use super::message_list::sync;
 use super::state::{Mode, Page, Playback};
@@ -45,14 +47,15 @@ fn SpokenMessages(props: &SpokenMessagesProps) -> Html {
             if !playing {
                 return write();
             }
-            // While it plays the frame comes first.
+            // While it plays the frame comes first, and a long list changes faster than anyone can listen.
+            let delay = if count > CROWD { 500 } else { 0 };
             if !pending.replace(true) {
                 let pending = pending.clone();
                 let write = move || {
                     pending.set(false);
                     write();
                 };
-                later.replace(Some(Timeout::new(0, write)));
+                later.replace(Some(Timeout::new(delay, write)));
             }
         });
     }

@@ -1,16 +1,17 @@
-//! Markup that is gone through again only when it differs from what is shown.
+//! Markup that is reconciled only when it is replaced.
 
 use yew::prelude::*;
+
+use super::identity::ByAddress;
 
 #[derive(Properties, PartialEq)]
 pub struct UnchangedProps {
     /// What is shown.
-    pub shown: Html,
+    pub shown: ByAddress<Html>,
 }
 
-/// Where much is shown and little changes: the markup is made and compared each time, which is less
-/// work than to bring the nodes in line.
+/// Shows markup that its owner keeps between renderings. Yew skips it as long as it has the same address.
 #[component]
 pub fn Unchanged(props: &UnchangedProps) -> Html {
-    props.shown.clone()
+    Html::clone(&props.shown.0)
 }

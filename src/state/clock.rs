@@ -1,11 +1,16 @@
 //! How real time advances virtual time. The browser, or a test, supplies the ticks.
 
+use crate::view::flights::CROWD;
+
 use super::{Action, Beside, Mode, Page, StoryAction, TimeAction};
 
 /// How long a single step is animated, in real milliseconds.
 const STEP_TIME: f64 = 320.0;
 /// The time between events when nothing is animated, at speed 1, in real milliseconds.
 const STILL_TIME: f64 = 900.0;
+/// In a crowd of messages, the events of this many real milliseconds are shown together. One rendering per event would
+/// mean one in nearly every frame.
+const BATCH: f64 = 150.0;
 
 const DUE: Action = Action::Time(TimeAction::Due);
 const FINISH_STEP: Action = Action::Time(TimeAction::FinishStep);
@@ -100,7 +105,13 @@ impl Page {
             (_, Some(due)) => {
                 let instant = shown + passed * self.pace.get() * self.speed;
                 self.instant.set(instant);
-                (instant >= due.min(note)).then_some(DUE)
+                let is_crowded = run.cluster().count_under_way() > CROWD;
+                let batch = if is_crowded {
+                    BATCH * self.pace.get() * self.speed
+                } else {
+                    0.0
+                };
+                (instant >= (due + batch).min(note)).then_some(DUE)
             }
         }
     }

@@ -20,6 +20,7 @@ pub mod hues;
 pub mod lecture;
 pub mod letters;
 pub mod log_table;
+pub mod marker;
 pub mod narration;
 pub mod note_place;
 pub mod outlines;

@@ -293,7 +293,16 @@ impl Stage {
     /// What is under the pointer. A message lies on its link, and wins over it.
     fn thing(&self, event: &MouseEvent) -> Option<Thing> {
         let flight = self.flight(event).and_then(|flight| message(&flight));
-        flight.or_else(|| link(&closest(event, "[data-link]")?))
+        let marker = || {
+            closest(event, ".swarm")?;
+            let swarm = self.painter.swarm.borrow();
+            swarm
+                .nearest(on_stage(&self.svg, event))
+                .map(Thing::Message)
+        };
+        flight
+            .or_else(marker)
+            .or_else(|| link(&closest(event, "[data-link]")?))
     }
 
     /// The other button opens the card of what it is pressed on.

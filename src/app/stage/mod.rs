@@ -2,6 +2,7 @@
 
 mod card;
 mod drag;
+mod drawings;
 pub(super) mod flights;
 mod floor;
 mod ghosts;
@@ -46,6 +47,7 @@ use crate::view::wall::Split;
 
 use drag::{Dragging, use_drag};
 pub use drag::{Standing, on_stage};
+use drawings::Drawings;
 use ground::use_ground;
 use process::Figure;
 
@@ -123,6 +125,7 @@ pub fn Stage(props: &StageProps) -> Html {
         },
     );
 
+    let drawings = use_mut_ref(Drawings::default);
     let gestures = drag.gestures(&standing);
     let held = gestures.clone();
     let class = looks(page, run, frame, &floor);
@@ -141,12 +144,14 @@ pub fn Stage(props: &StageProps) -> Html {
                 onpointerdown={gestures.down} onpointermove={gestures.shift}
                 onpointerup={gestures.up} onpointercancel={gestures.cancel}
                 onclick={gestures.click} onkeydown={keys(dispatch, frame, standing)}>
-                { processes(page, run, cluster, frame, &floor, &look) }
+                { processes(page, run, cluster, frame, &floor, &look, &mut drawings.borrow_mut()) }
             </g>
             <g class="tags" aria-hidden="true">{ floor::tags(&floor, &look) }</g>
             <g class="threads" aria-hidden="true">{ scene.lines }</g>
             <g class="timers" aria-hidden="true" ref={painter.0.timers.clone()}>{ overlays::draw_timers(&timers) }</g>
-            // Renderings leave this group empty and alone: the painter keeps the nodes in it.
+            // Renderings leave these groups empty and alone: the painter keeps the nodes in them.
+            <g class={classes!("swarm", many)} aria-hidden="true" ref={painter.0.swarm_layer.clone()}
+                onpointermove={flights::point(&painter.0, true)} onpointerout={flights::point(&painter.0, false)}></g>
             <g class={classes!("flights", many)} aria-hidden={(!is_offered).to_string()} ref={painter.0.layer.clone()}
                 onpointermove={flights::point(&painter.0, true)} onpointerout={flights::point(&painter.0, false)} onkeydown={flights::keys(dispatch)}></g>
             // So does what arrives by hand.
@@ -266,12 +271,23 @@ fn use_painting(
     let still = page.mode.is_still() || prefers_reduced_motion();
     let until = (page.mode == Mode::Stepping).then(|| run.next_due());
     let until = until.flatten().map(|due| due.0 as f64);
+    let swarms = !still && page.mode != Mode::Stepping;
     let arrived = arrived_by_hand(run);
     painter.network.set(run.cluster().network());
     use_effect(move || {
         leaving::fly(&painter, &arrived);
-        flights::draw(&painter, &flights);
-        *painter.flights.borrow_mut() = flights;
+        let (mut nodes, mut markers) = (Vec::new(), Vec::new());
+        for flight in flights {
+            match swarms && flight.is_plain_marker() {
+                true => markers.push((flight.flies, flight.hue)),
+                false => nodes.push(flight),
+            }
+        }
+        if let Some(layer) = painter.swarm_layer.cast() {
+            painter.swarm.borrow_mut().set(&layer, markers);
+        }
+        flights::draw(&painter, &nodes);
+        *painter.flights.borrow_mut() = nodes;
         painter.around.replace(around);
         painter.until.set(until);
         match still {
@@ -302,7 +318,9 @@ fn processes(
     frame: Frame,
     floor: &Floor,
     look: &Look,
+    drawings: &mut Drawings,
 ) -> Html {
+    drawings.keep_for(run, frame);
     let setup = &run.scenario().setup;
     let seen_as = page.seen_as(run);
     let choosers = choosers(&floor.partial_quorums);
@@ -337,7 +355,7 @@ fn processes(
             room,
             reach,
         };
-        Some(figure.draw(look))
+        Some(drawings.draw(&figure, look))
     };
     setup.ids().filter_map(draw).collect()
 }

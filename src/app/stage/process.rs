@@ -5,7 +5,6 @@ use std::sync::Arc;
 use yew::prelude::*;
 
 use crate::app::look::Look;
-use crate::app::unchanged::Unchanged;
 use crate::base::{ProcessId, Quorums};
 use crate::protocol::single::Phase;
 use crate::simulation::{Phrase, Process, ProcessSpec, Token, shorten_name};
@@ -88,7 +87,7 @@ impl Figure<'_> {
             self.drawer(look, *cards)
                 .words(face, self.point, conditions)
         });
-        let shown = html! {
+        html! {
             <>
             <g
                 {class}
@@ -112,9 +111,7 @@ impl Figure<'_> {
             </g>
             { for words }
             </>
-        };
-        // With most events most processes look as before, and their nodes are left alone.
-        html! { <Unchanged key={self.id.0} {shown} /> }
+        }
     }
 
     fn drawer<'a, 'b>(&self, look: &'a Look<'b>, cards: Cards) -> Drawer<'a, 'b> {

@@ -1,7 +1,10 @@
 //! What is beside the lanes of the diagram, and which messages can be picked out.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
+use crate::app::identity::ByAddress;
 use crate::base::ProcessId;
 use crate::protocol::ProtocolName;
 use crate::simulation::{Setup, shorten_name};
@@ -34,7 +37,7 @@ pub(super) fn filter(chosen: &str, setup: &Setup) -> Filter {
 /// What of the diagram does not change with the time.
 pub(super) struct Margin {
     pub(super) lines: AttrValue,
-    pub(super) names: Html,
+    pub(super) names: ByAddress<Html>,
     pub(super) options: Vec<(AttrValue, AttrValue)>,
 }
 
@@ -64,7 +67,7 @@ impl Margin {
         };
         Self {
             lines: setup.ids().map(line).collect::<String>().into(),
-            names: setup.ids().map(lane).collect(),
+            names: ByAddress(Rc::new(setup.ids().map(lane).collect())),
             options: all.chain(slots).chain(ballots).chain(messages).collect(),
         }
     }

@@ -86,3 +86,35 @@ fn of_half_a_million_links_those_are_drawn_that_matter() {
         .await;
     });
 }
+
+#[test]
+fn a_moving_crowd_has_few_nodes_and_each_marker_can_be_clicked() {
+    story(async |page| {
+        page.open("").await;
+        let propose = json!({"at": 0, "do": "propose", "process": "p0", "value": "x"});
+        let mut scenario = crowd(80, vec![propose]);
+        scenario["network"] = json!({"delay": [5000, 5000]});
+        scenario["until"] = json!(100_000);
+        keep(&page, &session(&scenario, 1, 0)).await;
+        page.open("").await;
+        page.press("Play").await;
+        let markers = "return [...document.querySelectorAll('.swarm path[d]')]
+            .flatMap(path => path.getAttribute('d').match(/M/g) ?? []).length";
+        let nodes = "return document.querySelectorAll('[data-flight]').length";
+        page.wait_until("the broadcast is under way", async |page| {
+            page.ask::<usize>(markers).await > 70
+        })
+        .await;
+        assert!(page.ask::<usize>(nodes).await < 10);
+        // One script aims and clicks, so the marker cannot move in between.
+        let click = "const path = document.querySelector('.swarm path[d^=M]');
+            const [, x, y] = /M(-?\\d+) (-?\\d+)/.exec(path.getAttribute('d')).map(Number);
+            const stage = path.ownerSVGElement.getBoundingClientRect();
+            path.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX: stage.x + x, clientY: stage.y + y }));
+            return null";
+        page.ask::<()>(click).await;
+        page.button("Drop").await;
+        assert_eq!(page.ask::<usize>(markers).await, 0);
+        assert!(page.ask::<usize>(nodes).await > 70);
+    });
+}
