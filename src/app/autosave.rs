@@ -31,6 +31,7 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, on: bool) {
     let save: Rc<dyn Fn()> = {
         let (latest, waiting) = (latest.clone(), waiting.clone());
         Rc::new(move || {
+            tab_session::save_drafts(&latest.borrow());
             if !on && !has_failed() {
                 return tab_session::save(&latest.borrow());
             }

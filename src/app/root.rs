@@ -146,6 +146,7 @@ fn open(wanted: &Wanted) -> Page {
     };
     let mut page = Page::open(wanted, saved, prefers_reduced_motion);
     restore_panels(&mut page);
+    tab_session::restore_drafts(&mut page);
     // The script in `index.html` has decided that, before the core was there.
     if is_open() {
         page.screen = Screen::Front;

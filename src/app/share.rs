@@ -140,6 +140,7 @@ pub fn Share(props: &ShareProps) -> Html {
         });
     }
     let compares = props.page.beside().is_some();
+    let has_drafts = !props.page.prepared().is_empty();
     let moment = match &*shared {
         Shared::Address(address) => {
             let length = address.len();
@@ -156,6 +157,9 @@ pub fn Share(props: &ShareProps) -> Html {
                         true => "Anyone who opens this address sees these two runs side by side.",
                         false => "Anyone who opens this address sees this run at this moment, with all its branches, and can continue from there.",
                     } }</p>
+                    if has_drafts {
+                        <p>{ "Values that are typed but not yet proposed are not in the link. Press Play first to include them." }</p>
+                    }
                     <p class="address">
                         <input ref={field} type="text" readonly=true aria-label="Address" value={address.clone()} />
                         <button type="button" onclick={again.reform(|_: MouseEvent| ())}>{ "Copy" }</button>

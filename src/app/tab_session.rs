@@ -8,6 +8,7 @@ use super::dom::{get, is_framed, number};
 use super::state::Page;
 
 const KEY: &str = "paxos-tab-session";
+const DRAFTS: &str = "paxos-tab-drafts";
 /// The value of `performance.navigation.type` after a reload.
 const RELOAD: f64 = 1.0;
 
@@ -36,7 +37,38 @@ pub fn take() -> Option<Session> {
     let storage = storage()?;
     let saved = storage.get_item(KEY).ok()??;
     storage.remove_item(KEY).ok()?;
-    let navigation = get(&web_sys::window()?.performance()?.into(), "navigation");
-    number(&navigation, "type").filter(|&kind| kind == RELOAD)?;
+    reloaded()?;
     Session::restore(&saved).ok()
+}
+
+fn reloaded() -> Option<f64> {
+    let navigation = get(&web_sys::window()?.performance()?.into(), "navigation");
+    number(&navigation, "type").filter(|&kind| kind == RELOAD)
+}
+
+/// Saves the values that are typed but not proposed, one line per process.
+pub fn save_drafts(page: &Page) {
+    let lines: String = page
+        .scenario()
+        .setup
+        .ids()
+        .flat_map(|id| [page.draft(id), "\n"])
+        .collect();
+    let _ = storage().map(|storage| storage.set_item(DRAFTS, &lines));
+}
+
+/// After a reload, types them again.
+pub fn restore_drafts(page: &mut Page) -> Option<()> {
+    let lines = storage()?.get_item(DRAFTS).ok()??;
+    reloaded()?;
+    for (id, line) in page
+        .scenario()
+        .setup
+        .ids()
+        .zip(lines.lines())
+        .filter(|(_, line)| !line.is_empty())
+    {
+        page.set_draft(id, line.into());
+    }
+    Some(())
 }

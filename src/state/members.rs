@@ -10,7 +10,7 @@ use crate::view::frame::Frame;
 use crate::view::free_place::free_place;
 
 use super::begin::Change;
-use super::{Offer, Page, Thing};
+use super::{Offer, Page, Thing, Tool};
 
 /// So much of what could not be done again is said.
 const SAID: usize = 3;
@@ -69,7 +69,8 @@ impl Page {
     /// A process is put on the stage, where there is room if nobody says where. A proposer and a learner
     /// join the run that goes on.
     pub(super) fn add(&mut self, roles: Roles, place: Option<Place>) {
-        self.selected = None;
+        (self.selected, self.tool) = (None, Tool::Hand);
+        self.picked.clear();
         let (is_tidy, free) = {
             let session = self.session.borrow();
             let scenario = session.run().scenario();

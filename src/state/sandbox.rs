@@ -73,7 +73,8 @@ impl Page {
         draft.map_or("", |(_, text)| text)
     }
 
-    pub(super) fn set_draft(&mut self, id: ProcessId, text: String) {
+    /// Sets what is typed on this process.
+    pub fn set_draft(&mut self, id: ProcessId, text: String) {
         if let Some(spec) = self.scenario().setup.processes.get(usize::from(id.0)) {
             self.drafts.retain(|(known, _)| *known != spec.name);
             self.drafts.push((spec.name.clone(), text));

@@ -24,6 +24,11 @@ pub fn lines(figures: &[(Point, Shape)], (at, shape): (Point, Shape), in_both: b
     ((end - top) / LINE + 0.2) as usize
 }
 
+/// Returns how many lines fit between a process and the bottom of the stage.
+pub fn lines_above(bottom: f64, (at, shape): (Point, Shape)) -> usize {
+    ((bottom - at.y - shape.half_height() - FIRST + LINE) / LINE) as usize
+}
+
 /// Of so many lines is known how far they reach to either side: no process has more.
 pub const SIDES: usize = 5;
 /// Most have no more than these, two of each role.

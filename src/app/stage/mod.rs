@@ -53,6 +53,8 @@ use process::Figure;
 
 /// How far an arrow key moves a process, in pixels.
 const NUDGE: f64 = 16.0;
+/// Without cards, at most this many processes are marked as being in both quorums.
+const MARKED: usize = 4;
 /// Where a process stands that has not joined.
 const NOWHERE: Point = Point { x: -1e6, y: -1e6 };
 
@@ -103,7 +105,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let links = use_links(run, cluster, page.selected, frame, &figures);
     // From here on each part keeps off what those before it have taken.
     let floor = Floor::new(cluster, &look.names, frame, &figures);
-    let timers = overlays::timers(page, cluster, frame, &figures);
+    let timers = overlays::timers(page, cluster, frame, &figures, &floor.written);
     let mut written = floor.written.clone();
     written.extend(timers.iter().map(|(area, _)| area));
     let plans = plans::plans(page, run, frame, &figures, &written);
@@ -328,12 +330,15 @@ fn processes(
     let draw = |id: ProcessId| {
         let process = cluster.process(id)?;
         let (point, shape) = floor.figures[usize::from(id.0)];
-        let in_both = floor.in_both.contains(&id);
+        // Among captions, marking most of a large cluster would only add clutter.
+        let in_both = floor.in_both.contains(&id)
+            && (frame.cards().is_some() || floor.in_both.len() <= MARKED);
         // Where there are no captions, nobody asks what room they have: that compares each process
         // with all others.
         let (room, reach) = match frame.has_captions() {
             true => (
-                captions::lines(floor.figures, (point, shape), in_both),
+                captions::lines(floor.figures, (point, shape), in_both)
+                    .min(captions::lines_above(frame.height, (point, shape))),
                 captions::reach(floor.figures, (point, shape)),
             ),
             false => Default::default(),

@@ -60,6 +60,7 @@ pub(super) fn timers(
     cluster: &Cluster,
     frame: Frame,
     figures: &[(Point, Shape)],
+    written: &[Area],
 ) -> Vec<(Area, f64)> {
     if !page.is_sandbox() || !frame.has_captions() {
         return Vec::new();
@@ -75,14 +76,15 @@ pub(super) fn timers(
             1.0
         };
         let y = at.y + side * (shape.half_height() + h + 4.0);
-        Some((
-            Area {
-                at: Point { y, ..at },
-                w,
-                h,
-            },
-            due.0 as f64,
-        ))
+        // A quorum's label may be there already. Then the timer goes beyond it, if the stage has room.
+        let places = [y, y + side * 24.0].map(|y| Area {
+            at: Point { y, ..at },
+            w,
+            h,
+        });
+        let is_free =
+            |area: &Area| area.at.y >= h && written.iter().all(|other| area.covers(other) == 0.0);
+        Some((places.into_iter().find(is_free)?, due.0 as f64))
     };
     cluster.processes().filter_map(timer).collect()
 }

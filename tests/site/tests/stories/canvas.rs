@@ -357,3 +357,22 @@ fn a_lesson_narrates_the_users_crash_and_its_share_leads_to_embed() {
         page.button("Close embed").await;
     });
 }
+
+#[test]
+fn a_typed_value_survives_a_reload_and_the_link_says_that_it_lacks_it() {
+    story(async |page| {
+        enter(&page, (1280, 800), "Let me build").await;
+        page.press("Add proposer").await;
+        page.type_into("Value for Q", "dogs").await;
+        page.reload().await;
+        let typed = "document.querySelector('[aria-label=\"Value for Q\"]')?.value === 'dogs'";
+        until(&page, "the value is back", typed).await;
+        page.press("Share").await;
+        until(
+            &page,
+            "it is said",
+            "document.querySelector('dialog[open]')?.innerText.includes('not yet proposed')",
+        )
+        .await;
+    });
+}

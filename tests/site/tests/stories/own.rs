@@ -83,27 +83,15 @@ fn in_a_cluster_of_ones_own_nobody_asks_but_the_reader() {
             page.processes().await.len() == 6
         })
         .await;
+        // The scripted proposal is back in its field, and waits for the reader.
         let said = page.notices().await.join(" ");
-        assert!(said.contains("the rest of the script is removed"), "{said}");
+        assert!(said.contains("Press Play to propose “Hello”"), "{said}");
         is_planned(&page, &[]).await;
-        let play = page.button("Play").await;
-        assert_eq!(
-            play.attr("aria-disabled").await.unwrap().as_deref(),
-            Some("true")
-        );
         assert_eq!(
             page.ask::<String>("return document.querySelector('.log .nothing').textContent")
                 .await,
             "Nothing has happened yet. Propose a value to begin."
         );
-        page.press("Play").await;
-        page.wait_until("it says why not", async |page| {
-            page.notices()
-                .await
-                .join(" ")
-                .contains("nothing is left to happen")
-        })
-        .await;
         page.press("Undo").await;
         is_planned(&page, &[HELLO]).await;
     });
