@@ -66,7 +66,7 @@ fn main() -> io::Result<()> {
 pub fn run(bug: Option<Bug>, log: &Mutex<impl Write + Send>) -> io::Result<()> {
     writeln!(
         log.lock().unwrap(),
-        r#"{{"paxos":1,"acceptors":["A","B","C"]}}"#
+        r#"{{"paxos":1,"acceptors":["A","B","C"],"complete":true,"protocol":"paxos"}}"#
     )?;
     let mut acceptors = Vec::new();
     for name in ["A", "B", "C"] {

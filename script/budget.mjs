@@ -10,7 +10,7 @@ import { join } from 'node:path';
 const BUDGETS = [
   ['a first visit', 40_000, /^(index\.html|(style|sandbox|front)-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/],
   ['the program of the page, at the first move', 775_000, /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
-  ['the core as a module, at the first check or export', 1_100_000, /^(paxos_core(\.js|_bg\.wasm)|(checker|check|conform|core|team|paxos_playground)\.js)$/],
+  ['the core as a module, at the first check or export', 1_100_000, /^(paxos_core(\.js|_bg\.wasm)|(checker|check|conform|trace-input|core|team|paxos_playground)\.js)$/],
   ['for other pages', 7_500, /^(embed\.js|preview\.svg)$/],
   ['the article', 20_000, /^paxos-explained\./],
   ['the article about a log', 8_000, /^paxos-log\./],

@@ -6,13 +6,12 @@ use crate::support::modules;
 use std::fs;
 
 /// Whose business it is to show or to write down what a protocol does, and the checker's model.
-const MAY: [&str; 7] = [
+const MAY: [&str; 6] = [
     "src/app",
     "src/view",
     "src/export",
     "src/scenario",
     "src/checker/full.rs",
-    "src/conform/memory.rs",
     "src/question/replay/planned_accepts.rs",
 ];
 

@@ -2,6 +2,7 @@
 
 import { guarded, load, turn } from "./core.js";
 import { LogReader } from "./paxos_core.js";
+import { decoded, headerFields, readFlags } from "./trace-input.js";
 
 /** Bytes that are handed over at a time: a page can still draw between two of them. */
 const PIECE = 1 << 18;
@@ -11,21 +12,32 @@ export async function conform(log, options = {}, onProgress = undefined) {
   return { ...answer, scenario: scenario && JSON.parse(scenario) };
 }
 
-/** The same with the scenario as text, as the page reads it. */
+/** The same with the scenario as text, as the page reads it. The page's options are flags, as on the command line. */
 export async function judge(log, options, onProgress) {
   if (onProgress !== undefined && typeof onProgress !== "function") {
     throw new TypeError("onProgress must be a function");
   }
   await load();
-  const { map = {}, partial = false } = options ?? {};
-  const words = Object.entries(map).map(([ours, theirs]) => `${ours}=${theirs}`);
+  const { map = {}, partial = false, ...others } = typeof options === "string" ? readFlags(options) : options ?? {};
+  const words = Object.entries(map).flatMap(([ours, theirs]) => [theirs].flat().map((word) => `${ours}=${word}`));
   const reader = guarded(() => new LogReader(words));
-  for await (const piece of pieces(log)) {
-    const lines = guarded(() => reader.push(piece));
-    onProgress?.({ lines });
-    await turn();
+  for (const [field, text] of headerFields(others)) guarded(() => reader.declare(field, text));
+  const files = filesOf(log);
+  for (const [index, file] of files.entries()) {
+    if (files.length > 1) guarded(() => reader.file(file.name ?? `file ${index + 1}`));
+    for await (const piece of decoded(pieces(file))) {
+      const lines = guarded(() => reader.push(piece));
+      onProgress?.({ lines });
+      await turn();
+    }
   }
   return guarded(() => reader.finish(Boolean(partial)));
+}
+
+/** A list of files is the files of one run. Any other input is one file. */
+function filesOf(log) {
+  const all = Array.isArray(log) || (typeof FileList === "function" && log instanceof FileList) ? [...log] : [];
+  return all.length > 0 && all.every((file) => typeof file?.stream === "function") ? all : [log];
 }
 
 /** A log in pieces of some size, as bytes. */
@@ -34,6 +46,8 @@ async function* pieces(log) {
   let text = "";
   for await (const part of parts(log)) {
     if (part instanceof Uint8Array) {
+      if (text) yield encoder.encode(text);
+      text = "";
       for (let at = 0; at < part.length; at += PIECE) yield part.subarray(at, at + PIECE);
       continue;
     }

@@ -309,14 +309,34 @@ export interface CheckResult {
 /** What is said about a log. */
 export interface LogAnswer {
   verdict: "conforms" | "violated" | "undecided";
-  /** What is counted: a trace of TLC or Apalache has states. */
-  unit: "line" | "state";
-  /** The line that is no step of Paxos, from 1, or null. */
+  /** What `line` counts: lines, the states of a TLC or ITF trace, or the items of a JSON array on one line. */
+  unit: "line" | "state" | "item";
+  /** The line that the verdict is about, from 1, or null. */
   line: number | null;
-  /** Whose it is. */
+  /** The name of its file, if there are several. */
+  file: string | null;
+  /** The process that logged it. */
   node: string | null;
-  /** What is to be said, in a sentence. */
+  /** The finding, in a sentence. */
   says: string;
+  /** The other lines that the finding rests on. */
+  related: { file: string | null; unit: "line" | "state" | "item"; line: number; says: string }[];
+  /** For an undecided trace, what to log or declare. */
+  help: string | null;
+  /** How many lines were skipped: unrelated output, nacks and the like. */
+  skipped: number;
+  /** The safe variants that the trace shows. */
+  variants: string[];
+  /** For a trace that conforms, the rules that it had steps to test. */
+  checked: string[];
+  /** For a trace that conforms, the rules that it had no steps to test, and why. */
+  unchecked: string[];
+  /** Sentences about variants, assumptions and skipped lines. */
+  notes: string[];
+  /** Sentences about what may be wrong although it is not a violation. */
+  warnings: string[];
+  /** Help, warnings, notes, and what was and was not checked, as the command line prints them. Not in `--json`. */
+  remarks: string[];
   /** The line of the pseudocode that was not kept to, such as `A3`. */
   rule: string | null;
   /** The broken rule that explains it best. */
@@ -333,7 +353,7 @@ export interface LogAnswer {
   supposed: number;
   /** How many lines the scenario leaves out, because the log is long and they change nothing in what it plays. */
   leftOut: number;
-  /** What was not looked at, since the log does not say it or calls it by another name: sentences. */
+  /** Fields that were unknown or missing, and so not checked. */
   unseen: string[];
   /** Two values that are chosen, in a sentence. */
   disagreement: string | null;
@@ -343,24 +363,44 @@ export interface LogAnswer {
   scenario: Scenario | null;
 }
 
+/** The options of `conform`, which mean what the flags of `paxos conform` do. */
+export interface ConformOptions {
+  /** What the trace calls steps and fields, as in `{ promise: "Promised", node: "fields.host" }`. */
+  map?: Record<string, string | string[]>;
+  /** Assume promises that are not in the trace. */
+  partial?: boolean;
+  acceptors?: string[];
+  /** A quorum's size, or its sets, as in `"A,B|C,D"`. */
+  phase1?: number | string;
+  phase2?: number | string;
+  protocol?: "paxos" | "multi-paxos";
+  /** No promise or vote is missing from the trace. */
+  complete?: boolean;
+  /** All timestamps come from one clock. */
+  sharedClock?: boolean;
+  /** Allow only Lamport's exact rules and `variants`. */
+  strict?: boolean;
+  variants?: string[];
+}
+
 /**
- * Whether a log of your own Paxos is one, whatever clocks and the order of its lines say. The promise is rejected
- * with an `Error` that names line and field if the log cannot be read.
+ * Validates a trace of your own Paxos or Multi-Paxos implementation. If the trace cannot be read, the promise is
+ * rejected with an `Error` that names the line and the field.
  *
- * @param log The lines, as text, bytes, a file, a response, or anything that can be looped over.
- * @param options `map` says what the log calls things, as in `{ promise: "Promised" }`; `partial` supposes promises
- *   that were not logged.
+ * @param log The trace: text, bytes, a file, a list of one run's files, a response, or an iterable of lines. Bytes may
+ *   be compressed with gzip or in UTF-16.
  */
 export function conform(
   log:
     | string
     | Uint8Array
     | Blob
+    | Blob[]
     | Response
     | ReadableStream<Uint8Array>
     | Iterable<string | object>
     | AsyncIterable<string | Uint8Array | object>,
-  options?: { map?: Record<string, string>; partial?: boolean },
+  options?: ConformOptions,
   onProgress?: (progress: { lines: number }) => void,
 ): Promise<LogAnswer>;
 

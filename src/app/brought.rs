@@ -25,14 +25,14 @@ const BEGIN: f64 = 100_000.0;
 struct Reading {
     files: FileList,
     read: Vec<(String, Result<String, Unread>)>,
-    /// The first log among them.
-    log: Option<Source>,
+    /// The files among them that make up a trace.
+    log: js_sys::Array,
     dispatch: Dispatch,
 }
 
 /// Reads what was brought, and opens it once all is read.
 pub fn open(brought: Brought, dispatch: &Dispatch) {
-    let (read, log, dispatch) = (Vec::new(), None, dispatch.clone());
+    let (read, log, dispatch) = (Vec::new(), js_sys::Array::new(), dispatch.clone());
     match brought {
         Brought::Files(files) => {
             let reading = Reading {
@@ -47,7 +47,7 @@ pub fn open(brought: Brought, dispatch: &Dispatch) {
             let name = "What you pasted";
             if is_log(&text) {
                 let (name, log) = (name.into(), text.into());
-                return judge(Source { name, log }, false, &dispatch);
+                return judge(Source { name, log }, &dispatch);
             }
             let files = vec![(name.into(), Ok(text))];
             dispatch.dispatch(Action::Open(OpenAction::Files { files, left: 0 }));
@@ -57,8 +57,12 @@ pub fn open(brought: Brought, dispatch: &Dispatch) {
 
 impl Reading {
     fn go_on(self) {
-        let count = (self.read.len() + usize::from(self.log.is_some())) as u32;
-        if let Some(file) = self.files.get(count).filter(|_| count < FILES) {
+        let count = self.read.len() as u32 + self.log.length();
+        if let Some(file) = self
+            .files
+            .get(count)
+            .filter(|_| self.read.len() < FILES as usize)
+        {
             return self.read(file);
         }
         let left = self.files.length() - count;
@@ -67,9 +71,13 @@ impl Reading {
             self.dispatch
                 .dispatch(Action::Open(OpenAction::Files { files, left }));
         }
-        if let Some(log) = self.log {
-            judge(log, false, &self.dispatch);
-        }
+        let name = match self.log.length() {
+            0 => return,
+            1 => self.log.get(0).unchecked_into::<File>().name(),
+            many => format!("{many} files"),
+        };
+        let (name, log) = (name.into(), self.log.into());
+        judge(Source { name, log }, &self.dispatch);
     }
 
     fn read(self, file: File) {
@@ -102,16 +110,18 @@ impl Reading {
     /// A file, of which this was read.
     fn take(mut self, file: File, text: Result<String, Unread>) {
         let name = file.name();
-        let is_log = text.as_ref().is_ok_and(|text| is_log(text));
-        if is_log && self.log.is_none() {
-            self.log = Some(Source {
-                name: name.into(),
-                log: file.into(),
-            });
+        // A node's file may have no step at all, or only under other names.
+        let is_named = [".log", ".jsonl", ".ndjson"]
+            .iter()
+            .any(|end| name.contains(end));
+        if text
+            .as_ref()
+            .is_ok_and(|text| is_log(text) || is_named && !text.contains("\"processes"))
+        {
+            self.log.push(&file);
             return self.go_on();
         }
         let read = match text {
-            Ok(_) if is_log => Err(Unread::AnotherLog),
             Ok(_) if file.size() > limits::KEPT as f64 => Err(Unread::TooLarge),
             text => text,
         };

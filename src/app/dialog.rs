@@ -16,7 +16,7 @@ impl Dialog {
             Self::Goals => "Goals",
             Self::Share => "Share",
             Self::Embed => "Embed",
-            Self::Log => "Your log",
+            Self::Log => "Your trace",
             Self::Help => "Help",
         }
     }
@@ -28,7 +28,7 @@ impl Dialog {
             Self::Goals => "Challenges",
             Self::Share => "Share this moment",
             Self::Embed => "Embed this in your page",
-            Self::Log => "Bring your own log",
+            Self::Log => "Check your implementation",
             Self::Help => "How Paxos agrees",
         }
     }

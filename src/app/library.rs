@@ -171,7 +171,7 @@ fn Own(props: &LibraryProps) -> Html {
                 <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ "Edit this one" }</button>
                 // It is where one shares.
                 <button type="button" onclick={opens(Dialog::Share)}>{ "Export this run" }</button>
-                <button type="button" onclick={opens(Dialog::Log)}>{ "Check a log of your own Paxos" }</button>
+                <button type="button" onclick={opens(Dialog::Log)}>{ "Check your implementation" }</button>
             </div>
             if *editing {
                 <Editor page={page.clone()} dispatch={dispatch.clone()} />

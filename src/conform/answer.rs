@@ -1,28 +1,29 @@
-//! What is to be said about a log.
+//! The result of validating a trace.
 
 use serde::Serialize;
 
 use crate::protocol::{Mutation, ProtocolName};
 use crate::scenario::{Scenario, limits};
 
-use super::agreement::disagreement;
-use super::clocks::learned_early;
-use super::explain::{AnyMutation, Explanation, explain};
+use super::coverage::{self, Counts};
+use super::explain::explain;
+use super::finding::{Finding, Why};
 use super::harm::harm;
-use super::judge::{Judge, Why};
-use super::known::Obstacle;
+use super::judge::{Judge, Ruling};
 use super::log::{Log, Step};
 use super::play::Picture;
+use super::promises::Obstacle;
 use super::recent::recent;
-use super::says::{self, Words};
-use super::trouble::{self, Found, Trouble};
+use super::says::{self, Words, count};
+use super::scope::may_be_register;
+use super::tables::NONE;
 
-/// How a log is judged.
+/// How a trace is validated. [`Reader::declare`](super::Reader::declare) has the options that a header can set too.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Judging {
-    /// Whether promises may be supposed that were not logged.
+    /// Whether promises that are not in the trace may be assumed.
     pub is_partial: bool,
-    /// Whether the log is to be played, too.
+    /// Whether to turn the trace into a scenario as well.
     pub is_played: bool,
 }
 
@@ -30,141 +31,353 @@ pub struct Judging {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// Every line is a step of Paxos.
+    /// The trace justifies every step.
     Conforms,
-    /// One is none, whatever the order of the processes was.
+    /// A step endangers safety, whatever is missing from the trace.
     Violated,
-    /// The log does not say enough.
+    /// The trace does not say enough.
     Undecided,
 }
 
-/// What is to be said about a log, for people and for programs.
+/// The result, for people and for programs.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
     /// What comes out.
     pub verdict: Verdict,
-    /// What is counted: `line`, or `state` where the log is a trace of states.
+    /// What `line` counts: `line`, `state`, or `item` of a JSON array on one line.
     pub unit: &'static str,
-    /// The line that is none of Paxos, from 1.
+    /// The line that the verdict is about, from 1.
     pub line: Option<u32>,
-    /// Whose it is.
+    /// The name of its file.
+    pub file: Option<String>,
+    /// The process that logged it.
     pub node: Option<String>,
-    /// All of it in a sentence, without the number of the line.
+    /// The finding in a sentence, without the line number.
     pub says: String,
-    /// The line of the pseudocode that was not kept to, such as `A3`.
+    /// The other lines that the finding rests on.
+    pub related: Vec<Related>,
+    /// For an undecided trace, what to log or declare.
+    pub help: Option<String>,
+    /// The line of the pseudocode that was broken, such as `A3`.
     pub rule: Option<&'static str>,
-    /// The mutation that explains it best.
+    /// The broken rule that is the likeliest cause.
     pub mutation: Option<&'static str>,
-    /// All mutations that would, each by itself.
+    /// All broken rules that could each be the cause.
     pub mutations: Vec<&'static str>,
-    /// How many lines were judged.
+    /// How many steps were validated.
     pub steps: usize,
-    /// How many processes they name.
+    /// How many lines were skipped: unrelated output, nacks and the like.
+    pub skipped: usize,
+    /// How many processes took steps.
     pub processes: usize,
-    /// What is chosen, the first hundred choices.
+    /// The first hundred chosen values.
     pub chosen: Vec<Choice>,
-    /// How many promises were supposed.
+    /// How many promises were assumed.
     pub supposed: usize,
-    /// How many lines are not played, because the log is long and they change nothing in what is.
+    /// How many lines of a long trace the scenario leaves out, because they change nothing in it.
     pub left_out: usize,
-    /// What was not looked at, since the log does not say it or calls it by another name: sentences.
+    /// The safe variants that the trace shows.
+    pub variants: Vec<&'static str>,
+    /// For a trace that conforms, the rules that it had steps to test.
+    pub checked: Vec<&'static str>,
+    /// For a trace that conforms, the rules that it had no steps to test, and why.
+    pub unchecked: Vec<String>,
+    /// Fields that were unknown or missing, and so not checked.
     pub unseen: Vec<String>,
-    /// Two values that are chosen, with the lines of their votes, if any are.
+    /// Sentences about variants, assumptions and skipped lines.
+    pub notes: Vec<String>,
+    /// Sentences about what may be wrong although it is not a violation.
+    pub warnings: Vec<String>,
+    /// Two values that are both chosen, with the lines of their votes.
     pub disagreement: Option<String>,
-    /// What the mutation can do at worst.
+    /// The shortest counterexample for the likely cause.
     pub harm: Option<HarmShape>,
-    /// Which mutations would explain it, as a sentence.
+    /// The likely cause in a sentence.
     #[serde(skip)]
     pub explained: Option<String>,
-    /// The log as a scenario, up to the line in question; of several decisions the one of that line, or the first.
+    /// The trace as a scenario. Of several instances, it plays the one with the finding, or else the first.
     #[serde(skip)]
     pub scenario: Option<Scenario>,
 }
 
-/// A choice.
+/// A line that a finding rests on.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Related {
+    /// The name of its file.
+    pub file: Option<String>,
+    /// What `line` counts.
+    pub unit: &'static str,
+    /// The line, from 1.
+    pub line: u32,
+    /// What happens there.
+    pub says: String,
+}
+
+/// A chosen value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Choice {
-    /// The `key` or `slot`, if the log has such.
+    /// The `key`, and in single-decree Paxos the `slot`, if the trace has them.
     pub about: Option<String>,
-    /// The slot of a log with one promise for all.
+    /// The slot, in Multi-Paxos.
     pub slot: Option<u64>,
     /// The value, as JSON.
     pub value: String,
 }
 
-/// The harm of a mutation.
+/// The shortest counterexample for a broken rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct HarmShape {
-    /// How many steps it takes at least.
+    /// How many steps it has.
     pub steps: usize,
-    /// The run that does it, as what follows the `#` of the page's address.
+    /// The run, as the fragment of a link to the page.
     pub link: Option<String>,
 }
 
-/// So many lines are played of a long log, or fewer if that is too much for a scenario.
+/// How many lines of a long trace are played. The smaller numbers are tried if the scenario gets too large.
 const LINES: [usize; 3] = [2_500, 1_200, 500];
 
 /// How many choices an answer lists.
 const CHOICES: usize = 100;
 
+const REGISTER: &str = "CASPaxos and other registers that change their value are not supported";
+
 impl Answer {
-    /// Judges a log.
+    /// Validates a trace.
     pub fn of(log: &Log, judging: Judging) -> Self {
-        let mut judge = Judge::new(log);
-        for index in 0..log.entries.len() as u32 {
-            judge.read(index);
+        let judge = Judge::new(log, judging.is_partial);
+        let (words, ruling) = (Words(&judge), judge.ruling());
+        let mut answer = Self::about(&judge, ruling == Ruling::Conforms);
+        if let Some(finding) = ruling.finding() {
+            let (says, related) = words.finding(finding);
+            answer.point_at(log, log.entry(finding.entry).line);
+            (answer.node, answer.says) = (Some(log.node(log.entry(finding.entry)).into()), says);
+            answer.relate(&judge, &related, words.slot(finding));
         }
-        let supposed = match judging.is_partial {
-            true => trouble::suppose(&mut judge),
-            false => 0,
-        };
-        let mut answer = Self::about(&judge);
-        answer.supposed = supposed;
-        let found = trouble::find(&judge);
-        // Where all are steps of Paxos two values take quorums that do not meet, and the judge has seen them.
-        if found != Found::Nothing || judge.known.contradicts_itself() {
-            answer.disagreement = disagreement(log).map(|found| says::disagreement(log, &found));
+        let disagreement = judge.disagreement().map(|found| words.disagreement(found));
+        match ruling {
+            Ruling::Conforms => answer.conforms(&judge),
+            Ruling::Step(finding) if finding.is_certain => answer.blame(&judge, finding),
+            Ruling::Step(finding) => {
+                answer.help = Some(words.help(finding, &explain(&judge.index, finding)))
+            }
+            Ruling::Cause(finding, proof) => {
+                answer.blame(&judge, finding);
+                answer
+                    .related
+                    .push(related(log, proof.entry, words.finding(proof).0));
+            }
+            Ruling::Split => {
+                let (says, votes) = disagreement.clone().unwrap_or_default();
+                let why = if log.header.quorums.intersect() {
+                    ""
+                } else {
+                    ", because the quorums do not intersect"
+                };
+                (answer.verdict, answer.says) = (Verdict::Violated, says + why);
+                answer.relate(&judge, &votes, 1);
+            }
+            Ruling::Register(_) => {
+                answer.help = Some(format!(
+                    "This looks like CASPaxos. {REGISTER}. If each key has one value for good, this is a bug: pass --protocol paxos."
+                ));
+            }
+            Ruling::Membership(line) => {
+                answer.point_at(log, line);
+                answer.says = "the set of acceptors seems to change here".into();
+                answer.help = Some("Membership changes are not supported. Check a run with a fixed set of acceptors.".into());
+            }
+            Ruling::NoAcceptors => {
+                let seen = crate::base::shorten(&log.header.acceptors.join(","), 200);
+                answer.says =
+                    "the trace does not say who the acceptors are, so its quorums are unknown"
+                        .into();
+                answer.help = Some(format!(
+                    "Name all acceptors, silent ones too, in a header line or as in --acceptors {seen}."
+                ));
+            }
+            Ruling::NoSteps => {
+                answer.says = "the trace has no promise and no vote".into();
+                answer.help = Some("Check that logging is on. If the steps have other names, pass --map, as in --map step=event.".into());
+            }
         }
-        let trouble = match found {
-            Found::Nothing => answer.conforms(&judge),
-            Found::Trouble(trouble) => {
-                answer.blame(&judge, trouble);
-                Some(trouble)
-            }
-            Found::Unlogged(trouble, silent) => {
-                answer.verdict = Verdict::Undecided;
-                answer.at(log, trouble.entry);
-                answer.says = says::unlogged(&judge, trouble, &silent);
-                None
-            }
-        };
+        let is_violated = answer.verdict == Verdict::Violated;
+        answer.disagreement = disagreement.filter(|_| is_violated).map(|(says, _)| says);
         if judging.is_played {
-            answer.scenario = answer.picture(&judge, trouble);
+            answer.scenario = answer.picture(&judge, ruling.finding().filter(|_| is_violated));
         }
         answer
     }
 
-    fn picture(&mut self, judge: &Judge, trouble: Option<Trouble>) -> Option<Scenario> {
+    /// Returns an undecided answer with everything that does not depend on the finding.
+    fn about(judge: &Judge, conforms: bool) -> Self {
+        let (log, counts) = (judge.log, Counts::of(judge));
+        let chosen = judge
+            .order
+            .chosen
+            .iter()
+            .filter(|&&proposal| proposal != NONE)
+            .take(CHOICES)
+            .map(|&proposal| {
+                let entry = log.entry(judge.index.author(proposal));
+                let about = log.strand(entry).about;
+                let value = Words(judge).value(judge.index.proposal(proposal).1.value);
+                Choice {
+                    about: log.about(about),
+                    slot: log.slot(about, entry.slot),
+                    value,
+                }
+            });
+        Self {
+            verdict: Verdict::Undecided,
+            unit: log.source.locate(1).unit,
+            line: None,
+            file: None,
+            node: None,
+            says: String::new(),
+            related: Vec::new(),
+            help: None,
+            rule: None,
+            mutation: None,
+            mutations: Vec::new(),
+            steps: log.entries.len(),
+            skipped: log.source.unrelated + log.source.skipped + log.source.cut.len(),
+            processes: log.processes(),
+            chosen: chosen.collect(),
+            supposed: judge.findings.assumed,
+            left_out: 0,
+            variants: judge
+                .findings
+                .variants
+                .iter()
+                .map(|(variant, _)| variant.name())
+                .collect(),
+            checked: if conforms {
+                coverage::checked(judge, counts)
+            } else {
+                Vec::new()
+            },
+            unchecked: if conforms {
+                coverage::unchecked(judge, counts)
+            } else {
+                Vec::new()
+            },
+            unseen: coverage::unseen(judge, counts),
+            notes: [
+                if conforms {
+                    coverage::variants(judge)
+                } else {
+                    Vec::new()
+                },
+                coverage::notes(judge),
+            ]
+            .concat(),
+            warnings: coverage::warnings(judge, conforms),
+            disagreement: None,
+            harm: None,
+            explained: None,
+            scenario: None,
+        }
+    }
+
+    fn point_at(&mut self, log: &Log, line: u32) {
+        let place = log.source.locate(line);
+        (self.file, self.unit, self.line) =
+            (place.file.map(str::to_owned), place.unit, Some(place.line));
+    }
+
+    fn relate(&mut self, judge: &Judge, entries: &[u32], slot: u32) {
+        self.related.extend(
+            entries
+                .iter()
+                .map(|&at| related(judge.log, at, Words(judge).step(at, slot))),
+        );
+    }
+
+    fn conforms(&mut self, judge: &Judge) {
+        let chosen = match self.chosen.as_slice() {
+            [] => "nothing".into(),
+            [one] => one.value.clone(),
+            some if some.len() <= 5 => {
+                let shown = some.iter().map(|Choice { about, slot, value }| {
+                    let place = about
+                        .iter()
+                        .cloned()
+                        .chain(slot.map(|slot| format!("slot {slot}")));
+                    format!("{value} for {}", place.collect::<Vec<_>>().join(" "))
+                });
+                shown.collect::<Vec<_>>().join(", ")
+            }
+            _ => format!(
+                "{} values",
+                judge
+                    .order
+                    .chosen
+                    .iter()
+                    .filter(|&&proposal| proposal != NONE)
+                    .count()
+            ),
+        };
+        let (steps, processes) = (
+            count(self.steps, "step", "steps"),
+            count(self.processes, "process", "processes"),
+        );
+        self.verdict = Verdict::Conforms;
+        self.says = format!("no violation in {steps} of {processes}; chosen: {chosen}");
+        if self.supposed > 0 {
+            self.says += &format!(
+                "; assumed: {}",
+                count(self.supposed, "missing promise", "missing promises")
+            );
+        }
+    }
+
+    fn blame(&mut self, judge: &Judge, finding: Finding) {
+        let found = explain(&judge.index, finding);
+        self.verdict = Verdict::Violated;
+        self.rule = Some(rule(judge, finding));
+        self.mutations = found.iter().map(|cause| cause.name).collect();
+        self.mutation = self.mutations.first().copied();
+        self.explained = says::causes(&Words(judge).node(finding.entry), &found);
+        if finding.why == Why::Circular && !judge.log.header.is_complete() {
+            let advice = "the other acceptors have no lines; if their traces are missing, add them or put \"complete\": false in the header";
+            self.notes.push(advice.into());
+        }
+        let is_chosen_again = judge.overwrite(finding).is_some() && judge.disagreement().is_some();
+        if is_chosen_again && may_be_register(&judge.index) {
+            self.notes
+                .push(format!("{REGISTER}; their traces fail like this"));
+        }
+    }
+
+    fn picture(&mut self, judge: &Judge, finding: Option<Finding>) -> Option<Scenario> {
         let log = judge.log;
-        let strand = trouble.map_or(0, |trouble| log.entries[trouble.entry as usize].strand);
-        let sentences = [Some(self.says.clone()), self.explained.clone()];
-        let sentences: Vec<String> = sentences.into_iter().flatten().collect();
+        let first = log.entries.iter().find(|entry| entry.step.needs_acceptor());
+        let sentences: Vec<&str> = [Some(&*self.says), self.explained.as_deref()]
+            .into_iter()
+            .flatten()
+            .collect();
         let mut picture = Picture {
             judge,
-            about: log.strands.get(strand as usize)?.about,
-            trouble,
+            about: log
+                .strand(finding.map(|finding| log.entry(finding.entry)).or(first)?)
+                .about,
+            trouble: finding,
             mutation: self.mutation.and_then(Mutation::named),
             says: sentences.join(". ") + ".",
             only: None,
         };
+        if !picture.is_playable() {
+            return None;
+        }
         for most in LINES {
             picture.only = None;
             let recent = recent(&picture, most);
             self.left_out = recent.as_ref().map_or(0, |(_, left_out)| *left_out);
             picture.only = recent.map(|(only, _)| only);
             let scenario = picture.scenario()?;
-            // Else nobody could open it, or read what is said of that line.
+            // A larger one could not be opened, or would lose the note about the finding.
             let is_small = scenario.script.len() <= limits::SCRIPT
                 && scenario.to_json().len() <= limits::FILE
                 && scenario.story().left_out.is_empty();
@@ -175,136 +388,64 @@ impl Answer {
         None
     }
 
-    fn about(judge: &Judge) -> Self {
-        let log = judge.log;
-        let words = Words { log };
-        let mut chosen: Vec<_> = judge.known.choices().collect();
-        chosen.sort_unstable_by_key(|(place, _)| *place);
-        let chosen = chosen.into_iter().take(CHOICES);
-        let chosen = chosen.map(|((about, slot), vote)| Choice {
-            about: log.about(about).map(|text| text.to_string()),
-            slot: log.slot(about, slot),
-            value: words.value(vote.value),
-        });
-        Self {
-            verdict: Verdict::Conforms,
-            unit: log.header.unit,
-            line: None,
-            node: None,
-            says: String::new(),
-            rule: None,
-            mutation: None,
-            mutations: Vec::new(),
-            steps: log.entries.len(),
-            processes: log.processes(),
-            chosen: chosen.collect(),
-            supposed: 0,
-            left_out: 0,
-            unseen: says::unseen(log),
-            disagreement: None,
-            harm: None,
-            explained: None,
-            scenario: None,
-        }
-    }
-
-    /// Says that all lines are steps, unless the clocks tell of one that is none.
-    fn conforms(&mut self, judge: &Judge) -> Option<Trouble> {
-        if let Some((index, voted)) = learned_early(judge.log) {
-            let trouble = Trouble {
-                entry: index,
-                why: Why::NotChosen,
-            };
-            self.blame(judge, trouble);
-            self.says = says::early(judge, index, &voted);
-            return Some(trouble);
-        }
-        if let Some(found) = &self.disagreement {
-            // Every step is one of Paxos, so what is wrong is the configuration.
-            self.verdict = Verdict::Violated;
-            self.says =
-                format!("{found}: each step is one of Paxos, but the quorums need not meet");
-            return None;
-        }
-        let chosen = match self.chosen.as_slice() {
-            [] => "nothing".into(),
-            [one] => one.value.clone(),
-            some if some.len() <= 5 => {
-                let shown = some.iter().map(|choice| {
-                    let slot = choice.slot.map(|slot| slot.to_string());
-                    let place = choice.about.clone().or(slot).unwrap_or_default();
-                    format!("{place} {}", choice.value)
-                });
-                shown.collect::<Vec<_>>().join(", ")
-            }
-            _ => format!("{} decisions", judge.known.choices().len()),
-        };
-        let word = |count: usize, one: &'static str, more: &'static str| match count {
-            1 => format!("1 {one}"),
-            _ => format!("{count} {more}"),
-        };
-        let steps = word(self.steps, "step", "steps");
-        let processes = word(self.processes, "process", "processes");
-        let are = if self.steps == 1 {
-            "is a step"
-        } else {
-            "are steps"
-        };
-        self.says = format!("{steps} of {processes} {are} of Paxos; chosen: {chosen}");
-        if self.supposed > 0 {
-            let promises = word(self.supposed, "promise that was", "promises that were");
-            self.says += &format!("; supposed: {promises} not logged");
-        }
-        None
-    }
-
-    fn at(&mut self, log: &Log, entry: u32) {
-        let entry = &log.entries[entry as usize];
-        self.line = Some(entry.line);
-        self.node = Some(log.node(entry).to_string());
-    }
-
-    fn blame(&mut self, judge: &Judge, trouble: Trouble) {
-        self.verdict = Verdict::Violated;
-        self.at(judge.log, trouble.entry);
-        self.says = says::trouble(judge, trouble);
-        let found: Vec<Explanation> = explain(judge, trouble);
-        let step = judge.log.entries[trouble.entry as usize].step;
-        self.rule = Some(rule(trouble.why, step));
-        self.mutations = found.iter().map(|its| its.mutation.name()).collect();
-        self.mutation = self.mutations.first().copied();
-        self.explained = says::explanations(self.node.as_deref().unwrap_or(""), &found);
-    }
-
-    /// Has the checker find the worst that the mutation can do. It takes up to some seconds.
+    /// Has the model checker find the shortest counterexample for the likely cause. It can take a few seconds.
     pub fn find_harm(&mut self, protocol: ProtocolName) {
-        let Some(name) = self.mutation else { return };
-        let mutation = match protocol {
-            ProtocolName::MultiPaxos => {
-                crate::protocol::multi::Mutation::named(name).map(AnyMutation::Log)
-            }
-            _ => Mutation::named(name).map(AnyMutation::One),
+        self.harm = self
+            .mutation
+            .and_then(|name| harm(name, protocol))
+            .map(|harm| HarmShape {
+                steps: harm.steps,
+                link: harm.scenario.and_then(|scenario| {
+                    Some(crate::history::Run::new(scenario.into()).ok()?.to_link())
+                }),
+            });
+    }
+
+    /// Returns the sentences that follow the finding and its related lines, each with its label.
+    pub fn remarks(&self) -> Vec<String> {
+        let disagreement = self
+            .disagreement
+            .iter()
+            .filter(|found| !self.says.starts_with(*found));
+        let checked = (!self.checked.is_empty()).then(|| self.checked.join("; "));
+        let labeled = |label: &str, all: &mut dyn Iterator<Item = &String>| {
+            all.map(|text| format!("{label}: {text}")).collect()
         };
-        let harm = mutation.and_then(harm);
-        self.harm = harm.map(|harm| HarmShape {
-            steps: harm.steps,
-            link: harm.scenario.and_then(|scenario| {
-                let run = crate::history::Run::new(scenario.into()).ok()?;
-                Some(run.to_link())
-            }),
-        });
+        let all: [Vec<String>; 6] = [
+            labeled("result", &mut disagreement.into_iter()),
+            labeled("help", &mut self.help.iter()),
+            labeled("warning", &mut self.warnings.iter()),
+            labeled("note", &mut self.notes.iter()),
+            labeled("checked", &mut checked.iter()),
+            labeled(
+                "not checked",
+                &mut self.unchecked.iter().chain(&self.unseen),
+            ),
+        ];
+        all.concat()
     }
 }
 
-/// The line of the pseudocode that says what was not done.
-fn rule(why: Why, step: Step) -> &'static str {
+fn related(log: &Log, entry: u32, says: String) -> Related {
+    let place = log.source.locate(log.entry(entry).line);
+    Related {
+        file: place.file.map(str::to_owned),
+        unit: place.unit,
+        line: place.line,
+        says,
+    }
+}
+
+/// Returns the line of the pseudocode that a finding breaks.
+fn rule(judge: &Judge, Finding { entry, why, .. }: Finding) -> &'static str {
     match why {
-        Why::Promised(_) | Why::SaidOtherwise if matches!(step, Step::Promise { .. }) => "A2",
-        Why::Reports { .. } => "A3",
-        Why::May(Obstacle::Taken(_)) => "P2",
-        Why::May(Obstacle::Promises { .. }) => "P4",
-        Why::May(Obstacle::Bound { .. }) => "P5",
-        Why::NotChosen => "L2",
-        _ => "A5",
+        Why::BelowPromise(_) => "A5",
+        Why::Hides(_) | Why::NeverCast(_) => "A3",
+        Why::Taken(_) => "P2",
+        Why::Variant(variant) => variant.rule(),
+        _ if matches!(judge.log.entry(entry).step, Step::Learn { .. }) => "L2",
+        Why::Circular => "P4",
+        _ if matches!(judge.obstacle(entry), Some(Obstacle::TooFew { .. })) => "P4",
+        _ => "P5",
     }
 }

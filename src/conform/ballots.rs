@@ -1,124 +1,191 @@
-//! Ballots as others write them: whole numbers, rounds with a proposer, or UUIDs that begin with a time.
+//! Ballots as implementations write them: numbers, tuples, objects and time-based UUIDs.
 
-use std::cmp::Ordering;
+use std::borrow::Cow;
 
-/// What kind of ballot it is. Those of one log are all of one kind, since nothing orders two kinds.
+use crate::scenario::json::{Json, Node};
+
+use super::tables::{NONE, TextList, Texts, sorted};
+use super::value::{Object, is_nothing, number, unquoted, word};
+
+/// All ballots of a trace are of one kind, because two kinds have no order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Kind {
     /// `7`
     Number,
-    /// `"1.P"` or `[1, "P"]`
-    Named,
+    /// `"1.P"`, `[1, "P"]` or `{"round": 1, "node": "P"}`
+    Tuple,
     /// A UUID of this version.
     Uuid(u8),
 }
 
-/// A ballot that was read. Proposers are numbers of names.
+/// A ballot that was read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Label {
     pub kind: Kind,
-    /// The number, the round, or the UUID with its time first.
-    pub major: u128,
-    /// Who proposes in it, if the ballot says that.
-    pub proposer: Option<u32>,
+    /// The high and low half of its first number.
+    pub major: [u64; 2],
+    /// The number of a tuple's other parts, joined by dots.
+    pub tail: u32,
+}
+
+const SHAPES: &str = "must be a whole number, a tuple that begins with one such as [1,\"P\"] or \"1.P\", an object such as \
+                      {\"round\":1,\"node\":\"P\"}, or a time-based UUID";
+const UNORDERED: &str = "the order of its fields is unclear: name them with the most significant first, as in \
+                         --map ballot=ballot.epoch+ballot.round";
+
+/// Reads a ballot. `None` is a spelling of "no ballot", such as `null` or `-1`. The error is the end of a sentence.
+pub fn read(node: &Node, tails: &mut Texts) -> Result<Option<Label>, &'static str> {
+    if is_nothing(node) {
+        return Ok(None);
+    }
+    if let Some(inner) = unquoted(node) {
+        return read(&inner, tails);
+    }
+    let mut parts = Vec::with_capacity(2);
+    match &node.json {
+        Json::Text(text) => match uuid(text) {
+            Some(label) => return label.map(Some),
+            None => split(text, &mut parts),
+        },
+        _ => flatten(node, &mut parts)?,
+    }
+    let (first, rest) = parts.split_first().ok_or(SHAPES)?;
+    if first.is_empty()
+        || first
+            .strip_prefix('-')
+            .is_some_and(|digits| digits.parse::<u128>().is_ok())
+    {
+        return Ok(None);
+    }
+    let label = Label::number(first.parse().map_err(|_| SHAPES)?);
+    let tail = match rest {
+        [] => return Ok(Some(label)),
+        [only] => tails.whole(only),
+        _ => tails.whole(&rest.join(".")),
+    };
+    Ok(Some(Label {
+        kind: Kind::Tuple,
+        tail,
+        ..label
+    }))
+}
+
+/// Splits `1.P`, `1,P`, `1:P` or `(1, 'P')`.
+fn split<'a>(text: &'a str, parts: &mut Vec<Cow<'a, str>>) {
+    let is_bracketed = text.starts_with(['(', '[', '<', '{']);
+    let text = match is_bracketed {
+        true => text.trim_matches(['(', ')', '[', ']', '<', '>', '{', '}']),
+        false => text,
+    };
+    let separates = |(at, c): &(usize, char)| *at > 0 && ".,:/-_@#| ".contains(*c);
+    match text.char_indices().find(separates) {
+        Some((_, ',')) => parts.extend(
+            text.split(',')
+                .map(|part| part.trim_matches([' ', '\'', '"']).into()),
+        ),
+        Some((at, _)) => parts.extend([text[..at].into(), text[at + 1..].into()]),
+        None => parts.push(text.into()),
+    }
+}
+
+fn flatten<'a>(node: &'a Node, parts: &mut Vec<Cow<'a, str>>) -> Result<(), &'static str> {
+    match &node.json {
+        Json::Number(digits) => parts.push(number(digits).ok_or(SHAPES)?),
+        Json::Text(text) => parts.push(Cow::Borrowed(text)),
+        Json::Null => parts.push("".into()),
+        Json::Bool(_) => return Err(SHAPES),
+        Json::List(items) => items.iter().try_for_each(|item| flatten(item, parts))?,
+        Json::Object(fields) => {
+            for at in by_significance(fields)? {
+                flatten(&fields[at as usize].1, parts)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Orders an object's fields by their names. Their order in the line says nothing: many encoders sort them.
+fn by_significance(fields: &Object) -> Result<Vec<u32>, &'static str> {
+    const OWNERS: [&str; 12] = [
+        "node", "proposer", "leader", "server", "replica", "owner", "host", "peer", "uid", "pid",
+        "proc", "name",
+    ];
+    let rank = |(name, value): &(Cow<str>, Node)| {
+        let name = name.to_ascii_lowercase();
+        let is_text = word(value).is_some_and(|text| text.parse::<i128>().is_err());
+        match () {
+            () if is_text || OWNERS.iter().any(|owner| name.contains(owner)) => 3,
+            () if ["epoch", "era", "generation"].contains(&&*name) => 0,
+            () if name.ends_with("id") => 2,
+            () => 1,
+        }
+    };
+    let ranks: Vec<u8> = fields.iter().map(rank).collect();
+    let order = sorted(ranks.len(), &|one, other| ranks[one].cmp(&ranks[other]));
+    let is_tied = order
+        .windows(2)
+        .any(|pair| ranks[pair[0] as usize] == ranks[pair[1] as usize]);
+    if is_tied { Err(UNORDERED) } else { Ok(order) }
+}
+
+fn uuid(text: &str) -> Option<Result<Label, &'static str>> {
+    if text.len() != 36 || text.split('-').map(str::len).ne([8, 4, 4, 4, 12]) {
+        return None;
+    }
+    let bits = u128::from_str_radix(&text.replace('-', ""), 16).ok()?;
+    let version = (bits >> 76 & 0xf) as u8;
+    let major = match version {
+        // Version 1 begins with the lowest bits of its time.
+        1 => {
+            let (low, middle, high) = (bits >> 96, bits >> 80 & 0xffff, bits >> 64 & 0xfff);
+            (high << 48 | middle << 32 | low) << 64 | bits & u128::from(u64::MAX)
+        }
+        6 | 7 => bits,
+        _ => {
+            return Some(Err(
+                "a UUID without a time does not say which ballot is higher",
+            ));
+        }
+    };
+    Some(Ok(Label {
+        kind: Kind::Uuid(version),
+        ..Label::number(major)
+    }))
 }
 
 impl Label {
-    /// A whole number.
-    pub fn number(major: u128) -> Self {
+    pub fn number(number: u128) -> Self {
+        let major = [(number >> 64) as u64, number as u64];
         Self {
             kind: Kind::Number,
             major,
-            proposer: None,
+            tail: NONE,
         }
     }
 
-    /// A UUID by which ballots can be ordered: one whose version begins with a time.
-    pub fn uuid(text: &str) -> Option<Result<Self, &'static str>> {
-        let groups: Vec<&str> = text.split('-').collect();
-        if text.len() != 36 || groups.iter().map(|it| it.len()).ne([8, 4, 4, 4, 12]) {
-            return None;
-        }
-        let bits = u128::from_str_radix(&groups.concat(), 16).ok()?;
-        let version = (bits >> 76 & 0xf) as u8;
-        let major = match version {
-            // The lowest bits of its time come first.
-            1 => {
-                let (low, middle, high) = (bits >> 96, bits >> 80 & 0xffff, bits >> 64 & 0xfff);
-                (high << 48 | middle << 32 | low) << 64 | bits & u128::from(u64::MAX)
+    /// Whether its round is 0.
+    pub fn is_zero(&self) -> bool {
+        self.major == [0, 0]
+    }
+
+    /// Returns it as it is written in sentences.
+    pub fn show(&self, tails: &TextList) -> String {
+        let [high, low] = self.major.map(u128::from);
+        let bits = match self.kind {
+            Kind::Number => return (high << 64 | low).to_string(),
+            Kind::Tuple => return format!("{}.{}", high << 64 | low, tails.get(self.tail)),
+            Kind::Uuid(1) => {
+                (high & 0xffff_ffff) << 96
+                    | (high >> 32 & 0xffff) << 80
+                    | 1 << 76
+                    | high >> 48 << 64
+                    | low
             }
-            6 | 7 => bits,
-            _ => {
-                return Some(Err(
-                    "is a UUID without a time, and so nothing says which ballot is higher",
-                ));
-            }
+            Kind::Uuid(_) => high << 64 | low,
         };
-        Some(Ok(Self {
-            kind: Kind::Uuid(version),
-            major,
-            proposer: None,
-        }))
-    }
-
-    /// As it is written in sentences.
-    pub fn show(&self, name: impl Fn(u32) -> String) -> String {
-        let major = self.major;
-        match (self.kind, self.proposer) {
-            (Kind::Uuid(version), _) => uuid(version, major),
-            (_, Some(proposer)) => format!("{major}.{}", name(proposer)),
-            _ => major.to_string(),
-        }
-    }
-}
-
-fn uuid(version: u8, major: u128) -> String {
-    let bits = match version {
-        1 => {
-            let (time, rest) = (major >> 64, major & u128::from(u64::MAX));
-            let (low, middle, high) = (time & 0xffff_ffff, time >> 32 & 0xffff, time >> 48);
-            low << 96 | middle << 80 | 1 << 76 | high << 64 | rest
-        }
-        _ => major,
-    };
-    let digits = format!("{bits:032x}");
-    let groups = [0..8, 8..12, 12..16, 16..20, 20..32];
-    groups.map(|group| &digits[group]).join("-")
-}
-
-/// The order of proposers of the same round: that of their numbers, if they are numbers.
-pub fn order_of_names(one: &str, other: &str) -> Ordering {
-    match (one.parse::<u64>(), other.parse::<u64>()) {
-        (Ok(one), Ok(other)) => one.cmp(&other),
-        _ => one.cmp(other),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn uuids_are_ordered_by_their_time_and_read_as_they_were_written() {
-        let read = |text| Label::uuid(text).unwrap().unwrap();
-        // Of version 1 the earlier one has the higher first digits.
-        let early = "fffffffe-0000-11f0-8000-000000000001";
-        let late = "00000001-0001-11f0-8000-000000000001";
-        assert!(read(early).major < read(late).major);
-        for text in [early, late, "0190a000-0000-7000-8000-000000000002"] {
-            assert_eq!(read(text).show(|_| String::new()), text);
-        }
-        assert!(
-            Label::uuid("f81d4fae-7dec-41d0-a765-00a0c91e6bf6")
-                .unwrap()
-                .is_err()
-        );
-        assert!(Label::uuid("1.P").is_none());
-    }
-
-    #[test]
-    fn names_that_are_numbers_are_ordered_as_such() {
-        assert_eq!(order_of_names("9", "10"), Ordering::Less);
-        assert_eq!(order_of_names("P", "Q"), Ordering::Less);
+        let digits = format!("{bits:032x}");
+        [0..8, 8..12, 12..16, 16..20, 20..32]
+            .map(|group| &digits[group])
+            .join("-")
     }
 }

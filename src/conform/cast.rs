@@ -70,7 +70,7 @@ impl<'a> Cast<'a> {
         let ballots = ballots.collect();
         let first = proposers.len() as u16;
         let proposers = proposers.iter().map(&mut proposer).collect::<Option<_>>()?;
-        let learners = others.iter().map(|node| names.free(log.name(*node)));
+        let learners = others.iter().map(|node| names.free(log.nodes.get(*node)));
         let learners = learners.collect::<Option<_>>()?;
         names.taken.iter().all(|name| is_name(name)).then_some(())?;
         let ids = (first + log.header.acceptors.len() as u16..).map(ProcessId);
@@ -163,7 +163,7 @@ fn named(judge: &Judge, about: u32, is_played: &dyn Fn(u32) -> bool) -> Named {
     let mut others: Vec<u32> = Vec::new();
     let strands = (0..).zip(&log.strands);
     for (strand, its) in strands.filter(|(_, strand)| strand.about == about) {
-        let played = judge.of_strand(strand).iter();
+        let played = judge.index.of_strand(strand).iter();
         for index in played.filter(|index| is_played(**index)) {
             let ballot = match log.entries[*index as usize].step {
                 Step::Prepare { ballot } | Step::Promise { ballot, .. } => ballot,
@@ -177,8 +177,9 @@ fn named(judge: &Judge, about: u32, is_played: &dyn Fn(u32) -> bool) -> Named {
                 }
                 Step::Crash | Step::Restart => continue,
             };
-            let named = log.label(ballot).proposer;
-            let named = named.map(|node| Proposer::Named(log.name(node).clone()));
+            let named = log
+                .proposer(ballot)
+                .map(|name| Proposer::Named(name.into()));
             let proposer = named.unwrap_or(Proposer::Of(ballot));
             ballots.entry(ballot).or_insert(proposer);
         }

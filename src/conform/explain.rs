@@ -1,279 +1,198 @@
-//! Which broken rule would explain a line that is no step of Paxos.
-//!
-//! An acceptor's past is played again, by the protocol's own code, with each of them; of a proposer it is asked what it
-//! could have sent with these promises.
+//! Which of the simulator's broken rules would produce a wrong step.
 
-use crate::base::{Amnesia, Ballot, ProcessSet, Vote};
-use crate::protocol::multi::SlotVote;
-use crate::protocol::{Mutation, Mutations, ProtocolName, multi};
+use crate::base::ProcessSet;
+use crate::protocol::{Mutation, multi};
 
-use super::judge::{Judge, Why};
-use super::known::{Obstacle, Promise, allows};
-use super::log::{Entry, Log, Step, Votes};
-use super::memory::{Did, Memory, Rules};
-use super::trouble::Trouble;
+use super::finding::{Finding, Why};
+use super::index::Index;
+use super::log::{Entry, Step, highest, numbered, rank};
+use super::promises::{Promise, allows};
 
-/// A rule without which the line would be a step.
+/// A broken rule that would produce the step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    pub mutation: AnyMutation,
-    /// Whether that takes a crash of which the log does not tell.
+    pub name: &'static str,
+    /// Whether that takes a restart which the trace does not have.
     pub if_restarted: bool,
 }
 
-/// A mutation of either protocol.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AnyMutation {
-    One(Mutation),
-    Log(multi::Mutation),
-}
+/// How many earlier promises are searched for one that a proposer may have counted again.
+const OLDER: usize = 200;
 
-impl AnyMutation {
-    /// Its name, as files have it.
-    pub fn name(self) -> &'static str {
-        match self {
-            AnyMutation::One(mutation) => mutation.name(),
-            AnyMutation::Log(mutation) => mutation.name(),
+/// Returns all such rules, the likeliest first.
+pub fn explain(index: &Index, Finding { entry: at, why, .. }: Finding) -> Vec<Explanation> {
+    let (log, entry) = (index.log, index.log.entry(at));
+    let mut names: Vec<&'static str> = Vec::new();
+    let mut add = |name: &'static str, fits: bool| names.extend(fits.then_some(name));
+    // The step whose effect the acceptor has lost, and the rule under which a crash loses it.
+    let mut lost = None;
+    match why {
+        Why::BelowPromise(promise) => {
+            add(Mutation::AcceptIgnoresPromise.name(), true);
+            add(
+                multi::Mutation::PromiseForFirstSlotOnly.name(),
+                log.is_multi() && entry.slot > 1,
+            );
+            lost = Some((promise, Mutation::AmnesiaPromise));
         }
-    }
-}
-
-/// All that would explain it, the plainest first.
-pub fn explain(judge: &Judge, trouble: Trouble) -> Vec<Explanation> {
-    let entry = &judge.log.entries[trouble.entry as usize];
-    let is_log = judge.log.header.protocol == ProtocolName::MultiPaxos;
-    let one = Mutation::ALL.into_iter().map(AnyMutation::One);
-    let log = multi::Mutation::ALL.into_iter().map(AnyMutation::Log);
-    let all: Vec<AnyMutation> = if is_log { log.collect() } else { one.collect() };
-    let plain = |mutation| Explanation {
-        mutation,
-        if_restarted: false,
-    };
-    let mut found: Vec<Explanation> = match (trouble.why, entry.step) {
-        (Why::NotChosen, _) => learner(judge, entry).into_iter().map(plain).collect(),
-        (Why::May(obstacle), Step::Propose { vote } | Step::Accept { vote }) => {
-            let sender = Sender::new(judge, entry, vote, obstacle);
-            all.into_iter()
-                .filter(|its| sender.could(*its))
-                .map(plain)
-                .collect()
+        Why::Hides(vote) => {
+            let (reports, slot) = (log.reports(entry).unwrap_or_default(), log.entry(vote).slot);
+            let reported = highest(reports, slot);
+            add(
+                multi::Mutation::PromiseReportsLastSlot.name(),
+                matches!(reports, [only] if only.slot > slot),
+            );
+            add(Mutation::PromiseHidesVote.name(), reported.is_none());
+            // A lower vote has overwritten a higher one.
+            let last =
+                last_vote(index, at, slot).filter(|&last| Some(index.vote(last)) == reported);
+            let forbids = |other: &Entry| matches!(other.step, Step::Promise { ballot, .. } if Some(ballot) > reported.map(|vote| vote.ballot));
+            let was_forbidden = index
+                .of_strand(entry.strand)
+                .iter()
+                .any(|&other| Some(other) < last && forbids(log.entry(other)));
+            add(Mutation::AcceptIgnoresPromise.name(), was_forbidden);
+            add(Mutation::AcceptKeepsPromise.name(), last.is_some());
+            add(
+                Mutation::AcceptIgnoresPromise.name(),
+                last.is_some() && !was_forbidden,
+            );
+            lost = Some((vote, Mutation::AmnesiaVote));
         }
-        _ => acceptor(judge, entry, trouble.entry, &all),
-    };
-    // A crash that the log tells of is the first thing to look at; and whoever forgets both has forgotten more than it
-    // takes.
-    let forgets = |its: &Explanation| match its.mutation {
-        AnyMutation::One(mutation) => !Mutations::of([mutation]).amnesia().is_none(),
-        AnyMutation::Log(_) => false,
-    };
-    let forgets_all = AnyMutation::One(Mutation::Amnesia);
-    found.sort_by_key(|its| (its.if_restarted, !forgets(its), its.mutation == forgets_all));
-    found
-}
-
-fn rules(mutation: AnyMutation, variants: Mutations) -> Rules {
-    match mutation {
-        AnyMutation::One(mutation) => Rules {
-            one: variants.with(mutation, true),
-            ..Rules::default()
-        },
-        AnyMutation::Log(mutation) => Rules {
-            one: variants,
-            log: multi::Mutations::of([mutation]),
+        Why::NeverCast(place) => {
+            let reports = log.reports(entry).unwrap_or_default();
+            let report = reports[place as usize];
+            let is_promoted = last_vote(index, at, report.slot)
+                .map(|last| index.vote(last))
+                .is_some_and(|own| {
+                    own.value == report.vote.value && own.ballot < report.vote.ballot
+                });
+            add(Mutation::PromiseAsVoteBallot.name(), is_promoted);
+            let is_uniform = reports.len() > 1
+                && reports
+                    .iter()
+                    .all(|other| other.vote.ballot == report.vote.ballot);
+            add(
+                multi::Mutation::OneVoteBallotForAll.name(),
+                is_promoted && is_uniform,
+            );
+        }
+        Why::Taken(_) => {
+            // A ballot that names its proposer is not shared, so that proposer has used it twice.
+            let is_owned = log.proposer(index.vote(at).ballot).is_some();
+            add(Mutation::SharedBallots.name(), !is_owned);
+            add(Mutation::ForgetfulProposer.name(), true);
+            add(Mutation::SharedBallots.name(), is_owned);
+        }
+        Why::Variant(_) => {}
+        _ => match entry.step {
+            Step::Learn { value } => {
+                let proposals = index
+                    .proposals_of(&[log.decision_of(entry)])
+                    .filter(|&its| index.proposal(its).1.value == value);
+                let voters: ProcessSet = proposals
+                    .flat_map(|its| index.votes_for(its))
+                    .map(|(by, _)| by)
+                    .collect();
+                add(Mutation::OneVoteLearns.name(), !voters.is_empty());
+                add(
+                    Mutation::LearnerAddsBallots.name(),
+                    log.header.quorums.votes().is_filled_by(&voters),
+                );
+            }
+            _ => proposer(index, at, entry, why == Why::Circular, &mut add),
         },
     }
-}
-
-/// What an acceptor does that has broken one rule all along.
-fn acceptor(judge: &Judge, entry: &Entry, index: u32, all: &[AnyMutation]) -> Vec<Explanation> {
-    let variants = judge.log.header.variants;
-    let past = judge.of_strand(entry.strand);
-    let past = &past[..=past.iter().position(|its| *its == index).unwrap_or(0)];
-    let mut found: Vec<Explanation> = all
-        .iter()
-        .filter(|mutation| plays(judge.log, past, rules(**mutation, variants), None))
-        .map(|mutation| Explanation {
-            mutation: *mutation,
+    let mut found: Vec<Explanation> = names
+        .into_iter()
+        .map(|name| Explanation {
+            name,
             if_restarted: false,
         })
         .collect();
-    // Crashes are often not logged.
-    for which in [
-        Mutation::AmnesiaPromise,
-        Mutation::AmnesiaVote,
-        Mutation::Amnesia,
-    ] {
-        let mutation = AnyMutation::One(which);
-        let lost = Mutations::of([which]).amnesia();
-        let is_new = all.contains(&mutation) && !found.iter().any(|its| its.mutation == mutation);
-        let usual = Rules {
-            one: variants,
-            ..Rules::default()
-        };
-        if is_new && plays(judge.log, past, usual, Some(lost)) {
-            found.push(Explanation {
-                mutation,
-                if_restarted: true,
-            });
-        }
-    }
-    found
-}
-
-/// Whether an acceptor with these rules does all of this; `lost` is what it forgets before the last.
-fn plays(log: &Log, past: &[u32], rules: Rules, lost: Option<Amnesia>) -> bool {
-    let mut memory = Memory::new(log.header.protocol);
-    let mut given: Vec<(Ballot, Vec<SlotVote>)> = Vec::new();
-    let forgets = rules.one.amnesia();
-    past.iter().enumerate().all(|(place, index)| {
-        let entry = &log.entries[*index as usize];
-        if let Some(lost) = lost.filter(|_| place + 1 == past.len()) {
-            memory.forget(lost);
-        }
-        match entry.step {
-            Step::Promise { ballot, votes } => {
-                let logged = &log.votes[votes.range()];
-                match memory.prepare(ballot, entry.slot, rules) {
-                    Did::Promised(says) => {
-                        let fits = votes == Votes::Unlogged || says == logged;
-                        given.push((ballot, says));
-                        fits
-                    }
-                    Did::HasPromised => {
-                        let mut given = given.iter();
-                        given.any(|(its, says)| *its == ballot && says == logged)
-                    }
-                    _ => false,
-                }
-            }
-            Step::Accept { vote } => memory.accept(entry.slot, vote, rules) == Did::Voted,
-            Step::Crash | Step::Restart => {
-                memory.forget(forgets);
-                true
-            }
-            _ => true,
-        }
-    })
-}
-
-/// What a learner has that has learned what nobody has chosen.
-fn learner(judge: &Judge, entry: &Entry) -> Vec<AnyMutation> {
-    let Step::Learn { value } = entry.step else {
-        return Vec::new();
-    };
-    let log = judge.log;
-    let about = log.strands[entry.strand as usize].about;
-    let cast = log.entries.iter().filter(|its| {
-        let is_it = matches!(its.step, Step::Accept { vote } if vote.value == value);
-        is_it && its.slot == entry.slot && log.strands[its.strand as usize].about == about
-    });
-    let voted: ProcessSet = cast.filter_map(|its| log.acceptor(its.strand)).collect();
-    let mut found = Vec::new();
-    if log.header.protocol == ProtocolName::Paxos && !voted.is_empty() {
-        found.push(AnyMutation::One(Mutation::OneVoteLearns));
-        if log.header.quorums.votes().is_filled_by(&voted) {
-            found.push(AnyMutation::One(Mutation::LearnerAddsBallots));
-        }
-    }
-    found
-}
-
-/// Whoever asked for votes that Paxos does not let it ask for, and what it had.
-struct Sender<'a> {
-    judge: &'a Judge<'a>,
-    about: u32,
-    slot: u32,
-    vote: Vote,
-    obstacle: Obstacle,
-    promises: &'a [Promise],
-}
-
-impl<'a> Sender<'a> {
-    fn new(judge: &'a Judge, entry: &Entry, vote: Vote, obstacle: Obstacle) -> Self {
-        let about = judge.log.strands[entry.strand as usize].about;
-        Self {
-            judge,
-            about,
-            slot: entry.slot,
-            vote,
-            obstacle,
-            promises: judge.known.promises(about, vote.ballot),
-        }
-    }
-
-    /// Whether it could have sent this without that rule.
-    fn could(&self, mutation: AnyMutation) -> bool {
-        let is_taken = matches!(self.obstacle, Obstacle::Taken(_));
-        let has_quorum = self.is_quorum(self.promises.iter());
-        let from_some =
-            |vote: &dyn Fn(&Vote) -> bool| has_quorum && self.reports().any(|its| vote(&its));
-        let is_it = |vote: &Vote| vote.value == self.vote.value;
-        match mutation {
-            AnyMutation::One(mutation) => match mutation {
-                Mutation::SharedBallots | Mutation::ForgetfulProposer => {
-                    is_taken && self.allowed(self.promises)
-                }
-                _ if is_taken => false,
-                Mutation::OwnValueAlways => has_quorum,
-                Mutation::AnyVote | Mutation::MostVotes => from_some(&is_it),
-                Mutation::LowestVote => from_some(&|vote| is_it(vote) && self.is_lowest(*vote)),
-                Mutation::CountsMessages => self.promises.iter().any(|promise| {
-                    let report = promise.vote(self.slot);
-                    report.is_none_or(|vote| vote.value == self.vote.value)
-                }),
-                Mutation::StalePromise => self.allowed(&self.older_promises()),
-                _ => false,
-            },
-            AnyMutation::Log(mutation) => match mutation {
-                _ if is_taken => false,
-                multi::Mutation::NoPhase1 => true,
-                multi::Mutation::OwnValueAlways | multi::Mutation::LeaderReadsOneSlot => has_quorum,
-                multi::Mutation::TakesOneWholeLog => has_quorum,
-                multi::Mutation::AnyVote => from_some(&is_it),
-                multi::Mutation::LowestVote => {
-                    from_some(&|vote| is_it(vote) && self.is_lowest(*vote))
-                }
-                _ => false,
-            },
-        }
-    }
-
-    fn reports(&self) -> impl Iterator<Item = Vote> + '_ {
-        self.promises
+    if let Some((since, amnesia)) = lost {
+        let mut between = index
+            .of_strand(entry.strand)
             .iter()
-            .filter_map(|promise| promise.vote(self.slot))
+            .filter(|&&other| since < other && other < at);
+        let has_crashed =
+            between.any(|&other| matches!(log.entry(other).step, Step::Crash | Step::Restart));
+        let place = if has_crashed { 0 } else { found.len() };
+        let rules = [amnesia, Mutation::Amnesia].map(|rule| Explanation {
+            name: rule.name(),
+            if_restarted: !has_crashed,
+        });
+        found.splice(place..place, rules);
     }
+    found
+}
 
-    fn is_quorum<'p>(&self, promises: impl Iterator<Item = &'p Promise>) -> bool {
-        let by = promises.map(|promise| promise.by).collect();
-        self.judge.log.header.quorums.promises().is_filled_by(&by)
-    }
+/// Returns the entry of the vote that an entry's acceptor logged last in a slot.
+pub fn last_vote(index: &Index, before: u32, slot: u32) -> Option<u32> {
+    let is_vote = |entry: &Entry| matches!(entry.step, Step::Accept { .. }) && entry.slot == slot;
+    let past = index.of_strand(index.log.entry(before).strand).iter().rev();
+    past.copied()
+        .find(|&at| at < before && is_vote(index.log.entry(at)))
+}
 
-    /// Whether a quorum reports no lower vote than this one.
-    fn is_lowest(&self, vote: Vote) -> bool {
-        let not_lower = |promise: &&Promise| {
-            let report = promise.vote(self.slot);
-            report.is_none_or(|its| its.ballot >= vote.ballot)
-        };
-        self.is_quorum(self.promises.iter().filter(not_lower))
+/// Adds the rules under which a proposer could have sent this value with these promises.
+fn proposer(
+    index: &Index,
+    at: u32,
+    entry: &Entry,
+    is_early: bool,
+    add: &mut dyn FnMut(&'static str, bool),
+) {
+    let (log, vote, promises) = (index.log, index.vote(at), index.promises_for(at));
+    let quorum = log.header.quorums.promises();
+    let is_quorum = |counts: &dyn Fn(&&Promise) -> bool| {
+        quorum.is_filled_by(&promises.iter().filter(counts).map(|its| its.by).collect())
+    };
+    let has_quorum = is_quorum(&|_| true) && !is_early;
+    let mut same = promises
+        .iter()
+        .filter_map(|promise| promise.vote)
+        .filter(|its| its.value == vote.value);
+    let is_reported = has_quorum && same.clone().next().is_some();
+    let is_lowest = has_quorum
+        && same.any(|own| {
+            is_quorum(&|promise| promise.vote.is_none_or(|its| its.ballot >= own.ballot))
+        });
+    add(Mutation::LowestVote.name(), is_lowest);
+    add(Mutation::AnyVote.name(), is_reported);
+    add(Mutation::OwnValueAlways.name(), has_quorum);
+    if log.is_multi() {
+        add(multi::Mutation::LeaderReadsOneSlot.name(), has_quorum);
+        add(multi::Mutation::TakesOneWholeLog.name(), has_quorum);
+        return add(multi::Mutation::NoPhase1.name(), !has_quorum);
     }
-
-    fn allowed(&self, promises: &[Promise]) -> bool {
-        let quorums = &self.judge.log.header.quorums;
-        allows(promises, self.slot, self.vote.value, quorums).is_ok()
-    }
-
-    /// What the same proposer was promised up to this ballot.
-    fn older_promises(&self) -> Vec<Promise> {
-        let proposer = |ballot| self.judge.log.label(ballot).proposer;
-        let own = proposer(self.vote.ballot);
-        let older = self
-            .judge
-            .known
-            .promises_up_to(self.about, self.vote.ballot);
-        let older = older.filter(|(ballot, _)| proposer(*ballot) == own);
-        older
-            .flat_map(|(_, promises)| promises.iter().cloned())
-            .collect()
-    }
+    let about = log.strand(entry).about;
+    let rows =
+        index.promises.start(&[about])..index.promises.start(&[about, rank(vote.ballot) + 1]);
+    let mut ballots: Vec<u32> = index
+        .promises
+        .iter(rows)
+        .rev()
+        .take(OLDER)
+        .map(|row| row[1])
+        .collect();
+    ballots.dedup();
+    let own = ballots
+        .into_iter()
+        .map(numbered)
+        .filter(|&ballot| log.proposer(ballot) == log.proposer(vote.ballot));
+    let older: Vec<Promise> = own
+        .flat_map(|ballot| index.promises(about, ballot, entry.slot, |_| true))
+        .collect();
+    add(
+        Mutation::StalePromise.name(),
+        older.len() > promises.len() && allows(&older, vote.value, quorum).is_ok(),
+    );
+    add(
+        Mutation::CountsMessages.name(),
+        promises
+            .iter()
+            .any(|promise| promise.vote.is_none_or(|its| its.value == vote.value)),
+    );
+    add(Mutation::MostVotes.name(), is_reported);
 }

@@ -1,11 +1,9 @@
 //! What a broken rule can do at worst, and how soon: the shortest schedule that the checker finds.
 
 use crate::checker::{Limits, Property, Vacuous, Verdict, check};
-use crate::protocol::{Invariant, Mutation, multi};
+use crate::protocol::{Invariant, Mutation, ProtocolName, multi};
 use crate::question::{LogQuestion, Question};
 use crate::scenario::Scenario;
-
-use super::explain::AnyMutation;
 
 /// The shortest way to harm.
 #[derive(Clone, Debug)]
@@ -16,12 +14,12 @@ pub struct Harm {
     pub scenario: Option<Scenario>,
 }
 
-/// The harm of a mutation with three acceptors, if there is any.
-pub fn harm(mutation: AnyMutation) -> Option<Harm> {
-    match mutation {
-        AnyMutation::One(mutation) if mutation.is_variant() => None,
-        AnyMutation::One(mutation) => of_one(mutation),
-        AnyMutation::Log(mutation) => of_log(mutation),
+/// Returns the shortest counterexample for a broken rule with three acceptors. A rule that Multi-Paxos's model lacks is
+/// shown for a single slot.
+pub fn harm(name: &str, protocol: ProtocolName) -> Option<Harm> {
+    match multi::Mutation::named(name).filter(|_| protocol == ProtocolName::MultiPaxos) {
+        Some(mutation) => of_log(mutation),
+        None => of_one(Mutation::broken_rule(name)?),
     }
 }
 

@@ -1,295 +1,252 @@
-//! Whether a log is a run of Paxos, whatever clocks and the order of its lines say.
-//!
-//! What was sent stays sent, so whoever may go on may do so for ever; and what an acceptor may do besides depends on
-//! its own past alone. So nothing has to be searched: whoever can go on does, and where all are stuck no order of the
-//! lines would have helped (Lamport's `Paxos`: `Next` has no guard that a message could close but for a ballot's own
-//! value).
+//! Runs the checks, and picks the finding that the verdict is about.
 
-use std::collections::HashMap;
+use crate::base::Value;
 
-use crate::base::{Ballot, Vote};
-use crate::protocol::multi::SlotVote;
+use super::causal::Order;
+use super::finding::{Finding, Findings, Why};
+use super::header::Basis;
+use super::index::{Index, Proposal};
+use super::log::{Log, Step};
+use super::promises::{Obstacle, allows};
+use super::proposers::{Proposers, missing};
+use super::scope::{Overwrite, is_register};
+use super::{acceptors, learners};
 
-use super::known::{Known, Obstacle, Promise};
-use super::log::{Entry, Log, Step, Votes};
-use super::memory::{Did, Memory, Rules};
-
-/// Why a line cannot follow those before it.
+/// What comes out.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Why {
-    /// The acceptor has promised a higher ballot.
-    Promised(Ballot),
-    /// It has given this promise before, with another report.
-    SaidOtherwise,
-    /// The report is not what it voted for in this slot.
-    Reports {
-        slot: u32,
-        voted: Option<Vote>,
-        reported: Option<Vote>,
-    },
-    /// By a rule of its own it does not vote here.
-    Abstains,
-    /// Nobody may ask for votes for this.
-    May(Obstacle),
-    /// This is not chosen.
-    NotChosen,
+pub enum Ruling {
+    Conforms,
+    /// This step is wrong, or may be.
+    Step(Finding),
+    /// This step is the likely cause of a violation that the second finding proves.
+    Cause(Finding, Finding),
+    /// Every step follows the rules, but the quorums do not intersect and two values are chosen.
+    Split,
+    /// This step replaces a value, as a CASPaxos register does.
+    Register(Finding),
+    /// This line suggests a membership change.
+    Membership(u32),
+    NoAcceptors,
+    NoSteps,
 }
 
-impl Why {
-    /// Whether it is about what the process itself has done, so that nothing that others send can help.
-    fn is_own(self) -> bool {
-        !matches!(self, Why::May(_) | Why::NotChosen)
+impl Ruling {
+    /// Returns the step that it is about.
+    pub fn finding(self) -> Option<Finding> {
+        match self {
+            Ruling::Step(finding) | Ruling::Cause(finding, _) | Ruling::Register(finding) => {
+                Some(finding)
+            }
+            _ => None,
+        }
     }
 }
 
-/// What a stuck process waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Awaited {
-    Promises(u32, Ballot),
-    Choice(u32, u32),
-}
-
-/// A log on its way to a verdict.
+/// A trace after all checks.
 #[derive(Debug)]
 pub struct Judge<'a> {
     pub log: &'a Log,
-    pub known: Known,
-    /// The entries that are steps of Paxos, in an order in which they are.
-    pub done: Vec<u32>,
-    rules: Rules,
-    /// What each strand's acceptor remembers.
-    memories: Vec<Memory>,
-    /// The entries, strand by strand.
-    order: Vec<u32>,
-    /// Where each strand begins there, and how far it is.
-    begins: Vec<u32>,
-    next: Vec<u32>,
-    waiting: HashMap<Awaited, Vec<u32>>,
-    /// The entries that no message from others could make a step, each with the reason.
-    pub failed: HashMap<u32, Why>,
+    pub index: Index<'a>,
+    pub order: Order,
+    pub findings: Findings,
 }
 
 impl<'a> Judge<'a> {
-    pub fn new(log: &'a Log) -> Self {
-        let mut begins = vec![0; log.strands.len() + 1];
-        for entry in &log.entries {
-            begins[entry.strand as usize + 1] += 1;
+    pub fn new(log: &'a Log, is_partial: bool) -> Self {
+        let (index, mut findings) = (Index::of(log), Findings::default());
+        acceptors::check(&index, &mut findings);
+        let mut proposers = Proposers::new(&index, &mut findings, is_partial);
+        let order = Order::of(&index, &mut proposers, &mut findings);
+        for proposal in 0..index.proposals() {
+            proposers.examine(&index, &mut findings, proposal);
         }
-        for strand in 1..begins.len() {
-            begins[strand] += begins[strand - 1];
-        }
-        let mut next = begins.clone();
-        let mut order = vec![0; log.entries.len()];
-        for (index, entry) in (0..).zip(&log.entries) {
-            let place = &mut next[entry.strand as usize];
-            order[*place as usize] = index;
-            *place += 1;
-        }
-        let rules = Rules {
-            one: log.header.variants,
-            ..Rules::default()
-        };
-        Self {
+        learners::check(&index, &mut findings);
+        let mut judge = Self {
             log,
-            known: Known::default(),
-            done: Vec::new(),
-            rules,
-            memories: vec![Memory::new(log.header.protocol); log.strands.len()],
+            index,
             order,
-            next: begins.clone(),
-            begins,
-            waiting: HashMap::new(),
-            failed: HashMap::new(),
-        }
-    }
-
-    /// Lets everybody go on with this entry of the log, and with what had to wait for it.
-    pub fn read(&mut self, index: u32) {
-        let strand = self.log.entries[index as usize].strand;
-        if self.head(strand) == Some(index) {
-            self.go_on(vec![strand], index);
-        }
-    }
-
-    /// The first entry of a strand that is no step yet.
-    pub fn head(&self, strand: u32) -> Option<u32> {
-        let place = self.next[strand as usize];
-        (place < self.begins[strand as usize + 1]).then(|| self.order[place as usize])
-    }
-
-    /// All entries of a strand, in its order.
-    pub fn of_strand(&self, strand: u32) -> &[u32] {
-        let (from, to) = (
-            self.begins[strand as usize],
-            self.begins[strand as usize + 1],
-        );
-        &self.order[from as usize..to as usize]
-    }
-
-    /// What a strand has not done.
-    pub fn rest(&self, strand: u32) -> &[u32] {
-        let (from, to) = (self.next[strand as usize], self.begins[strand as usize + 1]);
-        &self.order[from as usize..to as usize]
-    }
-
-    /// These strands go on as far as they can, up to this entry, and whoever that sets free.
-    fn go_on(&mut self, mut free: Vec<u32>, last: u32) {
-        while let Some(strand) = free.pop() {
-            while let Some(index) = self.head(strand).filter(|index| *index <= last) {
-                let entry = &self.log.entries[index as usize];
-                if let Err(why) = self.step(entry) {
-                    match self.awaited(entry).filter(|_| !why.is_own()) {
-                        Some(awaited) => self.waiting.entry(awaited).or_default().push(strand),
-                        None => drop(self.failed.insert(index, why)),
-                    }
-                    break;
-                }
-                self.next[strand as usize] += 1;
-                self.done.push(index);
-                if let Some(sent) = self.sent(entry)
-                    && let Some(woken) = self.waiting.remove(&sent)
-                {
-                    free.extend(woken);
-                }
-            }
-        }
-    }
-
-    /// Supposes a promise that nobody has logged; whoever waits for it goes on.
-    pub fn suppose(&mut self, about: u32, ballot: Ballot, promise: Promise) {
-        self.known.promise(about, ballot, promise);
-        let waiting = self.waiting.remove(&Awaited::Promises(about, ballot));
-        self.go_on(waiting.unwrap_or_default(), u32::MAX);
-    }
-
-    fn about(&self, entry: &Entry) -> u32 {
-        self.log.strands[entry.strand as usize].about
-    }
-
-    fn awaited(&self, entry: &Entry) -> Option<Awaited> {
-        let about = self.about(entry);
-        match entry.step {
-            Step::Propose { vote } | Step::Accept { vote } => {
-                Some(Awaited::Promises(about, vote.ballot))
-            }
-            Step::Learn { .. } => Some(Awaited::Choice(about, entry.slot)),
-            _ => None,
-        }
-    }
-
-    /// What this entry may have brought that others wait for.
-    fn sent(&self, entry: &Entry) -> Option<Awaited> {
-        let about = self.about(entry);
-        match entry.step {
-            Step::Promise { ballot, .. } => Some(Awaited::Promises(about, ballot)),
-            Step::Accept { .. } => {
-                let is_chosen = self.known.is_any_chosen(about, entry.slot);
-                is_chosen.then_some(Awaited::Choice(about, entry.slot))
-            }
-            _ => None,
-        }
-    }
-
-    /// Makes one step, if Paxos has it. What it waits for changes nothing.
-    fn step(&mut self, entry: &Entry) -> Result<(), Why> {
-        let about = self.about(entry);
-        match entry.step {
-            Step::Promise { ballot, votes } => self.promise(entry, about, ballot, votes),
-            Step::Propose { vote } => self.propose(about, entry.slot, vote).map_err(Why::May),
-            Step::Accept { vote } => self.accept(entry, about, vote),
-            Step::Learn { value } => {
-                let is_it = self.known.is_chosen(about, entry.slot, value);
-                is_it.then_some(()).ok_or(Why::NotChosen)
-            }
-            // Anybody may ask for promises at any time; and a crash changes nothing that is durable.
-            Step::Prepare { .. } | Step::Crash | Step::Restart => Ok(()),
-        }
-    }
-
-    fn propose(&mut self, about: u32, slot: u32, vote: Vote) -> Result<(), Obstacle> {
-        let place = (about, vote.ballot, slot);
-        let quorums = &self.log.header.quorums;
-        self.known.propose(place, vote.value, quorums)
-    }
-
-    fn promise(
-        &mut self,
-        entry: &Entry,
-        about: u32,
-        ballot: Ballot,
-        votes: Votes,
-    ) -> Result<(), Why> {
-        let Some(by) = self.log.acceptor(entry.strand) else {
-            return Ok(());
+            findings,
         };
-        let memory = &mut self.memories[entry.strand as usize];
-        let logged = &self.log.votes[votes.range()];
-        match memory.prepare(ballot, entry.slot, self.rules) {
-            Did::Promised(votes_cast) => {
-                if votes != Votes::Unlogged
-                    && let Some(why) = differs(&votes_cast, logged)
-                {
-                    return Err(why);
+        judge.add_remaining(is_partial);
+        judge.weaken();
+        judge
+    }
+
+    /// Adds the findings that need the order, the clock or `--strict`.
+    fn add_remaining(&mut self, is_partial: bool) {
+        let (log, header) = (self.log, &self.log.header);
+        if self.findings.all.is_empty() {
+            let stuck = (0..log.strands.len() as u32)
+                .filter_map(|strand| self.order.head(&self.index, strand));
+            let is_learn = |&at: &u32| matches!(log.entry(at).step, Step::Learn { .. });
+            if let Some(at) = stuck.min_by_key(|at| (is_learn(at), *at)) {
+                let is_certain = header.basis == Basis::Declared
+                    && (header.is_complete() || !is_partial && self.has_only_late_promises(at));
+                self.findings.add(at, Why::Circular, is_certain);
+            } else if let Some((at, vote)) = header
+                .has_shared_clock
+                .then(|| learners::learned_early(&self.index))
+                .flatten()
+            {
+                self.findings
+                    .add(at, Why::Early(vote), header.is_complete());
+            }
+        }
+        for (variant, at) in self.findings.variants.clone() {
+            if header.is_strict && !header.allowed.contains(&variant) {
+                self.findings.add(at, Why::Variant(variant), true);
+            }
+        }
+    }
+
+    /// Whether the trace has a quorum of promises for this vote, and nothing suggests that others were lost: it is a
+    /// single file, and the other acceptors never appear in it.
+    fn has_only_late_promises(&self, at: u32) -> bool {
+        let log = self.log;
+        if matches!(log.entry(at).step, Step::Learn { .. })
+            || log.header.complete.is_some()
+            || log.source.files.len() > 1
+        {
+            return false;
+        }
+        let others = missing(&self.index, &self.index.promises_for(at));
+        !others.is_empty()
+            && !log
+                .acceptors
+                .iter()
+                .flatten()
+                .any(|id| others.contains(*id))
+    }
+
+    /// Takes certainty away from findings that rest on unknown quorums, or on a value that may be cut off.
+    fn weaken(&mut self) {
+        let log = self.log;
+        let knows_quorums = log.header.basis != Basis::Unknown && log.source.membership.is_none();
+        let is_cut = |at: u32| log.source.unterminated.contains(&log.entry(at).line);
+        for finding in &mut self.findings.all {
+            let rival = match finding.why {
+                Why::Taken(rival) => Some(self.index.author(rival)),
+                Why::Disagrees(rival) => Some(rival),
+                _ => None,
+            };
+            let value = |at: u32| match log.entry(at).step {
+                Step::Learn { value }
+                | Step::Propose {
+                    vote: crate::base::Vote { value, .. },
                 }
-                let promise = Promise {
-                    by,
-                    from: entry.slot,
-                    votes: votes_cast,
-                };
-                self.known.promise(about, ballot, promise);
-                Ok(())
-            }
-            // The same message once more is the same message; with another report it is another one.
-            Did::HasPromised => {
-                let mut given = self.known.promises(about, ballot).iter();
-                let again = given
-                    .any(|its| its.by == by && (votes == Votes::Unlogged || its.votes == logged));
-                again.then_some(()).ok_or(Why::SaidOtherwise)
-            }
-            Did::Refused { promised } => Err(Why::Promised(promised)),
-            Did::Voted | Did::Abstained => Err(Why::Abstains),
+                | Step::Accept {
+                    vote: crate::base::Vote { value, .. },
+                } => log.value(value).trim_matches('"'),
+                _ => "",
+            };
+            let is_start_of =
+                |one: u32, other: u32| is_cut(one) && value(other).starts_with(value(one));
+            let may_be_cut = rival.is_some_and(|rival| {
+                is_start_of(finding.entry, rival) || is_start_of(rival, finding.entry)
+            });
+            finding.is_certain &= !may_be_cut
+                && (knows_quorums
+                    || finding.why.is_local()
+                    || matches!(finding.why, Why::Disagrees(_)));
         }
     }
 
-    fn accept(&mut self, entry: &Entry, about: u32, vote: Vote) -> Result<(), Why> {
-        let Some(by) = self.log.acceptor(entry.strand) else {
-            return Ok(());
+    /// Returns the finding to report: a certain one, a cause before its effects, and then the first.
+    fn best(&self, counts: impl Fn(&Finding) -> bool) -> Option<Finding> {
+        let rank = |finding: &Finding| {
+            let effect = match finding.why {
+                Why::Overwrites(_) => 1,
+                Why::NotChosen | Why::Disagrees(_) => 2,
+                Why::Variant(_) => 3,
+                _ => 0,
+            };
+            let is_reached = self
+                .order
+                .head(&self.index, self.log.entry(finding.entry).strand)
+                == Some(finding.entry);
+            (
+                !finding.is_certain,
+                effect,
+                !is_reached && finding.is_certain,
+                finding.entry,
+            )
         };
-        let memory = &self.memories[entry.strand as usize];
-        if let Some(promised) = memory.promised().filter(|promised| *promised > vote.ballot) {
-            return Err(Why::Promised(promised));
-        }
-        // Proposers need not log: what is voted for was asked for, if that may be.
-        self.propose(about, entry.slot, vote).map_err(Why::May)?;
-        let memory = &mut self.memories[entry.strand as usize];
-        match memory.accept(entry.slot, vote, self.rules) {
-            Did::Voted => {}
-            _ => return Err(Why::Abstains),
-        }
-        let place = (about, vote.ballot, entry.slot);
-        let quorums = &self.log.header.quorums;
-        self.known.vote(place, by, quorums);
-        Ok(())
+        self.findings
+            .all
+            .iter()
+            .copied()
+            .filter(counts)
+            .min_by_key(rank)
     }
-}
 
-/// The first slot for which a promise does not report what the acceptor voted for.
-fn differs(voted: &[SlotVote], reported: &[SlotVote]) -> Option<Why> {
-    let mut slots = voted.iter().chain(reported).map(|report| report.slot);
-    let vote = |all: &[SlotVote], slot| {
-        let report = all.iter().find(|report| report.slot == slot);
-        report.map(|report| report.vote)
-    };
-    // Most logs say the same, and long ones have long reports.
-    if voted == reported {
-        return None;
+    pub fn ruling(&self) -> Ruling {
+        let (log, best) = (self.log, self.best(|_| true));
+        if let Some(finding) = best.filter(|&finding| {
+            self.overwrite(finding)
+                .is_some_and(|it| is_register(&self.index, it))
+        }) {
+            let other = self.best(|other| other.is_certain && other.why.is_local());
+            return other.map_or(Ruling::Register(finding), Ruling::Step);
+        }
+        match (best, log.source.membership) {
+            (Some(finding), _) if finding.is_certain => self
+                .cause(finding)
+                .map_or(Ruling::Step(finding), |cause| Ruling::Cause(cause, finding)),
+            _ if !log.entries.iter().any(|entry| entry.step.needs_acceptor()) => Ruling::NoSteps,
+            _ if log.header.basis == Basis::Unknown => Ruling::NoAcceptors,
+            (_, Some(line)) => Ruling::Membership(line),
+            _ if self.disagreement().is_some() => Ruling::Split,
+            (Some(finding), _) => Ruling::Step(finding),
+            (None, _) => Ruling::Conforms,
+        }
     }
-    slots.find_map(|slot| {
-        let (voted, reported) = (vote(voted, slot), vote(reported, slot));
-        (voted != reported).then_some(Why::Reports {
-            slot,
-            voted,
-            reported,
+
+    /// If a learner disagrees with a choice whose proposer ignored a reported vote, the proposer is the likelier culprit.
+    fn cause(&self, proof: Finding) -> Option<Finding> {
+        let Why::Disagrees(rival) = proof.why else {
+            return None;
+        };
+        self.best(|finding| finding.entry == rival && self.overwrite(*finding).is_some())
+    }
+
+    /// Returns why the promises in the trace do not allow an entry's proposal.
+    pub fn obstacle(&self, at: u32) -> Option<Obstacle> {
+        allows(
+            &self.index.promises_for(at),
+            self.index.vote(at).value,
+            self.log.header.quorums.promises(),
+        )
+        .err()
+    }
+
+    /// Returns the value that a step should have kept, and the one that it has instead.
+    pub fn overwrite(&self, Finding { entry, why, .. }: Finding) -> Option<Overwrite> {
+        let old: Value = match why {
+            Why::Overwrites(lower) => self.index.proposal(lower).1.value,
+            Why::Unjustified => match self.obstacle(entry)? {
+                Obstacle::Bound(_, vote) => vote.value,
+                Obstacle::TooFew { .. } => return None,
+            },
+            _ => return None,
+        };
+        Some(Overwrite {
+            entry,
+            old,
+            new: self.index.vote(entry).value,
         })
-    })
+    }
+
+    /// Returns the first two proposals that choose different values for one decision.
+    pub fn disagreement(&self) -> Option<[Proposal; 2]> {
+        let choices = &self.index.choices;
+        if self.log.header.basis == Basis::Unknown || self.log.source.membership.is_some() {
+            return None;
+        }
+        let mut pairs = choices
+            .iter(0..choices.len())
+            .zip(choices.iter(0..choices.len()).skip(1));
+        let (one, other) = pairs.find(|(one, other)| one[0] == other[0] && one[1] != other[1])?;
+        let one = self.index.choice_of(one[0], Value(one[1]))?;
+        Some([one.min(other[3]), one.max(other[3])])
+    }
 }

@@ -1,402 +1,309 @@
-//! JSON lines, one for each step of a process.
+//! One object of a trace as a step of a process.
 
 use std::borrow::Cow;
 
-use crate::base::Ballot;
-use crate::protocol::ProtocolName;
-use crate::protocol::multi::SlotVote;
-use crate::scenario::fields::{Field, one_of};
-use crate::scenario::json::{Json, Node, quote};
+use crate::base::{Vote, shorten};
+use crate::scenario::fields::Field;
+use crate::scenario::json::{Json, Node};
 
-use super::ballots::Label;
-use super::log::{Builder, Header, Step, Strand, Votes};
+use super::builder::Builder;
+use super::log::{Place, Slot, Step, Votes};
+use super::noise::{self, Unknown};
+use super::value::{Object, canonical, is_nothing, name, number, unquoted, word};
+use super::vocabulary::{Name, Vocabulary};
 
-/// What a line may be about.
-const STEPS: [&str; 9] = [
-    "prepare", "promise", "propose", "accept", "learn", "crash", "restart", "send", "receive",
-];
-/// The fields that are looked at.
-const FIELDS: [&str; 10] = [
-    "node", "step", "ballot", "value", "vote", "votes", "slot", "key", "from", "t",
-];
-
-type Object<'a> = [(Cow<'a, str>, Node<'a>)];
-
-/// What a log calls steps and fields that have other names here.
-#[derive(Clone, Debug, Default)]
-pub struct Vocabulary {
-    /// Ours and theirs.
-    words: Vec<(&'static str, String)>,
+/// An object that has a step.
+pub struct Line<'a, 'b> {
+    pub builder: &'b mut Builder,
+    pub words: &'a Vocabulary,
+    pub object: &'a Object<'a>,
+    pub number: u32,
+    /// Whether the format has no types, so that `5` and `"5"` are the same value.
+    pub is_untyped: bool,
 }
 
-impl Vocabulary {
-    /// Takes in a pair such as `promise=Promised`.
-    ///
-    /// # Errors
-    /// If the first is no word of ours.
-    pub fn add(&mut self, pair: &str) -> Result<(), String> {
-        let known = STEPS.into_iter().chain(FIELDS);
-        let (ours, theirs) = pair
-            .split_once('=')
-            .filter(|(_, theirs)| !theirs.is_empty())
-            .ok_or_else(|| format!("is {pair:?}, and must be a word and what the log calls it, as in promise=Promised"))?;
-        let known: Vec<&'static str> = known.collect();
-        let Some(ours) = known.iter().find(|known| **known == ours) else {
-            return Err(format!(
-                "has {ours:?}, and must have one of {}",
-                one_of(known.into_iter())
-            ));
-        };
-        self.words.push((ours, theirs.into()));
-        Ok(())
-    }
-
-    fn theirs(&self, ours: &'static str) -> &str {
-        let known = self.words.iter().find(|(its, _)| *its == ours);
-        known.map_or(ours, |(_, theirs)| theirs)
-    }
-
-    fn get<'a>(&self, object: &'a Object<'a>, ours: &'static str) -> Option<&'a Node<'a>> {
-        let theirs = self.theirs(ours);
-        object
-            .iter()
-            .find(|(name, _)| name == theirs)
-            .map(|(_, node)| node)
-    }
-}
-
-/// One line of a log, taken in. The error names the field.
-pub fn read(
-    builder: &mut Builder,
-    header: &Header,
-    words: &Vocabulary,
-    line: u32,
-    node: &Node,
-) -> Result<(), String> {
-    let Json::Object(object) = &node.json else {
-        return Err(format!(
-            "the line is {}, and must be an object",
-            node.json.kind()
-        ));
-    };
-    if object.iter().any(|(name, _)| name == "paxos") {
-        return Err("this is another header: one log has one".into());
-    }
-    Line {
-        builder,
-        header,
-        words,
-        object,
-    }
-    .read(line)
-}
-
-struct Line<'a, 'b> {
-    builder: &'b mut Builder,
-    header: &'a Header,
-    words: &'a Vocabulary,
-    object: &'a Object<'a>,
-}
+/// The votes that a promise reports, each with its place.
+type Reports = Vec<(Place, Vote)>;
 
 impl<'a> Line<'a, '_> {
-    fn read(&mut self, line: u32) -> Result<(), String> {
-        let step = self.need("step")?;
-        let known = |known: &&&'static str| matches!(&step.json, Json::Text(text) if text.trim().eq_ignore_ascii_case(self.words.theirs(known)));
-        let Some(step) = STEPS.iter().find(known) else {
-            let known = STEPS
-                .map(|step| self.words.theirs(step).to_owned())
-                .join(", ");
-            return Err(self.wrong("step", step, &format!("one of {known}")));
-        };
-        // What only says how messages travelled is there to be drawn.
-        if matches!(*step, "send" | "receive") {
-            return Ok(());
-        }
-        let who = self.need("node")?;
-        let who = name(who).ok_or_else(|| self.wrong("node", who, "a name"))?;
-        let votes = matches!(*step, "promise" | "accept");
-        if votes && !self.header.acceptors.iter().any(|known| **known == *who) {
-            let known = self.header.acceptors.join(", ");
-            return Err(format!(
-                "{} is {who:?}, which is no acceptor ({known})",
-                self.words.theirs("node")
-            ));
-        }
-        let node = self.builder.nodes.text(&who);
-        let is_known = |name: &str| FIELDS.iter().any(|ours| self.words.theirs(ours) == name);
-        for (name, _) in self.object.iter().filter(|(name, _)| !is_known(name)) {
-            self.builder.ignores(name);
-        }
-        if !matches!(*step, "crash" | "restart") {
-            self.says_which()?;
-        }
-        let (about, slot) = self.place()?;
-        let step = self.step(step, about)?;
-        let time = self.get("t").and_then(time).unwrap_or(f64::NAN);
-        let strand = Strand { node, about };
-        self.builder.push(line, time, strand, slot, step);
-        Ok(())
-    }
-
-    /// A log that is about several decisions says of each line about which. Where some do not, a name may be misspelled,
-    /// and steps of one decision would be taken for those of another.
-    fn says_which(&mut self) -> Result<(), String> {
-        let is_log = self.header.protocol == ProtocolName::MultiPaxos;
-        for name in ["key", "slot"] {
-            let is_there = self.get(name).is_some();
-            // Of a log of slots only votes have one.
-            let is_free = is_log && name == "slot";
-            if !is_free && !self.builder.agrees(name, is_there) {
-                let field = self.words.theirs(name);
-                return Err(match is_there {
-                    true => format!("{field} is there, and the lines before have none"),
-                    false => format!("{field} is missing, and the lines before have one"),
-                });
+    /// Adds the step to the trace, or counts it as skipped. The error names the field.
+    pub fn read(&mut self, step: &Node) -> Result<(), String> {
+        let called = word(step).unwrap_or("").trim();
+        let step = match self.words.step(called) {
+            Some("send" | "receive" | "skip") => return self.skip(called),
+            Some(step) if noise::is_refused(self.words, self.object, step) => {
+                return self.skip("refused");
             }
+            Some(known) => known,
+            None => return self.unknown(step, called),
+        };
+        let who = self.need(Name::Node)?;
+        let who = name(&who).ok_or_else(|| self.wrong(Name::Node, &who, "a name"))?;
+        for (name, _) in self
+            .object
+            .iter()
+            .filter(|(name, _)| !self.words.reads(name))
+        {
+            self.builder.source.ignore(name);
         }
-        Ok(())
-    }
-
-    fn step(&mut self, step: &str, about: u32) -> Result<Step, String> {
-        Ok(match step {
+        let place = self.place(step);
+        let step = match step {
             "prepare" => Step::Prepare {
                 ballot: self.ballot()?,
             },
             "promise" => Step::Promise {
                 ballot: self.ballot()?,
-                votes: self.votes(about)?,
+                votes: self.votes(place)?,
             },
-            "propose" | "accept" => {
-                let (ballot, value) = (self.ballot()?, self.need("value")?);
-                let value = self.builder.value(&canonical(value));
-                let vote = crate::base::Vote { ballot, value };
-                match step {
-                    "propose" => Step::Propose { vote },
-                    _ => Step::Accept { vote },
-                }
-            }
-            "learn" => {
-                let value = self.need("value")?;
-                Step::Learn {
-                    value: self.builder.value(&canonical(value)),
-                }
-            }
+            "propose" => Step::Propose { vote: self.vote()? },
+            "accept" => Step::Accept { vote: self.vote()? },
+            "learn" => Step::Learn {
+                value: self.value()?,
+            },
             "crash" => Step::Crash,
             _ => Step::Restart,
+        };
+        let time = self
+            .get(Name::Time)
+            .and_then(|node| time(&node))
+            .unwrap_or(f64::NAN);
+        self.builder.push(self.number, time, who, place, step);
+        Ok(())
+    }
+
+    fn skip(&mut self, called: &str) -> Result<(), String> {
+        self.builder.source.skip(called);
+        Ok(())
+    }
+
+    fn unknown(&mut self, step: &Node, called: &str) -> Result<(), String> {
+        match noise::unknown_step(self.words, self.object, called) {
+            Unknown::Harmless => {}
+            Unknown::Membership => _ = self.builder.source.membership.get_or_insert(self.number),
+            Unknown::Suspect => {
+                let (known, called) = (
+                    self.words.protocol_steps().collect::<Vec<_>>().join(", "),
+                    shorten(called, 40),
+                );
+                let must_be = format!(
+                    "one of {known}; map it, as in --map accept={called}, or skip it with --map skip={called}"
+                );
+                return Err(self.wrong(Name::Step, step, &must_be));
+            }
+        }
+        self.skip(called)
+    }
+
+    fn place(&mut self, step: &str) -> Place {
+        let present = |name| self.get(name).filter(|node| node.json != Json::Null);
+        let (key, slot) = (present(Name::Key), present(Name::Slot));
+        let from = (slot.is_none() && step == "promise")
+            .then(|| present(Name::From))
+            .flatten();
+        let mut place = Place::NOWHERE;
+        if let Some(key) = key {
+            place.key = self.builder.keys.abridged(&canonical(&key));
+        }
+        match (slot, from.and_then(|from| whole(&from))) {
+            (Some(slot), _) => match whole(&slot) {
+                Some(number) => place.in_slot(number),
+                None => Place {
+                    slot: Slot::Text,
+                    number: self.builder.keys.abridged(&canonical(&slot)).into(),
+                    ..place
+                },
+            },
+            (None, Some(number)) => Place {
+                slot: Slot::From,
+                number,
+                ..place
+            },
+            (None, None) => place,
+        }
+    }
+
+    fn ballot(&mut self) -> Result<crate::base::Ballot, String> {
+        let ballot = self.need(Name::Ballot)?;
+        self.builder
+            .ballot(self.words.theirs(Name::Ballot), &ballot)
+    }
+
+    fn value(&mut self) -> Result<crate::base::Value, String> {
+        let value = self.need(Name::Value)?;
+        Ok(self.value_of(&value))
+    }
+
+    fn value_of(&mut self, value: &Node) -> crate::base::Value {
+        let is_scalar =
+            |text: &&str| text.parse::<i128>().is_ok() || ["true", "false", "null"].contains(text);
+        match word(value).filter(|_| self.is_untyped).filter(is_scalar) {
+            Some(text) => self.builder.value(text),
+            None => self.builder.value(&canonical(value)),
+        }
+    }
+
+    fn vote(&mut self) -> Result<Vote, String> {
+        Ok(Vote {
+            ballot: self.ballot()?,
+            value: self.value()?,
         })
     }
 
-    /// Of which decision it is, and of which slot of a log.
-    fn place(&mut self) -> Result<(u32, u32), String> {
-        let (key, slot) = (self.get("key"), self.get("slot"));
-        if self.header.protocol != ProtocolName::MultiPaxos {
-            // Each decision is one of its own, whatever it is known by.
-            let text = key
+    /// Reads what a promise reports: `votes`, `vote`, or two fields of the line itself.
+    fn votes(&mut self, place: Place) -> Result<Votes, String> {
+        let mut reports = Reports::new();
+        let flat = self
+            .words
+            .is_mapped(Name::VoteBallot)
+            .then(|| self.get(Name::VoteBallot))
+            .flatten();
+        if let Some(ballot) = flat {
+            let value = self.get(Name::VoteValue);
+            self.report(place, Some(&ballot), value.as_deref(), &mut reports)?;
+        } else if let Some(votes) = self.get(Name::Votes) {
+            let inner = unquoted(&votes);
+            self.many(place, inner.as_ref().unwrap_or(&votes), &mut reports)?;
+        } else if let Some(vote) = self.get(Name::Vote) {
+            let inner = unquoted(&vote);
+            self.one(place, inner.as_ref().unwrap_or(&vote), &mut reports)?;
+        } else if let Some(ballot) = self.get(Name::VoteBallot) {
+            let value = self.get(Name::VoteValue);
+            self.report(place, Some(&ballot), value.as_deref(), &mut reports)?;
+        } else {
+            let typo = [Name::Vote, Name::Votes]
                 .into_iter()
-                .chain(slot)
-                .map(|node| canonical(node).into_owned());
-            let text: Vec<String> = text.collect();
-            return Ok((self.builder.about(&text.join(" ")), u32::MAX));
+                .find_map(|name| noise::misspelled(self.words, self.object, name));
+            return match typo {
+                Some(typo) => Err(format!(
+                    "vote is missing, but the line has {typo:?}; if that is the vote, pass --map vote={typo}"
+                )),
+                None => Ok(Votes::UNLOGGED),
+            };
         }
-        let about = self.builder.about(&key.map_or("".into(), canonical));
-        let slot = slot.or_else(|| self.get("from"));
-        Ok((
-            about,
-            match slot {
-                Some(slot) => self.slot(about, slot)?,
-                None => u32::MAX,
-            },
-        ))
+        Ok(self.builder.report(reports))
     }
 
-    fn slot(&mut self, about: u32, slot: &Node) -> Result<u32, String> {
-        let number = Field::alone(slot).whole(0..=u64::MAX);
-        let number = number.map_err(|_| self.wrong("slot", slot, "a whole number"))?;
-        Ok(self.builder.slot(about, number))
-    }
-
-    fn ballot(&mut self) -> Result<Ballot, String> {
-        let node = self.need("ballot")?;
-        self.ballot_of(node)
-    }
-
-    fn ballot_of(&mut self, node: &Node) -> Result<Ballot, String> {
-        let label = label(self.builder, node).map_err(|why| {
-            format!(
-                "{} is {}, and {why}",
-                self.words.theirs("ballot"),
-                Field::alone(node).shown()
-            )
-        })?;
-        let kind = self.builder.ballot_kind();
-        if kind.is_some_and(|kind| kind != label.kind) {
-            let shown = Field::alone(node).shown();
-            let field = self.words.theirs("ballot");
-            return Err(format!(
-                "{field} is {shown}, and those before are of another kind: nothing says which is higher"
-            ));
+    /// Reads a list of votes, or an object from slots to votes.
+    fn many(&mut self, place: Place, votes: &Node, reports: &mut Reports) -> Result<(), String> {
+        const SHAPES: &str = "a list of votes, or an object from slot numbers to votes";
+        match &votes.json {
+            Json::List(items) => items
+                .iter()
+                .try_for_each(|vote| self.one(place, vote, reports)),
+            Json::Object(slots) => slots.iter().try_for_each(|(slot, vote)| {
+                let slot = slot
+                    .parse()
+                    .map_err(|_| self.wrong(Name::Votes, votes, SHAPES))?;
+                self.builder.reports_slots = true;
+                self.one(place.in_slot(slot), vote, reports)
+            }),
+            _ if is_nothing(votes) => Ok(()),
+            _ => Err(self.wrong(Name::Votes, votes, SHAPES)),
         }
-        Ok(self.builder.ballot(label))
     }
 
-    /// What a promise reports: `vote`, or `votes` of several slots.
-    fn votes(&mut self, about: u32) -> Result<Votes, String> {
-        let reported = match (self.get("votes"), self.get("vote")) {
-            (
-                Some(Node {
-                    json: Json::List(votes),
-                    ..
-                }),
-                _,
-            ) => votes.iter().collect(),
-            (Some(other), _) => return Err(self.wrong("votes", other, "a list of votes")),
-            (
-                None,
-                Some(Node {
-                    json: Json::Null, ..
-                }),
-            ) => Vec::new(),
-            (None, Some(vote)) => vec![vote],
-            (None, None) => {
-                self.builder.unreported += 1;
-                return Ok(Votes::Unlogged);
+    fn one(&mut self, mut place: Place, vote: &Node, reports: &mut Reports) -> Result<(), String> {
+        match &vote.json {
+            _ if is_nothing(vote) || matches!(word(vote), Some("0" | "-1")) => Ok(()),
+            Json::List(pair) if pair.len() == 2 => {
+                self.report(place, Some(&pair[0]), Some(&pair[1]), reports)
             }
-        };
-        let mut votes = Vec::new();
-        for vote in reported {
-            votes.push(self.vote(about, vote)?);
-        }
-        Ok(self.builder.report(votes))
-    }
-
-    fn vote(&mut self, about: u32, node: &Node) -> Result<SlotVote, String> {
-        let Json::Object(object) = &node.json else {
-            return Err(self.wrong("vote", node, "null, or an object with ballot and value"));
-        };
-        let words = self.words;
-        let need = |name| {
-            let (vote, its) = (words.theirs("vote"), words.theirs(name));
-            words
-                .get(object, name)
-                .ok_or_else(|| format!("{vote}.{its} is missing"))
-        };
-        let (ballot, value) = (need("ballot")?, need("value")?);
-        let vote = crate::base::Vote {
-            ballot: self.ballot_of(ballot)?,
-            value: self.builder.value(&canonical(value)),
-        };
-        let slot = match words.get(object, "slot").or_else(|| self.get("slot")) {
-            Some(slot) if self.header.protocol == ProtocolName::MultiPaxos => {
-                self.slot(about, slot)?
+            Json::Object(fields) => {
+                let get = |name| self.words.within(fields, name);
+                if let Some(slot) = get(Name::Slot) {
+                    let number = whole(&slot)
+                        .ok_or_else(|| self.wrong(Name::Slot, &slot, "a whole number"))?;
+                    // A single-decree vote may repeat the slot of its line.
+                    self.builder.reports_slots |= place != place.in_slot(number);
+                    place = place.in_slot(number);
+                }
+                let ballot = get(Name::VoteBallot).or_else(|| get(Name::Ballot));
+                let value = get(Name::VoteValue).or_else(|| get(Name::Value));
+                self.report(place, ballot.as_deref(), value.as_deref(), reports)
             }
-            _ => u32::MAX,
-        };
-        Ok(SlotVote { slot, vote })
+            _ => Err(self.wrong(
+                Name::Vote,
+                vote,
+                "null, an object with ballot and value, or a pair [ballot, value]",
+            )),
+        }
     }
 
-    fn get(&self, name: &'static str) -> Option<&'a Node<'a>> {
+    fn report(
+        &mut self,
+        place: Place,
+        ballot: Option<&Node>,
+        value: Option<&Node>,
+        reports: &mut Reports,
+    ) -> Result<(), String> {
+        let [ballot_name, value_name] =
+            [Name::VoteBallot, Name::VoteValue].map(|name| self.words.theirs(name));
+        let ballot = ballot.ok_or_else(|| format!("{ballot_name} is missing"))?;
+        let is_empty =
+            value.is_none_or(|value| is_nothing(value) || matches!(word(value), Some("0" | "-1")));
+        let Some(label) = self.builder.label(ballot_name, ballot)? else {
+            return match value.filter(|_| !is_empty) {
+                Some(value) => {
+                    Err(self.wrong(Name::VoteValue, value, "empty if the vote has no ballot"))
+                }
+                None => Ok(()),
+            };
+        };
+        // Languages without null have the zero value in place of a vote.
+        let may_be_none = label.is_zero() && is_empty;
+        if may_be_none && (value.is_none() || !self.builder.fits(label)) {
+            return Ok(());
+        }
+        let value = value.ok_or_else(|| format!("{value_name} is missing"))?;
+        let vote = Vote {
+            ballot: self.builder.number(ballot_name, label)?,
+            value: self.value_of(value),
+        };
+        let zeros = &mut self.builder.zero_votes;
+        if may_be_none && zeros.len() < ZEROS && !zeros.contains(&vote) {
+            zeros.push(vote);
+        }
+        reports.push((place, vote));
+        Ok(())
+    }
+
+    fn get(&self, name: Name) -> Option<Cow<'a, Node<'a>>> {
         self.words.get(self.object, name)
     }
 
-    fn need(&self, name: &'static str) -> Result<&'a Node<'a>, String> {
+    fn need(&self, name: Name) -> Result<Cow<'a, Node<'a>>, String> {
         self.get(name)
             .ok_or_else(|| format!("{} is missing", self.words.theirs(name)))
     }
 
-    fn wrong(&self, field: &'static str, node: &Node, must_be: &str) -> String {
-        let field = self.words.theirs(field);
+    fn wrong(&self, name: Name, node: &Node, must_be: &str) -> String {
         format!(
-            "{field} is {}, and must be {must_be}",
+            "{} is {}, and must be {must_be}",
+            self.words.theirs(name),
             Field::alone(node).shown()
         )
     }
 }
 
-/// A name, which may be written as a number.
-pub fn name<'a>(node: &'a Node) -> Option<Cow<'a, str>> {
+/// The most distinct zero values that can stand for "no vote": one per acceptor of a large cluster.
+const ZEROS: usize = 64;
+
+fn whole(node: &Node) -> Option<u64> {
     match &node.json {
-        Json::Text(text) if !text.is_empty() => Some(Cow::Borrowed(text)),
-        Json::Number(number) => Some(Cow::Borrowed(number)),
-        _ => None,
+        Json::Number(digits) => number(digits)?.parse().ok(),
+        _ => word(node)?.parse().ok(),
     }
 }
 
-/// A ballot: `7`, `"1.P"`, `[1, "P"]` or a UUID.
-pub fn label(builder: &mut Builder, node: &Node) -> Result<Label, &'static str> {
-    const SHAPES: &str =
-        "must be a whole number, \"1.P\", [1,\"P\"] or a UUID that begins with a time";
-    let mut named = |round: &str, proposer: &str| {
-        let major = round.parse().map_err(|_| SHAPES)?;
-        Ok(Label {
-            kind: super::ballots::Kind::Named,
-            major,
-            proposer: Some(builder.nodes.text(proposer)),
-        })
-    };
-    match &node.json {
-        Json::Number(number) => number.parse().map(Label::number).map_err(|_| SHAPES),
-        Json::Text(text) => match (Label::uuid(text), text.split_once('.')) {
-            (Some(uuid), _) => uuid,
-            (None, Some((round, proposer))) if !proposer.is_empty() => named(round, proposer),
-            _ => text.parse().map(Label::number).map_err(|_| SHAPES),
-        },
-        Json::List(parts) => match parts.as_slice() {
-            [
-                Node {
-                    json: Json::Number(round),
-                    ..
-                },
-                proposer,
-            ] => named(round, &name(proposer).ok_or(SHAPES)?),
-            _ => Err(SHAPES),
-        },
-        _ => Err(SHAPES),
-    }
-}
-
-/// A text as JSON.
-pub fn quoted(value: &str) -> String {
-    let mut text = String::new();
-    quote(&mut text, value);
-    text
-}
-
-/// A time: a number, in whatever unit.
+/// Reads a number in any unit, or an RFC 3339 timestamp as microseconds.
 fn time(node: &Node) -> Option<f64> {
-    match node.json {
-        Json::Number(number) => number.parse().ok(),
-        _ => None,
-    }
-}
-
-/// A value as JSON that is the same for the same value: without blanks, and with fields in the order of their names.
-pub fn canonical<'a>(node: &'a Node) -> Cow<'a, str> {
-    let mut text = String::new();
-    match &node.json {
-        Json::Null => return "null".into(),
-        Json::Bool(value) => {
-            return if *value {
-                "true".into()
-            } else {
-                "false".into()
-            };
-        }
-        Json::Number(number) => return Cow::Borrowed(number),
-        Json::Text(value) => quote(&mut text, value),
-        Json::List(items) => {
-            let items: Vec<Cow<str>> = items.iter().map(canonical).collect();
-            text = format!("[{}]", items.join(","));
-        }
-        Json::Object(fields) => {
-            let mut fields: Vec<_> = fields.iter().collect();
-            fields.sort_by(|(one, _), (other, _)| one.cmp(other));
-            let fields = fields.iter().map(|(name, node)| {
-                let mut field = String::new();
-                quote(&mut field, name);
-                field + ":" + &canonical(node)
-            });
-            text = format!("{{{}}}", fields.collect::<Vec<_>>().join(","));
-        }
-    }
-    text.into()
+    let text = word(node)?;
+    let stamp = || {
+        Some(
+            chrono::DateTime::parse_from_rfc3339(text)
+                .ok()?
+                .timestamp_micros() as f64,
+        )
+    };
+    text.parse().ok().or_else(stamp)
 }

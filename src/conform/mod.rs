@@ -1,36 +1,62 @@
-//! Whether a log of somebody's Paxos is a run of Paxos; and if not, the first line that is none, and why.
+//! Trace validation: whether a trace of an implementation is a safe run of Paxos or Multi-Paxos.
 //!
-//! [`Reader`] takes a log line by line, in one of several notations. [`Answer::of`] judges it as
-//! [`Judging`] says: by the order of the lines of each process alone, as `judge.rs` explains. What would explain a line
-//! that is wrong is a [`Mutation`](crate::protocol::Mutation), and the checker knows what harm that can do.
+//! [`Reader`] takes a trace in any of several formats and returns a [`Log`]. [`Answer::of`] checks each role's rules
+//! (`acceptors`, `proposers`, `learners`) and that the steps have a causal order (`causal`). Only the order of each
+//! process's own lines counts. A finding is a violation if no missing line could explain it; otherwise the verdict is
+//! undecided. `explain` names the [`Mutation`](crate::protocol::Mutation) that is the likely cause, and `play` turns the
+//! trace into a scenario.
 //!
-//! Trace validation with TLC looks for an interleaving of the lines (Cirstea, Kuppe, Loillier and Merz, *Validating
-//! Traces of Distributed Programs Against TLA+ Specifications*, 2024). Here none has to be looked for.
+//! Trace validation with TLC searches for an interleaving of the lines (Cirstea, Kuppe, Loillier and Merz, *Validating
+//! Traces of Distributed Programs Against TLA+ Specifications*, 2024). Paxos needs no search.
 
-mod agreement;
-mod answer;
+// Reading.
 mod ballots;
-mod cast;
-mod clocks;
-mod explain;
-mod harm;
+mod builder;
 mod header;
-mod judge;
-mod known;
+mod itf_value;
+mod lecture;
 mod lines;
 mod log;
-mod memory;
-mod play;
+mod logfmt;
+mod noise;
 mod read;
-mod recent;
+mod records;
 mod runs;
-mod says;
+mod shiviz;
+mod sniff;
+mod source;
 mod states;
+mod tables;
+mod ties;
 mod tla_value;
-mod trouble;
-mod words;
+mod tlc;
+mod value;
+mod variant;
+mod vocabulary;
 
-pub use answer::{Answer, Choice, HarmShape, Judging, Verdict};
+// Checking.
+mod acceptors;
+mod causal;
+mod finding;
+mod index;
+mod judge;
+mod learners;
+mod promises;
+mod proposers;
+mod scope;
+
+// Reporting.
+mod answer;
+mod cast;
+mod coverage;
+mod explain;
+mod harm;
+mod play;
+mod recent;
+mod says;
+
+pub use answer::{Answer, Choice, HarmShape, Judging, Related, Verdict};
 pub use log::Log;
 pub use play::SCENARIO;
-pub use read::{LINE_LIMIT, LINES, ReadError, Reader, is_log};
+pub use read::{FileError, LINE_LIMIT, LINES, ReadError, Reader, SIZE_LIMIT};
+pub use sniff::is_log;

@@ -12,10 +12,10 @@ use crate::scenario::{Expected, Note, Scenario, Subject, When};
 use crate::simulation::{Cluster, Command, Event, Fact, Millis, Nth, Selector, Setup};
 
 use super::cast::{Cast, WAY};
+use super::finding::Finding;
 use super::judge::Judge;
-use super::known::{Promise, leading_to};
 use super::log::{Entry, Step};
-use super::trouble::Trouble;
+use super::promises::{Promise, leading_to};
 
 /// How long a line takes: longer than a message.
 const STEP: Millis = Millis(100);
@@ -28,7 +28,7 @@ pub struct Picture<'a> {
     pub judge: &'a Judge<'a>,
     /// Which decision.
     pub about: u32,
-    pub trouble: Option<Trouble>,
+    pub trouble: Option<Finding>,
     /// What would explain that line.
     pub mutation: Option<Mutation>,
     /// What the note at that line says.
@@ -38,11 +38,15 @@ pub struct Picture<'a> {
 }
 
 impl Picture<'_> {
-    /// The scenario; nothing if the cluster cannot do what the log says, or it is one of slots.
+    /// Whether the simulator has the trace's protocol and variants.
+    pub fn is_playable(&self) -> bool {
+        let mut variants = self.judge.findings.variants.iter();
+        self.judge.log.header.protocol == ProtocolName::Paxos
+            && variants.all(|(variant, _)| Mutation::variant(variant.name()).is_some())
+    }
+
+    /// The scenario; nothing if the cluster cannot do what the log says.
     pub fn scenario(&self) -> Option<Scenario> {
-        if self.judge.log.header.protocol != ProtocolName::Paxos {
-            return None;
-        }
         let broken = self.mutation.map(|mutation| Mutations::of([mutation]));
         let broken = broken.and_then(|mutations| self.played(mutations, true));
         // If the rule was broken only there, the cluster shows what Paxos does instead.
@@ -51,7 +55,15 @@ impl Picture<'_> {
 
     fn played(&self, mutations: Mutations, with_trouble: bool) -> Option<Scenario> {
         let variants = self.judge.log.header.variants;
-        let mutations = Mutations::of(variants.iter().chain(mutations.iter()));
+        // A step that the broken rule explains can look like a variant too.
+        let shown = self
+            .judge
+            .findings
+            .variants
+            .iter()
+            .filter(|_| !with_trouble);
+        let shown = shown.filter_map(|(variant, _)| Mutation::variant(variant.name()));
+        let mutations = Mutations::of(variants.iter().chain(shown).chain(mutations.iter()));
         let mut player = Player::new(self, mutations)?;
         let log = self.judge.log;
         let before = self.until_trouble();
@@ -85,7 +97,7 @@ impl Picture<'_> {
 impl<'a> Picture<'a> {
     /// The steps that come before the line in question, with all that they need.
     pub fn until_trouble(&self) -> Vec<u32> {
-        let mut done = self.judge.done.as_slice();
+        let mut done = self.judge.order.done.as_slice();
         if let Some(trouble) = self.trouble {
             let last = done.iter().rposition(|index| *index < trouble.entry);
             done = &done[..last.map_or(0, |last| last + 1)];
@@ -300,26 +312,20 @@ impl<'a> Player<'a> {
         let Some(by) = judge.log.acceptor(entry.strand) else {
             return;
         };
-        let mut given = judge.known.promises(self.picture.about, ballot).iter();
-        let given = given.find(|promise| promise.by == by).cloned();
-        // What no acceptor of Paxos would have said is known from the log alone.
-        let said = || match entry.step {
-            Step::Promise { votes, .. } => judge.log.votes[votes.range()].to_vec(),
-            _ => Vec::new(),
-        };
-        let given = given.unwrap_or_else(|| Promise {
-            by,
-            from: entry.slot,
-            votes: said(),
+        let given = judge.index.promises(self.picture.about, ballot, 1, |at| {
+            judge.log.entry(at).line <= entry.line
         });
+        let Some(given) = given.into_iter().rfind(|promise| promise.by == by) else {
+            return;
+        };
         let promises = self.promises.entry(ballot).or_default();
         promises.push(given);
         let Some(value) = self.cast.wanted.get(&ballot) else {
             return;
         };
-        let quorums = &judge.log.header.quorums;
+        let quorum = judge.log.header.quorums.promises();
         let mut heard = false;
-        for by in leading_to(promises, *value, quorums) {
+        for by in leading_to(promises, *value, quorum) {
             let from = ProcessId(self.cast.first + by.0);
             let received = self.receive(Kind::Promise, from, self.cast.ballots[&ballot].0, ballot);
             heard |= received.is_some();
@@ -336,12 +342,19 @@ impl<'a> Player<'a> {
         let Some(to) = self.cast.others.get(&node).copied() else {
             return;
         };
-        let votes = judge.known.votes_for(self.picture.about, 1, value);
-        let votes = votes.filter(|(ballot, _)| self.cast.ballots.contains_key(ballot));
-        let mut votes: Vec<(Ballot, &ProcessSet)> = votes.collect();
+        let index = &judge.index;
+        let played = self.cast.ballots.keys().filter_map(|&ballot| {
+            let proposal = index
+                .proposals_of(&[self.picture.about, super::log::rank(ballot), value.0])
+                .next()?;
+            Some((ballot, index.voters(proposal)))
+        });
+        let mut votes: Vec<(Ballot, ProcessSet)> = played.collect();
         let quorum = judge.log.header.quorums.votes();
         // A ballot that has chosen it, or else whatever there is.
-        votes.sort_by_key(|(ballot, by)| (!quorum.is_filled_by(by), *ballot));
+        crate::base::sort_by_numbers(&mut votes, |(_, by)| {
+            (u64::from(!quorum.is_filled_by(by)), 0)
+        });
         for (ballot, by) in votes {
             let received = by.iter().filter(|id| {
                 let from = ProcessId(self.cast.first + id.0);
@@ -433,11 +446,11 @@ impl<'a> Player<'a> {
         let mut scenario = Scenario::new(self.setup, self.script);
         scenario.id = SCENARIO.into();
         scenario.title = match log.about(self.picture.about) {
-            Some(about) => format!("A log: {}", crate::base::shorten(about, 60)),
-            None => "A log".into(),
+            Some(about) => format!("A trace: {}", crate::base::shorten(&about, 60)),
+            None => "A trace".into(),
         };
-        scenario.summary = "What a log says, played line by line. Ballots have the lowest numbers that keep their order."
-            .into();
+        scenario.summary =
+            "The trace, played line by line. Ballots are renumbered in the same order.".into();
         if self.picture.only.is_some() {
             scenario.summary += " Older lines are left out where they change nothing in these.";
         }
@@ -452,10 +465,10 @@ impl<'a> Player<'a> {
             scenario.notes.push(Note {
                 // Once the cluster has done what the line says.
                 when: When::At(end.after(WAY)),
-                title: match log.header.unit {
-                    "line" => format!("Line {} is no step of Paxos", entry.line),
-                    unit => format!("No step of Paxos leads to {unit} {}", entry.line),
-                },
+                title: format!(
+                    "Violation at {}",
+                    crate::base::shorten(&log.source.cite(entry.line), 60)
+                ),
                 text: self.picture.says.clone(),
                 about: about.into_iter().collect(),
             });

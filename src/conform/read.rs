@@ -1,31 +1,29 @@
-//! Reading a log line by line, whatever its notation is.
+//! Reads a trace from one or more files, in any of the supported formats.
 
 use std::fmt;
 
-use crate::scenario::json::{Json, Node, Position, parse};
+use super::builder::Wrong;
+use super::log::Log;
+use super::records::{Flaw, Records};
+use super::source::{File, Source};
+use super::{lecture, noise, shiviz, tlc};
 
-use super::header;
-use super::lines::{self, Vocabulary};
-use super::log::{Builder, Header, Log};
-use super::runs::Runs;
-use super::{states, words};
-
-/// What is said of what is no log.
-const NO_LOG: &str =
-    "the first line must be a header, such as {\"paxos\":1,\"acceptors\":[\"A\",\"B\",\"C\"]}";
-
-/// The most lines that are kept.
+/// The most steps in a trace.
 pub const LINES: usize = 10_000_000;
-/// The most bytes of a line.
+/// The most bytes in a line, unless the line is a whole JSON array or ITF trace.
 pub const LINE_LIMIT: usize = 1_000_000;
+/// The most bytes in a trace, after decompression.
+pub const SIZE_LIMIT: u64 = 2_000_000_000;
 
-/// The most bytes of a log that is read as a whole.
+/// The most lines, including unrelated ones.
+const ALL_LINES: u32 = 50_000_000;
+/// The most bytes of input that has to be parsed as a whole.
 const WHOLE_LIMIT: usize = 100_000_000;
 
-/// Why a log cannot be read.
+/// Why a trace cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReadError {
-    /// The line, from 1.
+    /// The line in its file, from 1.
     pub line: u32,
     /// What is wrong, with the name of the field.
     pub why: String,
@@ -39,266 +37,408 @@ impl fmt::Display for ReadError {
 
 impl std::error::Error for ReadError {}
 
-/// How a log is written.
-#[derive(Debug, Default)]
-enum Notation {
-    /// Nothing has come yet but empty lines.
-    #[default]
-    Unknown,
-    /// A header, and a line for each step.
-    Lines(Header),
-    /// What can be read only as a whole, with the reader for it.
-    Whole(Whole, String),
-    /// The events of a run of this playground, whose header may come at the end.
-    Run(Runs, Option<Header>),
+/// A [`ReadError`] with its file. Line 0 means that the options are at fault.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct FileError {
+    /// The name that was given to [`Reader::file`].
+    pub file: Option<String>,
+    /// The line and the reason.
+    pub error: ReadError,
 }
 
-/// A notation that is read as a whole.
+impl FileError {
+    fn new(source: &Source, (line, why): Wrong) -> Self {
+        let place = source.locate(line);
+        let file = place.file.map(str::to_owned);
+        Self {
+            file,
+            error: ReadError {
+                line: place.line,
+                why,
+            },
+        }
+    }
+}
+
+impl fmt::Display for FileError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.file {
+            _ if self.error.line == 0 => f.write_str(&self.error.why),
+            Some(file) => write!(f, "{file}: {}", self.error),
+            None => self.error.fmt(f),
+        }
+    }
+}
+
+impl std::error::Error for FileError {}
+
+/// Text that is collected over several lines.
+#[derive(Debug)]
+struct Block {
+    kind: Kind,
+    /// Its first line.
+    line: u32,
+    text: String,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Whole {
-    /// A trace of Apalache, Quint or this playground.
-    Itf,
-    /// What TLC prints of an error.
+enum Kind {
+    /// Pretty-printed JSON, with this many braces open.
+    Json(i32),
+    Comment,
     Tlc,
-    /// `A: p1 a1x`
     Lecture,
-    /// What this playground writes for ShiViz.
     Shiviz,
 }
 
-/// Takes a log in, line by line.
+/// Takes a trace in, by lines or in chunks of UTF-8.
 #[derive(Debug, Default)]
 pub struct Reader {
-    words: Vocabulary,
-    notation: Notation,
-    builder: Builder,
+    records: Records,
+    /// How many lines there were, in all files.
     line: u32,
-    /// The line that was no JSON: if it is the last one, the log was cut off there.
-    broken: Option<ReadError>,
+    size: u64,
+    /// The start of a line whose end has not arrived.
+    rest: Vec<u8>,
+    block: Option<Block>,
+    /// A line that ends too early. It is forgiven if it is the last of its file.
+    cut: Option<Wrong>,
+    /// Whether the current file has had a line with content.
+    has_begun: bool,
 }
 
 impl Reader {
-    /// One that knows what a log calls things: pairs such as `promise=Promised`.
+    /// Returns a reader that knows what the trace calls things, from pairs such as `promise=Promised`.
     ///
     /// # Errors
-    /// If a pair is none, or its first word is none that a log has.
+    /// If a pair is malformed, or does not begin with the name of a step or field.
     pub fn new(words: &[String]) -> Result<Self, String> {
         let mut reader = Self::default();
         for pair in words {
-            reader.words.add(pair)?;
+            reader.records.words.add(pair)?;
         }
         Ok(reader)
     }
 
-    /// How many lines there were.
+    /// Sets a header field, overriding the trace's own. The text is as on a command line: `A,B,C`, `2` or `true`.
+    ///
+    /// # Errors
+    /// If headers have no such field. A wrong value is reported by [`Reader::finish`].
+    pub fn declare(&mut self, field: &str, text: &str) -> Result<(), String> {
+        self.records.builder.declarations.option(field, text)
+    }
+
+    /// Returns how many lines there were.
     pub fn lines(&self) -> u32 {
         self.line
     }
 
-    /// The next line, with or without its end.
+    /// Ends the current file, and begins one with this name.
+    ///
+    /// # Errors
+    /// If the end of the current file cannot be read.
+    pub fn file(&mut self, name: &str) -> Result<(), FileError> {
+        self.end_file().map_err(|wrong| self.locate(wrong))?;
+        let files = &mut self.records.builder.source.files;
+        files.retain(|file| file.name.is_some() || self.line > 0);
+        files.push(File {
+            name: Some(name.into()),
+            offset: self.line,
+            unit: "line",
+        });
+        Ok(())
+    }
+
+    /// Reads the next line, with or without its line break.
     ///
     /// # Errors
     /// If it cannot be read.
     pub fn line(&mut self, bytes: &[u8]) -> Result<(), ReadError> {
-        self.line += 1;
-        if let Some(error) = self.broken.take() {
-            return Err(error);
-        }
-        let line = self.line;
-        let wrong = |why: String| ReadError { line, why };
-        if bytes.len() > LINE_LIMIT {
-            return Err(wrong(format!(
-                "it has more than {LINE_LIMIT} bytes, which is the limit"
-            )));
-        }
-        if self.builder.len() >= LINES {
-            return Err(wrong(format!(
-                "the log has more than {LINES} steps, which is the limit"
-            )));
-        }
-        let text = std::str::from_utf8(bytes);
-        let text = text.map_err(|error| wrong(not_utf8(bytes, error.valid_up_to())))?;
-        if text
-            .trim_matches([' ', '\t', '\r', '\n', '\u{feff}'])
-            .is_empty()
-        {
-            return Ok(());
-        }
-        if let Notation::Whole(_, whole) = &mut self.notation {
-            if whole.len() + text.len() > WHOLE_LIMIT {
-                return Err(wrong(format!(
-                    "the log has more than {WHOLE_LIMIT} bytes, which is the limit of this notation"
-                )));
-            }
-            whole.push_str(text.trim_end_matches(['\r', '\n']));
-            whole.push('\n');
-            return Ok(());
-        }
-        if let (Notation::Unknown, Some(whole)) = (&self.notation, whole(text)) {
-            // Lines are counted from the first, so those before it are there too.
-            let before = "\n".repeat(line as usize - 1);
-            let first = text.trim_end_matches(['\r', '\n']);
-            self.notation = Notation::Whole(whole, before + first + "\n");
-            return Ok(());
-        }
-        match parse(text.trim_end_matches(['\r', '\n'])) {
-            Ok(node) => self.json(&node).map_err(wrong),
-            // What follows tells whether the log ends here.
-            Err(problem) => {
-                let why = format!(
-                    "it is no JSON: {} (character {})",
-                    problem.why,
-                    problem.at + 1
-                );
-                self.broken = Some(wrong(why));
-                Ok(())
-            }
-        }
+        self.take(bytes).map_err(|wrong| self.locate(wrong).error)
     }
 
-    fn json(&mut self, node: &Node) -> Result<(), String> {
-        let is_event = has(node, "event");
-        match &mut self.notation {
-            Notation::Unknown if is_event => {
-                self.notation = Notation::Run(Runs::default(), None);
-                self.json(node)
-            }
-            Notation::Unknown => {
-                self.notation = begin(node)?;
-                Ok(())
-            }
-            Notation::Lines(header) if is_event && !has(node, "step") => {
-                self.notation = Notation::Run(Runs::default(), Some(header.clone()));
-                self.json(node)
-            }
-            Notation::Run(_, header) if has(node, "paxos") => {
-                *header = Some(header::read(node)?);
-                Ok(())
-            }
-            Notation::Run(runs, _) => runs.read(&mut self.builder, self.line, node),
-            // It has gone another way before.
-            Notation::Whole(..) => Ok(()),
-            Notation::Lines(header) => {
-                lines::read(&mut self.builder, header, &self.words, self.line, node)
-            }
-        }
-    }
-
-    /// The log, once all lines have come.
+    /// Reads the next chunk, which may end anywhere.
     ///
     /// # Errors
-    /// If there is none, or its last line was cut off.
-    pub fn finish(mut self) -> Result<Log, ReadError> {
-        if let Some(mut error) = self.broken.take() {
-            error.why = match self.notation {
-                Notation::Unknown => NO_LOG.into(),
-                _ => error.why + ": the log may have been cut off in its last line",
+    /// If a line cannot be read.
+    pub fn bytes(&mut self, chunk: &[u8]) -> Result<(), FileError> {
+        for part in chunk.split_inclusive(|byte| *byte == b'\n') {
+            let is_ended = part.ends_with(b"\n");
+            let taken = if is_ended && self.rest.is_empty() {
+                self.take(part)
+            } else {
+                self.rest.extend_from_slice(part);
+                // A line that never ends is refused as soon as it is too long.
+                if !is_ended && self.rest.len() <= self.limit(&self.rest) {
+                    continue;
+                }
+                let line = std::mem::take(&mut self.rest);
+                self.take(&line)
             };
-            return Err(error);
+            taken.map_err(|wrong| self.locate(wrong))?;
         }
-        match self.notation {
-            Notation::Unknown => Err(ReadError {
-                line: self.line.max(1),
-                why: "the log is empty".into(),
-            }),
-            Notation::Whole(whole, text) => read_whole(whole, &text),
-            Notation::Lines(header) | Notation::Run(_, Some(header)) => {
-                Ok(self.builder.finish(header))
-            }
-            Notation::Run(_, None) => Err(ReadError {
-                line: self.line,
-                why: "the run lacks its last line, which says who the acceptors are".into(),
-            }),
+        Ok(())
+    }
+
+    /// Returns the trace, once all of it is in.
+    ///
+    /// # Errors
+    /// If there is no trace, or its header and lines do not fit together.
+    pub fn finish(self) -> Result<Log, ReadError> {
+        self.finish_files().map_err(|wrong| wrong.error)
+    }
+
+    /// Like [`Reader::finish`], but an error names its file.
+    ///
+    /// # Errors
+    /// As for [`Reader::finish`].
+    pub fn finish_files(mut self) -> Result<Log, FileError> {
+        self.end_file().map_err(|wrong| self.locate(wrong))?;
+        let builder = &self.records.builder;
+        if builder.len() == 0
+            && builder.declarations.line.is_none()
+            && !builder.declarations.has_acceptors()
+            && !builder.source.is_whole_run
+        {
+            let why = match (&self.records.step_hint, builder.source.unrelated + builder.source.skipped + builder.source.cut.len()) {
+                (Some(path), _) => format!("no line has a step; if {path} is the step, pass --map step={path}"),
+                (None, 0) => "the trace is empty".into(),
+                (None, _) => "no line is a header or a step, such as {\"node\":\"A\",\"step\":\"promise\",\"ballot\":1,\"vote\":null}".into(),
+            };
+            return Err(self.locate((1, why)));
+        }
+        self.records
+            .builder
+            .finish()
+            .map_err(|failed| FileError::new(&failed.0, failed.1))
+    }
+
+    fn locate(&self, wrong: Wrong) -> FileError {
+        FileError::new(&self.records.builder.source, wrong)
+    }
+
+    fn end_file(&mut self) -> Result<(), Wrong> {
+        let rest = std::mem::take(&mut self.rest);
+        if !rest.is_empty() {
+            self.records.is_unterminated = true;
+            self.take(&rest)?;
+            self.records.is_unterminated = false;
+        }
+        if let Some(block) = self.block.take() {
+            self.end_block(&block)?;
+        }
+        self.records
+            .builder
+            .source
+            .cut
+            .extend(self.cut.take().map(|(line, _)| line));
+        self.has_begun = false;
+        Ok(())
+    }
+
+    fn limit(&self, line: &[u8]) -> usize {
+        let start = line
+            .strip_prefix("\u{feff}".as_bytes())
+            .unwrap_or(line)
+            .trim_ascii_start();
+        let is_whole = [&b"["[..], b"{\"#meta\"", b"{\"vars\"", b"{\"states\""]
+            .iter()
+            .any(|open| start.starts_with(open));
+        if is_whole && !self.has_begun {
+            WHOLE_LIMIT
+        } else {
+            LINE_LIMIT
         }
     }
-}
 
-/// The notation of a log that begins with this and is read as a whole, if it is one.
-fn whole(first: &str) -> Option<Whole> {
-    let first = first.trim_start_matches('\u{feff}').trim();
-    if first.starts_with('{') {
-        // A header or an event stands on one line; a trace may stand on one, too.
-        let is_trace = match parse(first) {
-            Ok(node) => has(&node, "states"),
-            Err(_) => first == "{" || first.contains("\"#meta\""),
+    fn take(&mut self, bytes: &[u8]) -> Result<(), Wrong> {
+        self.line += 1;
+        self.size += bytes.len() as u64;
+        let line = self.line;
+        let too_much = |what: &str, most: u64, unit: &str| {
+            Err((
+                line,
+                format!("{what} has more than {most} {unit}, which is the limit"),
+            ))
         };
-        return is_trace.then_some(Whole::Itf);
-    }
-    if first.starts_with("(?<host>") {
-        return Some(Whole::Shiviz);
-    }
-    if super::words::is_lecture(first) {
-        return Some(Whole::Lecture);
-    }
-    let tlc = ["State ", "TLC2", "@!@!@", "Error: "];
-    tlc.iter()
-        .any(|begin| first.starts_with(begin))
-        .then_some(Whole::Tlc)
-}
-
-/// Whether a text that begins like this is a log, and neither a scenario nor a session.
-pub fn is_log(begin: &str) -> bool {
-    let begin = begin.trim_start_matches('\u{feff}');
-    let mut lines = begin.lines().filter(|line| !line.trim().is_empty());
-    let Some(first) = lines.next() else {
-        return false;
-    };
-    if !first.trim_start().starts_with('{') {
-        return whole(first).is_some();
-    }
-    match parse(first) {
-        // A scenario or a session on one line has nothing behind it.
-        Ok(node) => {
-            let known = ["paxos", "event", "step", "states"];
-            known.iter().any(|name| has(&node, name))
-                || lines.next().is_some() && !has(&node, "version")
+        if bytes.len() > LINE_LIMIT && bytes.len() > self.limit(bytes) {
+            return too_much("it", self.limit(bytes) as u64, "bytes");
+        } else if self.size > SIZE_LIMIT {
+            return too_much("the trace", SIZE_LIMIT, "bytes");
+        } else if line > ALL_LINES {
+            return too_much("the trace", ALL_LINES.into(), "lines");
+        } else if self.records.builder.len() > LINES {
+            return too_much("the trace", LINES as u64, "steps");
+        } else if self
+            .block
+            .as_ref()
+            .is_some_and(|block| block.text.len() > WHOLE_LIMIT)
+        {
+            return too_much("a trace in this format", WHOLE_LIMIT as u64, "bytes");
         }
-        // One object on several lines, or cut off: of these only a trace has states.
-        Err(_) => begin.contains("\"states\"") || begin.contains("\"#meta\""),
+        let lossy;
+        let text = match std::str::from_utf8(bytes) {
+            Ok(text) => text,
+            Err(error) => {
+                lossy = self
+                    .decode_lossily(bytes, error)
+                    .map_err(|why| (line, why))?;
+                &lossy
+            }
+        };
+        // A crash can leave a file padded with NUL.
+        self.text(text.trim_matches(|c: char| c.is_whitespace() || matches!(c, '\u{feff}' | '\0')))
     }
-}
 
-fn read_whole(whole: Whole, text: &str) -> Result<Log, ReadError> {
-    let at = |(line, why)| ReadError { line, why };
-    match whole {
-        Whole::Itf => {
-            let text = text.trim_start_matches('\u{feff}');
-            let root = parse(text).map_err(|problem| {
-                let place = Position::of(text, problem.at);
-                let why = format!(
-                    "it is no JSON: {} (character {})",
-                    problem.why, place.column
-                );
-                at((place.line as u32, why))
-            })?;
-            states::itf(&root).map_err(|why| at((1, why)))
+    /// Unrelated output may be in any encoding, but a step must be in UTF-8.
+    fn decode_lossily(&self, bytes: &[u8], error: std::str::Utf8Error) -> Result<String, String> {
+        let text = String::from_utf8_lossy(bytes);
+        match bytes {
+            [0x1f, 0x8b, ..] => {
+                Err("the trace is compressed with gzip; decompress it first".into())
+            }
+            [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => {
+                Err("the trace is in UTF-16; convert it to UTF-8 first".into())
+            }
+            _ if error.error_len().is_some()
+                && (noise::is_suspect(&self.records.words, &text) || text.contains("step=")) =>
+            {
+                Err(format!(
+                    "byte {} is not valid UTF-8",
+                    error.valid_up_to() + 1
+                ))
+            }
+            _ => Ok(text.into_owned()),
         }
-        Whole::Tlc => states::tlc(text).map_err(|why| at((1, why))),
-        Whole::Lecture => words::lecture(text).map_err(at),
-        Whole::Shiviz => words::shiviz(text).map_err(at),
+    }
+
+    fn text(&mut self, text: &str) -> Result<(), Wrong> {
+        // A Markdown fence counts as a blank line.
+        let text = if text.starts_with("```") || text.starts_with("~~~") {
+            ""
+        } else {
+            text
+        };
+        if self.block.is_none() {
+            if text.is_empty()
+                || text.starts_with("//")
+                || text == "#"
+                || text.starts_with("# ")
+                || text.starts_with("#{")
+            {
+                return Ok(());
+            }
+            if let Some(wrong) = self.cut.take() {
+                return Err(wrong);
+            }
+            self.block = self.block_kind(text).map(|kind| Block {
+                kind,
+                line: self.line,
+                text: String::new(),
+            });
+        }
+        let Some(block) = &mut self.block else {
+            let is_array = !self.has_begun
+                && text.starts_with('[')
+                && text[1..].trim_start().starts_with('{')
+                && text.contains("},")
+                && text.ends_with(']');
+            if is_array {
+                self.records.builder.source.set_unit("item");
+            }
+            return self.record(self.line, text, is_array);
+        };
+        block.text.push_str(text);
+        block.text.push('\n');
+        let has_ended = match &mut block.kind {
+            Kind::Json(open) => {
+                *open += braces(text);
+                *open <= 0
+            }
+            Kind::Comment => text.contains("*/"),
+            _ => false,
+        };
+        match self.block.take_if(|_| has_ended) {
+            Some(block) => self.end_block(&block),
+            None => Ok(()),
+        }
+    }
+
+    fn block_kind(&self, text: &str) -> Option<Kind> {
+        let json = text.trim_start_matches(['[', ',', ' ']);
+        if json.starts_with('{') {
+            let is_trace = !self.has_begun
+                && ["\"#meta\"", "\"vars\""]
+                    .iter()
+                    .any(|name| json.contains(name));
+            return (json == "{" || is_trace && braces(text) > 0).then_some(Kind::Json(0));
+        }
+        match () {
+            () if text.starts_with("/*") => Some(Kind::Comment),
+            () if self.records.builder.len() > 0
+                || self.records.builder.declarations.line.is_some() =>
+            {
+                None
+            }
+            () if tlc::begins_state(text) => Some(Kind::Tlc),
+            () if text.starts_with("(?<host>") => Some(Kind::Shiviz),
+            () => (!self.has_begun && lecture::is_lecture(text)).then_some(Kind::Lecture),
+        }
+    }
+
+    fn end_block(&mut self, Block { kind, line, text }: &Block) -> Result<(), Wrong> {
+        let read = match kind {
+            Kind::Json(_) => return self.record(*line, text.trim_end(), false),
+            Kind::Comment => {
+                return match text.split_once("*/") {
+                    Some((_, rest)) => self.text(rest.trim()),
+                    None => Err((*line, "this comment does not end".into())),
+                };
+            }
+            Kind::Tlc => tlc::read,
+            Kind::Lecture => lecture::read,
+            Kind::Shiviz => shiviz::read,
+        };
+        self.records.check_alone(true).map_err(|why| (*line, why))?;
+        read(&mut self.records.builder, *line, text)
+    }
+
+    fn record(&mut self, line: u32, text: &str, numbers_items: bool) -> Result<(), Wrong> {
+        let is_first = !std::mem::replace(&mut self.has_begun, true);
+        self.records.line = line;
+        let read = self.records.text(text, numbers_items);
+        let line = self.records.line;
+        self.line = self.line.max(line);
+        match read {
+            Ok(()) => {}
+            Err(Flaw::Wrong(why)) => return Err((line, why)),
+            Err(Flaw::Cut(why)) => self.cut = Some((line, why)),
+            // Rotation by size, and `tail -c`, cut the first line.
+            Err(Flaw::Headless) if is_first => self.records.builder.source.cut.push(line),
+            Err(Flaw::Headless) => {
+                return Err((
+                    line,
+                    "invalid JSON: the start of the object is missing".into(),
+                ));
+            }
+        }
+        Ok(())
     }
 }
 
-fn has(node: &Node, name: &str) -> bool {
-    matches!(&node.json, Json::Object(fields) if fields.iter().any(|(its, _)| its == name))
-}
-
-/// The notation of a log that begins with this.
-fn begin(node: &Node) -> Result<Notation, String> {
-    if has(node, "paxos") {
-        return header::read(node).map(Notation::Lines);
+/// Returns how many more braces a line of JSON opens than it closes.
+fn braces(line: &str) -> i32 {
+    let (mut open, mut in_string, mut bytes) = (0, false, line.bytes());
+    while let Some(byte) = bytes.next() {
+        match byte {
+            b'\\' => _ = bytes.next(),
+            b'"' => in_string = !in_string,
+            b'/' if !in_string => break,
+            b'{' if !in_string => open += 1,
+            b'}' if !in_string => open -= 1,
+            _ => {}
+        }
     }
-    Err(NO_LOG.into())
-}
-
-fn not_utf8(bytes: &[u8], valid: usize) -> String {
-    // How Windows writes what it calls Unicode.
-    let is_utf16 = bytes.starts_with(&[0xff, 0xfe]) || bytes.starts_with(&[0xfe, 0xff]);
-    match is_utf16 {
-        true => "the log is in UTF-16, and must be in UTF-8".into(),
-        false => format!(
-            "it is not in UTF-8: byte {} belongs to no character",
-            valid + 1
-        ),
-    }
+    open
 }

@@ -8,7 +8,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use crate::base::Ballot;
 
 use super::judge::Judge;
-use super::log::Step;
+use super::log::{Step, rank};
 use super::play::Picture;
 
 /// The lines of a picture that are played if there are to be about so many, and how many are not; `None` if there are
@@ -31,22 +31,13 @@ pub fn recent(picture: &Picture, most: usize) -> Option<(HashSet<u32>, usize)> {
     let ballots = deciding(picture, older, seen.clone(), most);
     let entries = &picture.judge.log.entries;
     let decides = |index: &u32| {
-        let ballot = ballot(entries[*index as usize].step);
+        let ballot = entries[*index as usize].step.ballot();
         ballot.is_some_and(|ballot| ballots.contains(&ballot))
     };
     let older = older.iter().copied().filter(decides);
     let only: HashSet<u32> = older.chain(seen).collect();
     let left_out = all - only.len();
     Some((only, left_out))
-}
-
-/// The ballot of which a line speaks.
-fn ballot(step: Step) -> Option<Ballot> {
-    match step {
-        Step::Prepare { ballot } | Step::Promise { ballot, .. } => Some(ballot),
-        Step::Propose { vote } | Step::Accept { vote } => Some(vote.ballot),
-        Step::Learn { .. } | Step::Crash | Step::Restart => None,
-    }
 }
 
 /// The ballots that decide how the acceptors stood after the `older` lines, and those of the lines that are `seen`.
@@ -58,7 +49,7 @@ fn deciding(
 ) -> BTreeSet<Ballot> {
     let log = picture.judge.log;
     let step = |index: u32| log.entries[index as usize].step;
-    let mut ballots: BTreeSet<Ballot> = seen.filter_map(|index| ballot(step(index))).collect();
+    let mut ballots: BTreeSet<Ballot> = seen.filter_map(|index| step(index).ballot()).collect();
     // For each acceptor its last promise and its last vote.
     let mut stood: HashMap<(u32, bool), Ballot> = HashMap::new();
     for index in older {
@@ -76,7 +67,11 @@ fn deciding(
 
 /// Adds the ballots from which others have their value, where it would be another without them.
 fn add_sources(judge: &Judge, about: u32, ballots: &mut BTreeSet<Ballot>, most: usize) {
-    let value = |ballot: Ballot| judge.known.sent((about, ballot, 1));
+    let index = &judge.index;
+    let value = |ballot: Ballot| {
+        let proposal = index.proposals_of(&[about, rank(ballot)]).next()?;
+        Some(index.proposal(proposal).1.value)
+    };
     let mut open = ballots.clone();
     while let Some(ballot) = open.pop_last().filter(|_| ballots.len() <= most) {
         let Some(own) = value(ballot) else { continue };
@@ -84,8 +79,8 @@ fn add_sources(judge: &Judge, about: u32, ballots: &mut BTreeSet<Ballot>, most: 
         if lower.all(|other| other == own) {
             continue;
         }
-        let promises = judge.known.promises(about, ballot).iter();
-        let reported = promises.filter_map(|promise| promise.vote(1));
+        let promises = index.promises(about, ballot, 1, |_| true).into_iter();
+        let reported = promises.filter_map(|promise| promise.vote);
         for vote in reported.filter(|vote| vote.value == own) {
             if ballots.insert(vote.ballot) {
                 open.insert(vote.ballot);

@@ -1,315 +1,415 @@
-//! What is wrong with a line, in a sentence.
+//! Sentences about a wrong step: what it does, which lines it conflicts with, and what would settle a doubt.
 
-use crate::base::{ProcessId, ProcessSet, Value, Vote, shorten};
+use crate::base::{Ballot, ProcessId, Value, Vote, shorten};
+use crate::protocol::Mutation;
 
-use super::agreement::Disagreement;
-use super::explain::Explanation;
-use super::judge::{Judge, Why};
-use super::known::Obstacle;
-use super::log::{Entry, Log, Step};
-use super::trouble::Trouble;
+use super::explain::{Explanation, last_vote};
+use super::finding::{Finding, Why};
+use super::header::Basis;
+use super::index::Proposal;
+use super::judge::Judge;
+use super::log::{Entry, Step, highest, rank};
+use super::promises::{Obstacle, allows};
+use super::proposers::missing;
 
-/// The most characters of a value in a sentence.
+/// The most characters of a name or value in a sentence.
 const SHOWN: usize = 60;
+/// The most items of a list in a sentence, and the most related lines.
+const LISTED: usize = 8;
 
-/// The names of a log's things.
-pub struct Words<'a> {
-    pub log: &'a Log,
-}
+/// Writes about one trace.
+#[derive(Clone, Copy)]
+pub struct Words<'a>(pub &'a Judge<'a>);
 
-impl Words<'_> {
-    pub fn value(&self, value: Value) -> String {
-        shorten(self.log.value(value), SHOWN)
-    }
-
-    fn acceptor(&self, id: ProcessId) -> String {
-        shorten(self.log.name(u32::from(id.0)), SHOWN)
-    }
-
-    pub fn acceptors(&self, ids: impl Iterator<Item = ProcessId>) -> String {
-        and(ids.map(|id| self.acceptor(id)))
-    }
-
-    fn node(&self, entry: &Entry) -> String {
-        shorten(self.log.node(entry), SHOWN)
-    }
-
-    /// "“x” in 1.P"
-    fn vote(&self, vote: Vote) -> String {
-        format!(
-            "{} in {}",
-            self.value(vote.value),
-            self.log.ballot(vote.ballot)
-        )
-    }
-
-    /// " in slot 3", " of key k", or nothing where a log is about one decision.
-    pub fn place(&self, about: u32, slot: u32) -> String {
-        let key = self
-            .log
-            .about(about)
-            .map(|key| format!(" of {}", shorten(key, SHOWN)));
-        let slot = self
-            .log
-            .slot(about, slot)
-            .map(|slot| format!(" in slot {slot}"));
-        slot.unwrap_or_default() + &key.unwrap_or_default()
-    }
-
-    fn of_entry(&self, entry: &Entry) -> String {
-        self.place(self.log.strands[entry.strand as usize].about, entry.slot)
-    }
-}
-
-/// Why this line is no step of Paxos.
-pub fn trouble(judge: &Judge, trouble: Trouble) -> String {
-    let words = Words { log: judge.log };
-    let entry = &judge.log.entries[trouble.entry as usize];
-    let (who, place) = (words.node(entry), words.of_entry(entry));
-    let about_it = match entry.step {
-        Step::Promise { ballot, .. } => {
-            format!("{who}'s promise of {}{place}", judge.log.ballot(ballot))
-        }
-        Step::Propose { vote } => format!("{who}'s proposal of {}{place}", words.vote(vote)),
-        Step::Accept { vote } => format!("{who}'s vote for {}{place}", words.vote(vote)),
-        _ => String::new(),
-    };
-    let no_step = |why: String| format!("{about_it} is no step of Paxos: {why}");
-    match (trouble.why, entry.step) {
-        (Why::Promised(ballot), _) => no_step(format!(
-            "{who} has promised {}{}",
-            judge.log.ballot(ballot),
-            line_of(judge, entry, trouble.entry, ballot),
-        )),
-        (Why::SaidOtherwise, _) => {
-            no_step("it has given this promise before, and reported something else".into())
-        }
-        (
-            Why::Reports {
-                slot,
-                voted,
-                reported,
-            },
-            _,
-        ) => {
-            let voted = match voted {
-                Some(vote) => format!("{who} voted for {}", words.vote(vote)),
-                None => format!("{who} has not voted"),
-            };
-            let about = judge.log.strands[entry.strand as usize].about;
-            let slot = judge
-                .log
-                .slot(about, slot)
-                .map(|slot| format!(" in slot {slot}"));
-            let reported = reported.map_or_else(|| "no vote".into(), |vote| words.vote(vote));
-            no_step(format!(
-                "it reports {reported}{}, and {voted}",
-                slot.unwrap_or_default()
-            ))
-        }
-        (Why::Abstains, _) => {
-            no_step("a variant that the log is said to follow has it keep silent".into())
-        }
-        (Why::May(obstacle), Step::Propose { vote } | Step::Accept { vote }) => {
-            let says = not_allowed(&words, vote, &place, obstacle);
-            match obstacle {
-                Obstacle::Bound { by, .. } => says + &promise_of(judge, entry, by, vote.ballot),
-                _ => says,
-            }
-        }
-        (Why::May(_) | Why::NotChosen, _) => {
-            let Step::Learn { value } = entry.step else {
-                return no_step("nothing that was sent allows it".into());
-            };
-            let about = judge.log.strands[entry.strand as usize].about;
-            let voted = judge.known.votes_for(about, entry.slot, value);
-            let voted: Vec<String> = voted
-                .map(|(ballot, by)| {
-                    voted_by(&words, by) + &format!(" in {}", judge.log.ballot(ballot))
-                })
-                .collect();
-            let voted = match voted.is_empty() {
-                true => "nobody voted for it".into(),
-                false => voted.join("; "),
-            };
-            format!(
-                "no ballot has chosen {}{place} ({voted})",
-                words.value(value)
-            )
-        }
-    }
-}
-
-/// "A alone voted", "A and B voted"
-fn voted_by(words: &Words, by: &ProcessSet) -> String {
-    let alone = if by.len() == 1 { " alone" } else { "" };
-    format!("{}{alone} voted", words.acceptors(by.iter()))
-}
-
-fn not_allowed(words: &Words, vote: Vote, place: &str, obstacle: Obstacle) -> String {
-    let (ballot, value) = (words.log.ballot(vote.ballot), words.value(vote.value));
-    match obstacle {
-        Obstacle::Taken(sent) => {
-            let sent = words.value(sent);
-            format!(
-                "{ballot} has carried {sent}{place}, and a ballot has one value: it cannot carry {value} too"
-            )
-        }
-        Obstacle::Promises { have, need } => {
-            let (word, was) = if have == 1 {
-                ("promise", "was")
-            } else {
-                ("promises", "were")
-            };
-            format!(
-                "nobody may ask for votes for {value} in {ballot}{place} yet: {have} {word} {was} given, and it takes {need}"
-            )
-        }
-        Obstacle::Bound { by, vote: bound } => format!(
-            "{} reports {}{place}, so {ballot} must carry {}, and not {value}",
-            words.acceptor(by),
-            words.vote(bound),
-            words.value(bound.value),
-        ),
-    }
-}
-
-/// Where an acceptor has promised a ballot, and so said what binds its proposer.
-fn promise_of(judge: &Judge, entry: &Entry, by: ProcessId, ballot: crate::base::Ballot) -> String {
-    let log = judge.log;
-    let about = log.strands[entry.strand as usize].about;
-    let is_it = |its: &&Entry| {
-        let promises = matches!(its.step, Step::Promise { ballot: its, .. } if its == ballot);
-        let strand = log.strands[its.strand as usize];
-        promises && (strand.about, strand.node) == (about, u32::from(by.0))
-    };
-    let found = log.entries.iter().find(is_it);
-    found.map_or_else(String::new, |its| {
-        let (who, unit) = (log.node(its), log.header.unit);
-        format!(" ({who}'s promise is {unit} {})", its.line)
-    })
-}
-
-/// Where the same process has promised this, by a promise or a vote.
-fn line_of(judge: &Judge, entry: &Entry, index: u32, ballot: crate::base::Ballot) -> String {
-    let mut past = judge
-        .of_strand(entry.strand)
-        .iter()
-        .take_while(|its| **its != index);
-    let found = past.find(|its| match judge.log.entries[**its as usize].step {
-        Step::Promise { ballot: its, .. } => its == ballot,
-        Step::Accept { vote } => vote.ballot == ballot,
-        _ => false,
-    });
-    found.map_or_else(String::new, |its| {
-        format!(
-            " in {} {}",
-            judge.log.header.unit, judge.log.entries[*its as usize].line
-        )
-    })
-}
-
-/// What is learned too early by the clocks.
-pub fn early(judge: &Judge, index: u32, voted: &ProcessSet) -> String {
-    let words = Words { log: judge.log };
-    let entry = &judge.log.entries[index as usize];
-    let Step::Learn { value } = entry.step else {
-        return String::new();
-    };
-    let voted = match voted.is_empty() {
-        true => "nobody had voted for it".into(),
-        false => {
-            let about = judge.log.strands[entry.strand as usize].about;
-            let mut ballots = judge.known.votes_for(about, entry.slot, value);
-            let ballot = ballots.find(|(_, by)| voted.iter().all(|id| by.contains(id)));
-            let ballot = ballot.map(|(ballot, _)| format!(" in {}", judge.log.ballot(ballot)));
-            voted_by(&words, voted) + &ballot.unwrap_or_default()
-        }
-    };
-    format!(
-        "no ballot has chosen {}{} ({voted}) when {} learns it, by the clocks of the log, which agree with all other lines",
-        words.value(value),
-        words.of_entry(entry),
-        words.node(entry),
-    )
-}
-
-/// What would have to be logged.
-pub fn unlogged(judge: &Judge, trouble: Trouble, silent: &[ProcessId]) -> String {
-    let words = Words { log: judge.log };
-    let entry = &judge.log.entries[trouble.entry as usize];
-    let (what, partial) = match entry.step {
-        Step::Learn { .. } => ("votes", ""),
-        _ => ("promises", ", or have them supposed"),
-    };
-    let who = words.acceptors(silent.iter().copied());
-    format!(
-        "{}; {who} logged no {what}: log them{partial}",
-        super::says::trouble(judge, trouble)
-    )
-}
-
-/// What of a log was not looked at.
-pub fn unseen(log: &Log) -> Vec<String> {
-    let mut unseen = Vec::new();
-    if !log.ignored.is_empty() {
-        let names = and(log.ignored.iter().map(|name| shorten(name, SHOWN)));
-        unseen.push(format!(
-            "fields that mean nothing here: {names}. If one of them is a key or a vote, it has to be called so, or mapped"
-        ));
-    }
-    if log.unreported > 0 {
-        let promises = log.entries.iter();
-        let promises = promises.filter(|entry| matches!(entry.step, Step::Promise { .. }));
-        unseen.push(format!(
-            "{} of {} promises do not say what they report (vote is missing), so that was not judged",
-            log.unreported,
-            promises.count()
-        ));
-    }
-    unseen
-}
-
-/// Which broken rules would explain a line.
-pub fn explanations(who: &str, all: &[Explanation]) -> Option<String> {
-    let name = |its: &Explanation| its.mutation.name();
-    let plain = all.iter().find(|its| !its.if_restarted);
-    let crash = all.iter().find(|its| its.if_restarted);
-    Some(match (plain, crash) {
-        (Some(plain), Some(crash)) => {
-            format!(
-                "It would be one with {} (or {}, if {who} restarted)",
-                name(plain),
-                name(crash)
-            )
-        }
-        (Some(plain), None) => format!("It would be one with {}", name(plain)),
-        (None, Some(crash)) => format!("It would be one with {}, if {who} restarted", name(crash)),
-        (None, None) => return None,
-    })
-}
-
-/// Two values that are chosen, with the lines of their votes.
-pub fn disagreement(log: &Log, found: &Disagreement) -> String {
-    let words = Words { log };
-    let [one, other] = &found.choices;
-    let choice = |(vote, lines): &(Vote, Vec<u32>)| {
-        let lines = and(lines.iter().map(u32::to_string));
-        format!("{} ({}s {lines})", words.vote(*vote), log.header.unit)
-    };
-    let place = words.place(found.about, found.slot);
-    format!(
-        "two values are chosen{place}: {}, and {}",
-        choice(one),
-        choice(other)
-    )
-}
-
-/// "a, b and c"
-fn and(items: impl Iterator<Item = String>) -> String {
-    let mut items: Vec<String> = items.collect();
+/// Returns "a, b and c".
+pub fn and(items: impl Iterator<Item = String>) -> String {
+    let mut items: Vec<String> = items.take(LISTED + 1).collect();
+    let is_long = items.len() > LISTED;
     match items.pop() {
+        Some(_) if is_long => format!("{} and others", items.join(", ")),
         Some(last) if !items.is_empty() => format!("{} and {last}", items.join(", ")),
         last => last.unwrap_or_default(),
     }
+}
+
+/// Returns "1 step" or "2 steps".
+pub fn count(number: usize, one: &str, many: &str) -> String {
+    format!("{number} {}", if number == 1 { one } else { many })
+}
+
+impl Words<'_> {
+    pub fn value(self, value: Value) -> String {
+        shorten(self.0.log.value(value), SHOWN)
+    }
+
+    pub fn acceptors(self, ids: impl Iterator<Item = ProcessId>) -> String {
+        and(ids.map(|id| shorten(&self.0.log.header.acceptors[usize::from(id.0)], SHOWN)))
+    }
+
+    pub fn node(self, at: u32) -> String {
+        shorten(self.0.log.node(self.0.log.entry(at)), SHOWN)
+    }
+
+    fn ballot(self, ballot: Ballot) -> String {
+        shorten(&self.0.log.label(ballot).show(&self.0.log.tails), SHOWN)
+    }
+
+    fn ballot_of(self, at: u32) -> String {
+        self.0
+            .log
+            .entry(at)
+            .step
+            .ballot()
+            .map(|ballot| self.ballot(ballot))
+            .unwrap_or_default()
+    }
+
+    fn vote(self, vote: Vote) -> String {
+        format!(
+            "{} in ballot {}",
+            self.value(vote.value),
+            self.ballot(vote.ballot)
+        )
+    }
+
+    /// Returns "in slot 3, ", "in instance k, ", or nothing if the trace has one decision.
+    fn place(self, entry: &Entry, slot: Option<u32>) -> String {
+        let (log, about) = (self.0.log, self.0.log.strand(entry).about);
+        let slot = slot
+            .and_then(|slot| log.slot(about, slot))
+            .map(|slot| format!("slot {slot}"));
+        let key = log
+            .about(about)
+            .map(|key| format!("instance {}", shorten(&key, SHOWN)));
+        let place = slot
+            .into_iter()
+            .chain(key)
+            .reduce(|slot, key| format!("{slot} of {key}"));
+        place.map_or_else(String::new, |place| format!("in {place}, "))
+    }
+
+    /// Says what a step does. For a promise, that includes what it reports for this slot.
+    pub fn step(self, at: u32, slot: u32) -> String {
+        let (entry, who) = (self.0.log.entry(at), self.node(at));
+        match entry.step {
+            Step::Prepare { ballot } => format!("{who} starts ballot {}", self.ballot(ballot)),
+            Step::Promise { ballot, .. } => {
+                let report = self
+                    .0
+                    .log
+                    .reports(entry)
+                    .filter(|_| entry.slot <= slot)
+                    .map(|reports| highest(reports, slot));
+                let report = report.map(|vote| {
+                    vote.map_or(" and reports no vote".into(), |vote| {
+                        format!(" and reports {}", self.vote(vote))
+                    })
+                });
+                format!(
+                    "{who} promises ballot {}{}",
+                    self.ballot(ballot),
+                    report.unwrap_or_default()
+                )
+            }
+            Step::Propose { vote } => format!("{who} proposes {}", self.vote(vote)),
+            Step::Accept { vote } => format!("{who} votes for {}", self.vote(vote)),
+            Step::Learn { value } => format!("{who} learns {}", self.value(value)),
+            Step::Crash => format!("{who} crashes"),
+            Step::Restart => format!("{who} restarts"),
+        }
+    }
+
+    /// Returns the slot that a finding is about.
+    pub fn slot(self, Finding { entry, why, .. }: Finding) -> u32 {
+        let (log, entry) = (self.0.log, self.0.log.entry(entry));
+        match why {
+            Why::Hides(vote) => log.entry(vote).slot,
+            Why::NeverCast(place) => log.reports(entry).unwrap_or_default()[place as usize].slot,
+            _ => entry.slot,
+        }
+    }
+
+    /// Says what is wrong with a step, and returns the entries that show it.
+    pub fn finding(self, finding: Finding) -> (String, Vec<u32>) {
+        let Finding {
+            entry: at,
+            why,
+            is_certain,
+        } = finding;
+        let (index, entry, slot) = (&self.0.index, self.0.log.entry(at), self.slot(finding));
+        let (who, step) = (self.node(at), self.step(at, slot));
+        let (says, related) = match why {
+            Why::BelowPromise(promise) => (
+                format!("{step} after promising ballot {}", self.ballot_of(promise)),
+                vec![promise],
+            ),
+            Why::Hides(vote) => (
+                format!(
+                    "{step}, but it has voted for {}",
+                    self.vote(index.vote(vote))
+                ),
+                [vote]
+                    .into_iter()
+                    .chain(last_vote(index, at, slot).filter(|&last| last > vote))
+                    .collect(),
+            ),
+            Why::NeverCast(place) => {
+                let vote = self.0.log.reports(entry).unwrap_or_default()[place as usize].vote;
+                let decision = self.0.log.decision(self.0.log.strand(entry).about, slot);
+                let rivals = index
+                    .proposals_of(&[decision, rank(vote.ballot)])
+                    .filter(|&its| index.proposal(its).1 != vote);
+                let related = rivals
+                    .chain(index.other_choice(decision, vote.value))
+                    .take(1)
+                    .map(|its| index.author(its));
+                let never = if is_certain {
+                    "it never cast that vote"
+                } else {
+                    "that vote is not in the trace"
+                };
+                (
+                    format!(
+                        "{who} promises ballot {} and reports {}, but {never}",
+                        self.ballot_of(at),
+                        self.vote(vote)
+                    ),
+                    related.collect(),
+                )
+            }
+            Why::Taken(rival) => {
+                let other = self.value(index.proposal(rival).1.value);
+                (
+                    format!("{step}, but that ballot already carries {other}"),
+                    vec![index.author(rival)],
+                )
+            }
+            Why::Overwrites(lower) => (
+                format!("{step}, but {}", self.settled(lower)),
+                self.votes(lower),
+            ),
+            Why::Disagrees(other) if matches!(self.0.log.entry(other).step, Step::Learn { .. }) => {
+                (
+                    format!("{step}, but {}", self.step(other, slot)),
+                    vec![other],
+                )
+            }
+            Why::Disagrees(other) => {
+                let choice = index.group[other as usize];
+                (
+                    format!("{step}, but {}", self.settled(choice)),
+                    self.votes(choice),
+                )
+            }
+            Why::Early(vote) => (
+                format!("{step} before it is chosen, going by the timestamps"),
+                vec![vote],
+            ),
+            Why::Variant(variant) => (
+                format!(
+                    "{who} {} ({}), which --strict does not allow",
+                    variant.meaning(),
+                    variant.name()
+                ),
+                Vec::new(),
+            ),
+            Why::Unjustified | Why::NotChosen | Why::Circular => match entry.step {
+                Step::Learn { value } => self.unchosen(&step, entry, value, why),
+                _ => self.unjustified(&step, at, why),
+            },
+        };
+        let is_about_all_slots =
+            matches!((why, entry.step), (Why::Variant(_), Step::Promise { .. }));
+        (
+            self.place(entry, (!is_about_all_slots).then_some(slot)) + &says,
+            related,
+        )
+    }
+
+    fn votes(self, proposal: Proposal) -> Vec<u32> {
+        let mut voters = crate::base::ProcessSet::new();
+        let first = self
+            .0
+            .index
+            .votes_for(proposal)
+            .filter(|(by, _)| voters.insert(*by));
+        first.map(|(_, at)| at).take(LISTED).collect()
+    }
+
+    fn settled(self, proposal: Proposal) -> String {
+        let Vote { ballot, value } = self.0.index.proposal(proposal).1;
+        let (ballot, value) = (self.ballot(ballot), self.value(value));
+        match self
+            .0
+            .log
+            .header
+            .quorums
+            .votes()
+            .is_filled_by(&self.0.index.voters(proposal))
+        {
+            true => format!("{value} is chosen in ballot {ballot}"),
+            false => format!(
+                "every phase 1 quorum has an acceptor that voted for {value} in ballot {ballot}"
+            ),
+        }
+    }
+
+    fn unjustified(self, step: &str, at: u32, why: Why) -> (String, Vec<u32>) {
+        let (index, all) = (&self.0.index, self.0.index.promises_for(at));
+        let mut given = all.clone();
+        given
+            .retain(|promise| why != Why::Circular || self.0.order.is_done[promise.entry as usize]);
+        match allows(
+            &given,
+            index.vote(at).value,
+            self.0.log.header.quorums.promises(),
+        ) {
+            Err(Obstacle::Bound(promise, vote)) => {
+                let (who, value) = (self.node(promise.entry), self.value(vote.value));
+                (
+                    format!(
+                        "{step}, but {who} reports {}, so the value must be {value}",
+                        self.vote(vote)
+                    ),
+                    vec![promise.entry],
+                )
+            }
+            other => {
+                let (have, need) = if let Err(Obstacle::TooFew { have, need }) = other {
+                    (have, need)
+                } else {
+                    (0, 0)
+                };
+                let when = if why == Why::Circular {
+                    " at that point; the rest come later"
+                } else {
+                    " in the trace"
+                };
+                let says = format!(
+                    "{step}, but that ballot has {have} of {} {}",
+                    count(need.into(), "required promise", "required promises"),
+                    when.trim_start()
+                );
+                (
+                    says,
+                    all.iter()
+                        .map(|promise| promise.entry)
+                        .take(LISTED)
+                        .collect(),
+                )
+            }
+        }
+    }
+
+    fn unchosen(self, step: &str, entry: &Entry, value: Value, why: Why) -> (String, Vec<u32>) {
+        let index = &self.0.index;
+        let proposals = index
+            .proposals_of(&[self.0.log.decision_of(entry)])
+            .filter(|&its| index.proposal(its).1.value == value);
+        let best = proposals
+            .max_by_key(|&its| index.voters(its).len())
+            .filter(|&its| !index.voters(its).is_empty());
+        let says = match best {
+            _ if why == Why::Circular => format!("{step} before the votes that choose it"),
+            Some(best) => {
+                let (who, ballot) = (
+                    self.acceptors(index.voters(best).iter()),
+                    self.ballot(index.proposal(best).1.ballot),
+                );
+                format!(
+                    "{step}, but no quorum votes for it in one ballot: only {who} in ballot {ballot}"
+                )
+            }
+            None => format!("{step}, but the trace has no vote for it"),
+        };
+        (says, best.map(|best| self.votes(best)).unwrap_or_default())
+    }
+
+    /// Says what to log or declare to settle a doubt.
+    pub fn help(self, Finding { entry: at, why, .. }: Finding, causes: &[Explanation]) -> String {
+        let (log, index, who) = (self.0.log, &self.0.index, self.node(at));
+        let advice = match why {
+            Why::Hides(_) => {
+                return format!("{who} has learned that slot, so it may have discarded its vote. If so, log the first slot that the promise covers as \"slot\".");
+            }
+            Why::Taken(_) | Why::Disagrees(_) => return "A file's last line has no line break, so its value may be cut off. If it is whole, add the line break.".into(),
+            _ if log.header.basis == Basis::Majorities => {
+                return "This format does not say what a quorum is, so majorities were assumed. Declare the quorums with --phase1 and --phase2.".into();
+            }
+            Why::NeverCast(_) => format!("The trace may have been rotated: include {who}'s earlier lines. If {who} reports values that it learned, log its learn steps."),
+            Why::BelowPromise(promise) if log.source.file_of(log.entry(promise).line) != log.source.file_of(log.entry(at).line) => {
+                return format!("{who}'s lines are in several files. List them oldest first, or join them into one.");
+            }
+            Why::BelowPromise(_) => format!("This may be a retransmission of a vote that is not in the trace: include {who}'s earlier lines."),
+            _ if matches!(log.entry(at).step, Step::Learn { .. }) => "Votes may be missing: log every accept step of every acceptor.".into(),
+            _ => {
+                let promises = index.promises_for(at);
+                if index.promises(log.strand(log.entry(at)).about, index.vote(at).ballot, u32::MAX, |_| true).len() > promises.len() {
+                    return "Some promises of this ballot cover only later slots, going by their \"slot\" or \"from\". If that field \
+                            means something else, hide it, as in --map from=unused.".into();
+                }
+                let is_first = promises.is_empty() && log.entry(at).step.ballot().is_some_and(|ballot| log.ballots.first() == Some(&log.label(ballot)));
+                let skips = if is_first { " If the first ballot skips phase 1 by design, pass --variant first-ballot-skips-phase-1." } else { "" };
+                match self.acceptors(missing(index, &promises).iter()) {
+                    others if others.is_empty() => "Log the vote that each promise reports, and log each step before sending its message.".into(),
+                    others => format!("Promises from {others} may be missing: log them, or pass --partial to assume them.{skips}"),
+                }
+            }
+        };
+        if log.header.is_complete() || !log.source.cut.is_empty() {
+            return advice;
+        }
+        let cause = causes
+            .first()
+            .map(|cause| format!(" (likely cause: {})", cause.name));
+        format!(
+            "{advice} If no line is missing, this is a bug{}: pass --complete to say so.",
+            cause.unwrap_or_default()
+        )
+    }
+
+    /// Names two values that are chosen for one decision, with the lines of their votes.
+    pub fn disagreement(self, proposals: [Proposal; 2]) -> (String, Vec<u32>) {
+        let (log, index) = (self.0.log, &self.0.index);
+        let [one, other] = proposals.map(|proposal| {
+            let lines = and(self
+                .votes(proposal)
+                .into_iter()
+                .map(|at| log.source.cite(log.entry(at).line)));
+            format!("{} ({lines})", self.vote(index.proposal(proposal).1))
+        });
+        let entry = log.entry(index.author(proposals[0]));
+        let says = format!(
+            "{}two values are chosen: {one} and {other}",
+            self.place(entry, Some(entry.slot))
+        );
+        (
+            says,
+            proposals.map(|proposal| self.votes(proposal)).concat(),
+        )
+    }
+}
+
+/// Names the likely cause of a step of this process, and the others that fit.
+pub fn causes(who: &str, all: &[Explanation]) -> Option<String> {
+    let (first, rest) = all.split_first()?;
+    let name = |cause: &Explanation| match cause.if_restarted {
+        true => format!("{}, if {who} restarted", cause.name),
+        false => cause.name.into(),
+    };
+    // Forgetting everything adds nothing to forgetting one thing.
+    let others: Vec<String> = rest
+        .iter()
+        .filter(|cause| cause.name != Mutation::Amnesia.name())
+        .take(3)
+        .map(name)
+        .collect();
+    Some(match others.is_empty() {
+        true => format!("Likely cause: {}", name(first)),
+        false => format!(
+            "Likely cause: {} (or {})",
+            name(first),
+            others.join(", or ")
+        ),
+    })
 }

@@ -1,402 +1,425 @@
-//! Traces of Lamport's module `Paxos`: from one state to the next somebody has done something.
+//! Traces of a specification like Lamport's `Paxos`: the steps are the differences between states.
 //!
-//! Apalache and Quint write them as ITF, TLC as text. What was done is read from `msgs`, or, where a module has no such
-//! variable, from `maxBal`, `maxVBal` and `maxVal`.
+//! They are read from the messages or, if the specification has none, from `maxBal`, `maxVBal` and `maxVal`.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::base::Vote;
-use crate::protocol::ProtocolName;
-use crate::protocol::multi::SlotVote;
-use crate::scenario::json::{Json, Node};
+use crate::base::{Ballot, Value, Vote};
+use crate::scenario::fields::Field;
+use crate::scenario::json::{Json, Node, list, quote};
 
-use super::ballots::Label;
-use super::header;
-use super::lines::canonical;
-use super::log::{Builder, Log, Step, Strand, Votes};
-use super::tla_value;
+use super::builder::Builder;
+use super::itf_value::{entries, plain, text, variant};
+use super::log::{Place, Step, Votes};
+use super::noise::is_refusal;
+use super::tables::Texts;
+use super::value::{Object, canonical, field, is_nothing, word};
 
-/// The variables of a state.
-type State<'a> = Vec<(&'a str, Node<'a>)>;
+const MESSAGES: [&str; 4] = ["msgs", "messages", "sent", "network"];
+const BALLOT: [&str; 4] = ["bal", "ballot", "b", "round"];
+const VALUE: [&str; 3] = ["val", "value", "v"];
+const ACCEPTOR: [&str; 6] = ["acc", "acceptor", "from", "src", "sender", "a"];
+const VOTE_BALLOT: [&str; 5] = ["mbal", "maxVBal", "vbal", "voteBal", "lastBal"];
+const VOTE_VALUE: [&str; 5] = ["mval", "maxVal", "vval", "voteVal", "lastVal"];
 
-/// Reads an ITF trace. Its states are counted from 0, as their `#meta` counts them.
-pub fn itf(root: &Node) -> Result<Log, String> {
-    let Json::Object(fields) = &root.json else {
-        return Err("it is no trace".into());
-    };
-    let states = fields.iter().find(|(name, _)| name == "states");
-    let Some((
-        _,
-        Node {
-            json: Json::List(states),
-            ..
-        },
-    )) = states
-    else {
-        return Err("it is neither a log, whose first line is a header such as \
-                    {\"paxos\":1,\"acceptors\":[\"A\",\"B\",\"C\"]}, nor a trace in ITF, which has states"
-            .into());
-    };
-    let states = states.iter().map(|state| match &state.json {
-        Json::Object(fields) => fields
-            .iter()
-            .map(|(name, node)| (&**name, node.clone()))
-            .collect(),
-        _ => Vec::new(),
-    });
-    read(&states.collect::<Vec<State>>(), 0)
+/// Returns a variable's name without its modules, as in `main::paxos::msgs`.
+fn local(name: &str) -> &str {
+    name.rsplit("::").next().unwrap_or(name)
 }
 
-/// Reads what TLC prints of an error: `State 1: …` and the values of all variables, for each state.
-pub fn tlc(text: &str) -> Result<Log, String> {
-    let mut states: Vec<State> = Vec::new();
-    for part in text
-        .split("\nState ")
-        .skip(usize::from(!text.starts_with("State ")))
+fn holds_messages(name: &str) -> bool {
+    let name = local(name).to_ascii_lowercase();
+    MESSAGES.contains(&&*name) || name.starts_with("msgs") && kind(&name).is_some()
+}
+
+/// Whether a variable is read.
+pub fn is_read(name: &str) -> bool {
+    holds_messages(name) || ["maxBal", "maxVBal", "maxVal"].contains(&local(name))
+}
+
+/// Returns Lamport's name for a type of message.
+fn kind(name: &str) -> Option<&'static str> {
+    let name = name.to_ascii_lowercase();
+    let names = [
+        ("1a", "1a"),
+        ("1b", "1b"),
+        ("2a", "2a"),
+        ("2b", "2b"),
+        ("prepared", "1b"),
+        ("prepare", "1a"),
+        ("promise", "1b"),
+        ("accepted", "2b"),
+        ("accept", "2a"),
+        ("propos", "2a"),
+        ("vote", "2b"),
+    ];
+    names
+        .into_iter()
+        .find(|(part, _)| name.contains(part))
+        .map(|(_, kind)| kind)
+}
+
+/// Reads an ITF trace. Its states are numbered from 0.
+pub fn itf(builder: &mut Builder, root: &Object, states: &[Node]) -> Result<(), String> {
+    if let Some(Json::Object(meta)) = field(root, "#meta").map(|meta| &meta.json)
+        && let Some(Json::Object(header)) = field(meta, "paxos").map(|header| &header.json)
     {
-        let (head, variables) = part.split_once('\n').unwrap_or((part, ""));
-        if !head
-            .trim_start_matches("State ")
-            .starts_with(|c: char| c.is_ascii_digit())
-        {
-            continue;
-        }
-        // An empty line ends a state; what TLC says behind the last one is none of it.
-        let variables = variables.split("\n\n").next().unwrap_or("");
-        let mut state = State::new();
-        for variable in ("\n".to_owned() + variables).split("\n/\\ ") {
-            if let Some((name, value)) = variable.split_once(" = ") {
-                let name = VARIABLES.into_iter().find(|known| *known == name.trim());
-                if let Some(name) = name {
-                    let value = tla_value::parse(value)
-                        .map_err(|why| format!("{name} cannot be read: {why}"))?;
-                    state.push((name, value));
-                }
-            }
-        }
-        states.push(state);
+        builder.declarations.add(0, header)?;
     }
-    read(&states, 1)
+    let mut trace = States::new(builder, 0);
+    for (number, state) in (0..).zip(states) {
+        let Json::Object(variables) = &state.json else {
+            return Err(format!("state {number} is not an object"));
+        };
+        trace.state(number, variables)?;
+    }
+    trace.finish()
 }
 
-/// Those that are looked at.
-const VARIABLES: [&str; 4] = ["maxBal", "maxVBal", "maxVal", "msgs"];
+/// What an acceptor stores.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct Stored {
+    promised: Option<Ballot>,
+    vote: Option<Vote>,
+}
 
-fn read(states: &[State], first: u32) -> Result<Log, String> {
-    let has = |name| {
-        states
-            .first()
-            .is_some_and(|state| state.iter().any(|(its, _)| *its == name))
-    };
-    if !VARIABLES.into_iter().any(has) {
-        return Err(
-            "no state has maxBal, maxVBal, maxVal or msgs, the variables of Lamport's Paxos".into(),
+/// Turns states into steps.
+pub struct States<'b> {
+    builder: &'b mut Builder,
+    /// The key of a list's first item: 1 in TLA+, and 0 in Quint.
+    first: usize,
+    acceptors: Texts,
+    stored: Vec<Option<Stored>>,
+    /// How many acceptors a list has, if `maxBal` is a list.
+    listed: usize,
+    messages: Texts,
+    has_variables: bool,
+    has_slots: bool,
+    number: u32,
+}
+
+impl<'b> States<'b> {
+    pub fn new(builder: &'b mut Builder, first: usize) -> Self {
+        let (acceptors, messages) = Default::default();
+        Self {
+            builder,
+            first,
+            acceptors,
+            stored: Vec::new(),
+            listed: 0,
+            messages,
+            has_variables: false,
+            has_slots: false,
+            number: 0,
+        }
+    }
+
+    pub fn state(&mut self, number: u32, variables: &Object) -> Result<(), String> {
+        self.number = number;
+        let read = variables.iter().filter(|(name, _)| is_read(name));
+        let variables: Vec<(&str, Node)> = read
+            .map(|(name, value)| (local(name), plain(value)))
+            .collect();
+        self.has_variables |= !variables.is_empty();
+        let has_messages = variables.iter().any(|(name, _)| holds_messages(name));
+        let read = match has_messages {
+            true => self.messages(&variables),
+            false => self.changes(&variables),
+        };
+        read.map_err(|why| format!("state {number}: {why}"))
+    }
+
+    pub fn finish(mut self) -> Result<(), String> {
+        if !self.has_variables {
+            return Err(
+                "no state has maxBal, maxVBal, maxVal or msgs, the variables of Lamport's Paxos"
+                    .into(),
+            );
+        }
+        // A list does not say whether its keys begin at 0 or 1, but the messages do.
+        let first = usize::from(self.acceptors.find("0").is_none());
+        (first..first + self.listed).for_each(|key| _ = self.acceptors.whole(&key.to_string()));
+        let names = self.acceptors.into_list();
+        let names: Vec<Arc<str>> = (0..names.len())
+            .map(|number| names.get(number).into())
+            .collect();
+        let declarations = &mut self.builder.declarations;
+        if !names.is_empty() {
+            let mut json = String::new();
+            list(&mut json, &names, |json, name| quote(json, name));
+            declarations.default_to("acceptors", json);
+        }
+        declarations.default_to("complete", "true".into());
+        declarations.default_to(
+            "protocol",
+            if self.has_slots {
+                "\"multi-paxos\""
+            } else {
+                "\"paxos\""
+            }
+            .into(),
+        );
+        self.builder.source.set_unit("state");
+        Ok(())
+    }
+
+    fn push(&mut self, who: Option<&str>, place: Place, step: Step) {
+        self.builder.push(
+            self.number,
+            f64::NAN,
+            who.unwrap_or("the proposer"),
+            place,
+            step,
         );
     }
-    let mut trace = Trace::default();
-    for (number, pair) in (first + 1..).zip(states.windows(2)) {
-        match has("msgs") {
-            true => trace.messages(number, &pair[0], &pair[1])?,
-            false => trace.changes(number, &pair[0], &pair[1])?,
-        }
-    }
-    for name in ["maxBal", "maxVBal"] {
-        let acceptors = states[0].iter().filter(|(its, _)| *its == name);
-        for (acceptor, _) in acceptors.flat_map(|(_, function)| entries(function)) {
-            trace.acceptors.insert(acceptor);
-        }
-    }
-    let acceptors: Vec<Arc<str>> = trace.acceptors.into_iter().map(Arc::from).collect();
-    if acceptors.is_empty() {
-        return Err("no state names an acceptor".into());
-    }
-    let mut header = header::of_acceptors(acceptors, true)?;
-    header.unit = "state";
-    if trace.has_slots {
-        header.protocol = ProtocolName::MultiPaxos;
-    }
-    Ok(trace.builder.finish(header))
-}
 
-#[derive(Default)]
-struct Trace {
-    builder: Builder,
-    acceptors: BTreeSet<String>,
-    /// Whether messages name slots, as those of a log do.
-    has_slots: bool,
-}
-
-impl Trace {
-    fn push(&mut self, number: u32, who: Option<&str>, slot: u32, step: Step) {
-        let strand = Strand {
-            node: self.builder.nodes.text(who.unwrap_or("the proposer")),
-            about: self.builder.about(""),
-        };
-        self.acceptors.extend(who.map(str::to_owned));
-        self.builder.push(number, f64::NAN, strand, slot, step);
-    }
-
-    /// What was sent.
-    fn messages(&mut self, number: u32, before: &State, after: &State) -> Result<(), String> {
-        let known: BTreeSet<String> = messages(before).into_iter().map(|(text, _)| text).collect();
-        for (text, message) in messages(after) {
-            if !known.contains(&text) {
-                self.message(number, &message)
-                    .map_err(|why| format!("state {number}: msgs has a message {why}"))?;
+    fn messages(&mut self, variables: &[(&str, Node)]) -> Result<(), String> {
+        for (name, value) in variables {
+            match &value.json {
+                Json::List(messages) if holds_messages(name) => {
+                    for message in messages {
+                        let known = self.messages.list().len();
+                        if self.messages.abridged(&(canonical(message) + name)) == known {
+                            self.message(name, message)
+                                .map_err(|why| format!("{name} has a message {why}"))?;
+                        }
+                    }
+                }
+                _ if holds_messages(name) => {
+                    return Err(format!("{name} must be a set or a sequence of messages"));
+                }
+                Json::List(acceptors) => self.listed = acceptors.len(),
+                Json::Object(acceptors) => acceptors
+                    .iter()
+                    .for_each(|(name, _)| _ = self.acceptors.whole(name)),
+                _ => {}
             }
         }
         Ok(())
     }
 
-    fn message(&mut self, number: u32, message: &Node) -> Result<(), String> {
-        let Json::Object(fields) = &message.json else {
-            return Err("that is no record".into());
+    fn message(&mut self, variable: &str, message: &Node) -> Result<(), String> {
+        let (tag, content) =
+            variant(message).map_or((None, message), |(tag, content)| (Some(tag), content));
+        let fields: &Object = if let Json::Object(fields) = &content.json {
+            fields
+        } else {
+            &[]
         };
-        let get = |name: &str| {
-            let field = fields.iter().find(|(its, _)| its == name);
-            field
-                .map(|(_, node)| node)
-                .ok_or_else(|| format!("without {name}"))
-        };
-        let who = |name: &str| get(name).map(word);
-        let kind = word(get("type")?);
-        let ballot = self.ballot(get("bal")?).ok_or("whose bal is no ballot")?;
-        let step = match &*kind {
+        let find = |names: &[&str]| names.iter().find_map(|name| field(fields, name));
+        let need = |names: &[&str]| find(names).ok_or_else(|| format!("without {}", names[0]));
+        let called = tag
+            .or_else(|| find(&["type", "kind", "tag"]).and_then(word))
+            .unwrap_or(variable);
+        if is_refusal(called) {
+            self.builder.source.skip(called);
+            return Ok(());
+        }
+        let kind = kind(called).ok_or_else(|| {
+            format!(
+                "of type {:?}, which is not 1a, 1b, 2a or 2b",
+                crate::base::shorten(called, 40)
+            )
+        })?;
+        // A `Prepare` may be a variant that holds nothing but its ballot.
+        let ballot = need(&BALLOT).or_else(|why| {
+            if tag.is_some() && kind == "1a" {
+                Ok(content)
+            } else {
+                Err(why)
+            }
+        })?;
+        let ballot = self
+            .ballot("bal", ballot)
+            .map_err(|why| format!("whose {why}"))?
+            .ok_or("without a ballot")?;
+        let place = find(&["slot"]).map_or(Ok(Place::NOWHERE), |slot| self.slot(&text(slot)))?;
+        let step = match kind {
             "1a" => Step::Prepare { ballot },
-            "1b" if get("votes").is_ok() => {
-                let mut votes = Vec::new();
-                for (slot, vote) in slots(get("votes")?) {
-                    votes.extend(self.reported(&slot, &vote)?);
-                }
-                let votes = self.builder.report(votes);
-                Step::Promise { ballot, votes }
-            }
             "1b" => {
-                let reported = self.ballot(get("mbal")?);
-                let value = self.builder.value(&canonical(get("mval")?));
-                let vote = reported.map(|ballot| SlotVote {
-                    slot: u32::MAX,
-                    vote: Vote { ballot, value },
-                });
-                let votes = self.builder.report(vote);
-                Step::Promise { ballot, votes }
+                let reports = match (find(&["votes", "voted"]), find(&["vote"])) {
+                    (Some(votes), _) => self.reports(votes)?,
+                    (None, Some(vote)) => {
+                        Vec::from_iter(self.record(vote)?.map(|vote| (place, vote)))
+                    }
+                    (None, None) => Vec::from_iter(
+                        self.vote(need(&VOTE_BALLOT)?, need(&VOTE_VALUE)?)?
+                            .map(|vote| (place, vote)),
+                    ),
+                };
+                Step::Promise {
+                    ballot,
+                    votes: self.builder.report(reports),
+                }
             }
-            "2a" | "2b" => {
-                let value = self.builder.value(&canonical(get("val")?));
-                let vote = Vote { ballot, value };
+            _ => {
+                let vote = Vote {
+                    ballot,
+                    value: self.builder.value(&canonical(need(&VALUE)?)),
+                };
                 if kind == "2a" {
                     Step::Propose { vote }
                 } else {
                     Step::Accept { vote }
                 }
             }
-            _ => return Err(format!("of type {kind}, and not 1a, 1b, 2a or 2b")),
         };
-        let by = matches!(&*kind, "1b" | "2b")
-            .then(|| who("acc"))
+        let by = step
+            .needs_acceptor()
+            .then(|| need(&ACCEPTOR).map(text))
             .transpose()?;
-        let slot = match get("slot") {
-            Ok(slot) => self.slot(slot)?,
-            Err(_) => u32::MAX,
-        };
-        self.push(number, by.as_deref(), slot, step);
+        by.iter().for_each(|name| _ = self.acceptors.whole(name));
+        self.push(by.as_deref(), place, step);
         Ok(())
     }
 
-    fn slot(&mut self, slot: &Node) -> Result<u32, String> {
+    fn slot(&mut self, slot: &str) -> Result<Place, String> {
         self.has_slots = true;
-        let number = word(slot).parse().map_err(|_| "whose slot is no number")?;
-        let about = self.builder.about("");
-        Ok(self.builder.slot(about, number))
+        Ok(Place::NOWHERE.in_slot(
+            slot.parse()
+                .map_err(|_| "whose slot is not a whole number")?,
+        ))
     }
 
-    /// What a promise of a log reports for a slot, if it is a vote.
-    fn reported(&mut self, slot: &Node, vote: &Node) -> Result<Option<SlotVote>, String> {
-        let slot = self.slot(slot)?;
-        let Json::Object(fields) = &vote.json else {
-            return Err("whose votes are no records".into());
-        };
-        let get = |name: &str| {
-            fields
+    /// Reads a function from slots to votes, or a set of votes that name their slots.
+    fn reports(&mut self, votes: &Node) -> Result<Vec<(Place, Vote)>, String> {
+        let mut reports = Vec::new();
+        for (key, vote) in
+            entries(votes, self.first).ok_or("whose votes are not a function or a set")?
+        {
+            let own = if let Json::Object(fields) = &vote.json {
+                field(fields, "slot").map(text)
+            } else {
+                None
+            };
+            let place = self.slot(&own.unwrap_or(key))?;
+            reports.extend(self.record(vote)?.map(|vote| (place, vote)));
+        }
+        Ok(reports)
+    }
+
+    /// Reads a vote that is a record or a pair.
+    fn record(&mut self, vote: &Node) -> Result<Option<Vote>, String> {
+        let vote = variant(vote).map_or(vote, |(_, content)| content);
+        let parts = match &vote.json {
+            _ if is_nothing(vote) => return Ok(None),
+            Json::List(pair) if pair.len() == 2 => Some((&pair[0], &pair[1])),
+            Json::Object(fields) => BALLOT
                 .iter()
-                .find(|(its, _)| its == name)
-                .map(|(_, node)| node)
+                .find_map(|name| field(fields, name))
+                .zip(VALUE.iter().find_map(|name| field(fields, name))),
+            _ => None,
         };
-        let (Some(ballot), Some(value)) = (get("bal"), get("val")) else {
-            return Err("whose votes lack bal or val".into());
+        let (ballot, value) = parts
+            .ok_or_else(|| format!("whose vote {} lacks bal or val", Field::alone(vote).shown()))?;
+        self.vote(ballot, value)
+    }
+
+    fn vote(&mut self, ballot: &Node, value: &Node) -> Result<Option<Vote>, String> {
+        // A specification whose ballots begin at 1 has 0 for none.
+        let is_zero = word(ballot) == Some("0")
+            && self.builder.values.find(&canonical(value)).is_none()
+            && !self.stores_votes();
+        let ballot = if is_zero {
+            None
+        } else {
+            self.ballot("the ballot of a vote", ballot)?
         };
-        let value = self.builder.value(&canonical(value));
-        let ballot = self.ballot(ballot);
-        Ok(ballot.map(|ballot| SlotVote {
-            slot,
-            vote: Vote { ballot, value },
+        Ok(ballot.map(|ballot| Vote {
+            ballot,
+            value: self.value(value),
         }))
     }
 
-    /// What acceptors remember, where nobody has written down what was sent.
-    fn changes(&mut self, number: u32, before: &State, after: &State) -> Result<(), String> {
-        let of = |state: &State, name: &str| {
-            let function = state.iter().find(|(its, _)| *its == name);
-            function.map_or(Vec::new(), |(_, function)| entries(function))
+    fn stores_votes(&self) -> bool {
+        !self.stored.is_empty()
+    }
+
+    /// Reads a stored value, which may be wrapped in a variant of the specification's own option type.
+    fn value(&mut self, value: &Node) -> Value {
+        let own = canonical(value);
+        let inner = variant(value).map(|(_, content)| canonical(content));
+        let is_known = |json: &String| self.builder.values.find(json).is_some();
+        let json = inner
+            .filter(|inner| !is_known(&own) && is_known(inner))
+            .unwrap_or(own);
+        self.builder.value(&json)
+    }
+
+    fn ballot(&mut self, name: &str, ballot: &Node) -> Result<Option<Ballot>, String> {
+        let label = self
+            .builder
+            .label(name, variant(ballot).map_or(ballot, |(_, content)| content))?;
+        label
+            .map(|label| self.builder.number(name, label))
+            .transpose()
+    }
+
+    /// Reads what the acceptors store, for a specification without messages.
+    fn changes(&mut self, variables: &[(&str, Node)]) -> Result<(), String> {
+        let function = |name: &str| {
+            let value = variables
+                .iter()
+                .find(|(its, _)| *its == name)
+                .map(|(_, value)| entries(value, self.first));
+            value
+                .map(|entries| entries.ok_or(format!("{name} must be a function of the acceptors")))
+                .transpose()
         };
-        let find = |all: &[(String, Node<'static>)], who: &str| {
-            let found = all.iter().find(|(its, _)| its == who);
-            found.map(|(_, node)| node.clone())
+        let (promises, ballots, values) = (
+            function("maxBal")?,
+            function("maxVBal")?,
+            function("maxVal")?,
+        );
+        let of = |function: &Option<Vec<(String, &'_ Node<'_>)>>, who: &str| {
+            function.iter().flatten().position(|(name, _)| name == who)
         };
-        let (votes, ballots) = (of(after, "maxVBal"), of(after, "maxBal"));
-        let (before_votes, before_ballots) = (of(before, "maxVBal"), of(before, "maxBal"));
-        let values = of(after, "maxVal");
-        let names: BTreeSet<&String> = votes.iter().chain(&ballots).map(|(who, _)| who).collect();
-        for who in names {
-            let changed = |now: &[(String, Node<'static>)], before: &[(String, Node<'static>)]| {
-                let (now, before) = (find(now, who)?, find(before, who)?);
-                (canonical(&now) != canonical(&before)).then_some(now)
-            };
-            if let Some(ballot) = changed(&votes, &before_votes) {
-                let value = find(&values, who).ok_or("maxVal is missing, and maxVBal is there")?;
-                let Some(ballot) = self.ballot(&ballot) else {
-                    self.push(number, Some(who), u32::MAX, Step::Crash);
-                    continue;
-                };
-                let value = self.builder.value(&canonical(&value));
-                let vote = Vote { ballot, value };
-                self.push(number, Some(who), u32::MAX, Step::Accept { vote });
-            } else if let Some(ballot) = changed(&ballots, &before_ballots) {
-                let votes = Votes::Unlogged;
-                let step = match self.ballot(&ballot) {
-                    Some(ballot) => Step::Promise { ballot, votes },
-                    None => Step::Crash,
-                };
-                self.push(number, Some(who), u32::MAX, step);
+        for (who, _) in promises.as_ref().or(ballots.as_ref()).into_iter().flatten() {
+            let at = self.acceptors.whole(who) as usize;
+            self.stored.resize(self.stored.len().max(at + 1), None);
+            let mut now = Stored::default();
+            if let Some((promises, at)) = promises.as_ref().zip(of(&promises, who)) {
+                now.promised = self.ballot("maxBal", promises[at].1)?;
             }
+            if let Some((ballots, at)) = ballots.as_ref().zip(of(&ballots, who)) {
+                let value = values
+                    .as_ref()
+                    .zip(of(&values, who))
+                    .ok_or("maxVal is missing, but maxVBal is there")?;
+                now.vote = self.vote(ballots[at].1, value.0[value.1].1)?;
+            }
+            self.change(who, at, now, ballots.is_some());
         }
         Ok(())
     }
 
-    /// A ballot, unless it stands for none.
-    fn ballot(&mut self, node: &Node) -> Option<crate::base::Ballot> {
-        let number = word(node).parse().ok()?;
-        Some(self.builder.ballot(Label::number(number)))
-    }
-}
-
-/// All that was sent until this state, each with a text by which it is known.
-fn messages<'a>(state: &State<'a>) -> Vec<(String, Node<'a>)> {
-    let msgs = state.iter().find(|(name, _)| *name == "msgs");
-    let all = msgs.map_or(Vec::new(), |(_, set)| items(set)).into_iter();
-    all.map(|message| (canonical(&message).into_owned(), message))
-        .collect()
-}
-
-/// A name or a number, as text.
-fn word(node: &Node) -> String {
-    match &node.json {
-        Json::Object(fields) => match fields.as_slice() {
-            [
-                (
-                    name,
-                    Node {
-                        json: Json::Text(text),
-                        ..
-                    },
-                ),
-            ] if name == "#bigint" => text.to_string(),
-            _ => canonical(node).into_owned(),
-        },
-        Json::Text(text) => text.to_string(),
-        _ => canonical(node).into_owned(),
-    }
-}
-
-/// The slots of a function with their values. One from 1 on is printed as a tuple.
-fn slots<'a>(node: &Node<'a>) -> Vec<(Node<'a>, Node<'a>)> {
-    let Json::Object(fields) = &node.json else {
-        return Vec::new();
-    };
-    let [
-        (
-            name,
-            Node {
-                json: Json::List(items),
-                ..
-            },
-        ),
-    ] = fields.as_slice()
-    else {
-        return Vec::new();
-    };
-    match &**name {
-        "#tup" => (1..)
-            .zip(items)
-            .map(|(slot, item): (u64, _)| {
-                let json = Json::Text(slot.to_string().into());
-                (Node { at: 0, json }, item.clone())
-            })
-            .collect(),
-        "#map" => items
-            .iter()
-            .filter_map(|pair| match &pair.json {
-                Json::List(pair) if pair.len() == 2 => Some((pair[0].clone(), pair[1].clone())),
-                _ => None,
-            })
-            .collect(),
-        _ => Vec::new(),
-    }
-}
-
-/// The members of a set.
-fn items<'a>(node: &Node<'a>) -> Vec<Node<'a>> {
-    match &node.json {
-        Json::Object(fields) => match fields.as_slice() {
-            [
-                (
-                    name,
-                    Node {
-                        json: Json::List(items),
-                        ..
-                    },
-                ),
-            ] if name == "#set" => items.clone(),
-            _ => Vec::new(),
-        },
-        Json::List(items) => items.clone(),
-        _ => Vec::new(),
-    }
-}
-
-/// The pairs of a function; one of texts may be written as a record.
-fn entries(node: &Node) -> Vec<(String, Node<'static>)> {
-    let Json::Object(fields) = &node.json else {
-        return Vec::new();
-    };
-    if let [
-        (
-            name,
-            Node {
-                json: Json::List(pairs),
-                ..
-            },
-        ),
-    ] = fields.as_slice()
-        && name == "#map"
-    {
-        let pairs = pairs.iter().filter_map(|pair| match &pair.json {
-            Json::List(pair) if pair.len() == 2 => Some((word(&pair[0]), owned(&pair[1]))),
-            _ => None,
-        });
-        return pairs.collect();
-    }
-    fields
-        .iter()
-        .map(|(name, node)| (name.to_string(), owned(node)))
-        .collect()
-}
-
-/// The same without the text that it was read from; only what is compared and read again.
-fn owned(node: &Node) -> Node<'static> {
-    Node {
-        at: node.at,
-        json: Json::Text(word(node).into()),
+    fn change(&mut self, who: &str, at: usize, now: Stored, has_votes: bool) {
+        // The initial state says how the specification writes "no promise" and "no vote".
+        let Some(before) = self.stored[at].replace(now) else {
+            self.builder.zero_votes.extend(
+                now.vote
+                    .filter(|vote| !self.builder.zero_votes.contains(vote)),
+            );
+            return;
+        };
+        let is_vote = |vote: &Vote| !self.builder.zero_votes.contains(vote);
+        let (voted, vote) = (before.vote.filter(is_vote), now.vote.filter(is_vote));
+        let is_new_promise = now.promised != before.promised
+            && now.promised != vote.filter(|_| vote != voted).map(|vote| vote.ballot);
+        if vote.is_none() && voted.is_some() || now.promised.is_none() && before.promised.is_some()
+        {
+            return self.push(Some(who), Place::NOWHERE, Step::Crash);
+        }
+        if let Some(vote) = vote.filter(|_| vote != voted) {
+            self.push(Some(who), Place::NOWHERE, Step::Accept { vote });
+        }
+        if let Some(ballot) = now.promised.filter(|_| is_new_promise) {
+            let votes = if has_votes {
+                self.builder.report(vote.map(|vote| (Place::NOWHERE, vote)))
+            } else {
+                Votes::UNLOGGED
+            };
+            self.push(Some(who), Place::NOWHERE, Step::Promise { ballot, votes });
+        }
     }
 }

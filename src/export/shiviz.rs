@@ -6,6 +6,8 @@
 use std::fmt::Write as _;
 
 use crate::base::ProcessId;
+use crate::protocol::ProtocolName;
+use crate::record::{CONFIGURATION_MARK, Configuration};
 use crate::scenario::json::quote;
 use crate::simulation::{Envelope, Fact, MessageId};
 
@@ -29,6 +31,8 @@ pub fn write(played: &Played) -> Result<String, ExportError> {
     let mut log = format!("{PARSER}\n\n");
     // What all clocks of messages under way take, in bytes.
     let mut kept = 0;
+    let mut configuration =
+        Configuration::of(setup).filter(|_| setup.protocol != ProtocolName::FirstVote);
     for event in played.events() {
         match &event.fact {
             Fact::Duplicated { envelope, of, .. } => {
@@ -69,7 +73,16 @@ pub fn write(played: &Played) -> Result<String, ExportError> {
         put(&mut log, &[&hosts[usize::from(who.0)], " "]);
         write_clock(&mut log, clock, &hosts);
         let text = one_line(&played.describe(&event.fact));
-        let _ = writeln!(log, "\n{}: {text}", played.moment(event.at.0));
+        // The format has no header, and `paxos conform` needs the quorums.
+        let header = configuration
+            .take()
+            .map(|it| format!("{CONFIGURATION_MARK}{}", it.to_json()));
+        let _ = writeln!(
+            log,
+            "\n{}: {text}{}",
+            played.moment(event.at.0),
+            header.unwrap_or_default()
+        );
         // Each event has a clock with everybody that it knows of, so a log grows with the events
         // times the processes.
         if log.len() + kept > LIMIT {

@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use crate::base::{ProcessSet, Quorum};
 use crate::protocol::Mutation;
+use crate::scenario::json::{list, quote};
 use crate::simulation::Setup;
 
 /// What a run is judged by.
@@ -70,5 +71,49 @@ impl Configuration {
             variants: variants.map(Mutation::name).collect(),
             complete: true,
         })
+    }
+}
+
+/// What precedes the configuration in the first event of a ShiViz export.
+pub(crate) const CONFIGURATION_MARK: &str = " | configuration: ";
+
+impl Configuration {
+    /// Returns it as one line of JSON. Exports write this by hand, because browsers do not load a JSON library.
+    pub(crate) fn to_json(&self) -> String {
+        let names =
+            |json: &mut String, names: &[String]| list(json, names, |json, name| quote(json, name));
+        let mut json = format!(
+            "{{\"paxos\":{},\"protocol\":\"{}\"",
+            self.paxos, self.protocol
+        );
+        for (field, all) in [
+            ("acceptors", &self.acceptors),
+            ("proposers", &self.proposers),
+        ] {
+            json += &format!(",\"{field}\":");
+            names(&mut json, all);
+        }
+        for (field, quorum) in [("phase1", &self.phase1), ("phase2", &self.phase2)] {
+            json += &format!(",\"{field}\":");
+            match quorum {
+                QuorumShape::Size(size) => json += &size.to_string(),
+                QuorumShape::Sets(sets) => list(&mut json, sets, |json, set| names(json, set)),
+            }
+        }
+        for (index, (name, weight)) in self.weights.iter().enumerate() {
+            json += if index == 0 { ",\"weights\":{" } else { "," };
+            quote(&mut json, name);
+            json += &format!(
+                ":{weight}{}",
+                if index + 1 == self.weights.len() {
+                    "}"
+                } else {
+                    ""
+                }
+            );
+        }
+        json += ",\"variants\":";
+        list(&mut json, &self.variants, |json, name| quote(json, name));
+        json + "}"
     }
 }

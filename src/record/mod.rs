@@ -13,6 +13,7 @@ use crate::base::{Ballot, Vote};
 use crate::protocol::{AnyStep, Unfinished};
 use crate::simulation::{Cluster, Event, Fact, Names, Setup};
 
+pub(crate) use configuration::CONFIGURATION_MARK;
 pub use configuration::{Configuration, QuorumShape};
 pub use kinds::event_kind;
 pub use shapes::{Flight, LinkShape, SlotVoteShape, VoteShape};

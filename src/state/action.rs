@@ -212,8 +212,6 @@ pub enum Brought {
 /// Why a file was not read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unread {
-    /// It is a log, and so is another one that was brought with it.
-    AnotherLog,
     /// It has more bytes than what is kept.
     TooLarge,
     /// The browser does not give it.

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use crate::history::RunId;
-use crate::protocol::Mutation;
 use crate::scenario::Scenario;
 
 /// What can be done with a log.
@@ -41,18 +40,16 @@ pub struct Judged {
     pub says: String,
     /// The line of the pseudocode that was not kept to.
     pub rule: Option<String>,
-    /// The broken rule that explains it best.
-    pub mutation: Option<Mutation>,
+    /// The likely cause, in a sentence.
+    pub cause: Option<String>,
     /// How many steps it takes that rule to do harm, and how.
     pub harm: Option<(f64, Rc<Scenario>)>,
-    /// What of the log was not looked at: sentences.
-    pub unseen: Vec<String>,
-    /// Two values that are chosen, in a sentence, if the log has chosen two.
-    pub disagreement: Option<String>,
+    /// The other lines that the finding rests on.
+    pub related: Vec<String>,
+    /// Help, warnings, and what was and was not checked.
+    pub remarks: Vec<String>,
     /// How many lines are not played, since they change nothing in what is.
     pub left_out: f64,
-    /// Whether promises were supposed that were not logged, if that was needed.
-    pub is_partial: bool,
     /// The log as it is played.
     pub scenario: Option<Rc<Scenario>>,
 }

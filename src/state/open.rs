@@ -233,7 +233,6 @@ impl Page {
             let opened = match text {
                 Ok(text) => self.open_text(&text),
                 Err(Unread::Refused) => Err("it cannot be read".into()),
-                Err(Unread::AnotherLog) => Err("one log is read at a time".into()),
                 Err(Unread::TooLarge) => {
                     let most = limits::KEPT / 1_000_000;
                     Err(format!("it has more than {most} MB"))

@@ -1,5 +1,7 @@
 //! `paxos conform`.
 
+use std::io::Write as _;
+
 use serde_json::Value;
 
 use super::run;
@@ -11,28 +13,30 @@ const GOOD: &str = include_str!("../conform/cases/good.jsonl");
 fn the_exit_status_says_what_came_out() {
     let (status, out, err) = run(&["conform", "-"], GOOD);
     assert_eq!((status, &*err), (0, ""));
-    assert_eq!(
-        out,
-        "conforms: 8 steps of 4 processes are steps of Paxos; chosen: \"x\"\n"
+    assert!(
+        out.starts_with(
+            "conforms: no violation in 8 steps of 4 processes; chosen: \"x\"\nchecked: "
+        ),
+        "{out}"
     );
-    let (status, out, err) = run(&["conform", "-"], HIDES);
+    let (status, out, err) = run(&["conform", "tests/conform/cases/hides.jsonl"], "");
     assert_eq!((status, &*err), (1, ""));
-    let expected = "line 6: A's promise of 1.Q is no step of Paxos: it reports no vote, and A voted for \"x\" in 1.P. It \
-                    would be one with promise-hides-vote (or amnesia-vote, if A restarted): the shortest harm of that \
-                    is 12 steps\n";
-    assert!(out.starts_with(expected), "{out}");
+    let document = include_str!("../../docs/conform.md");
+    let shown = out.replace("tests/conform/cases/hides.jsonl", "trace.jsonl");
+    assert!(
+        document.contains(&shown),
+        "docs/conform.md should show this:\n{shown}"
+    );
+    let (_, out, _) = run(&["conform", "-", "--link"], HIDES);
     assert!(out.contains("http://127.0.0.1:8080/#1"), "{out}");
     let votes = GOOD.lines().filter(|line| !line.contains("promise"));
     let votes = votes.collect::<Vec<_>>().join("\n");
     let (status, out, _) = run(&["conform", "-"], &votes);
     assert_eq!(status, 3);
-    assert!(out.starts_with("undecided: line 2: "), "{out}");
+    assert!(out.starts_with("<stdin>:2: undecided: "), "{out}");
     let (status, out, _) = run(&["conform", "-", "--partial"], &votes);
     assert_eq!(status, 0, "{out}");
-    assert!(
-        out.contains("supposed: 4 promises that were not logged"),
-        "{out}"
-    );
+    assert!(out.contains("assumed: 4 missing promises"), "{out}");
 }
 
 #[test]
@@ -100,4 +104,83 @@ fn what_a_run_prints_can_be_read() {
     let (status, out, _) = run(&["conform", "-"], &log);
     assert_eq!(status, 1);
     assert!(out.contains("own-value-always"), "{out}");
+}
+
+#[test]
+fn every_sample_trace_gets_its_verdict() {
+    let table = include_str!("../conform/traces/expected.tsv");
+    for row in table.lines().skip(1) {
+        let [args, status, says] = row.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("{row}")
+        };
+        let path = |arg: &str| format!("tests/conform/traces/{arg}");
+        let args: Vec<String> = args
+            .split(' ')
+            .map(|arg| {
+                if std::fs::exists(path(arg)).unwrap() {
+                    path(arg)
+                } else {
+                    arg.into()
+                }
+            })
+            .collect();
+        let args: Vec<&str> = ["conform"]
+            .into_iter()
+            .chain(args.iter().map(String::as_str))
+            .collect();
+        let (found, out, err) = run(&args, "");
+        assert_eq!(found.to_string(), status, "{row}: {out}{err}");
+        assert!(out.contains(says), "{row}: {out}");
+    }
+}
+
+#[test]
+fn a_failed_save_does_not_withhold_the_verdict() {
+    for (trace, status) in [(GOOD, 0), (HIDES, 1)] {
+        let (found, out, err) = run(
+            &["conform", "-", "--save", "no/such/folder/run.json"],
+            trace,
+        );
+        assert_eq!(found, status);
+        assert!(
+            out.contains(["conforms", "violated"][status as usize]) && err.contains("--save"),
+            "{out}{err}"
+        );
+    }
+}
+
+#[test]
+fn a_trace_is_not_overwritten_and_not_blamed_for_an_option() {
+    let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/own.jsonl");
+    std::fs::write(path, GOOD).unwrap();
+    let (status, _, err) = run(&["conform", path, "--save", path], "");
+    assert!(status == 0 && err.contains("overwrite"), "{err}");
+    assert_eq!(std::fs::read_to_string(path).unwrap(), GOOD);
+    let (status, _, err) = run(&["conform", path, "--phase1", "4"], "");
+    assert!(
+        status == 2 && err.starts_with("paxos: phase1 is 4"),
+        "{err}"
+    );
+}
+
+#[test]
+fn compressed_utf16_is_read_and_a_cut_archive_is_refused() {
+    let mut gzip = flate2::write::GzEncoder::new(Vec::new(), Default::default());
+    gzip.write_all(
+        &HIDES
+            .encode_utf16()
+            .flat_map(u16::to_be_bytes)
+            .collect::<Vec<u8>>(),
+    )
+    .unwrap();
+    let (bytes, path) = (
+        gzip.finish().unwrap(),
+        concat!(env!("CARGO_TARGET_TMPDIR"), "/hides.gz"),
+    );
+    std::fs::write(path, &bytes).unwrap();
+    let (status, out, _) = run(&["conform", path], "");
+    assert!(status == 1 && out.contains("     6 | {\"t\":1990"), "{out}");
+    std::fs::write(path, &bytes[..bytes.len() / 2]).unwrap();
+    let (status, _, err) = run(&["conform", path], "");
+    assert!(status == 2 && err.contains("gzip file is cut off"), "{err}");
 }

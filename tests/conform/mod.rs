@@ -1,6 +1,9 @@
 //! Logs are judged by the order of each process's own lines, and what is wrong with them is explained.
 
+mod disturbed;
 mod example;
+mod formats;
+mod implementation;
 use crate::refinement::mapping;
 mod random;
 mod samples;

@@ -43,14 +43,14 @@ fn the_samples_get_the_answers_that_stand_beside_them() {
     assert_eq!(good.verdict, Verdict::Conforms);
     assert_eq!(
         good.says,
-        "8 steps of 4 processes are steps of Paxos; chosen: \"x\""
+        "no violation in 8 steps of 4 processes; chosen: \"x\""
     );
     for (log, line, node, says, rule, mutation) in [
         (
             HIDES,
             6,
             "A",
-            "A's promise of 1.Q is no step of Paxos: it reports no vote, and A voted for \"x\" in 1.P",
+            "A promises ballot 1.Q and reports no vote, but it has voted for \"x\" in ballot 1.P",
             "A3",
             "promise-hides-vote",
         ),
@@ -58,15 +58,15 @@ fn the_samples_get_the_answers_that_stand_beside_them() {
             OWN_VALUE,
             7,
             "C",
-            "A reports \"x\" in 1.P, so 1.Q must carry \"x\", and not \"y\"",
+            "C votes for \"y\" in ballot 1.Q, but A reports \"x\" in ballot 1.P, so the value must be \"x\"",
             "P5",
             "own-value-always",
         ),
         (
             LATE_ACCEPT,
             7,
-            "A",
-            "A's vote for \"x\" in 1.P is no step of Paxos: A has promised 1.Q in line 6",
+            "B",
+            "B votes for \"x\" in ballot 1.P after promising ballot 1.Q",
             "A5",
             "accept-ignores-promise",
         ),
@@ -74,7 +74,7 @@ fn the_samples_get_the_answers_that_stand_beside_them() {
             LEARNS_EARLY,
             5,
             "L",
-            "no ballot has chosen \"x\" (A alone voted in 1.P)",
+            "L learns \"x\" before it is chosen",
             "L2",
             "one-vote-learns",
         ),
@@ -89,7 +89,7 @@ fn the_samples_get_the_answers_that_stand_beside_them() {
         assert_eq!((answer.rule, answer.mutation), (Some(rule), Some(mutation)));
     }
     let explained = said(HIDES).explained;
-    let expected = "It would be one with promise-hides-vote (or amnesia-vote, if A restarted)";
+    let expected = "Likely cause: promise-hides-vote (or amnesia-vote, if A restarted)";
     assert_eq!(explained.as_deref(), Some(expected));
 }
 
@@ -122,12 +122,18 @@ fn log(lines: &[&str]) -> Answer {
 }
 
 #[test]
-fn clocks_that_contradict_the_rest_are_ignored() {
-    // Here the first vote is older than the promises.
-    let late = LEARNS_EARLY.replace("\"t\":1009", "\"t\":900");
-    assert_eq!(said(&late).verdict, Verdict::Conforms);
-    let without = LEARNS_EARLY.replace("\"t\":1999,", "");
-    assert_eq!(said(&without).verdict, Verdict::Conforms);
+fn timestamps_only_warn_unless_the_clock_is_shared() {
+    let skewed = said(&LEARNS_EARLY.replace(",\"clock\":\"shared\"", ""));
+    assert_eq!(
+        (skewed.verdict, skewed.warnings.len()),
+        (Verdict::Conforms, 1)
+    );
+    let untimed = said(&LEARNS_EARLY.replace("\"t\":1999,", ""));
+    assert_eq!(untimed.verdict, Verdict::Conforms);
+    assert!(
+        untimed.unchecked[0].contains("timing of 1 step"),
+        "{untimed:?}"
+    );
 }
 
 #[test]
@@ -146,12 +152,8 @@ fn lines_of_one_process_that_were_exchanged_are_another_log() {
     let first = r#"{"node":"A","step":"promise","ballot":1}"#;
     let second = r#"{"node":"A","step":"promise","ballot":2}"#;
     assert_eq!(log(&[first, second]).verdict, Verdict::Conforms);
-    let answer = log(&[second, first]);
-    assert_eq!(answer.line, Some(3));
-    assert_eq!(
-        answer.says,
-        "A's promise of 1 is no step of Paxos: A has promised 2 in line 2"
-    );
+    assert_eq!(log(&[first, second]).variants, [""; 0]);
+    assert_eq!(log(&[second, first]).variants, ["answers-any-prepare"]);
 }
 
 #[test]
@@ -162,13 +164,9 @@ fn a_log_without_promises_says_too_little_unless_they_may_be_supposed() {
         r#"{"node":"B","step":"accept","ballot":1,"value":"x"}"#,
         r#"{"node":"C","step":"accept","ballot":2,"value":"y"}"#,
     ];
-    let answer = answer(&votes);
+    let answer = answer(&votes[..3]);
     assert_eq!(answer.verdict, Verdict::Undecided);
-    assert!(
-        answer
-            .says
-            .ends_with("A, B and C logged no promises: log them, or have them supposed")
-    );
+    assert!(answer.help.unwrap().contains("--partial"));
     let partial = Judging {
         is_partial: true,
         ..Judging::default()
@@ -177,7 +175,7 @@ fn a_log_without_promises_says_too_little_unless_they_may_be_supposed() {
     let first = judged(&votes[..3], partial).unwrap();
     assert_eq!((first.verdict, first.supposed), (Verdict::Conforms, 2));
     let both = judged(&votes, partial).unwrap();
-    assert_eq!(both.verdict, Verdict::Undecided, "{both:?}");
+    assert_eq!(both.verdict, Verdict::Violated, "{both:?}");
 }
 
 #[test]
@@ -192,7 +190,7 @@ fn each_decision_is_one_of_its_own() {
     assert!(
         answer
             .says
-            .ends_with("chosen: \"one\" \"x\", \"two\" \"x\""),
+            .ends_with("chosen: \"x\" for \"one\", \"x\" for \"two\""),
         "{}",
         answer.says
     );
@@ -207,12 +205,9 @@ fn a_field_with_another_name_is_no_mistake_of_the_program() {
     let mixed = keyed("key").replacen("\"key\"", "\"kye\"", 1);
     let lines: Vec<&str> = mixed.lines().collect();
     let error = judged(&lines, Judging::default()).unwrap_err().to_string();
-    assert_eq!(
-        error,
-        "line 3: key is there, and the lines before have none"
-    );
+    assert_eq!(error, "line 2: key is missing, but line 3 has one");
     let silent = said(&GOOD.replace("\"vote\"", "\"last\""));
-    assert!(silent.unseen[1].starts_with("4 of 4 promises do not say what they report"));
+    assert!(silent.unseen[1].ends_with("4 of 4 have no vote field"));
 }
 
 #[test]
@@ -252,7 +247,7 @@ fn a_log_of_slots_has_one_promise_for_all() {
     assert!(
         answer
             .says
-            .ends_with("it reports no vote in slot 0, and A voted for \"x\" in 1"),
+            .starts_with("in slot 0, A promises ballot 2 and reports no vote"),
         "{}",
         answer.says
     );
@@ -263,10 +258,12 @@ fn bad_input_is_named_with_its_line_and_field() {
     let header = r#"{"paxos":1,"acceptors":["A","B","C"]}"#;
     let promise = r#"{"node":"A","step":"promise","ballot":[1,"P"],"vote":null}"#;
     for (lines, why) in [
-        (vec![], "line 1: the log is empty"),
-        (vec![promise], "line 1: the first line must be a header"),
-        (vec!["rubbish"], "line 1: the first line must be a header"),
-        (vec!["{", "\"version\": 1}"], "line 1: it is neither a log"),
+        (vec![], "line 1: the trace is empty"),
+        (vec!["rubbish"], "line 1: no line is a header or a step"),
+        (
+            vec!["{", "\"version\": 1}"],
+            "line 1: no line is a header or a step",
+        ),
         (vec![r#"{"paxos":2}"#], "line 1: paxos is 2, and must be 1"),
         (vec![r#"{"paxos":1}"#], "line 1: acceptors is missing"),
         (
@@ -277,21 +274,16 @@ fn bad_input_is_named_with_its_line_and_field() {
             vec![r#"{"paxos":1,"acceptors":["A"],"phase1":2}"#],
             "line 1: phase1 is 2",
         ),
-        (vec![header, header], "line 2: this is another header"),
-        (
-            vec![header, promise, &promise[..20]],
-            "line 3: it is no JSON: the text ends too early",
-        ),
         (
             vec![header, &promise[..20], promise],
-            "line 2: it is no JSON",
+            "line 2: invalid JSON",
         ),
         (
             vec![
                 header,
                 r#"{"node":"Z","step":"accept","ballot":1,"value":1}"#,
             ],
-            "line 2: node is \"Z\", which is no acceptor (A, B, C)",
+            "line 2: node is \"Z\", which is not an acceptor (A, B, C)",
         ),
         (
             vec![header, r#"{"node":"A","step":"vote"}"#],
@@ -311,7 +303,7 @@ fn bad_input_is_named_with_its_line_and_field() {
                 promise,
                 r#"{"node":"A","step":"promise","ballot":7}"#,
             ],
-            "line 3: ballot is 7, and those before are of another kind",
+            "line 3: ballot is 7, which cannot be compared with the earlier ballot 1.P",
         ),
         (
             vec![
@@ -353,35 +345,35 @@ fn other_notations_are_read() {
 }
 
 #[test]
-fn exports_are_read_again() {
+fn exports_of_safe_scenarios_conform_and_those_that_choose_two_values_do_not() {
     for (id, _) in BUILT_IN {
         let played = Played::of(built_in(id).unwrap()).unwrap();
-        match played.scenario().setup.protocol {
-            ProtocolName::Paxos => {}
-            ProtocolName::MultiPaxos => {
-                let files = export(Format::parse("itf").unwrap(), &played).unwrap();
-                let trace = said(&files[0].text);
-                let is_wrong = *id == "log-whole-log";
-                assert_eq!(
-                    trace.verdict == Verdict::Violated,
-                    is_wrong,
-                    "{id}: {trace:?}"
-                );
-                continue;
-            }
-            ProtocolName::FirstVote => continue,
+        let setup = &played.scenario().setup;
+        if setup.protocol == ProtocolName::FirstVote {
+            continue;
         }
-        let judged = ["itf", "shiviz"].map(|format| {
-            let format = Format::parse(format).unwrap();
-            let files = export(format, &played).unwrap();
-            said(&files[0].text)
-        });
-        // A trace has neither learners nor clocks.
-        let agrees = judged
-            .iter()
-            .all(|answer| answer.verdict == judged[0].verdict);
-        let learns = judged[1].rule == Some("L2");
-        assert!(agrees || learns, "{id}: {judged:#?}");
+        let is_unbroken = setup.mutations.iter().all(|rule| rule.is_variant())
+            && setup.log_mutations.iter().next().is_none();
+        let failed: Vec<&str> = played
+            .cluster()
+            .invariants()
+            .filter_map(|(invariant, failure)| failure.map(|_| invariant.name()))
+            .collect();
+        let (is_safe, diverges) = (
+            is_unbroken && failed.is_empty(),
+            failed.contains(&"agreement"),
+        );
+        for format in ["itf", "shiviz"] {
+            let answer = said(&export(Format::parse(format).unwrap(), &played).unwrap()[0].text);
+            assert!(
+                !is_safe || answer.verdict == Verdict::Conforms,
+                "{id} as {format}: {answer:?}"
+            );
+            assert!(
+                !diverges || answer.verdict == Verdict::Violated,
+                "{id} as {format}: {answer:?}"
+            );
+        }
     }
 }
 
@@ -457,7 +449,7 @@ fn of_a_long_log_the_latest_lines_are_played_from_where_the_cluster_stood() {
     let chosen = cluster.chosen().map(|vote| &**cluster.text(vote.value));
     assert_eq!(chosen, Some("x"));
     let wrong = wrong_line(&run).expect("the line is there");
-    let says = "Line 20005 is no step of Paxos";
+    let says = "Violation at line 20005";
     assert_eq!(wrong.title, says);
     // A's promise hides its vote, as in the log.
     let step = serde_json::to_string(&Record::of(

@@ -6,6 +6,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import test from "node:test";
 
+import { gzipSync } from "node:zlib";
 import { Cluster, check, conform } from "paxos-playground";
 import * as alone from "paxos-playground/check";
 
@@ -283,7 +284,7 @@ test("a log is judged as the command line judges it, in whatever pieces it comes
   const log = (name) => readFileSync(join(repository, "tests/conform/cases", `${name}.jsonl`), "utf8");
   const good = await conform(log("good"));
   assert.equal(good.verdict, "conforms");
-  assert.equal(good.says, '8 steps of 4 processes are steps of Paxos; chosen: "x"');
+  assert.equal(good.says, 'no violation in 8 steps of 4 processes; chosen: "x"');
   const told = [];
   const hides = await conform(log("hides"), {}, ({ lines }) => told.push(lines));
   const { verdict, line, node, rule, mutation, harm } = hides;
@@ -306,6 +307,11 @@ test("a log is judged as the command line judges it, in whatever pieces it comes
   for (const same of [bytes, new Blob([text]), new Response(text), objects, text.trim().split("\n"), later()]) {
     assert.deepEqual(await conform(same), hides);
   }
+  assert.deepEqual(await conform(gzipSync(Buffer.from(`\ufeff${text}`, "utf16le"))), hides);
+  await assert.rejects(conform(gzipSync(text).subarray(0, 40)), { message: /gzip/ });
+  const files = ["A", "B", "C", "L"].map((node) => new Blob([text.split("\n").filter((line) => line.includes(`"node":"${node}"`)).join("\n")]));
+  const split = await conform(files, { acceptors: ["A", "B", "C"], complete: true });
+  assert.deepEqual([split.verdict, split.file, split.line, split.related[0].line], ["violated", "file 1", 3, 2]);
   const foreign = text.replaceAll('"node"', '"host"');
   assert.equal((await conform(foreign, { map: { node: "host" } })).line, 6);
   await assert.rejects(conform(foreign), { message: "line 2: node is missing" });

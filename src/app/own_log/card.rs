@@ -7,14 +7,14 @@ use crate::app::buttons::button;
 use crate::app::dom::find;
 use crate::app::focus::focus_stage;
 use crate::app::state::{
-    Action, Dispatch, Judged, LogAction, OpenAction, OwnLog, Page, StoryAction, Tab, TimeAction,
-    ViewAction,
+    Action, Dialog, DialogAction, Dispatch, Judged, LogAction, OpenAction, OwnLog, Page,
+    StoryAction, Tab, TimeAction, ViewAction,
 };
 use crate::protocol::ProtocolName;
 use crate::simulation::{Millis, visible};
 use crate::view::pseudocode;
 
-use super::judge::{stop, suppose};
+use super::judge::stop;
 
 fn close(dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
@@ -58,7 +58,7 @@ pub fn log_card(page: &Page, dispatch: &Dispatch) -> Html {
                 <h2 id="own-log-title">{ &*judged.name }</h2>
                 <button type="button" class="icon" aria-label="Close the answer" onclick={close(dispatch)}>{ "×" }</button>
             </header>
-            <p class={classes!("verdict", class)}>{ format!("{sign} {}{says}.", place.unwrap_or_default()) }</p>
+            <p class={classes!("verdict", class)}>{ format!("{sign} {}: {}{says}.", judged.verdict, place.unwrap_or_default()) }</p>
             { why(judged, dispatch) }
             { what_is_played(judged) }
             <div class="actions">{ for actions(judged, dispatch) }</div>
@@ -73,18 +73,17 @@ fn why(judged: &Judged, dispatch: &Dispatch) -> Html {
     let mut lines = roles.flat_map(|(_, lines)| lines);
     let rule = judged.rule.as_deref().filter(|_| is_one);
     let line = rule.and_then(|rule| lines.find(|line| line.id == rule));
+    let soft = |text: &String| html! { <p class="soft">{ visible(text) }</p> };
     html! {
         <>
-            if let Some(rule) = judged.mutation {
-                <p>{ "A broken rule explains it: " }{ rule.label() }{ " " }<small>{ rule.name() }</small></p>
+            { for judged.related.iter().map(soft) }
+            if let Some(cause) = &judged.cause {
+                <p>{ visible(cause) }{ "." }</p>
             }
             if let Some(line) = line {
-                <p>{ "Not kept: " }<q>{ line.text }</q>{ " " }{ show_rule(line.id, dispatch) }</p>
+                <p>{ "Broken rule: " }<q>{ line.text }</q>{ " " }{ show_rule(line.id, dispatch) }</p>
             }
-            if let Some(found) = &judged.disagreement {
-                <p>{ "So " }{ visible(found) }{ "." }</p>
-            }
-            { for judged.unseen.iter().map(|unseen| html! { <p class="soft">{ "Not looked at: " }{ visible(unseen) }{ "." }</p> }) }
+            { for judged.remarks.iter().map(soft) }
         </>
     }
 }
@@ -111,12 +110,12 @@ fn show_rule(id: &'static str, dispatch: &Dispatch) -> Html {
 /// What of the log is not to be seen, and why.
 fn what_is_played(judged: &Judged) -> Html {
     let says = match judged.scenario {
-        None => "All of it was judged, but this log cannot be played here.".into(),
+        None => "This trace cannot be played on the stage.".into(),
         Some(_) if judged.left_out > 0.0 => format!(
-            "All of it was judged. The latest lines are played, without {} older ones that change nothing in them.",
+            "The whole trace was checked. The latest lines are played, without {} older ones that change nothing in them.",
             judged.left_out
         ),
-        Some(_) => "On the stage ballots have the lowest numbers that keep their order.".into(),
+        Some(_) => "On the stage, ballots are renumbered in the same order.".into(),
     };
     html! { <p class="soft">{ says }</p> }
 }
@@ -134,20 +133,21 @@ fn actions(judged: &Judged, dispatch: &Dispatch) -> Vec<Html> {
             });
         });
         actions.push(
-            html! { <button type="button" class="primary" {onclick}>{ "Play the log" }</button> },
+            html! { <button type="button" class="primary" {onclick}>{ "Play the trace" }</button> },
         );
     }
     if let Some((steps, worst)) = &judged.harm {
         let worst = Action::Open(OpenAction::Counterexample(worst.clone()));
-        let label = format!("See what harm it can do: {steps} steps");
+        let label = format!("Shortest counterexample: {steps} steps");
         actions.push(button(dispatch, worst, None, label.into(), None));
     }
-    if judged.verdict == "undecided" && !judged.is_partial {
-        let dispatch = dispatch.clone();
-        let onclick = Callback::from(move |_: MouseEvent| suppose(&dispatch));
-        actions.push(
-            html! { <button type="button" {onclick}>{ "Suppose what was not logged" }</button> },
-        );
-    }
+    let options = Action::Dialog(DialogAction::Open(Dialog::Log));
+    actions.push(button(
+        dispatch,
+        options,
+        None,
+        "Change options".into(),
+        None,
+    ));
     actions
 }

@@ -11,7 +11,6 @@ use crate::app::dom::{find, get, number, object, text};
 use crate::app::state::{Action, Dispatch, Judged, LogAction, OpenAction};
 use crate::app::worker::Helper;
 use crate::history::Run;
-use crate::protocol::Mutation;
 use crate::scenario::Scenario;
 
 /// A log: what it is called, and a text or a file.
@@ -19,7 +18,7 @@ use crate::scenario::Scenario;
 pub struct Source {
     /// Its name.
     pub name: Rc<str>,
-    /// A text or a file, which the worker reads.
+    /// A text or a list of files, which the worker reads.
     pub log: JsValue,
 }
 
@@ -27,6 +26,10 @@ thread_local! {
     static RUNNING: RefCell<Option<Helper>> = const { RefCell::new(None) };
     /// The log that was judged last, to be judged again in another way.
     static LAST: RefCell<Option<Source>> = const { RefCell::new(None) };
+    /// What was typed in the dialog since the last validation. Without it, the dialog shows the last trace.
+    pub static TYPED: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// The flags that are typed in the dialog. They apply to dropped and pasted traces too.
+    pub static FLAGS: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
 /// Ends it.
@@ -34,21 +37,21 @@ pub fn stop() {
     RUNNING.set(None);
 }
 
-/// Judges the last log again, with promises supposed that were not logged.
-pub fn suppose(dispatch: &Dispatch) {
-    if let Some(source) = LAST.with_borrow(Clone::clone) {
-        judge(source, true, dispatch);
-    }
+/// Returns the trace that was validated last.
+pub fn last() -> Option<Source> {
+    LAST.with_borrow(Clone::clone)
 }
 
 /// Judges a log; one that is still read makes way.
-pub fn judge(source: Source, partial: bool, dispatch: &Dispatch) {
+pub fn judge(source: Source, dispatch: &Dispatch) {
     let tell = |dispatch: &Dispatch, action| {
         dispatch.dispatch(Action::Open(OpenAction::Log(action)));
     };
-    let options = object([("partial", partial.into())]);
+    let flags = FLAGS.with_borrow(String::clone);
+    let options = JsValue::from(&flags);
     let request = object([("log", source.log.clone()), ("options", options)]);
     LAST.set(Some(source.clone()));
+    TYPED.set(None);
     tell(dispatch, LogAction::Begin(source.name.clone()));
     // Whatever comes after the end is of no use.
     let over = Rc::new(Cell::new(false));
@@ -65,14 +68,14 @@ pub fn judge(source: Source, partial: bool, dispatch: &Dispatch) {
     let failed = {
         let end = end.clone();
         move || {
-            let why = "The judge of logs cannot be loaded. Is the page still online?";
+            let why = "The trace validator cannot be loaded. Is the page still online?";
             end(LogAction::Failed(why.into()));
         }
     };
     let hears = move |data: JsValue| {
         let said = |name| Some(get(&data, name)).filter(|value| !value.is_undefined());
         if let Some(why) = text(&data, "error") {
-            let why = format!("{} cannot be read as a log: {why}.", source.name);
+            let why = format!("{} cannot be read as a trace: {why}.", source.name);
             end(LogAction::Failed(why));
         } else if let Some(progress) = said("progress") {
             let lines = number(&progress, "lines").unwrap_or_default();
@@ -80,7 +83,7 @@ pub fn judge(source: Source, partial: bool, dispatch: &Dispatch) {
                 shown.set_text_content(Some(&format!("{} lines", lines as u64)));
             }
         } else if let Some(answer) = said("answer") {
-            let judged = judged(source.name.clone(), &answer, partial);
+            let judged = judged(source.name.clone(), &answer, &flags);
             end(LogAction::Judged(Rc::new(judged)));
         }
     };
@@ -94,30 +97,41 @@ pub fn judge(source: Source, partial: bool, dispatch: &Dispatch) {
 }
 
 /// What the worker has answered.
-fn judged(name: Rc<str>, answer: &JsValue, is_partial: bool) -> Judged {
+fn judged(name: Rc<str>, answer: &JsValue, flags: &str) -> Judged {
     let said = |name| text(answer, name).unwrap_or_default();
-    let line = number(answer, "line");
+    let list = |name| js_sys::Array::from(&get(answer, name));
+    let related = |it: JsValue| Some(format!("{}: {}", place(&it)?, text(&it, "says")?));
+    let options = (!flags.trim().is_empty()).then(|| format!("options: {flags}"));
     let harm = get(answer, "harm");
     let worst = text(&harm, "link").and_then(|link| Run::from_link(&link).ok());
     let scenario = text(answer, "scenario");
     Judged {
         name,
         verdict: said("verdict"),
-        place: line.map(|line| format!("{} {line}", said("unit"))),
+        place: place(answer),
         says: said("says"),
         rule: text(answer, "rule"),
-        mutation: text(answer, "mutation").and_then(|name| Mutation::named(&name)),
+        cause: text(answer, "explained"),
         harm: number(&harm, "steps").zip(worst.map(|run| Scenario::clone(run.scenario()).into())),
         left_out: number(answer, "leftOut").unwrap_or_default(),
-        unseen: js_sys::Array::from(&get(answer, "unseen"))
+        related: list("related").iter().filter_map(related).collect(),
+        remarks: list("remarks")
             .iter()
             .filter_map(|it| it.as_string())
+            .chain(options)
             .collect(),
-        disagreement: text(answer, "disagreement")
-            .filter(|found| !said("says").starts_with(found.as_str())),
-        is_partial,
         scenario: scenario
             .and_then(|text| Scenario::parse(&text).ok())
             .map(Rc::new),
     }
+}
+
+/// Returns "line 6", or "a.log, line 6" if there are several files.
+fn place(of: &JsValue) -> Option<String> {
+    let file = text(of, "file").map(|file| file + ", ").unwrap_or_default();
+    Some(format!(
+        "{file}{} {}",
+        text(of, "unit")?,
+        number(of, "line")? as u32
+    ))
 }

@@ -26,7 +26,7 @@ const COMMANDS: [Command; 8] = [
     },
     Command {
         name: "conform",
-        about: "read a log of your own Paxos: the first line that is no step of Paxos, and why",
+        about: "validate a trace of your own implementation: does a step violate Paxos, and why?",
         help: conform::help,
         run: |args, _| conform::command(args),
     },

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use crate::base::{Ballot, ProcessId, Value};
+use crate::record::Configuration;
 use crate::scenario::Played;
 use crate::scenario::json::{list, quote};
 use crate::simulation::{Envelope, Event, Fact};
@@ -59,6 +60,9 @@ impl<'a> Writer<'a> {
         text.push_str("    \"source\": ");
         quote(&mut text, self.played.title());
         text.push_str(",\n    \"description\": \"A run in the variables of Paxos\",\n");
+        if let Some(configuration) = Configuration::of(&self.played.scenario().setup) {
+            let _ = writeln!(text, "    \"paxos\": {},", configuration.to_json());
+        }
         text.push_str("    \"ballots\": ");
         let names = self.played.names();
         let ballots = self.ballots.iter().enumerate();

@@ -9,7 +9,7 @@ mod read;
 use std::borrow::Cow;
 use std::fmt::Write as _;
 
-pub use read::parse;
+pub use read::{Problem, parse, parse_start};
 
 /// A value and where it begins.
 #[derive(Clone, Debug, PartialEq)]

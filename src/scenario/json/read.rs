@@ -25,6 +25,7 @@ pub fn parse(text: &str) -> Result<Node<'_>, Problem> {
         text,
         at: 0,
         depth: 0,
+        is_lenient: false,
     };
     // Some editors put a mark at the start of a file.
     if text.starts_with('\u{feff}') {
@@ -38,10 +39,26 @@ pub fn parse(text: &str) -> Result<Node<'_>, Problem> {
     }
 }
 
+/// Reads the value with which a text begins, and returns it with its length. This is for traces, which loggers write and
+/// people edit: it allows comments, trailing commas, a field repeated with the same value, and any number of fields.
+///
+/// # Errors
+/// Where the text is invalid, and why.
+pub fn parse_start(text: &str) -> Result<(Node<'_>, usize), Problem> {
+    let mut parser = Parser {
+        text,
+        at: 0,
+        depth: 0,
+        is_lenient: true,
+    };
+    Ok((parser.value()?, parser.at))
+}
+
 struct Parser<'a> {
     text: &'a str,
     at: usize,
     depth: u32,
+    is_lenient: bool,
 }
 
 type Parsed<T> = Result<T, Problem>;
@@ -54,17 +71,44 @@ impl<'a> Parser<'a> {
     fn wrong<T>(&self, why: &'static str) -> Parsed<T> {
         let at = self.at;
         // A text that was cut off lacks more than what is expected next.
-        let why = match self.peek() {
-            None => "the text ends too early".into(),
-            Some(_) => why.into(),
+        let (before, rest) = self.text.as_bytes().split_at(at.min(self.text.len()));
+        let why = match rest {
+            [] => "the text ends too early",
+            [b'`', b'`', b'`', ..] => "remove the Markdown code fence",
+            [b'/', b'/' | b'*', ..] | [b'#', ..] => "JSON does not allow comments",
+            [b']' | b'}', ..] if before.trim_ascii_end().ends_with(b",") => {
+                "JSON does not allow a trailing comma"
+            }
+            _ => why,
         };
-        Err(Problem { at, why })
+        Err(Problem {
+            at,
+            why: why.into(),
+        })
     }
 
     fn space(&mut self) {
-        while matches!(self.peek(), Some(b' ' | b'\t' | b'\n' | b'\r')) {
-            self.at += 1;
+        loop {
+            match self.peek() {
+                Some(b' ' | b'\t' | b'\n' | b'\r') => self.at += 1,
+                Some(b'/') if self.is_lenient => {
+                    let rest = &self.text[self.at..];
+                    let end = match rest.as_bytes() {
+                        [_, b'/', ..] => "\n",
+                        [_, b'*', ..] => "*/",
+                        _ => return,
+                    };
+                    self.at += rest.find(end).map_or(rest.len(), |at| at + end.len());
+                }
+                _ => return,
+            }
         }
+    }
+
+    /// After a comma, takes the closing bracket if trailing commas are allowed.
+    fn ends_after_comma(&mut self, close: u8) -> bool {
+        self.space();
+        self.is_lenient && self.take(close)
     }
 
     fn take(&mut self, byte: u8) -> bool {
@@ -103,7 +147,7 @@ impl<'a> Parser<'a> {
 
     fn nested(&mut self, inside: fn(&mut Self) -> Parsed<Json<'a>>) -> Parsed<Json<'a>> {
         // Each level takes a frame of the stack, and a text from anywhere must not overflow it.
-        if self.depth == DEPTH_LIMIT {
+        if self.depth == DEPTH_LIMIT * if self.is_lenient { 4 } else { 1 } {
             return self.wrong("values are nested too deeply");
         }
         self.at += 1;
@@ -128,11 +172,15 @@ impl<'a> Parser<'a> {
             if !self.take(b',') {
                 return self.wrong("a comma or ] is expected here");
             }
+            if self.ends_after_comma(b']') {
+                return Ok(Json::List(items));
+            }
         }
     }
 
     fn object(&mut self) -> Parsed<Json<'a>> {
-        let mut fields: Vec<(Cow<'a, str>, Node<'a>)> = Vec::new();
+        let mut fields: Vec<(Cow<'a, str>, Node<'a>)> =
+            Vec::with_capacity(if self.is_lenient { 6 } else { 0 });
         self.space();
         if self.take(b'}') {
             return Ok(Json::Object(fields));
@@ -144,14 +192,8 @@ impl<'a> Parser<'a> {
                 return self.wrong("the name of a field is expected here, in quotation marks");
             }
             let name = self.string()?;
-            if fields.len() == FIELD_LIMIT {
+            if fields.len() == FIELD_LIMIT && !self.is_lenient {
                 let why = "this object has too many fields".into();
-                return Err(Problem { at, why });
-            }
-            // Of two equal fields most readers take the last one, in silence.
-            if fields.iter().any(|(other, _)| *other == name) {
-                let name = crate::simulation::shorten(&name, 40);
-                let why = format!("the field {name} appears twice").into();
                 return Err(Problem { at, why });
             }
             self.space();
@@ -159,6 +201,15 @@ impl<'a> Parser<'a> {
                 return self.wrong("a colon is expected here");
             }
             let value = self.value()?;
+            // Of two equal fields most readers take the last one, in silence.
+            let mut first = fields.iter().take(FIELD_LIMIT);
+            if first.any(|(other, known)| {
+                *other == name && !(self.is_lenient && known.json == value.json)
+            }) {
+                let name = crate::simulation::shorten(&name, 40);
+                let why = format!("the field {name} appears twice").into();
+                return Err(Problem { at, why });
+            }
             fields.push((name, value));
             self.space();
             if self.take(b'}') {
@@ -166,6 +217,9 @@ impl<'a> Parser<'a> {
             }
             if !self.take(b',') {
                 return self.wrong("a comma or } is expected here");
+            }
+            if self.ends_after_comma(b'}') {
+                return Ok(Json::Object(fields));
             }
         }
     }

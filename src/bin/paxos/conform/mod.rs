@@ -1,54 +1,60 @@
-//! `paxos conform`: whether a log of somebody's Paxos is one of Paxos.
+//! `paxos conform`: validates a trace of the user's own Paxos implementation.
 
-use std::ffi::OsString;
-use std::fs::File;
-use std::io::{self, BufRead, BufReader, IsTerminal as _, Read, Write as _};
-use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+mod input;
+mod report;
+
+use std::path::PathBuf;
 
 use lexopt::prelude::{Long, Short, Value};
-use paxos_playground::conform::{Answer, Judging, LINE_LIMIT, Log, Reader, Verdict};
+use paxos_playground::conform::{Answer, Judging, Reader, Verdict};
+use paxos_playground::protocol::ProtocolName;
 
 use super::command::Status;
 use super::file::save_scenario;
-use super::screen::{output, print};
+use super::screen::{errors, output, print};
 use super::suggest::unexpected;
 
 const HELP: &str = "\
-Read a log of your own Paxos, and name the first line that is no step of Paxos, with the reason.
+Validate a trace of your own Paxos or Multi-Paxos implementation.
 
-Usage: paxos conform [options] <log>
+Usage: paxos conform [options] <trace>...
 
 Arguments:
-  <log>                 a file, or `-` for standard input
+  <trace>               the files of one run, such as one per node, or `-` for standard input
 
 Options:
-      --map <pairs>     what the log calls things, such as promise=Promised,node=host
-      --partial         suppose promises that were not logged, and count them
-      --save <file>     write the log as a scenario, which the page plays and `paxos run` too
-      --json            one JSON object
-  -h, --help            this text
+      --map <pairs>         your names for steps and fields, as in accept=voted,node=fields.host
+      --acceptors <names>   all acceptors, as in A,B,C, in place of a header line
+      --phase1 <quorum>     how many promises phase 1 needs, or whose, as in A,B|C,D
+      --phase2 <quorum>     how many votes choose a value, or whose
+      --protocol <name>     paxos or multi-paxos; inferred from the slots by default
+      --complete            no promise or vote is missing from the trace
+      --partial             assume promises that are not in the trace, and count them
+      --shared-clock        all timestamps come from one clock
+      --strict              allow only Lamport's exact rules and the declared variants
+      --variant <name>      declare a safe variant, such as first-ballot-skips-phase-1
+      --link                print a link that plays the likely cause's shortest counterexample
+      --save <file>         write a single-decree trace as a scenario, for the page or `paxos run`
+      --json                print the result as one JSON object
+  -h, --help                print this text
 
-The log has JSON lines. The first names the acceptors, and quorums as in scenario files, if they are
-no majorities; the others are what processes did:
+Log a header, and then each promise and vote before you send it:
 
-  {\"paxos\":1,\"acceptors\":[\"A\",\"B\",\"C\"]}
+  {\"paxos\":1,\"acceptors\":[\"A\",\"B\",\"C\"],\"complete\":true}
   {\"node\":\"A\",\"step\":\"promise\",\"ballot\":[1,\"P\"],\"vote\":null}
   {\"node\":\"A\",\"step\":\"accept\",\"ballot\":[1,\"P\"],\"value\":\"x\"}
 
-A step is prepare, promise, propose (an Accept is sent), accept (an acceptor votes), learn, crash or
-restart. Only the order of each process's own lines counts: neither clocks nor the order in which the
-lines of different processes stand have to be right. docs/conform.md says what to log.
+The steps are prepare, promise, propose (an Accept is sent), accept (an acceptor votes), learn, crash
+and restart. Only the order of each process's own lines matters. Prefixes, unrelated lines, logfmt,
+gzip, and traces of TLC and Quint are read too. CASPaxos and membership changes are not supported.
+docs/conform.md has the details.
 
 Exit status:
-  0    every line is a step of Paxos
-  1    one is none, whatever the order was; which, why, and what broken rule would explain it
-  2    the log cannot be read: which line, and which field
-  3    the log does not say enough: what else to log
+  0    conforms: the trace justifies every step; the output says what was not checked
+  1    violated: a step endangers safety, whatever is missing from the trace
+  2    the trace cannot be read
+  3    undecided: the output says what to log or declare
 ";
-
-/// Where `script/server` serves the page.
-const PAGE: &str = "http://127.0.0.1:8080/#";
 
 pub fn help() -> String {
     HELP.into()
@@ -57,10 +63,14 @@ pub fn help() -> String {
 /// What was asked for.
 #[derive(Default)]
 struct Request {
-    source: Option<OsString>,
+    sources: Vec<PathBuf>,
     words: Vec<String>,
+    /// Header fields and their text.
+    declared: Vec<(String, String)>,
+    variants: Vec<String>,
     judging: Judging,
     save: Option<PathBuf>,
+    link: bool,
     json: bool,
 }
 
@@ -69,22 +79,42 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
     let Some(request) = request(args)? else {
         return print(&help());
     };
-    let source = request
-        .source
-        .ok_or("a log is missing; `paxos conform --help` says more")?;
-    let log = read(Path::new(&source), &request.words)?;
-    let mut answer = Answer::of(&log, request.judging);
-    if let Some(path) = &request.save {
-        let scenario = answer
-            .scenario
-            .as_ref()
-            .ok_or("--save writes nothing: no cluster can play this log")?;
-        save_scenario(path, scenario)?;
+    if request.sources.is_empty() {
+        return Err("a trace is missing; see `paxos conform --help`".into());
     }
-    answer.find_harm(log.protocol());
+    let mut reader = Reader::new(&request.words).map_err(|why| format!("--map {why}"))?;
+    for (field, text) in &request.declared {
+        reader.declare(field, text)?;
+    }
+    if !request.variants.is_empty() {
+        reader.declare("variants", &request.variants.join(","))?;
+    }
+    let log = input::read(reader, &request.sources)?;
+    let (mut answer, protocol) = (Answer::of(&log, request.judging), log.protocol());
+    drop(log);
+    answer.find_harm(protocol);
     match request.json {
         true => output().json(&answer)?,
-        false => print(&(words(&answer) + "\n")).map(drop)?,
+        false => print(&report::text(&answer, request.link)).map(drop)?,
+    }
+    if let Some(path) = &request.save {
+        let is_input = request.sources.iter().any(|source| {
+            source
+                .canonicalize()
+                .is_ok_and(|source| path.canonicalize().is_ok_and(|path| path == source))
+        });
+        let saved = match (&answer.scenario, protocol) {
+            _ if is_input => Err("--save wrote nothing: that would overwrite the trace".into()),
+            (Some(scenario), _) => save_scenario(path, scenario),
+            (None, ProtocolName::MultiPaxos) => {
+                Err("--save wrote nothing: a Multi-Paxos trace cannot be played".into())
+            }
+            (None, _) => Err("--save wrote nothing: the simulator cannot play this trace".into()),
+        };
+        // The exit status is the verdict's.
+        if let Err(why) = saved {
+            errors().line(format_args!("paxos: warning: {why}"))?;
+        }
     }
     Ok(match answer.verdict {
         Verdict::Conforms => Status::AsExpected,
@@ -93,127 +123,43 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
     })
 }
 
-/// The arguments; `None` if they ask for help.
+/// Returns the arguments, or `None` if they ask for help.
 fn request(mut args: lexopt::Parser) -> Result<Option<Request>, String> {
     let mut request = Request::default();
+    let text = |args: &mut lexopt::Parser| {
+        Ok::<_, String>(
+            args.value()
+                .map_err(|error| error.to_string())?
+                .to_string_lossy()
+                .into_owned(),
+        )
+    };
     while let Some(arg) = args.next().map_err(|error| error.to_string())? {
         match arg {
-            Long("map") => {
-                let text = args.value().map_err(|error| error.to_string())?;
-                let text = text.to_string_lossy();
-                request
-                    .words
-                    .extend(text.split(',').map(|pair| pair.trim().to_owned()));
+            Long("map") => request.words.extend(
+                text(&mut args)?
+                    .split(',')
+                    .map(|pair| pair.trim().to_owned()),
+            ),
+            Long(field @ ("acceptors" | "phase1" | "phase2" | "protocol")) => {
+                request.declared.push((field.into(), text(&mut args)?))
             }
+            Long(field @ ("complete" | "strict")) => {
+                request.declared.push((field.into(), "true".into()))
+            }
+            Long("shared-clock") => request.declared.push(("clock".into(), "shared".into())),
+            Long("variant") => request.variants.push(text(&mut args)?),
             Long("partial") => request.judging.is_partial = true,
             Long("save") => {
-                let path = args.value().map_err(|error| error.to_string())?;
-                request.save = Some(path.into());
+                request.save = Some(args.value().map_err(|error| error.to_string())?.into());
                 request.judging.is_played = true;
             }
+            Long("link") => request.link = true,
             Long("json") => request.json = true,
             Short('h') | Long("help") => return Ok(None),
-            Value(value) if request.source.is_none() => request.source = Some(value),
+            Value(value) => request.sources.push(value.into()),
             other => return Err(unexpected(other, HELP)),
         }
     }
     Ok(Some(request))
-}
-
-fn read(source: &Path, words: &[String]) -> Result<Log, String> {
-    let name = source.display();
-    let mut reader = Reader::new(words).map_err(|why| format!("--map {why}"))?;
-    let said = |why: &dyn std::fmt::Display| format!("{name}: {why}");
-    let mut lines: Box<dyn BufRead> = match source == Path::new("-") {
-        true => Box::new(BufReader::new(io::stdin())),
-        false => Box::new(BufReader::new(
-            File::open(source).map_err(|why| said(&why))?,
-        )),
-    };
-    let mut progress = Progress::new();
-    let mut line = Vec::new();
-    loop {
-        line.clear();
-        // A line that never ends is not read to its end.
-        let mut some = (&mut lines).take(LINE_LIMIT as u64 + 2);
-        if some
-            .read_until(b'\n', &mut line)
-            .map_err(|why| said(&why))?
-            == 0
-        {
-            break;
-        }
-        reader.line(&line).map_err(|why| said(&why))?;
-        progress.show(reader.lines());
-    }
-    progress.end();
-    reader.finish().map_err(|why| said(&why))
-}
-
-/// The answer as people read it.
-fn words(answer: &Answer) -> String {
-    let line = answer
-        .line
-        .map_or_else(String::new, |line| format!("{} {line}: ", answer.unit));
-    let mut text = match answer.verdict {
-        Verdict::Conforms => format!("conforms: {}", answer.says),
-        Verdict::Violated => line + &answer.says,
-        Verdict::Undecided => format!("undecided: {line}{}", answer.says),
-    };
-    if let Some(explained) = &answer.explained {
-        text += &format!(". {explained}");
-    }
-    if let Some(harm) = &answer.harm {
-        text += &format!(": the shortest harm of that is {} steps", harm.steps);
-        if let Some(link) = &harm.link {
-            text += &format!("\nthat harm, played (while script/server runs): {PAGE}{link}");
-        }
-    }
-    if answer.verdict == Verdict::Undecided {
-        text += " (--partial supposes promises)";
-    }
-    for unseen in &answer.unseen {
-        text += &format!("\nnot looked at: {unseen}");
-    }
-    if let Some(found) = answer
-        .disagreement
-        .as_ref()
-        .filter(|found| !answer.says.starts_with(*found))
-    {
-        text += &format!("\n{found}");
-    }
-    text
-}
-
-/// Says on a terminal how far a long log is.
-struct Progress {
-    shown: Instant,
-    terminal: bool,
-    any: bool,
-}
-
-impl Progress {
-    fn new() -> Self {
-        Self {
-            shown: Instant::now(),
-            terminal: io::stderr().is_terminal(),
-            any: false,
-        }
-    }
-
-    fn show(&mut self, lines: u32) {
-        // The clock is looked at now and then.
-        let is_due = self.terminal && lines.is_multiple_of(4_096);
-        if is_due && self.shown.elapsed() > Duration::from_millis(500) {
-            self.shown = Instant::now();
-            self.any = true;
-            let _ = write!(io::stderr(), "\r{lines} lines\x1b[K");
-        }
-    }
-
-    fn end(&self) {
-        if self.any {
-            let _ = write!(io::stderr(), "\r\x1b[K");
-        }
-    }
 }

@@ -32,7 +32,8 @@ fn a_log_is_dropped_and_its_wrong_line_is_shown_and_played() {
         let says = answer(&page, "violated").await;
         for words in [
             "app.log",
-            "line 6: A's promise of 1.Q is no step of Paxos: it reports no vote, and A voted for \"x\" in 1.P",
+            "line 6: A promises ballot 1.Q and reports no vote",
+            "line 4: A votes for",
             "promise-hides-vote",
             "answer Promise(n, vote)",
         ] {
@@ -41,7 +42,7 @@ fn a_log_is_dropped_and_its_wrong_line_is_shown_and_played() {
         assert_eq!(page.runs().await, 2, "the run before is kept");
         let marked = "return [
             document.querySelector('.diagram .mark.violated') !== null,
-            document.querySelector('.log li.violated')?.innerText.includes('Line 6 is no step of Paxos') ?? false]";
+            document.querySelector('.log li.violated')?.innerText.includes('Violation at line 6') ?? false]";
         assert_eq!(page.ask::<[bool; 2]>(marked).await, [true, true]);
         page.press("Show A3 in the pseudocode").await;
         page.wait_until("the rule has the line", async |page| {
@@ -53,7 +54,7 @@ fn a_log_is_dropped_and_its_wrong_line_is_shown_and_played() {
         .await;
         assert_eq!(page.accessibility_complaints().await, Vec::<String>::new());
         // Played from its beginning, it rests at the note of that line.
-        page.press("Play the log").await;
+        page.press("Play the trace").await;
         page.wait_until("it plays", async |page| page.time().await < 300.0)
             .await;
         page.wait_until("it rests at the note", async |page| {
@@ -77,7 +78,7 @@ fn the_worst_that_the_broken_rule_can_do_is_played() {
         page.open("").await;
         give(&page, "app.log", HIDES).await;
         answer(&page, "violated").await;
-        page.press("See what harm it can do: 12 steps").await;
+        page.press("Shortest counterexample: 12 steps").await;
         page.wait_until("it is", async |page| {
             page.title()
                 .await
@@ -95,7 +96,7 @@ fn a_log_is_pasted_and_conforms() {
         paste(&page, GOOD).await;
         let says = answer(&page, "conforms").await;
         assert!(
-            says.contains("8 steps of 4 processes are steps of Paxos; chosen: \"x\""),
+            says.contains("8 steps of 4 processes; chosen: \"x\""),
             "{says}"
         );
         assert_eq!(page.state().await.chosen.as_deref(), Some("x"));
@@ -117,7 +118,7 @@ fn whoever_has_no_log_at_hand_tries_the_sample_by_keyboard_on_a_phone() {
         page.open("").await;
         page.use_screen(390, 844).await;
         page.press("Scenarios: Hello").await;
-        page.tab_to("Check a log of your own Paxos").await;
+        page.tab_to("Check your implementation").await;
         page.strike(key::ENTER).await;
         page.wait_until("there is a place for it", async |page| {
             page.has_button("Try the sample").await
@@ -140,7 +141,7 @@ fn what_is_wrong_with_a_log_is_named_and_nothing_is_lost() {
         give(&page, "odd.txt", &odd).await;
         page.wait_until("line and field are named", async |page| {
             let said = page.alerts().await.join(" ");
-            said.contains("odd.txt cannot be read as a log: line 9: node is missing")
+            said.contains("odd.txt cannot be read as a trace: line 9: node is missing")
         })
         .await;
         assert_eq!(page.runs().await, 1);
@@ -149,9 +150,39 @@ fn what_is_wrong_with_a_log_is_named_and_nothing_is_lost() {
         let votes: Vec<&str> = votes.take(2).collect();
         give(&page, "votes.jsonl", &votes.join("\n")).await;
         let says = answer(&page, "undecided").await;
-        assert!(says.contains("logged no promises"), "{says}");
-        page.press("Suppose what was not logged").await;
-        answer(&page, "conforms").await;
+        assert!(says.contains("--partial"), "{says}");
+        page.press("Change options").await;
+        page.type_into("Options of paxos conform", "--partial")
+            .await;
+        page.press("Check this trace").await;
+        assert!(
+            answer(&page, "conforms")
+                .await
+                .contains("options: --partial")
+        );
+    });
+}
+
+#[test]
+fn one_file_per_node_is_one_trace_even_if_compressed_or_in_utf16() {
+    story(async |page| {
+        page.open("").await;
+        let script = "const lines = arguments[0].trim().split('\\n');
+            const of = nodes => [lines[0], ...lines.filter(line => nodes.includes(JSON.parse(line).node))].join('\\n');
+            const gzip = new Response(new Blob([of(['A'])]).stream().pipeThrough(new CompressionStream('gzip')));
+            gzip.blob().then(compressed => {
+                const data = new DataTransfer();
+                data.items.add(new File([compressed], 'a.gz'));
+                data.items.add(new File([Uint16Array.from('\\ufeff' + of(['B', 'C', 'L']), c => c.charCodeAt(0))], 'b.txt'));
+                document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
+            });
+            return null";
+        page.ask_with::<()>(script, vec![HIDES.into()]).await;
+        let says = answer(&page, "violated").await;
+        assert!(
+            says.contains("2 files") && says.contains("a.gz, line 4: A promises"),
+            "{says}"
+        );
     });
 }
 
@@ -203,16 +234,16 @@ fn a_log_with_a_mistake_is_still_there_to_be_mended() {
         let enter = async || {
             page.ask::<()>("document.querySelector('.opens-scenarios').click(); return null")
                 .await;
-            page.press("Check a log of your own Paxos").await;
+            page.press("Check your implementation").await;
         };
         enter().await;
         let typed = "{\"paxos\":1,\"acceptors\":[\"A\"]}\n{\"node\":\"A\",\"step\":\"vote\"}";
-        let types = "const field = document.querySelector('.your-log textarea');
+        let types = "const field = document.querySelector('.your-trace textarea');
             field.value = arguments[0];
             field.dispatchEvent(new Event('input', { bubbles: true }));
             return null";
         page.ask_with::<()>(types, vec![typed.into()]).await;
-        page.press("Check this log").await;
+        page.press("Check this trace").await;
         page.wait_until("the mistake is named", async |page| {
             let says =
                 "return document.querySelector('.notices')?.innerText ?? document.body.innerText";
@@ -222,7 +253,7 @@ fn a_log_with_a_mistake_is_still_there_to_be_mended() {
         })
         .await;
         enter().await;
-        let kept = "return document.querySelector('.your-log textarea').value";
+        let kept = "return document.querySelector('.your-trace textarea').value";
         assert_eq!(page.ask::<String>(kept).await, typed);
     });
 }

@@ -1,0 +1,337 @@
+//! The acceptor's rules. They need only its own lines.
+//!
+//! A promise of ballot *p* that reports a vote in ballot *c* claims that the acceptor never votes between *c* and *p*.
+//! Safety rests on that claim alone, so it is what is checked. Every variant that keeps it is safe, in any combination.
+
+use std::ops::Range;
+
+use crate::base::{Ballot, ProcessId, Vote};
+use crate::protocol::multi::SlotVote;
+
+use super::finding::{Findings, Why};
+use super::index::Index;
+use super::log::{Entry, Step, highest, rank};
+use super::tables::NONE;
+use super::variant::Variant;
+
+/// Checks every promise and vote.
+pub fn check(index: &Index, findings: &mut Findings) {
+    let lowest = Lowest::of(index);
+    let (mut raising, mut covering) = (Vec::new(), Vec::new());
+    for strand in 0..index.log.strands.len() as u32 {
+        let Some(by) = index.log.acceptor(strand) else {
+            continue;
+        };
+        raising.clear();
+        covering.clear();
+        let (raising, covering) = (&mut raising, &mut covering);
+        let mut acceptor = Acceptor {
+            index,
+            lowest: &lowest,
+            findings,
+            by,
+            raising,
+            covering,
+            voted: None,
+            crashed: 0,
+        };
+        for &at in index.of_strand(strand) {
+            let entry = index.log.entry(at);
+            match entry.step {
+                Step::Promise { ballot, .. } if index.group[at as usize] != NONE => {
+                    acceptor.promise(at, entry, ballot)
+                }
+                Step::Accept { vote } => acceptor.vote(at, entry, vote),
+                Step::Crash | Step::Restart => acceptor.crashed = at,
+                _ => {}
+            }
+        }
+    }
+}
+
+/// One acceptor in one instance, after some of its steps.
+struct Acceptor<'a, 'b> {
+    index: &'a Index<'a>,
+    lowest: &'a Lowest,
+    findings: &'b mut Findings,
+    by: ProcessId,
+    /// The ballots and entries of the promises that were its highest when it gave them.
+    raising: &'b mut Vec<(Ballot, u32)>,
+    /// Those of them that are still the highest for some slot, in the order of their first slots.
+    covering: &'b mut Vec<(Ballot, u32)>,
+    /// The highest ballot in which it has voted.
+    voted: Option<Ballot>,
+    /// The entry of its last crash, or 0.
+    crashed: u32,
+}
+
+impl Acceptor<'_, '_> {
+    fn promised(&self) -> Option<Ballot> {
+        self.raising.last().map(|(ballot, _)| *ballot)
+    }
+
+    fn promise(&mut self, at: u32, entry: &Entry, ballot: Ballot) {
+        let (log, promised) = (self.index.log, self.promised());
+        if Some(ballot) <= promised.max(self.voted) {
+            // If votes do not raise the promise, only earlier promises count.
+            let keeps = log.header.allowed.contains(&Variant::KeepsHighestVote);
+            let floor = if keeps {
+                promised
+            } else {
+                promised.max(self.voted)
+            };
+            let variant = match Some(ballot).cmp(&floor) {
+                std::cmp::Ordering::Greater => Variant::KeepsHighestVote,
+                std::cmp::Ordering::Equal => Variant::AnswersEqualPrepare,
+                std::cmp::Ordering::Less => Variant::AnswersAnyPrepare,
+            };
+            self.findings.variant(variant, at);
+        }
+        if Some(ballot) >= promised {
+            while self
+                .covering
+                .pop_if(|(_, other)| log.entry(*other).slot >= entry.slot)
+                .is_some()
+            {}
+            self.covering.push((ballot, at));
+            self.raising.push((ballot, at));
+        }
+        if let Some(reports) = log.reports(entry) {
+            let hidden = self.hidden(entry, ballot, reports);
+            if let Some(vote) = hidden {
+                self.blame_hidden(at, reports, vote);
+            }
+            let mut unseen = (0..)
+                .zip(reports)
+                .filter_map(|(place, report)| Some((place, self.uncast(at, entry, *report)?)));
+            let first = unseen.next();
+            let certain = first
+                .into_iter()
+                .chain(unseen)
+                .find(|(_, is_certain)| *is_certain);
+            if let Some((place, is_certain)) = certain.or(first) {
+                self.findings.add(at, Why::NeverCast(place), is_certain);
+            }
+        }
+    }
+
+    /// Returns a vote that contradicts a promise's claim.
+    fn hidden(&self, entry: &Entry, ballot: Ballot, reports: &[SlotVote]) -> Option<u32> {
+        let (index, by) = (self.index, u32::from(self.by.0));
+        let about = index.log.strand(entry).about;
+        let row_of = |slot: u32| index.votes.start(&[by, index.log.decision(about, slot)]);
+        let unreported = |rows: Range<usize>| {
+            let [_, decision, lowest, _] = index.votes.get(self.lowest.within(index, rows)?);
+            index
+                .vote_below(self.by, decision, rank(ballot), NONE)
+                .filter(|_| lowest < rank(ballot))
+        };
+        let mut next = entry.slot;
+        for same in reports
+            .chunk_by(|one, other| one.slot == other.slot)
+            .filter(|same| same[0].slot >= entry.slot)
+        {
+            let SlotVote { slot, vote } = same[same.len() - 1];
+            let skipped = (next < slot)
+                .then(|| unreported(row_of(next)..row_of(slot)))
+                .flatten();
+            let last =
+                index.vote_below(self.by, index.log.decision(about, slot), rank(ballot), NONE);
+            if let Some(hidden) =
+                skipped.or(last.filter(|&last| index.vote(last).ballot > vote.ballot))
+            {
+                return Some(hidden);
+            }
+            next = slot + 1;
+        }
+        let end = index.log.decisions_of(about).len() as u32 + 1;
+        (next < end)
+            .then(|| unreported(row_of(next)..row_of(end)))
+            .flatten()
+    }
+
+    /// Blames the later of a promise and a vote that contradict each other.
+    fn blame_hidden(&mut self, at: u32, reports: &[SlotVote], hidden: u32) {
+        let (index, log) = (self.index, self.index.log);
+        let (vote, promise) = (log.entry(hidden), log.entry(at));
+        let reported = highest(reports, vote.slot).map(|vote| vote.ballot);
+        let earlier = index.vote_below(
+            self.by,
+            log.decision_of(vote),
+            promise.step.ballot().map_or(0, rank),
+            at,
+        );
+        let Some(hidden) = earlier.filter(|&earlier| Some(index.vote(earlier).ballot) > reported)
+        else {
+            return self.findings.add(hidden, Why::BelowPromise(at), true);
+        };
+        // A server may discard the votes of slots that it knows to be chosen. That is safe only if the leader is told.
+        let mut learns = index
+            .learns
+            .with(&[log.decision_of(vote), log.strand(vote).node]);
+        let may_be_compacted = log.is_multi()
+            && reported.is_none()
+            && self.crashed < hidden
+            && learns.any(|row| row[3] < at);
+        self.findings.add(at, Why::Hides(hidden), !may_be_compacted);
+    }
+
+    /// If the trace does not have a reported vote, returns whether it certainly was never cast.
+    fn uncast(
+        &mut self,
+        at: u32,
+        entry: &Entry,
+        SlotVote { slot, vote }: SlotVote,
+    ) -> Option<bool> {
+        let (index, log) = (self.index, self.index.log);
+        let strand = log.strand(entry);
+        let decision = log.decision(strand.about, slot);
+        // A later line is a retransmission whose original is missing, unless it could justify its own ballot.
+        let may_follow = !log.header.is_complete() && Some(vote.ballot) < entry.step.ballot();
+        let cast = index
+            .votes
+            .with(&[self.by.0.into(), decision, rank(vote.ballot)])
+            .next();
+        if cast.is_some_and(|[.., cast]| index.vote(cast) == vote && (cast < at || may_follow)) {
+            return None;
+        }
+        if index
+            .learns
+            .with(&[decision, strand.node, vote.value.0])
+            .next()
+            .is_some_and(|row| row[3] < at)
+        {
+            self.findings.variant(Variant::ReportsLearned, at);
+            return None;
+        }
+        let is_choice = index
+            .choices
+            .with(&[decision, vote.value.0, rank(vote.ballot)])
+            .next()
+            .is_some();
+        let mut rivals = index.proposals_of(&[decision, rank(vote.ballot)]).take(2);
+        let is_taken = rivals.any(|other| index.proposal(other).1 != vote);
+        let chosen = index
+            .other_choice(decision, vote.value)
+            .filter(|_| log.can_rely_on_choices(strand.about));
+        let is_too_late =
+            chosen.is_some_and(|chosen| index.proposal(chosen).1.ballot <= vote.ballot);
+        let is_impossible =
+            (is_taken || is_too_late) && index.choice_of(decision, vote.value).is_none();
+        // An acceptor that does not log what it learns may be reporting the chosen value.
+        let may_be_learned =
+            is_choice && index.learns.with(&[decision, strand.node]).next().is_none();
+        Some(is_impossible || log.header.is_complete() && !may_be_learned)
+    }
+
+    fn vote(&mut self, at: u32, entry: &Entry, vote: Vote) {
+        let (index, log) = (self.index, self.index.log);
+        let highest = self.promised().max(self.voted);
+        let voted = self.voted;
+        self.voted = voted.max(Some(vote.ballot));
+        if Some(vote.ballot) >= highest {
+            return;
+        }
+        let mut same =
+            index
+                .votes
+                .with(&[self.by.0.into(), log.decision_of(entry), rank(vote.ballot)]);
+        if same.next().is_some_and(|row| row[3] < at) {
+            return;
+        }
+        let covering = &self.covering[..self
+            .covering
+            .partition_point(|(_, promise)| log.entry(*promise).slot <= entry.slot)];
+        match covering.last().filter(|(ballot, _)| *ballot > vote.ballot) {
+            Some(&(_, promise)) => self.below_promise(at, entry, vote, promise),
+            None if Some(vote.ballot) < self.promised() => {
+                self.findings.variant(Variant::PromiseFromSlot, at)
+            }
+            None if Some(vote.ballot) < voted => {
+                self.findings.variant(Variant::KeepsHighestVote, at)
+            }
+            None => {}
+        }
+    }
+
+    /// Handles a vote below a promise. It is harmless if it is a retransmission whose original is missing.
+    fn below_promise(&mut self, at: u32, entry: &Entry, vote: Vote, promise: u32) {
+        let (index, log) = (self.index, self.index.log);
+        let reported = |promise: u32| {
+            let promise = log.entry(promise);
+            log.reports(promise)
+                .filter(|_| promise.slot <= entry.slot)
+                .map(|reports| highest(reports, entry.slot))
+        };
+        if reported(promise) == Some(Some(vote)) {
+            return;
+        }
+        let first = self.raising[self
+            .raising
+            .partition_point(|(ballot, _)| *ballot <= vote.ballot)]
+        .1;
+        let denies = |promise: &u32| {
+            reported(*promise).is_some_and(|its| its.map(|its| its.ballot) < Some(vote.ballot))
+        };
+        if let Some(promise) = [first, promise].into_iter().find(denies) {
+            return self.findings.add(at, Why::BelowPromise(promise), true);
+        }
+        // If the trace reaches back to this ballot's phase 1, it would have the original.
+        let has_phase_1 = index
+            .promises
+            .with(&[log.strand(entry).about, rank(vote.ballot)])
+            .next()
+            .is_some();
+        let is_first = reported(promise).is_none() && has_phase_1 && log.header.complete.is_none();
+        let is_ordered =
+            log.source.file_of(entry.line) == log.source.file_of(log.entry(promise).line);
+        self.findings.add(
+            at,
+            Why::BelowPromise(promise),
+            is_ordered && (is_first || log.header.is_complete()),
+        );
+    }
+}
+
+/// A segment tree that finds the lowest ballot in a range of [`Index::votes`]. A promise says something about every slot,
+/// so without it the check would take time in proportion to promises times slots.
+struct Lowest(Vec<u32>);
+
+impl Lowest {
+    fn of(index: &Index) -> Self {
+        let count = if index.log.is_multi() {
+            index.votes.len()
+        } else {
+            0
+        };
+        let mut tree: Vec<u32> = (0..count).map(|_| 0).chain(0..count as u32).collect();
+        for node in (1..count).rev() {
+            tree[node] = std::cmp::min_by_key(tree[2 * node], tree[2 * node + 1], |&row| {
+                index.votes.get(row as usize)[2]
+            });
+        }
+        Self(tree)
+    }
+
+    fn within(&self, index: &Index, rows: Range<usize>) -> Option<usize> {
+        // The rows of a single decision are sorted by ballot.
+        let mut lowest = rows.clone().next()?;
+        let count = self.0.len() / 2;
+        let (mut left, mut right) = (rows.start + count, rows.end + count);
+        while count > 0 && left < right {
+            for node in [
+                (left % 2 == 1).then_some(left),
+                (right % 2 == 1).then_some(right - 1),
+            ]
+            .into_iter()
+            .flatten()
+            {
+                lowest = std::cmp::min_by_key(lowest, self.0[node] as usize, |&row| {
+                    index.votes.get(row)[2]
+                });
+            }
+            (left, right) = (left.div_ceil(2), right / 2);
+        }
+        Some(lowest)
+    }
+}

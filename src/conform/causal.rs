@@ -1,0 +1,215 @@
+//! Orders a trace so that every step follows the steps that justify it.
+//!
+//! A message stays sent, so a step that is possible stays possible. No search is needed: each process takes its next step
+//! as soon as it can, and if all are stuck, no other order would have helped.
+
+use std::collections::HashMap;
+
+use crate::base::{ProcessId, ProcessSet, Vote};
+
+use super::finding::Findings;
+use super::index::{Index, Proposal};
+use super::log::{Entry, Step, rank};
+use super::promises::allows;
+use super::proposers::{Proposers, Standing};
+use super::tables::NONE;
+
+/// The steps that could be ordered.
+#[derive(Debug)]
+pub struct Order {
+    /// Their entries, in that order.
+    pub done: Vec<u32>,
+    /// For each entry, whether it is among them.
+    pub is_done: Vec<bool>,
+    /// For each strand, how many of its steps are.
+    taken: Vec<u32>,
+    /// For each decision, the first proposal that they choose, or [`NONE`].
+    pub chosen: Vec<Proposal>,
+}
+
+impl Order {
+    /// Orders as much as it can. A process stops at a step that is certainly wrong.
+    pub fn of(index: &Index, proposers: &mut Proposers, findings: &mut Findings) -> Self {
+        let log = index.log;
+        let mut is_wrong = vec![false; log.entries.len()];
+        for finding in findings
+            .all
+            .iter()
+            .filter(|finding| finding.is_certain && finding.why.is_local())
+        {
+            is_wrong[finding.entry as usize] = true;
+        }
+        let order = Self {
+            done: Vec::new(),
+            is_done: vec![false; log.entries.len()],
+            taken: vec![0; log.strands.len()],
+            chosen: vec![NONE; log.decisions()],
+        };
+        let mut walk = Walk {
+            index,
+            proposers,
+            findings,
+            order,
+            is_wrong,
+            waiting: vec![NONE; index.promises.len() + log.decisions()],
+            behind: vec![NONE; log.strands.len()],
+            covered: vec![NONE; index.promises.len()],
+            voters: HashMap::new(),
+            awaits_votes: vec![false; index.proposals() as usize],
+            free: Vec::new(),
+        };
+        for [.., proposal] in index.choices.iter(0..index.choices.len()) {
+            walk.awaits_votes[proposal as usize] = true;
+        }
+        for (at, entry) in (0..).zip(&log.entries) {
+            if walk.order.head(index, entry.strand) == Some(at) {
+                walk.go_on(entry.strand, at);
+            }
+        }
+        walk.order
+    }
+
+    /// Returns a strand's first entry that is not done.
+    pub fn head(&self, index: &Index, strand: u32) -> Option<u32> {
+        index
+            .of_strand(strand)
+            .get(self.taken[strand as usize] as usize)
+            .copied()
+    }
+}
+
+struct Walk<'a, 'b> {
+    index: &'a Index<'a>,
+    proposers: &'b mut Proposers,
+    findings: &'b mut Findings,
+    order: Order,
+    is_wrong: Vec<bool>,
+    /// Linked lists of the strands that wait: first for each ballot's promises, then for each decision.
+    waiting: Vec<u32>,
+    behind: Vec<u32>,
+    /// For each ballot's promises, the lowest slot that a quorum of them is known to cover.
+    covered: Vec<u32>,
+    /// Whether a proposal will be chosen but is not yet, and who has voted for it so far.
+    awaits_votes: Vec<bool>,
+    voters: HashMap<Proposal, ProcessSet>,
+    /// The strands that can try again.
+    free: Vec<u32>,
+}
+
+/// The list in which a stuck step waits, unless nothing can help it.
+type Stuck = Option<usize>;
+
+impl Walk<'_, '_> {
+    /// Advances a strand, and those that it sets free, up to an entry. That keeps the order close to the file's.
+    fn go_on(&mut self, strand: u32, last: u32) {
+        self.free.push(strand);
+        while let Some(strand) = self.free.pop() {
+            while let Some(at) = self.order.head(self.index, strand).filter(|&at| at <= last) {
+                if let Err(stuck) = self.step(at, self.index.log.entry(at)) {
+                    if let Some(list) = stuck {
+                        self.behind[strand as usize] =
+                            std::mem::replace(&mut self.waiting[list], strand);
+                    }
+                    break;
+                }
+                self.order.taken[strand as usize] += 1;
+                self.order.is_done[at as usize] = true;
+                self.order.done.push(at);
+            }
+        }
+    }
+
+    fn wake(&mut self, list: usize) {
+        let mut strand = std::mem::replace(&mut self.waiting[list], NONE);
+        while strand != NONE {
+            self.free.push(strand);
+            strand = self.behind[strand as usize];
+        }
+    }
+
+    fn step(&mut self, at: u32, entry: &Entry) -> Result<(), Stuck> {
+        let (index, group) = (self.index, self.index.group[at as usize]);
+        let decision = index.log.decision_of(entry);
+        let decision_list = index.promises.len() + decision as usize;
+        match entry.step {
+            _ if self.is_wrong[at as usize] => return Err(None),
+            Step::Promise { .. } if group != NONE => self.wake(group as usize),
+            Step::Propose { vote } => self.send(group, entry, vote)?,
+            Step::Accept { vote } => {
+                self.send(group, entry, vote)?;
+                if index
+                    .log
+                    .acceptor(entry.strand)
+                    .is_some_and(|by| self.completes_quorum(group, by))
+                {
+                    let first = &mut self.order.chosen[decision as usize];
+                    *first = if *first == NONE { group } else { *first };
+                    self.wake(decision_list);
+                }
+            }
+            Step::Learn { value } => {
+                let first = self.order.chosen[decision as usize];
+                let is_chosen = first != NONE
+                    && (index.proposal(first).1.value == value
+                        || index
+                            .choices
+                            .with(&[decision, value.0])
+                            .any(|row| !self.awaits_votes[row[3] as usize]));
+                if !is_chosen {
+                    return Err(Some(decision_list));
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn completes_quorum(&mut self, proposal: Proposal, by: ProcessId) -> bool {
+        if !self.awaits_votes[proposal as usize] {
+            return false;
+        }
+        let voters = self.voters.entry(proposal).or_default();
+        let is_chosen =
+            voters.insert(by) && self.index.log.header.quorums.votes().is_filled_by(voters);
+        if is_chosen {
+            self.voters.remove(&proposal);
+            self.awaits_votes[proposal as usize] = false;
+        }
+        is_chosen
+    }
+
+    /// Sends a proposal, if the promises given so far allow it. Proposers need not log: a vote implies its proposal.
+    fn send(&mut self, proposal: Proposal, entry: &Entry, vote: Vote) -> Result<(), Stuck> {
+        let (index, at) = (self.index, proposal as usize);
+        if matches!(
+            self.proposers.standing[at],
+            Standing::Open | Standing::Allowed
+        ) {
+            let about = index.log.strand(entry).about;
+            let list = index.promises.range(&[about, rank(vote.ballot)]).next();
+            let is_covered = list.is_some_and(|list| self.covered[list] <= entry.slot)
+                && self.proposers.is_unopposed[at];
+            let given = || {
+                index.promises(about, vote.ballot, entry.slot, |promise| {
+                    self.order.is_done[promise as usize]
+                })
+            };
+            if let Some(list) = list.filter(|_| {
+                is_covered
+                    || allows(&given(), vote.value, index.log.header.quorums.promises()).is_ok()
+            }) {
+                self.covered[list] = self.covered[list].min(entry.slot);
+                self.proposers.standing[at] = Standing::Sent;
+            }
+            self.proposers.examine(index, self.findings, proposal);
+            if self.proposers.standing[at] == Standing::Allowed {
+                return Err(list);
+            }
+        }
+        if self.proposers.standing[at] == Standing::Sent {
+            Ok(())
+        } else {
+            Err(None)
+        }
+    }
+}

@@ -1,0 +1,326 @@
+//! Sorted tables of a trace's steps, which answer the validator's questions in logarithmic time.
+
+use std::ops::Range;
+
+use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote};
+
+use super::log::{Entry, Log, Step, highest, numbered, rank};
+use super::promises::Promise;
+use super::tables::{NONE, Rows};
+
+/// The most promises of one acceptor for one ballot that are considered, if their reports all differ.
+const ANSWERS: usize = 8;
+
+/// A value that a ballot carries for one decision, as an index into [`Index::proposals`].
+pub type Proposal = u32;
+
+/// The tables. A *decision* is one slot of one instance; see [`Log::decision`].
+#[derive(Debug)]
+pub struct Index<'a> {
+    pub log: &'a Log,
+    /// The entries, strand by strand, and where each strand begins.
+    order: Vec<u32>,
+    begins: Vec<u32>,
+    /// Acceptor, decision, ballot and entry of each vote, without retransmissions.
+    pub votes: Rows,
+    /// Instance, ballot, acceptor and entry of each promise, without retransmissions.
+    pub promises: Rows,
+    /// Decision, node, value and entry of each `learn`.
+    pub learns: Rows,
+    /// Decision, value, ballot and proposal of each proposal that a quorum has voted for.
+    pub choices: Rows,
+    /// Decision, ballot, value and entry of each `propose` and `accept`.
+    asks: Rows,
+    /// Where each proposal begins in `asks`, and where the last one ends.
+    proposals: Vec<u32>,
+    /// For a `propose` or `accept` its proposal. For a promise the first row of its ballot, or [`NONE`] if it is a
+    /// retransmission.
+    pub group: Vec<u32>,
+}
+
+impl<'a> Index<'a> {
+    pub fn of(log: &'a Log) -> Self {
+        let (order, begins) = by_strand(log);
+        let [votes, promises, learns, choices, asks] = Default::default();
+        let group = vec![0; log.entries.len()];
+        let mut index = Self {
+            log,
+            order,
+            begins,
+            votes,
+            promises,
+            learns,
+            choices,
+            asks,
+            proposals: Vec::new(),
+            group,
+        };
+        for (at, entry) in (0..).zip(&log.entries) {
+            let (strand, decision) = (log.strand(entry), log.decision_of(entry));
+            let acceptor = log.acceptor(entry.strand).map_or(NONE, |id| id.0.into());
+            match entry.step {
+                Step::Promise { ballot, .. } => {
+                    index
+                        .promises
+                        .push([strand.about, rank(ballot), acceptor, at])
+                }
+                Step::Propose { vote } => {
+                    index
+                        .asks
+                        .push([decision, rank(vote.ballot), vote.value.0, at])
+                }
+                Step::Accept { vote } => {
+                    index
+                        .asks
+                        .push([decision, rank(vote.ballot), vote.value.0, at]);
+                    index
+                        .votes
+                        .push([acceptor, decision, rank(vote.ballot), at]);
+                }
+                Step::Learn { value } => index.learns.push([decision, strand.node, value.0, at]),
+                Step::Prepare { .. } | Step::Crash | Step::Restart => {}
+            }
+        }
+        for rows in [
+            &mut index.votes,
+            &mut index.promises,
+            &mut index.learns,
+            &mut index.asks,
+        ] {
+            rows.sort();
+        }
+        let mut last = [NONE; 4];
+        index
+            .votes
+            .retain(|row| std::mem::replace(&mut last, row)[..3] != row[..3]);
+        index.group_promises();
+        index.group_proposals();
+        index
+    }
+
+    fn group_promises(&mut self) {
+        let (log, group) = (self.log, &mut self.group);
+        let (mut last, mut first, mut kept) = ([NONE; 4], 0, 0);
+        let mut answers: Vec<&Entry> = Vec::new();
+        self.promises.retain(|row| {
+            let entry = log.entry(row[3]);
+            if row[..2] != last[..2] {
+                first = kept;
+            }
+            if std::mem::replace(&mut last, row)[..3] != row[..3] {
+                answers.clear();
+            }
+            let is_repeat = answers
+                .iter()
+                .any(|other| other.slot == entry.slot && log.reports(other) == log.reports(entry));
+            group[row[3] as usize] = if is_repeat { NONE } else { first };
+            let is_kept = !is_repeat && answers.len() < ANSWERS;
+            if is_kept {
+                answers.push(entry);
+                kept += 1;
+            }
+            is_kept
+        });
+    }
+
+    fn group_proposals(&mut self) {
+        let mut last = [NONE; 4];
+        for (at, row) in (0..).zip(self.asks.iter(0..self.asks.len())) {
+            if std::mem::replace(&mut last, row)[..3] != row[..3] {
+                self.proposals.push(at);
+            }
+            self.group[row[3] as usize] = self.proposals.len() as u32 - 1;
+        }
+        self.proposals.push(self.asks.len() as u32);
+        for proposal in 0..self.proposals() {
+            if self
+                .log
+                .header
+                .quorums
+                .votes()
+                .is_filled_by(&self.voters(proposal))
+            {
+                let (decision, vote) = self.proposal(proposal);
+                self.choices
+                    .push([decision, vote.value.0, rank(vote.ballot), proposal]);
+            }
+        }
+        self.choices.sort();
+    }
+
+    /// Returns a strand's entries in its order.
+    pub fn of_strand(&self, strand: u32) -> &[u32] {
+        &self.order
+            [self.begins[strand as usize] as usize..self.begins[strand as usize + 1] as usize]
+    }
+
+    /// Returns how many proposals there are. They are sorted by decision and ballot.
+    pub fn proposals(&self) -> u32 {
+        self.proposals.len() as u32 - 1
+    }
+
+    /// Returns a proposal's decision, ballot and value.
+    pub fn proposal(&self, proposal: Proposal) -> (u32, Vote) {
+        let [decision, ballot, value, _] =
+            self.asks.get(self.proposals[proposal as usize] as usize);
+        (
+            decision,
+            Vote {
+                ballot: numbered(ballot),
+                value: Value(value),
+            },
+        )
+    }
+
+    /// Returns the proposals whose decision, ballot and value begin like this.
+    pub fn proposals_of(&self, prefix: &[u32]) -> Range<Proposal> {
+        let rows = self.asks.range(prefix);
+        let of = |row: usize| self.group[self.asks.get(row)[3] as usize];
+        if rows.is_empty() {
+            0..0
+        } else {
+            of(rows.start)..of(rows.end - 1) + 1
+        }
+    }
+
+    /// Returns a proposal's `propose` and `accept` entries.
+    pub fn entries(&self, proposal: Proposal) -> impl Iterator<Item = u32> + Clone + '_ {
+        let rows = self.proposals[proposal as usize] as usize
+            ..self.proposals[proposal as usize + 1] as usize;
+        self.asks.iter(rows).map(|row| row[3])
+    }
+
+    /// Returns the entry that answers for a proposal: the proposer's if it logs, and else the first vote.
+    pub fn author(&self, proposal: Proposal) -> u32 {
+        let mut entries = self.entries(proposal);
+        let own = entries
+            .clone()
+            .find(|&at| matches!(self.log.entry(at).step, Step::Propose { .. }));
+        own.or_else(|| entries.next()).unwrap_or(0)
+    }
+
+    /// Returns the votes for a proposal, as acceptors and entries.
+    pub fn votes_for(&self, proposal: Proposal) -> impl Iterator<Item = (ProcessId, u32)> + '_ {
+        self.entries(proposal).filter_map(|at| {
+            let entry = self.log.entry(at);
+            Some((
+                self.log
+                    .acceptor(entry.strand)
+                    .filter(|_| entry.step.needs_acceptor())?,
+                at,
+            ))
+        })
+    }
+
+    pub fn voters(&self, proposal: Proposal) -> ProcessSet {
+        self.votes_for(proposal).map(|(by, _)| by).collect()
+    }
+
+    /// Returns the vote of an `accept` or `propose` entry.
+    pub fn vote(&self, entry: u32) -> Vote {
+        self.proposal(self.group[entry as usize]).1
+    }
+
+    /// Returns the entry of an acceptor's highest vote below a ballot, among those that it logged before an entry.
+    pub fn vote_below(
+        &self,
+        by: ProcessId,
+        decision: u32,
+        ballot: u32,
+        before: u32,
+    ) -> Option<u32> {
+        let rows = self.votes.range(&[by.0.into(), decision]);
+        let mut end = self.votes.partition(rows.clone(), |row| row[2] < ballot);
+        if end > rows.start && self.votes.get(end - 1)[3] > before {
+            end = self.votes.partition(rows.start..end, |row| row[3] < before);
+        }
+        (end > rows.start)
+            .then(|| self.votes.get(end - 1)[3])
+            .filter(|&entry| entry < before)
+    }
+
+    /// Returns the promises of a ballot that cover a slot, among the entries that pass a test. If a line does not say what
+    /// its promise reports, the acceptor's earlier votes do.
+    pub fn promises(
+        &self,
+        about: u32,
+        ballot: Ballot,
+        slot: u32,
+        counts: impl Fn(u32) -> bool,
+    ) -> Vec<Promise> {
+        let mut promises = Vec::new();
+        for [.., acceptor, at] in self.promises.with(&[about, rank(ballot)]) {
+            let (by, entry) = (ProcessId(acceptor as u16), self.log.entry(at));
+            if entry.slot > slot || !counts(at) {
+                continue;
+            }
+            if let Some(reports) = self.log.reports(entry) {
+                promises.push(Promise {
+                    by,
+                    entry: at,
+                    vote: highest(reports, slot),
+                });
+                continue;
+            }
+            let [below, any] = [rank(ballot), NONE]
+                .map(|ballot| self.vote_below(by, self.log.decision(about, slot), ballot, at));
+            for vote in [Some(below), (any != below).then_some(any)]
+                .into_iter()
+                .flatten()
+            {
+                promises.push(Promise {
+                    by,
+                    entry: at,
+                    vote: vote.map(|entry| self.vote(entry)),
+                });
+            }
+        }
+        promises
+    }
+
+    /// Returns all promises for the ballot and slot of a `propose` or `accept` entry.
+    pub fn promises_for(&self, entry: u32) -> Vec<Promise> {
+        let asking = self.log.entry(entry);
+        self.promises(
+            self.log.strand(asking).about,
+            self.vote(entry).ballot,
+            asking.slot,
+            |_| true,
+        )
+    }
+
+    /// Returns the lowest proposal that has chosen this value.
+    pub fn choice_of(&self, decision: u32, value: Value) -> Option<Proposal> {
+        self.choices
+            .with(&[decision, value.0])
+            .next()
+            .map(|row| row[3])
+    }
+
+    /// Returns a proposal that has chosen any other value.
+    pub fn other_choice(&self, decision: u32, value: Value) -> Option<Proposal> {
+        let mut choices = self.choices.with(&[decision]);
+        let other = [choices.next(), choices.next_back()]
+            .into_iter()
+            .flatten()
+            .find(|row| row[1] != value.0)?;
+        self.choice_of(decision, Value(other[1]))
+    }
+}
+
+fn by_strand(log: &Log) -> (Vec<u32>, Vec<u32>) {
+    let mut begins = vec![0; log.strands.len() + 1];
+    for entry in &log.entries {
+        begins[entry.strand as usize] += 1;
+    }
+    for strand in 1..begins.len() {
+        begins[strand] += begins[strand - 1];
+    }
+    let mut order = vec![0; log.entries.len()];
+    for (at, entry) in log.entries.iter().enumerate().rev() {
+        let end = &mut begins[entry.strand as usize];
+        *end -= 1;
+        order[*end as usize] = at as u32;
+    }
+    (order, begins)
+}

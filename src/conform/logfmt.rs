@@ -1,0 +1,66 @@
+//! Lines of `key=value` pairs, read into the tree that JSON gives.
+
+use std::borrow::Cow;
+
+use crate::scenario::json::{Json, Node, parse_start};
+
+use super::value::node;
+
+/// The pairs of a line. Words without `=`, such as a timestamp or a level, are left out.
+#[derive(Default)]
+pub struct Pairs<'a> {
+    pub fields: Vec<(Cow<'a, str>, Node<'a>)>,
+    /// The keys of unquoted values that such words follow, and so may belong to.
+    pub unclear: Vec<&'a str>,
+}
+
+/// Reads a line.
+///
+/// # Errors
+/// If a quoted value does not end.
+pub fn parse(mut rest: &str) -> Result<Pairs<'_>, &'static str> {
+    let mut pairs = Pairs::default();
+    while let Some(equals) = rest.find('=') {
+        let key = rest[..equals]
+            .rsplit(char::is_whitespace)
+            .next()
+            .unwrap_or("");
+        rest = &rest[equals + 1..];
+        let is_nested = rest.starts_with(['"', '[', '{']);
+        let (value, length) = match is_nested.then(|| parse_start(rest)) {
+            Some(Ok(parsed)) => parsed,
+            Some(Err(_)) if rest.starts_with('"') => return Err("a quoted value does not end"),
+            _ => bare(rest),
+        };
+        pairs.fields.push((key.into(), value));
+        rest = &rest[length..];
+        if !is_nested
+            && rest
+                .split_whitespace()
+                .next()
+                .is_some_and(|word| !word.contains('='))
+        {
+            pairs.unclear.push(key);
+        }
+    }
+    Ok(pairs)
+}
+
+fn bare(text: &str) -> (Node<'_>, usize) {
+    // Languages print tuples with spaces, as in `(1, P)` or `{1 P}`.
+    let close = [('(', ')'), ('[', ']'), ('{', '}')]
+        .into_iter()
+        .find(|(open, _)| text.starts_with(*open));
+    let start = close.and_then(|(_, close)| text.find(close)).unwrap_or(0);
+    let length = text[start..]
+        .find(char::is_whitespace)
+        .map_or(text.len(), |end| start + end);
+    let word = &text[..length];
+    // `1.2` stays a string, because it may be round 1 of proposer 2.
+    let json = match parse_start(word) {
+        Ok((parsed, end)) if end == length && !word.contains(['.', 'e', 'E']) => parsed.json,
+        _ if word == "true" || word == "false" => Json::Bool(word == "true"),
+        _ => Json::Text(word.into()),
+    };
+    (node(json), length)
+}

@@ -1,0 +1,227 @@
+//! The proposer's rules: one value per ballot, a quorum of promises, and the value of the highest reported vote.
+
+use std::collections::HashSet;
+
+use crate::base::{Ballot, ProcessSet};
+
+use super::finding::{Findings, Why};
+use super::header::Basis;
+use super::index::{Index, Proposal};
+use super::log::rank;
+use super::promises::{Obstacle, Promise, allows};
+use super::tables::NONE;
+use super::variant::Variant;
+
+/// What is known about a proposal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standing {
+    /// Not examined yet.
+    Open,
+    /// The promises in the trace allow it.
+    Allowed,
+    /// It may be sent now.
+    Sent,
+    /// It has a finding.
+    Refused,
+}
+
+/// The proposals of a trace, each with its standing.
+#[derive(Debug)]
+pub struct Proposers {
+    pub standing: Vec<Standing>,
+    /// For each proposal, whether no other value appears in its decision. Then any quorum of promises allows it.
+    pub is_unopposed: Vec<bool>,
+    /// For each proposal, the lower one that rules its value out, or [`NONE`].
+    overwrites: Vec<Proposal>,
+    /// The first entry whose proposal may merely lack promises.
+    first_doubt: u32,
+    /// For each instance, its lowest ballot.
+    lowest: Vec<u32>,
+    /// The instances and ballots for which promises were assumed, if that is allowed.
+    assumed: Option<HashSet<(u32, u32)>>,
+}
+
+impl Proposers {
+    /// Runs the checks that compare proposals with each other.
+    pub fn new(index: &Index, findings: &mut Findings, is_partial: bool) -> Self {
+        let (log, count) = (index.log, index.proposals() as usize);
+        let mut this = Self {
+            standing: vec![Standing::Open; count],
+            is_unopposed: vec![false; count],
+            overwrites: vec![NONE; count],
+            first_doubt: NONE,
+            lowest: vec![NONE; log.abouts.len()],
+            assumed: is_partial.then(HashSet::new),
+        };
+        for entry in &log.entries {
+            let lowest = &mut this.lowest[log.strand(entry).about as usize];
+            *lowest = entry.step.ballot().map_or(NONE, rank).min(*lowest);
+        }
+        let reports_others = findings
+            .all
+            .iter()
+            .any(|finding| matches!(finding.why, Why::NeverCast(_)));
+        let mut start = 0;
+        while start < index.proposals() {
+            let (decision, first) = index.proposal(start);
+            let end = (start..index.proposals())
+                .find(|&next| index.proposal(next).0 != decision)
+                .unwrap_or(index.proposals());
+            match (start..end).all(|proposal| index.proposal(proposal).1.value == first.value) {
+                true => this.is_unopposed[start as usize..end as usize].fill(!reports_others),
+                false => this.compare(index, findings, start..end),
+            }
+            start = end;
+        }
+        this
+    }
+
+    fn compare(
+        &mut self,
+        index: &Index,
+        findings: &mut Findings,
+        proposals: std::ops::Range<Proposal>,
+    ) {
+        let header = &index.log.header;
+        // The first proposal of the current ballot, and the lowest one that every phase 1 quorum has to report.
+        let (mut holder, mut binding) = (proposals.start, None::<Proposal>);
+        for proposal in proposals {
+            let vote = index.proposal(proposal).1;
+            if proposal != holder && index.proposal(holder).1.ballot == vote.ballot {
+                let is_earlier = index.entries(proposal).next() < index.entries(holder).next();
+                let (first, second) = if is_earlier {
+                    (proposal, holder)
+                } else {
+                    (holder, proposal)
+                };
+                findings.add(index.author(second), Why::Taken(first), true);
+                self.standing[second as usize] = Standing::Refused;
+                holder = first;
+            } else {
+                holder = proposal;
+            }
+            match binding.map(|lower| (lower, index.proposal(lower).1)) {
+                Some((lower, bound)) if bound.value != vote.value && bound.ballot < vote.ballot => {
+                    self.overwrites[proposal as usize] = lower;
+                    findings.add(index.author(proposal), Why::Overwrites(lower), true);
+                }
+                Some(_) => {}
+                None => {
+                    let mut others = header.quorums.acceptors().clone();
+                    others.remove_all(&index.voters(proposal));
+                    binding =
+                        (!header.quorums.promises().is_filled_by(&others)).then_some(proposal);
+                }
+            }
+        }
+    }
+
+    /// Settles an open proposal by all promises in the trace, whenever they were given.
+    pub fn examine(&mut self, index: &Index, findings: &mut Findings, proposal: Proposal) {
+        if self.standing[proposal as usize] != Standing::Open {
+            return;
+        }
+        let (author, header) = (index.author(proposal), &index.log.header);
+        let (promises, vote) = (index.promises_for(author), index.vote(author));
+        let Err(obstacle) = allows(&promises, vote.value, header.quorums.promises()) else {
+            self.standing[proposal as usize] = Standing::Allowed;
+            return;
+        };
+        let about = index.log.strand(index.log.entry(author)).about;
+        let is_first = promises.is_empty() && self.lowest[about as usize] == rank(vote.ballot);
+        let is_lowest_possible = index.log.label(vote.ballot).is_zero()
+            || header.allowed.contains(&Variant::FirstBallotSkipsPhase1);
+        let overwrites = self.overwrites[proposal as usize] != NONE;
+        self.standing[proposal as usize] =
+            if !overwrites && self.assume(index, findings, author, &promises) {
+                Standing::Sent
+            } else if is_first && is_lowest_possible {
+                findings.variant(Variant::FirstBallotSkipsPhase1, author);
+                Standing::Sent
+            } else {
+                let is_certain = match obstacle {
+                    Obstacle::TooFew { .. } => {
+                        header.is_complete()
+                            && header.basis == Basis::Declared
+                            && !is_first
+                            && index.promises.len() > 0
+                    }
+                    Obstacle::Bound(..) => {
+                        overwrites
+                            || header.is_complete()
+                            || has_every_answer(index, findings, &promises, vote.ballot)
+                    }
+                };
+                // A trace without promises has this doubt in every ballot, and only the first can be reported.
+                let is_routine = !is_certain && matches!(obstacle, Obstacle::TooFew { .. });
+                if !is_routine || author < self.first_doubt {
+                    findings.add(author, Why::Unjustified, is_certain);
+                    self.first_doubt = if is_routine { author } else { self.first_doubt };
+                }
+                Standing::Refused
+            };
+    }
+
+    /// With `--partial`, assumes that the other acceptors promised and reported their last votes, if that is enough.
+    fn assume(
+        &mut self,
+        index: &Index,
+        findings: &mut Findings,
+        author: u32,
+        promises: &[Promise],
+    ) -> bool {
+        let Some(assumed) = &mut self.assumed else {
+            return false;
+        };
+        let (entry, vote) = (index.log.entry(author), index.vote(author));
+        let quorum = index.log.header.quorums.promises();
+        let promise = |by| {
+            let last = index.vote_below(by, index.log.decision_of(entry), rank(vote.ballot), NONE);
+            Promise {
+                by,
+                entry: NONE,
+                vote: last.map(|last| index.vote(last)),
+            }
+        };
+        let all: Vec<Promise> = promises
+            .iter()
+            .copied()
+            .chain(missing(index, promises).iter().map(promise))
+            .collect();
+        let is_enough = allows(&all, vote.value, quorum).is_ok();
+        if is_enough && assumed.insert((index.log.strand(entry).about, rank(vote.ballot))) {
+            let (have, need) = quorum.count(&promises.iter().map(|promise| promise.by).collect());
+            findings.assumed += usize::from(need.saturating_sub(have).max(1));
+        }
+        is_enough
+    }
+}
+
+/// Whether the trace has what every acceptor reported for a ballot. A late answer may repeat one that is missing, and
+/// acceptors that answer lower ballots may have answered again with a newer vote.
+fn has_every_answer(
+    index: &Index,
+    findings: &Findings,
+    promises: &[Promise],
+    ballot: Ballot,
+) -> bool {
+    let mut first = promises.to_vec();
+    first.retain(|promise| {
+        index.log.reports(index.log.entry(promise.entry)).is_some()
+            && promise.vote.is_none_or(|vote| vote.ballot < ballot)
+    });
+    missing(index, &first).is_empty()
+        && findings
+            .variants
+            .iter()
+            .all(|(variant, _)| *variant != Variant::AnswersAnyPrepare)
+}
+
+/// Returns the acceptors that have none of these promises.
+pub fn missing(index: &Index, promises: &[Promise]) -> ProcessSet {
+    let mut missing = index.log.header.quorums.acceptors().clone();
+    for promise in promises {
+        missing.remove(promise.by);
+    }
+    missing
+}

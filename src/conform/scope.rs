@@ -1,0 +1,44 @@
+//! Recognizes CASPaxos, whose register changes its value on purpose. Line by line it looks like a proposer that ignores
+//! reported votes, so only the values can tell.
+
+use crate::base::Value;
+
+use super::index::Index;
+use super::tables::NONE;
+
+/// A proposal that replaces the value which Paxos would have it keep.
+#[derive(Clone, Copy, Debug)]
+pub struct Overwrite {
+    pub entry: u32,
+    pub old: Value,
+    pub new: Value,
+}
+
+/// Whether nothing rules out that the trace is of a register.
+pub fn may_be_register(index: &Index) -> bool {
+    !index.log.header.is_protocol_declared && !index.log.is_multi()
+}
+
+/// Whether the trace has two of three signs of a register: a key, a value that looks derived from the old one, and a third
+/// chosen value.
+pub fn is_register(index: &Index, Overwrite { entry, old, new }: Overwrite) -> bool {
+    let log = index.log;
+    let entry = log.entry(entry);
+    let has_key = log.abouts[log.strand(entry).about as usize].key != NONE;
+    let (old, new) = (log.value(old), log.value(new));
+    let is_successor = match (old.parse::<i128>(), new.parse::<i128>()) {
+        (Ok(old), Ok(new)) => new > old,
+        _ => {
+            old == "null"
+                || new.starts_with(['{', '['])
+                || new.starts_with(old.trim_end_matches('"'))
+        }
+    };
+    let mut last = NONE;
+    let values = index
+        .choices
+        .with(&[log.decision_of(entry)])
+        .filter(|row| std::mem::replace(&mut last, row[1]) != row[1]);
+    let signs = [has_key, is_successor, values.count() >= 3];
+    may_be_register(index) && signs.into_iter().filter(|&sign| sign).count() >= 2
+}

@@ -1,0 +1,232 @@
+//! Compact tables. A trace can name a million different values, ballots and keys.
+
+use std::cmp::Ordering;
+use std::hash::{BuildHasher, Hash};
+use std::ops::Range;
+
+use hashbrown::{DefaultHashBuilder, HashTable};
+use siphasher::sip128::SipHasher13;
+
+/// Stands for no index.
+pub const NONE: u32 = u32::MAX;
+
+/// Gives each distinct item a number.
+#[derive(Debug)]
+pub struct Numbered<T> {
+    items: Vec<T>,
+    numbers: HashTable<u32>,
+    hasher: DefaultHashBuilder,
+}
+
+impl<T> Default for Numbered<T> {
+    fn default() -> Self {
+        Self {
+            items: Vec::new(),
+            numbers: HashTable::new(),
+            hasher: DefaultHashBuilder::default(),
+        }
+    }
+}
+
+impl<T: Eq + Hash> Numbered<T> {
+    pub fn find(&self, item: &T) -> Option<u32> {
+        let is_it = |&number: &u32| self.items[number as usize] == *item;
+        self.numbers
+            .find(self.hasher.hash_one(item), is_it)
+            .copied()
+    }
+
+    /// Returns the item's number, adding the item if it is new.
+    pub fn number(&mut self, item: T) -> u32 {
+        self.find(&item).unwrap_or_else(|| {
+            let (number, hash) = (self.items.len() as u32, self.hasher.hash_one(&item));
+            self.items.push(item);
+            self.numbers.insert_unique(hash, number, |&other| {
+                self.hasher.hash_one(&self.items[other as usize])
+            });
+            number
+        })
+    }
+
+    pub fn items(&self) -> &[T] {
+        &self.items
+    }
+
+    pub fn into_items(self) -> Vec<T> {
+        self.items
+    }
+}
+
+/// Strings by number.
+#[derive(Debug, Default)]
+pub struct TextList {
+    bytes: String,
+    ends: Vec<u32>,
+}
+
+impl TextList {
+    pub fn get(&self, number: u32) -> &str {
+        let start = number
+            .checked_sub(1)
+            .map_or(0, |before| self.ends[before as usize]);
+        &self.bytes[start as usize..self.ends[number as usize] as usize]
+    }
+
+    pub fn len(&self) -> u32 {
+        self.ends.len() as u32
+    }
+}
+
+/// Gives each distinct string a number. Strings are compared by a 128-bit hash, so long ones need not be kept whole.
+#[derive(Debug, Default)]
+pub struct Texts {
+    hashes: Numbered<(u64, u64)>,
+    list: TextList,
+}
+
+/// Once a table holds this many bytes, [`Texts::abridged`] keeps only [`ABRIDGED`] bytes of each new string.
+const ROOM: usize = 8_000_000;
+const ABRIDGED: usize = 20;
+
+fn hash(text: &str) -> (u64, u64) {
+    SipHasher13::new().hash(text.as_bytes()).as_u64()
+}
+
+impl Texts {
+    pub fn find(&self, text: &str) -> Option<u32> {
+        self.hashes.find(&hash(text))
+    }
+
+    /// Returns the number of a string that is needed whole.
+    pub fn whole(&mut self, text: &str) -> u32 {
+        self.add(text, text.len())
+    }
+
+    /// Returns the number of a string that is only compared and shown.
+    pub fn abridged(&mut self, text: &str) -> u32 {
+        self.add(
+            text,
+            if self.list.bytes.len() < ROOM {
+                text.len()
+            } else {
+                ABRIDGED
+            },
+        )
+    }
+
+    fn add(&mut self, text: &str, most: usize) -> u32 {
+        let number = self.hashes.number(hash(text));
+        if number == self.list.len() {
+            let kept = (0..=most)
+                .rev()
+                .find_map(|end| text.get(..end))
+                .unwrap_or("");
+            self.list.bytes.push_str(kept);
+            if kept.len() < text.len() {
+                self.list.bytes.push('…');
+            }
+            self.list.ends.push(self.list.bytes.len() as u32);
+        }
+        number
+    }
+
+    pub fn list(&self) -> &TextList {
+        &self.list
+    }
+
+    pub fn into_list(self) -> TextList {
+        self.list
+    }
+}
+
+/// Four numbers that sort from left to right.
+pub type Row = [u32; 4];
+
+/// A sorted table that is searched by the leading columns of its rows.
+#[derive(Debug, Default)]
+pub struct Rows(Vec<u128>);
+
+fn pack(row: Row) -> u128 {
+    row.into_iter()
+        .fold(0, |all, part| all << 32 | u128::from(part))
+}
+
+fn unpack(row: u128) -> Row {
+    [96, 64, 32, 0].map(|shift| (row >> shift) as u32)
+}
+
+impl Rows {
+    /// Adds a row. [`Rows::sort`] must follow before a search.
+    pub fn push(&mut self, row: Row) {
+        self.0.push(pack(row));
+    }
+
+    pub fn sort(&mut self) {
+        self.0.sort_unstable();
+    }
+
+    pub fn retain(&mut self, mut keep: impl FnMut(Row) -> bool) {
+        self.0.retain(|&row| keep(unpack(row)));
+    }
+
+    pub fn len(&self) -> usize {
+        self.0.len()
+    }
+
+    pub fn get(&self, at: usize) -> Row {
+        unpack(self.0[at])
+    }
+
+    pub fn iter(&self, range: Range<usize>) -> impl DoubleEndedIterator<Item = Row> + Clone + '_ {
+        self.0[range].iter().map(|&row| unpack(row))
+    }
+
+    /// Returns the position of the first row that is not below these leading columns.
+    pub fn start(&self, prefix: &[u32]) -> usize {
+        let low = padded(prefix, 0);
+        self.0.partition_point(|&row| row < low)
+    }
+
+    /// Returns the positions of the rows with these leading columns.
+    pub fn range(&self, prefix: &[u32]) -> Range<usize> {
+        let (start, high) = (self.start(prefix), padded(prefix, u32::MAX));
+        // Most ranges are short, and a full search would miss the cache at every step.
+        let rest = &self.0[start..];
+        let near = rest
+            .get(..16)
+            .filter(|near| near[15] > high)
+            .unwrap_or(rest);
+        start..start + near.partition_point(|&row| row <= high)
+    }
+
+    pub fn with(&self, prefix: &[u32]) -> impl DoubleEndedIterator<Item = Row> + Clone + '_ {
+        self.iter(self.range(prefix))
+    }
+
+    /// Returns the end of the leading part of a range whose rows satisfy a test.
+    pub fn partition(&self, range: Range<usize>, test: impl Fn(Row) -> bool) -> usize {
+        range.start + self.0[range].partition_point(|&row| test(unpack(row)))
+    }
+}
+
+fn padded(prefix: &[u32], with: u32) -> u128 {
+    let mut row = [with; 4];
+    row[..prefix.len()].copy_from_slice(prefix);
+    pack(row)
+}
+
+/// Returns the numbers below `count` in this order.
+pub fn sorted(count: usize, order: &dyn Fn(usize, usize) -> Ordering) -> Vec<u32> {
+    let mut numbers: Vec<u32> = (0..count as u32).collect();
+    numbers.sort_unstable_by(|&one, &other| order(one as usize, other as usize));
+    numbers
+}
+
+/// Returns the position of each number in a permutation.
+pub fn ranks(permutation: &[u32]) -> Vec<u32> {
+    let mut ranks = vec![0; permutation.len()];
+    for (rank, &number) in (0..).zip(permutation) {
+        ranks[number as usize] = rank;
+    }
+    ranks
+}

@@ -1,0 +1,72 @@
+//! Safe departures from Lamport's rules that a trace can show.
+
+/// A safe variant. Those that the simulator has as well keep its names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Variant {
+    AnswersEqualPrepare,
+    AnswersAnyPrepare,
+    KeepsHighestVote,
+    PromiseFromSlot,
+    ReportsLearned,
+    FirstBallotSkipsPhase1,
+}
+
+impl Variant {
+    pub const ALL: [Self; 6] = [
+        Self::AnswersEqualPrepare,
+        Self::AnswersAnyPrepare,
+        Self::KeepsHighestVote,
+        Self::PromiseFromSlot,
+        Self::ReportsLearned,
+        Self::FirstBallotSkipsPhase1,
+    ];
+
+    pub fn name(self) -> &'static str {
+        self.row().0
+    }
+
+    /// What a process does under it, as the predicate of a sentence.
+    pub fn meaning(self) -> &'static str {
+        self.row().1
+    }
+
+    /// The line of the pseudocode that it departs from.
+    pub fn rule(self) -> &'static str {
+        self.row().2
+    }
+
+    fn row(self) -> (&'static str, &'static str, &'static str) {
+        match self {
+            Self::AnswersEqualPrepare => (
+                "answers-equal-prepare",
+                "answers a Prepare for a ballot it is already in",
+                "A2",
+            ),
+            Self::AnswersAnyPrepare => (
+                "answers-any-prepare",
+                "answers a Prepare below its highest ballot",
+                "A2",
+            ),
+            Self::KeepsHighestVote => (
+                "keeps-highest-vote",
+                "votes in a ballot below an earlier vote, which is safe only if it keeps the higher vote",
+                "A6",
+            ),
+            Self::PromiseFromSlot => (
+                "promise-from-slot",
+                "votes in a lower ballot in a slot that its promise does not cover",
+                "A5",
+            ),
+            Self::ReportsLearned => (
+                "reports-learned",
+                "reports a value that it learned as its vote",
+                "A3",
+            ),
+            Self::FirstBallotSkipsPhase1 => (
+                "first-ballot-skips-phase-1",
+                "takes part in the lowest ballot without phase 1",
+                "P4",
+            ),
+        }
+    }
+}

@@ -1,0 +1,148 @@
+//! The contract: no disturbance makes a correct run violated, and none makes a diverging run conform.
+
+use std::collections::BTreeMap;
+
+use paxos_playground::conform::{Answer, Judging, Reader, Verdict};
+use serde_json::Value;
+
+use super::implementation::{BUGS, Run, run};
+use super::support::nemesis::Nemesis;
+use super::support::seeds::seeds;
+
+const NOISE: [&str; 4] = [
+    "listening on :7000",
+    r#"{"level":"info","msg":"tick"}"#,
+    r#"{"node":"A","step":"nack","ballot":[1,"P"]}"#,
+    "",
+];
+
+/// Returns a run's files after retransmissions, clock skew, splitting and noise. With `loses`, lines go missing too.
+fn disturb(run: &Run, seed: u64, loses: bool) -> Vec<String> {
+    let random = &mut Nemesis::new(!seed);
+    let mut pick = |count: usize| random.between(0, count as u32 - 1) as usize;
+    let (splits, prefix) = (
+        pick(2) == 0,
+        ["", "2026/01/02 03:04:05 ", "node-1  | "][pick(3)],
+    );
+    let mut lines: Vec<Value> = Vec::new();
+    for line in &run.lines {
+        lines.push(line.clone());
+        if pick(8) == 0 {
+            lines.push(lines[pick(lines.len())].clone());
+        }
+    }
+    let mut files: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for (time, mut line) in lines.into_iter().enumerate() {
+        let node = line["node"].as_str().unwrap().to_owned();
+        line["t"] = (time as u64 + u64::from(node.as_bytes()[0]) * seed % 40).into();
+        let file = files
+            .entry(if splits { node } else { String::new() })
+            .or_default();
+        file.push(format!("{prefix}{line}"));
+        file.extend((pick(10) == 0).then(|| NOISE[pick(NOISE.len())].to_owned()));
+    }
+    let text = |mut lines: Vec<String>| {
+        let mut header = run.header.clone();
+        let mut cut = 0;
+        if loses {
+            match pick(5) {
+                0 => lines.truncate(pick(lines.len()) + 1),
+                1 => drop(lines.drain(..pick(lines.len()))),
+                2 => lines.retain(|_| pick(8) > 0),
+                3 => cut = pick(lines[lines.len() - 1].len() + 1),
+                _ => lines.retain(|line| !line.contains("promise")),
+            }
+        } else {
+            header["complete"] = true.into();
+        }
+        let text = format!("{header}\n{}", lines.join("\n"));
+        text[..text.len() - cut].to_owned()
+    };
+    files.into_values().map(text).collect()
+}
+
+fn judge(files: &[String]) -> Answer {
+    let mut reader = Reader::default();
+    for (number, text) in files.iter().enumerate() {
+        reader.file(&number.to_string()).unwrap();
+        text.as_bytes()
+            .chunks(61)
+            .for_each(|chunk| reader.bytes(chunk).unwrap());
+    }
+    Answer::of(&reader.finish().unwrap(), Judging::default())
+}
+
+#[test]
+fn a_correct_run_conforms_with_any_variants_and_is_never_violated_if_lines_are_missing() {
+    let mut variants = std::collections::BTreeSet::new();
+    for seed in seeds(1_000) {
+        let run = run(seed, None);
+        assert!(
+            !run.diverges,
+            "the variants are unsafe together: PAXOS_SEED={seed}"
+        );
+        let whole = judge(&disturb(&run, seed, false));
+        assert_eq!(
+            whole.verdict,
+            Verdict::Conforms,
+            "PAXOS_SEED={seed}: {whole:?}"
+        );
+        variants.extend(whole.variants);
+        let files = disturb(&run, seed, true);
+        let part = judge(&files);
+        assert_ne!(
+            part.verdict,
+            Verdict::Violated,
+            "PAXOS_SEED={seed}: {part:?}\n{}",
+            files.join("\n\n")
+        );
+    }
+    assert!(variants.len() >= 3 || seeds(2).count() < 2, "{variants:?}");
+}
+
+#[test]
+fn a_bug_that_diverges_is_always_violated() {
+    for bug in BUGS {
+        let mut diverged = 0;
+        for seed in seeds(4_000) {
+            let run = run(seed, Some(bug));
+            if !run.diverges {
+                continue;
+            }
+            diverged += 1;
+            if diverged > 20 {
+                break;
+            }
+            let files = disturb(&run, seed, false);
+            // The verdict does not depend on the claim that the trace is complete.
+            let modest: Vec<String> = files
+                .iter()
+                .map(|text| text.replace("\"complete\":true,", ""))
+                .collect();
+            for answer in [judge(&files), judge(&modest)] {
+                assert_eq!(
+                    answer.verdict,
+                    Verdict::Violated,
+                    "{bug:?}, PAXOS_SEED={seed}: {answer:?}"
+                );
+            }
+            // The learners alone would give it away, so the acceptors' lines have to do without them.
+            let silent = files.iter().map(|text| {
+                text.lines()
+                    .filter(|line| !line.contains("learn"))
+                    .collect::<Vec<_>>()
+                    .join("\n")
+            });
+            let answer = judge(&silent.collect::<Vec<_>>());
+            assert_eq!(
+                answer.verdict == Verdict::Violated,
+                bug != super::implementation::Bug::LearnsFromOneVote,
+                "{bug:?}, PAXOS_SEED={seed}: {answer:?}"
+            );
+        }
+        assert!(
+            diverged > 0 || seeds(2).count() < 2,
+            "{bug:?} never diverges"
+        );
+    }
+}

@@ -1,0 +1,355 @@
+//! Ordinary variations of a trace give the result of the clean one, and damage is never skipped.
+
+use paxos_playground::conform::{Answer, Judging, Reader, Verdict, is_log};
+use paxos_playground::scenario::Scenario;
+use serde_json::{Value, json};
+
+const GOOD: &str = include_str!("cases/good.jsonl");
+const HIDES: &str = include_str!("cases/hides.jsonl");
+const HEADER: &str = r#"{"paxos":1,"acceptors":["A","B","C"]}"#;
+
+fn read(text: &str, map: &[&str]) -> Result<Answer, String> {
+    let mut reader = Reader::new(&map.iter().map(|pair| pair.to_string()).collect::<Vec<_>>())?;
+    reader
+        .bytes(text.as_bytes())
+        .map_err(|why| why.to_string())?;
+    Ok(Answer::of(
+        &reader.finish().map_err(|why| why.to_string())?,
+        Judging::default(),
+    ))
+}
+
+fn each(text: &str, change: impl Fn(&str) -> String) -> String {
+    text.lines().map(|line| change(line) + "\n").collect()
+}
+
+/// Asserts that a rewriting of both samples keeps their results.
+#[track_caller]
+fn same(map: &[&str], rewrite: impl Fn(&str) -> String) {
+    for clean in [GOOD, HIDES] {
+        let text = rewrite(clean);
+        let (expected, found) = (
+            read(clean, &[]).unwrap(),
+            read(&text, map).unwrap_or_else(|why| panic!("{why}\n{text}")),
+        );
+        assert_eq!(
+            (found.verdict, found.steps, found.mutation),
+            (expected.verdict, expected.steps, expected.mutation),
+            "{text}"
+        );
+        assert!(is_log(&text), "{text}");
+    }
+}
+
+fn objects(text: &str) -> Vec<Value> {
+    text.lines()
+        .map(|line| serde_json::from_str(line).unwrap())
+        .collect()
+}
+
+#[test]
+fn wrappers_and_layout_change_nothing() {
+    same(&[], |text| format!("```json\n{text}```"));
+    same(&[], |text| {
+        format!("\u{feff}{}\0\0\0", text.replace('\n', "\r\n"))
+    });
+    same(&[], |text| {
+        each(text, |line| {
+            format!("// {line}\n/* two\nlines */ {line}, // note {{\"step\":1}}")
+        })
+    });
+    same(&[], |text| text.replace("}\n", ",}\n"));
+    same(&[], |text| {
+        each(text, |line| {
+            format!("\x1b[32mnode-1 |\x1b[0m 12:00:01 [main] {{t1}} level=info {line}\x1b[0m")
+        })
+    });
+    same(&[], |text| {
+        each(text, |line| {
+            json!({"log": format!("{line}\n"), "stream": "stdout"}).to_string()
+        })
+    });
+    same(&[], |text| {
+        each(text, |line| {
+            format!("{line}\n{HEADER}\n{{\"event\":\"tick\"}}\nError: connection refused")
+        })
+    });
+    same(&[], |text| json!(objects(text)).to_string());
+    same(&[], |text| format!("{:#}", json!(objects(text))));
+    same(&[], |text| {
+        format!("[\n{}\n]", text.trim().replace('\n', ",\n"))
+    });
+    same(&[], |text| {
+        text.replace("\"node\"", "\"Node\"")
+            .replace("\"ballot\"", "\"Ballot\"")
+    });
+    same(&[], |text| {
+        text.lines()
+            .skip(1)
+            .chain([HEADER])
+            .collect::<Vec<_>>()
+            .join("\n")
+    });
+}
+
+#[test]
+fn logfmt_and_mapped_fields_are_read() {
+    let pairs = |line: &Value| {
+        line.as_object()
+            .unwrap()
+            .iter()
+            .map(|(name, value)| format!("{name}={value} "))
+            .collect::<String>()
+    };
+    same(&[], |text| {
+        objects(text)
+            .iter()
+            .map(|line| format!("INFO {}\n", pairs(line)))
+            .collect()
+    });
+    let map = [
+        "node=f.node",
+        "step=f.step",
+        "ballot=f.ballot",
+        "value=f.value",
+        "vote=f.vote",
+    ];
+    same(&map, |text| {
+        objects(text)
+            .iter()
+            .map(|line| format!("{}\n", json!({"level": "INFO", "f": line})))
+            .collect()
+    });
+    same(
+        &["ballot=round+by", "vote.ballot=last", "vote.value=was"],
+        |text| {
+            let flat = |mut line: Value| {
+                if let Some(ballot) = line.as_object_mut().unwrap().remove("ballot") {
+                    (line["round"], line["by"]) = (ballot[0].clone(), ballot[1].clone());
+                }
+                if let Some(vote) = line.as_object_mut().unwrap().remove("vote") {
+                    (line["last"], line["was"]) = (vote["ballot"].clone(), vote["value"].clone());
+                }
+                format!("{line}\n")
+            };
+            objects(text).into_iter().map(flat).collect()
+        },
+    );
+}
+
+#[test]
+fn ballots_and_missing_votes_have_many_spellings() {
+    for [low, high] in [
+        ["7", "8.0"],
+        [r#""(1, 'P')""#, r#""1:Q""#],
+        ["[0,9,1]", "[0,10,0]"],
+        [r#"{"id":2,"n":1}"#, r#"{"id":1,"n":2}"#],
+        [
+            r#"{"counter":9,"epoch":1,"node":"z"}"#,
+            r#"{"counter":1,"epoch":2,"node":"a"}"#,
+        ],
+        [r#"[1,"n9"]"#, r#"[1,"n10"]"#],
+        [r#"[1,"10"]"#, r#"[1,"9"]"#],
+        [
+            r#""fffffffe-0000-11f0-8000-000000000001""#,
+            r#""00000001-0001-11f0-8000-000000000001""#,
+        ],
+    ] {
+        same(&[], |text| {
+            text.replace(r#"[1,"P"]"#, low).replace(r#"[1,"Q"]"#, high)
+        });
+    }
+    for none in [
+        "{}",
+        "[]",
+        "\"\"",
+        "\"None\"",
+        "false",
+        "-1",
+        "0",
+        "[null,null]",
+        r#"{"ballot":null,"value":null}"#,
+        r#"{"ballot":0}"#,
+        r#"{"ballot":[-1,-1],"value":""}"#,
+        r#"{"ballot":{"n":0,"node":""},"value":""}"#,
+    ] {
+        same(&[], |text| text.replace("null", none));
+    }
+}
+
+#[test]
+fn a_damaged_or_misspelled_line_is_an_error() {
+    for (line, why) in [
+        (
+            r#"{"node":"A","step":"acept","ballot":1,"value":1}"#,
+            "step is \"acept\"",
+        ),
+        (
+            r#"{"node":"A","step":"decided","value":1}"#,
+            "step is \"decided\"",
+        ),
+        (
+            r#"{"node":"A","stpe":"accept","ballot":1,"value":1}"#,
+            "--map step=stpe",
+        ),
+        (r#"{"node":"A","ballot":1,"value":1}"#, "step is missing"),
+        (
+            r#"{"fields":{"node":"A","step":"accept","ballot":1,"value":1}}"#,
+            "--map step=fields.step",
+        ),
+        (
+            r#"{"node":"A","step":"promise","ballot":[1,"P"],"vot":null}"#,
+            "--map vote=vot",
+        ),
+        (
+            r#"{"node":"A","step":"acc{"node":"B","step":"crash"}"#,
+            "invalid JSON",
+        ),
+        (
+            r#""A","step":"accept","ballot":1,"value":1}"#,
+            "start of the object is missing",
+        ),
+        ("{'node': 'A', 'step': 'accept'}", "double quotes"),
+        ("node=A step=accept ballot=1.P", "value is missing"),
+        (
+            "node=A step=accept ballot=1.P value=set x 1",
+            "put it in double quotes",
+        ),
+        (
+            "{Node:A Step:accept Ballot:1 Value:x}",
+            "neither JSON nor logfmt",
+        ),
+        (r#"{"paxos":1,"phase_2":3}"#, "did you mean phase2"),
+        (
+            r#"{"paxos":1,"quorum_size":3}"#,
+            "did you mean phase1 and phase2",
+        ),
+        ("node=A stp=accept ballot=1.P value=x", "step is missing"),
+        (
+            r#"{"node":"A","step":"promise","ballot":{"term":1,"round":2}}"#,
+            "order of its fields is unclear",
+        ),
+        (
+            r#"{"node":"A","step":"promise","ballot":[1,"P"],"vote":{"ballot":null,"value":"x"}}"#,
+            "vote.value is \"x\"",
+        ),
+        (
+            r#"{"paxos":1,"acceptors":["A","B","C"],"phase1":2} {"paxos":1,"phase1":3}"#,
+            "an earlier header says 2",
+        ),
+    ] {
+        let error = read(&GOOD.replacen('\n', &format!("\n{line}\n"), 1), &[]).unwrap_err();
+        assert!(
+            error.starts_with("line 2: ") && error.contains(why),
+            "{line}: {error}"
+        );
+    }
+}
+
+#[test]
+fn a_trace_that_is_cut_anywhere_is_read_and_never_violated() {
+    let logfmt = "paxos=1 acceptors=A,B,C\nnode=A step=promise ballot=1\nnode=B step=promise ballot=1\n\
+                  node=A step=accept ballot=1 value=cats\nnode=B step=accept ballot=1 value=cats\n";
+    for (text, from) in [
+        (GOOD, HEADER.len()),
+        (logfmt, logfmt.find("node=B").unwrap()),
+    ] {
+        for end in from..text.len() {
+            let answer =
+                read(&text[..end], &[]).unwrap_or_else(|why| panic!("{why}\n{}", &text[..end]));
+            assert_ne!(answer.verdict, Verdict::Violated, "{}", &text[..end]);
+        }
+    }
+    for start in HEADER.len()..GOOD.len() {
+        let answer = read(&format!("{}{HEADER}", &GOOD[start..]), &[])
+            .unwrap_or_else(|why| panic!("{why}\n{}", &GOOD[start..]));
+        assert_ne!(answer.verdict, Verdict::Violated, "{}", &GOOD[start..]);
+    }
+}
+
+#[test]
+fn a_membership_change_is_named() {
+    for change in [
+        r#"{"paxos":1,"acceptors":["A","B","D"]}"#,
+        r#"{"node":"A","step":"reconfigure"}"#,
+    ] {
+        let answer = read(
+            &format!(
+                "{GOOD}{change}\n{}",
+                r#"{"node":"D","step":"promise","ballot":[2,"P"]}"#
+            ),
+            &[],
+        )
+        .unwrap();
+        assert_eq!(
+            (answer.verdict, answer.line),
+            (Verdict::Undecided, Some(10))
+        );
+        assert!(answer.help.unwrap().contains("Membership changes"));
+    }
+}
+
+#[test]
+fn a_reported_vote_that_was_never_cast_does_not_conform() {
+    let report = |vote: &str| {
+        format!(
+            "{GOOD}{{\"node\":\"C\",\"step\":\"promise\",\"ballot\":[3,\"P\"],\"votes\":[{vote},{{\"ballot\":[1,\"Q\"],\"value\":\"x\"}}]}}"
+        )
+    };
+    let possible = report(r#"{"ballot":[1,"P"],"value":"x"}"#);
+    assert_eq!(read(&possible, &[]).unwrap().verdict, Verdict::Undecided);
+    let complete = possible.replacen('}', ",\"complete\":true}", 1);
+    for trace in [
+        complete,
+        report(r#"{"ballot":[1,"P"],"value":"y"}"#),
+        report(r#"{"ballot":[2,"P"],"value":"y"}"#),
+    ] {
+        assert_eq!(read(&trace, &[]).unwrap().rule, Some("A3"), "{trace}");
+    }
+}
+
+#[test]
+fn a_pasted_scenario_names_what_is_not_json() {
+    for (text, why) in [
+        ("```json\n{}\n```", "Markdown"),
+        ("{ // five\n}", "comments"),
+        ("{\"version\": 1,\n}", "trailing comma"),
+        ("[1, ]", "trailing comma"),
+    ] {
+        let error = Scenario::parse(text).unwrap_err().to_string();
+        assert!(error.contains(why), "{error}");
+    }
+}
+
+#[test]
+fn colored_logfmt_is_read_and_has_no_types() {
+    let colored =
+        format!("{GOOD}\x1b[36mnode\x1b[0m=C \x1b[36mstep\x1b[0m=learn \x1b[36mvalue\x1b[0m=y\n");
+    assert_eq!(read(&colored, &[]).unwrap().verdict, Verdict::Violated);
+    let numbers = "node=A step=promise ballot=1\nnode=B step=promise ballot=1\n\
+                   node=A step=accept ballot=1 value=5\nnode=A step=promise ballot=2 vote=[1,\"5\"]\n";
+    assert_eq!(
+        read(&format!("{HEADER}\n{numbers}"), &[]).unwrap().verdict,
+        Verdict::Conforms
+    );
+}
+
+#[test]
+fn a_refused_request_is_not_a_vote() {
+    for refusal in [
+        r#""ok":false"#,
+        r#""ok":0"#,
+        r#""ok":"False""#,
+        r#""rejected":true"#,
+        r#""result":"rejected""#,
+    ] {
+        let line =
+            format!(r#"{{"node":"B","step":"accept","ballot":[1,"P"],"value":"x",{refusal}}}"#);
+        let answer = read(&format!("{GOOD}{line}"), &[]).unwrap();
+        assert_eq!(
+            (answer.verdict, answer.skipped),
+            (Verdict::Conforms, 1),
+            "{refusal}"
+        );
+    }
+}
