@@ -11,7 +11,7 @@ const GROUPS = [
   ['rescue.js, offline.js, sw.js, index.html, icon', /^((rescue|offline|sw)\.js|index\.html|icon\.svg)$/],
   ['everything on a first visit', /^(index\.html|(style|sandbox|front)-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/],
   ['at the first move: the program of the page', /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
-  ['at the first check or export: the core as a module, its glue, the worker', /^(paxos_core(\.js|_bg\.wasm)|(checker|check|core|paxos_playground)\.js)$/],
+  ['at the first check or export: the core as a module, its glue, the worker', /^(paxos_core(\.js|_bg\.wasm)|(checker|check|conform|trace-input|core|team|paxos_playground)\.js)$/],
   ['for other pages: embed.js, preview.svg', /^(embed\.js|preview\.svg)$/],
   ['the article', /^paxos-explained\./],
 ];

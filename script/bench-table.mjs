@@ -40,6 +40,9 @@ const LINES = {
     [/^ *(\d+) +(\w+) +\d+ +(\w+) +([\d.]+)$/,
       ([, clients, run, verdict, median]) => row(`${clients} clients, ${run} run`, { verdict, 'median, ms': median })],
   ],
+  traces: [
+    [/^(.+): ([\d.]+) s, (\d+) MB, exit (\w+)$/, ([, what, seconds, memory, status]) => row(what, { seconds, 'peak MB': memory, 'exit status': status })],
+  ],
   seek: [
     [/^(\w+): (\S+) processes, (\d+) events/, ([, name, , events], now) => { now.heading = `${name}, ${grouped(events)} events`; }],
     [/^ +memory ([\d.]+) MiB by estimate/, ([, memory], now) => row(`${now.heading}: memory`, { MiB: memory })],
