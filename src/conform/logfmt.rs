@@ -46,12 +46,17 @@ pub fn parse(mut rest: &str) -> Result<Pairs<'_>, &'static str> {
     Ok(pairs)
 }
 
+/// The most characters of an unquoted tuple.
+const TUPLE: usize = 200;
+
 fn bare(text: &str) -> (Node<'_>, usize) {
     // Languages print tuples with spaces, as in `(1, P)` or `{1 P}`.
     let close = [('(', ')'), ('[', ']'), ('{', '}')]
         .into_iter()
         .find(|(open, _)| text.starts_with(*open));
-    let start = close.and_then(|(_, close)| text.find(close)).unwrap_or(0);
+    let start = close
+        .and_then(|(_, close)| text.char_indices().take(TUPLE).find(|(_, c)| *c == close))
+        .map_or(0, |(at, _)| at);
     let length = text[start..]
         .find(char::is_whitespace)
         .map_or(text.len(), |end| start + end);

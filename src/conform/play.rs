@@ -301,7 +301,12 @@ impl<'a> Player<'a> {
         // Others have had the rounds between.
         while begun(self)? < round {
             let value = value.clone();
-            self.command(Command::Propose { process, value });
+            let propose = Command::Propose { process, value };
+            self.cluster.check(&propose).ok()?;
+            let before = begun(self)?;
+            self.command(propose);
+            // A proposer that knows the outcome starts no further ballot.
+            (begun(self)? > before).then_some(())?;
         }
         Some(())
     }

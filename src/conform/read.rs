@@ -313,7 +313,14 @@ impl Reader {
         }
     }
 
-    fn text(&mut self, text: &str) -> Result<(), Wrong> {
+    fn text(&mut self, mut text: &str) -> Result<(), Wrong> {
+        while let Some((_, rest)) = text
+            .strip_prefix("/*")
+            .and_then(|rest| rest.split_once("*/"))
+            .filter(|_| self.block.is_none())
+        {
+            text = rest.trim_start();
+        }
         // A Markdown fence counts as a blank line.
         let text = if text.starts_with("```") || text.starts_with("~~~") {
             ""

@@ -149,10 +149,11 @@ impl Records {
             self.words.theirs(Name::Ballot),
             "paxos",
         ];
-        head.match_indices('=').any(|(at, _)| {
-            let key = head[..at].rsplit(char::is_whitespace).next().unwrap_or("");
-            keys.iter().any(|known| known.eq_ignore_ascii_case(key))
-        }) && (head.len() == text.len() || head.ends_with(['=', '[']))
+        let mut found = head
+            .split_whitespace()
+            .filter_map(|pair| Some(pair.split_once('=')?.0));
+        found.any(|key| keys.iter().any(|known| known.eq_ignore_ascii_case(key)))
+            && (head.len() == text.len() || head.ends_with(['=', '[']))
     }
 
     fn logfmt(&mut self, text: &str) -> Result<(), Flaw> {

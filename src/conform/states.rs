@@ -7,6 +7,7 @@ use std::sync::Arc;
 use crate::base::{Ballot, Value, Vote};
 use crate::scenario::fields::Field;
 use crate::scenario::json::{Json, Node, list, quote};
+use crate::simulation::PROCESS_LIMIT;
 
 use super::builder::Builder;
 use super::itf_value::{entries, plain, text, variant};
@@ -371,6 +372,15 @@ impl<'b> States<'b> {
             function("maxVBal")?,
             function("maxVal")?,
         );
+        if [&promises, &ballots, &values]
+            .into_iter()
+            .flatten()
+            .any(|function| function.len() > PROCESS_LIMIT)
+        {
+            return Err(format!(
+                "there are more than {PROCESS_LIMIT} acceptors, which is the limit"
+            ));
+        }
         let of = |function: &Option<Vec<(String, &'_ Node<'_>)>>, who: &str| {
             function.iter().flatten().position(|(name, _)| name == who)
         };

@@ -4,6 +4,9 @@ use paxos_playground::conform::{Answer, Judging, Reader, Verdict, is_log};
 use paxos_playground::scenario::Scenario;
 use serde_json::{Value, json};
 
+use super::support::nemesis::Nemesis;
+use super::support::seeds::seeds;
+
 const GOOD: &str = include_str!("cases/good.jsonl");
 const HIDES: &str = include_str!("cases/hides.jsonl");
 const HEADER: &str = r#"{"paxos":1,"acceptors":["A","B","C"]}"#;
@@ -352,4 +355,61 @@ fn a_refused_request_is_not_a_vote() {
             "{refusal}"
         );
     }
+}
+
+#[test]
+fn long_odd_lines_are_skipped_and_mutated_traces_never_panic() {
+    for part in ["=", "/**/", "{ ", "ballot=( ", "\x1b["] {
+        let answer = read(
+            &format!("{GOOD}{}\n", part.repeat(900_000 / part.len())),
+            &[],
+        )
+        .unwrap();
+        assert_eq!(answer.verdict, Verdict::Conforms, "{part}");
+    }
+    let files = std::fs::read_dir("tests/conform/traces")
+        .unwrap()
+        .map(|file| file.unwrap().path());
+    let texts: Vec<String> = std::collections::BTreeSet::from_iter(files)
+        .iter()
+        .filter_map(|path| std::fs::read_to_string(path).ok())
+        .collect();
+    let mut verdicts = [0; 3];
+    for seed in seeds(5_000) {
+        let random = &mut Nemesis::new(seed);
+        let mut pick = |count: usize| random.between(0, count as u32 - 1) as usize;
+        let mut bytes = texts[pick(texts.len())].clone().into_bytes();
+        for _ in 0..=pick(3) {
+            let (at, other) = (pick(bytes.len()), texts[pick(texts.len())].as_bytes());
+            let line = other
+                .split_inclusive(|byte| *byte == b'\n')
+                .nth(pick(6))
+                .unwrap_or_default();
+            match bytes[at] {
+                b'0'..=b'9' => bytes[at] = b'0' + pick(4) as u8,
+                b'A'..=b'C' => bytes[at] = b'A' + pick(3) as u8,
+                _ if pick(4) == 0 => bytes[at] = other[pick(other.len())],
+                _ => bytes.extend(line),
+            }
+        }
+        let mut reader = Reader::default();
+        if let Some(log) = reader
+            .bytes(&bytes)
+            .ok()
+            .and_then(|()| reader.finish().ok())
+        {
+            verdicts[Answer::of(
+                &log,
+                Judging {
+                    is_partial: seed % 3 == 0,
+                    is_played: true,
+                },
+            )
+            .verdict as usize] += 1;
+        }
+    }
+    assert!(
+        verdicts.iter().all(|&count| count > 0) || seeds(2).count() < 2,
+        "{verdicts:?}"
+    );
 }

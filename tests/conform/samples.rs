@@ -487,3 +487,14 @@ fn a_log_is_told_by_its_first_lines() {
         assert!(!is_log(other), "{other}");
     }
 }
+
+#[test]
+fn a_value_that_the_simulator_refuses_is_judged_but_not_played() {
+    let played = Judging {
+        is_played: true,
+        ..Judging::default()
+    };
+    let blank = GOOD.replace("\"x\"", "\" \"");
+    let answer = judged(&blank.lines().collect::<Vec<_>>(), played).unwrap();
+    assert_eq!((answer.verdict, answer.scenario), (Verdict::Conforms, None));
+}
