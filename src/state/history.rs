@@ -126,6 +126,20 @@ impl Page {
         }
         let step = last_possible(&mut self.redo_stack, &self.session.borrow());
         if let Some(step) = step {
+            // Redoing a change of the cluster carries the values over, as the change itself did.
+            let next = match &step.target {
+                Target::Replaced(old) => Some(old.scenario.clone()),
+                Target::Run(run) => self
+                    .session
+                    .borrow()
+                    .get(*run)
+                    .filter(|run| run.is_fresh())
+                    .map(|run| run.scenario().clone()),
+                _ => None,
+            };
+            if let Some(next) = next.filter(|next| next.script.is_empty()) {
+                self.draft_proposals(&next);
+            }
             let back = self.restore(step);
             self.undo_stack.extend(back);
         }
@@ -134,16 +148,6 @@ impl Page {
     /// Makes things as they were; returns how they are now.
     fn restore(&mut self, UndoStep { what, target, .. }: UndoStep) -> Option<UndoStep> {
         let current = self.session.borrow().run().id();
-        // Redoing a change of the cluster carries the values over, as the change itself did.
-        let other = self
-            .session
-            .borrow()
-            .get(target.run())
-            .filter(|run| run.is_fresh())
-            .map(|run| run.scenario().clone());
-        if let (Some(next), Target::Run(_)) = (other, &target) {
-            self.draft_proposals(&next);
-        }
         if !self.session.borrow_mut().show(target.run()) {
             return None;
         }

@@ -403,7 +403,7 @@ mod tests {
             ("", 0, "ends too early"),
             ("[1", 2, "ends too early"),
             ("[1 2]", 3, "a comma or ]"),
-            ("[1,]", 3, "a value is expected"),
+            ("[1,]", 3, "a trailing comma"),
             ("{a: 1}", 1, "name of a field"),
             (r#"{"a" 1}"#, 5, "a colon"),
             (r#"{"a": 1, "a": 2}"#, 9, "the field a appears twice"),
