@@ -207,8 +207,9 @@ impl Page {
             session.run().beats().get(note).map(|beat| beat.time.0)
         };
         let way = time.map_or(0.0, |time| self.instant.get() - time as f64);
-        // Several notes may belong to one instant, with no time between them to go back through.
-        if way <= 0.0 || (self.reduced_motion)() {
+        // Several notes may belong to one instant, with no time between them to go back through. A mere
+        // rounding error would give a pace too small to move the clock.
+        if way < 1.0 || (self.reduced_motion)() {
             return self.go_to_note(note);
         }
         self.note = None;

@@ -49,6 +49,11 @@ fn no_sequence_panics_gets_stuck_or_defeats_undo() {
     assert_eq!(Vec::from_iter(failed), [0_u64; 0]);
 }
 
+#[test]
+fn rewinding_to_a_note_a_rounding_error_ago_ends() {
+    explore(7606);
+}
+
 fn explore(seed: u64) {
     let mut dice = Dice(seed);
     let mut user = start(seed as usize, &mut dice);
@@ -148,12 +153,20 @@ fn assert_undoable(user: &mut User, action: Action) {
         )
     };
     let before = snapshot(user);
+    let drafts = user.page.prepared().len();
     user.act(action.clone());
+    // Proposals that start together are undone one at a time.
+    let steps = match action {
+        Action::Cluster(ClusterAction::ProposeDraft(_)) => {
+            drafts.saturating_sub(user.page.prepared().len()).max(1)
+        }
+        _ => 1,
+    };
     let after = snapshot(user);
     if after != before {
-        user.undo();
+        (0..steps).for_each(|_| user.undo());
         assert_eq!(snapshot(user), before, "undo of {action:?}");
-        user.redo();
+        (0..steps).for_each(|_| user.redo());
         assert_eq!(snapshot(user), after, "redo of {action:?}");
     }
 }
