@@ -343,8 +343,9 @@ impl Words<'_> {
             Why::BelowPromise(_) => format!("This may be a retransmission of a vote that is not in the trace: include {who}'s earlier lines."),
             _ if matches!(log.entry(at).step, Step::Learn { .. }) => "Votes may be missing: log every accept step of every acceptor.".into(),
             _ => {
-                let promises = index.promises_for(at);
-                if index.promises(log.strand(log.entry(at)).about, index.vote(at).ballot, u32::MAX, |_| true).len() > promises.len() {
+                let (asking, promises) = (log.entry(at), index.promises_for(at));
+                let mut of_ballot = index.promises.with(&[log.strand(asking).about, rank(index.vote(at).ballot)]);
+                if of_ballot.any(|[.., promise]| log.entry(promise).slot > asking.slot) {
                     return "Some promises of this ballot cover only later slots, going by their \"slot\" or \"from\". If that field \
                             means something else, hide it, as in --map from=unused.".into();
                 }

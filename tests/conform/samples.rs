@@ -498,3 +498,20 @@ fn a_value_that_the_simulator_refuses_is_judged_but_not_played() {
     let answer = judged(&blank.lines().collect::<Vec<_>>(), played).unwrap();
     assert_eq!((answer.verdict, answer.scenario), (Verdict::Conforms, None));
 }
+
+#[test]
+fn advice_on_missing_promises_names_slots_only_if_a_promise_covers_later_ones() {
+    let of_keys = log(&[
+        r#"{"node":"A","step":"promise","ballot":1,"key":"a"}"#,
+        r#"{"node":"A","step":"promise","ballot":1,"key":"b"}"#,
+        r#"{"node":"A","step":"accept","ballot":1,"key":"b","value":"x"}"#,
+    ]);
+    assert!(of_keys.help.unwrap().starts_with("Promises from B and C"));
+    let of_slots = answer(&[
+        r#"{"paxos":1,"acceptors":["A","B","C"],"protocol":"multi-paxos"}"#,
+        r#"{"node":"A","step":"promise","ballot":1}"#,
+        r#"{"node":"B","step":"promise","ballot":1,"slot":2}"#,
+        r#"{"node":"A","step":"accept","ballot":1,"slot":1,"value":"x"}"#,
+    ]);
+    assert!(of_slots.help.unwrap().contains("only later slots"));
+}
