@@ -61,7 +61,7 @@ fn place(dispatch: &Dispatch) -> Html {
                 defaultvalue={TYPED.with_borrow(Clone::clone).unwrap_or(text)} oninput={on_typed(|typed| TYPED.set(Some(typed)))} />
             <p>{ "Log each promise with the vote that it reports, and each vote. Logfmt, gzip, and traces of TLC and Quint work too." }</p>
             <label class="flags">{ "Options of paxos conform" }
-                <input spellcheck="false" autocapitalize="off" autocomplete="off" placeholder="--acceptors A,B,C --map node=host --complete"
+                <input aria-label="Options of paxos conform" spellcheck="false" autocapitalize="off" autocomplete="off" placeholder="--acceptors A,B,C --map node=host --complete"
                     value={FLAGS.with_borrow(String::clone)} oninput={on_typed(|typed| FLAGS.set(typed))} />
             </label>
             <div class="actions">
