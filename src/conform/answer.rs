@@ -15,7 +15,6 @@ use super::play::Picture;
 use super::promises::Obstacle;
 use super::recent::recent;
 use super::says::{self, Words, count};
-use super::scope::may_be_register;
 use super::tables::NONE;
 
 /// How a trace is validated. [`Reader::declare`](super::Reader::declare) has the options that a header can set too.
@@ -345,7 +344,7 @@ impl Answer {
             self.notes.push(advice.into());
         }
         let is_chosen_again = judge.overwrite(finding).is_some() && judge.disagreement().is_some();
-        if is_chosen_again && may_be_register(&judge.index) {
+        if is_chosen_again && judge.log.may_be_register() {
             self.notes
                 .push(format!("{REGISTER}; their traces fail like this"));
         }

@@ -121,7 +121,6 @@ impl<'a> Judge<'a> {
     /// Takes certainty away from findings that rest on unknown quorums, or on a value that may be cut off.
     fn weaken(&mut self) {
         let log = self.log;
-        let knows_quorums = log.header.basis != Basis::Unknown && log.source.membership.is_none();
         let is_cut = |at: u32| log.source.unterminated.contains(&log.entry(at).line);
         for finding in &mut self.findings.all {
             let rival = match finding.why {
@@ -145,7 +144,7 @@ impl<'a> Judge<'a> {
                 is_start_of(finding.entry, rival) || is_start_of(rival, finding.entry)
             });
             finding.is_certain &= !may_be_cut
-                && (knows_quorums
+                && (log.knows_quorums()
                     || finding.why.is_local()
                     || matches!(finding.why, Why::Disagrees(_)));
         }
@@ -239,7 +238,7 @@ impl<'a> Judge<'a> {
     /// Returns the first two proposals that choose different values for one decision.
     pub fn disagreement(&self) -> Option<[Proposal; 2]> {
         let choices = &self.index.choices;
-        if self.log.header.basis == Basis::Unknown || self.log.source.membership.is_some() {
+        if !self.log.knows_quorums() {
             return None;
         }
         let mut pairs = choices

@@ -10,7 +10,7 @@ use super::tables::sorted;
 /// Checks every `learn` against the votes and against the other learners.
 pub fn check(index: &Index, findings: &mut Findings) {
     let (header, learns) = (&index.log.header, &index.learns);
-    let knows_quorums = header.basis != Basis::Unknown && index.log.source.membership.is_none();
+    let knows_quorums = index.log.knows_quorums();
     let mut start = 0;
     while start < learns.len() {
         let decision = learns.get(start)[0];

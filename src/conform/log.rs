@@ -173,13 +173,20 @@ impl Log {
         self.header.protocol == ProtocolName::MultiPaxos
     }
 
+    /// Whether the acceptors are known and stay the same throughout.
+    pub(super) fn knows_quorums(&self) -> bool {
+        self.header.basis != Basis::Unknown && self.source.membership.is_none()
+    }
+
+    /// Whether nothing rules out that the trace is of a CASPaxos register.
+    pub(super) fn may_be_register(&self) -> bool {
+        !self.header.is_protocol_declared && !self.is_multi()
+    }
+
     /// Whether a quorum of votes fixes this instance's value for good. It may not if the quorums are unknown, or if the
     /// key may be that of a CASPaxos register.
     pub(super) fn can_rely_on_choices(&self, about: u32) -> bool {
-        let may_be_register = !self.header.is_protocol_declared
-            && !self.is_multi()
-            && self.abouts[about as usize].key != NONE;
-        self.header.basis != Basis::Unknown && self.source.membership.is_none() && !may_be_register
+        self.knows_quorums() && !(self.may_be_register() && self.abouts[about as usize].key != NONE)
     }
 
     pub(super) fn entry(&self, index: u32) -> &Entry {

@@ -31,8 +31,8 @@ pub struct Proposers {
     pub standing: Vec<Standing>,
     /// For each proposal, whether no other value appears in its decision. Then any quorum of promises allows it.
     pub is_unopposed: Vec<bool>,
-    /// For each proposal, the lower one that rules its value out, or [`NONE`].
-    overwrites: Vec<Proposal>,
+    /// For each proposal, whether a lower one rules its value out.
+    overwrites: Vec<bool>,
     /// The first entry whose proposal may merely lack promises.
     first_doubt: u32,
     /// For each instance, its lowest ballot.
@@ -48,7 +48,7 @@ impl Proposers {
         let mut this = Self {
             standing: vec![Standing::Open; count],
             is_unopposed: vec![false; count],
-            overwrites: vec![NONE; count],
+            overwrites: vec![false; count],
             first_doubt: NONE,
             lowest: vec![NONE; log.abouts.len()],
             assumed: is_partial.then(HashSet::new),
@@ -102,7 +102,7 @@ impl Proposers {
             }
             match binding.map(|lower| (lower, index.proposal(lower).1)) {
                 Some((lower, bound)) if bound.value != vote.value && bound.ballot < vote.ballot => {
-                    self.overwrites[proposal as usize] = lower;
+                    self.overwrites[proposal as usize] = true;
                     findings.add(index.author(proposal), Why::Overwrites(lower), true);
                 }
                 Some(_) => {}
@@ -131,7 +131,7 @@ impl Proposers {
         let is_first = promises.is_empty() && self.lowest[about as usize] == rank(vote.ballot);
         let is_lowest_possible = index.log.label(vote.ballot).is_zero()
             || header.allowed.contains(&Variant::FirstBallotSkipsPhase1);
-        let overwrites = self.overwrites[proposal as usize] != NONE;
+        let overwrites = self.overwrites[proposal as usize];
         self.standing[proposal as usize] =
             if !overwrites && self.assume(index, findings, author, &promises) {
                 Standing::Sent

@@ -281,14 +281,13 @@ impl Words<'_> {
                     (0, 0)
                 };
                 let when = if why == Why::Circular {
-                    " at that point; the rest come later"
+                    "at that point; the rest come later"
                 } else {
-                    " in the trace"
+                    "in the trace"
                 };
                 let says = format!(
-                    "{step}, but that ballot has {have} of {} {}",
-                    count(need.into(), "required promise", "required promises"),
-                    when.trim_start()
+                    "{step}, but that ballot has {have} of {} {when}",
+                    count(need.into(), "required promise", "required promises")
                 );
                 (
                     says,

@@ -14,11 +14,6 @@ pub struct Overwrite {
     pub new: Value,
 }
 
-/// Whether nothing rules out that the trace is of a register.
-pub fn may_be_register(index: &Index) -> bool {
-    !index.log.header.is_protocol_declared && !index.log.is_multi()
-}
-
 /// Whether the trace has two of three signs of a register: a key, a value that looks derived from the old one, and a third
 /// chosen value.
 pub fn is_register(index: &Index, Overwrite { entry, old, new }: Overwrite) -> bool {
@@ -40,5 +35,5 @@ pub fn is_register(index: &Index, Overwrite { entry, old, new }: Overwrite) -> b
         .with(&[log.decision_of(entry)])
         .filter(|row| std::mem::replace(&mut last, row[1]) != row[1]);
     let signs = [has_key, is_successor, values.count() >= 3];
-    may_be_register(index) && signs.into_iter().filter(|&sign| sign).count() >= 2
+    log.may_be_register() && signs.into_iter().filter(|&sign| sign).count() >= 2
 }

@@ -4,11 +4,12 @@ use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 use crate::app::buttons::button;
+use crate::app::dialog;
 use crate::app::dom::find;
 use crate::app::focus::focus_stage;
 use crate::app::state::{
-    Action, Dialog, DialogAction, Dispatch, Judged, LogAction, OpenAction, OwnLog, Page,
-    StoryAction, Tab, TimeAction, ViewAction,
+    Action, Dialog, Dispatch, Judged, LogAction, OpenAction, OwnLog, Page, StoryAction, Tab,
+    TimeAction, ViewAction,
 };
 use crate::protocol::ProtocolName;
 use crate::simulation::{Millis, visible};
@@ -141,7 +142,7 @@ fn actions(judged: &Judged, dispatch: &Dispatch) -> Vec<Html> {
         let label = format!("Shortest counterexample: {steps} steps");
         actions.push(button(dispatch, worst, None, label.into(), None));
     }
-    let options = Action::Dialog(DialogAction::Open(Dialog::Log));
+    let options = dialog::open(Dialog::Log);
     actions.push(button(
         dispatch,
         options,
