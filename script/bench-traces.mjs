@@ -33,6 +33,7 @@ const SHAPES = {
     ...by('AB', { step: 'accept', ballot: [1, 'P'], value: `value ${n}` }),
     ...by('L', { step: 'learn', value: `value ${n}` })].map(line => ({ t: new Date(n).toISOString(), key: `k${n}`, ...line }))],
   'a new key, ballot and value in every line': ['paxos', n => by('A', { step: 'accept', key: n, ballot: n, value: n })],
+  'the same, in random order': ['paxos', n => [n * 2_654_435_761 % 2 ** 32].flatMap(m => by('A', { step: 'accept', key: m, ballot: m, value: m }))],
 };
 
 /**

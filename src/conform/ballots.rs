@@ -8,7 +8,7 @@ use super::tables::{NONE, TextList, Texts, sorted};
 use super::value::{Object, is_nothing, number, unquoted, word};
 
 /// All ballots of a trace are of one kind, because two kinds have no order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
     /// `7`
     Number,
@@ -18,8 +18,8 @@ pub enum Kind {
     Uuid(u8),
 }
 
-/// A ballot that was read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+/// A ballot that was read. The derived order is only for tables; `ties::Order` has the protocol's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Label {
     pub kind: Kind,
     /// The high and low half of its first number.

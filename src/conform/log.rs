@@ -75,16 +75,16 @@ impl Votes {
 }
 
 /// The steps of one process in one instance of the protocol. Only their order is known.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Strand {
-    /// The number of the process's name.
-    pub node: u32,
     /// Which instance: a key, and in single-decree Paxos also a slot.
     pub about: u32,
+    /// The number of the process's name.
+    pub node: u32,
 }
 
 /// A line's `slot`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Slot {
     None,
     Number,
@@ -95,7 +95,7 @@ pub enum Slot {
 }
 
 /// The `key` and `slot` of a line.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place {
     /// The number of the key's JSON, or [`NONE`].
     pub key: u32,

@@ -11,11 +11,17 @@ use siphasher::sip128::SipHasher13;
 pub const NONE: u32 = u32::MAX;
 
 /// Gives each distinct item a number.
+///
+/// An item above all earlier ones is new without a lookup, so the hash table is filled only when a lookup needs it.
+/// Counters, and everything that is numbered by them, thus avoid a cache miss per item.
 #[derive(Debug)]
 pub struct Numbered<T> {
     items: Vec<T>,
+    /// The numbers of the first items. The remaining items are in ascending order.
     numbers: HashTable<u32>,
     hasher: DefaultHashBuilder,
+    /// The number of the greatest item.
+    greatest: u32,
 }
 
 impl<T> Default for Numbered<T> {
@@ -24,28 +30,51 @@ impl<T> Default for Numbered<T> {
             items: Vec::new(),
             numbers: HashTable::new(),
             hasher: DefaultHashBuilder::default(),
+            greatest: 0,
         }
     }
 }
 
-impl<T: Eq + Hash> Numbered<T> {
+impl<T: Ord + Hash> Numbered<T> {
     pub fn find(&self, item: &T) -> Option<u32> {
         let is_it = |&number: &u32| self.items[number as usize] == *item;
-        self.numbers
-            .find(self.hasher.hash_one(item), is_it)
-            .copied()
+        let found = self.numbers.find(self.hasher.hash_one(item), is_it);
+        let hashed = self.numbers.len();
+        let later = || Some((hashed + self.items[hashed..].binary_search(item).ok()?) as u32);
+        found.copied().or_else(later)
     }
 
     /// Returns the item's number, adding the item if it is new.
     pub fn number(&mut self, item: T) -> u32 {
-        self.find(&item).unwrap_or_else(|| {
-            let (number, hash) = (self.items.len() as u32, self.hasher.hash_one(&item));
-            self.items.push(item);
-            self.numbers.insert_unique(hash, number, |&other| {
-                self.hasher.hash_one(&self.items[other as usize])
-            });
-            number
-        })
+        let next = self.items.len() as u32;
+        match self
+            .items
+            .get(self.greatest as usize)
+            .map(|greatest| item.cmp(greatest))
+        {
+            Some(Ordering::Equal) => return self.greatest,
+            Some(Ordering::Less) => {
+                self.hash_all();
+                if let Some(number) = self.find(&item) {
+                    return number;
+                }
+            }
+            _ => self.greatest = next,
+        }
+        self.items.push(item);
+        next
+    }
+
+    fn hash_all(&mut self) {
+        // A table that grows by itself reads the items in random order, and needs room for two tables.
+        if self.numbers.capacity() < self.items.len() {
+            self.numbers = HashTable::new();
+            self.numbers = HashTable::with_capacity(self.items.len());
+        }
+        let hash = |&number: &u32| self.hasher.hash_one(&self.items[number as usize]);
+        for number in self.numbers.len() as u32..self.items.len() as u32 {
+            self.numbers.insert_unique(hash(&number), number, hash);
+        }
     }
 
     pub fn items(&self) -> &[T] {
@@ -77,7 +106,7 @@ impl TextList {
     }
 }
 
-/// Gives each distinct string a number. Strings are compared by a 128-bit hash, so long ones need not be kept whole.
+/// Gives each distinct string a number. Strings are compared by a 127-bit hash, so long ones need not be kept whole.
 #[derive(Debug, Default)]
 pub struct Texts {
     hashes: Numbered<(u64, u64)>,
@@ -88,8 +117,17 @@ pub struct Texts {
 const ROOM: usize = 8_000_000;
 const ABRIDGED: usize = 20;
 
+/// A short string stands for itself, after its length, so that counters ascend.
 fn hash(text: &str) -> (u64, u64) {
-    SipHasher13::new().hash(text.as_bytes()).as_u64()
+    if text.len() >= 16 {
+        let (high, low) = SipHasher13::new().hash(text.as_bytes()).as_u64();
+        return (high | 1 << 63, low);
+    }
+    let mut bytes = [0; 16];
+    bytes[0] = text.len() as u8;
+    bytes[1..=text.len()].copy_from_slice(text.as_bytes());
+    let all = u128::from_be_bytes(bytes);
+    ((all >> 64) as u64, all as u64)
 }
 
 impl Texts {
@@ -229,4 +267,25 @@ pub fn ranks(permutation: &[u32]) -> Vec<u32> {
         ranks[number as usize] = rank;
     }
     ranks
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn strings_are_numbered_by_first_appearance_in_any_order() {
+        for stride in [1, 7, 299] {
+            let (mut texts, mut seen) = (Texts::default(), Vec::new());
+            for at in (0..600).chain(0..900) {
+                let text = (at * stride % 300 + at / 300 * 200)
+                    .to_string()
+                    .repeat(1 + at / 600 * 5);
+                let known = seen.iter().position(|other| *other == text);
+                assert_eq!(texts.find(&text), known.map(|number| number as u32));
+                assert_eq!(texts.whole(&text) as usize, known.unwrap_or(seen.len()));
+                seen.extend(known.is_none().then_some(text));
+            }
+        }
+    }
 }

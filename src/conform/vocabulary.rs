@@ -128,10 +128,12 @@ impl Vocabulary {
                     .next()
                     .is_some_and(|first| first.eq_ignore_ascii_case(name))
         };
-        FIELDS
-            .iter()
-            .zip(&self.fields)
-            .any(|(ours, theirs)| match theirs {
+        let mut fields = FIELDS.iter().zip(&self.fields);
+        // This runs for every field of every line, and nearly all have our own spelling.
+        fields
+            .clone()
+            .any(|(ours, theirs)| *ours == name && theirs.is_none())
+            || fields.any(|(ours, theirs)| match theirs {
                 Some(paths) => paths.split('+').any(begins),
                 None => ours.eq_ignore_ascii_case(name),
             })

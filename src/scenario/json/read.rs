@@ -87,7 +87,15 @@ impl<'a> Parser<'a> {
         })
     }
 
+    #[inline]
     fn space(&mut self) {
+        // Most JSON from programs has no space at all.
+        if self.peek().is_some_and(|byte| byte <= b' ' || byte == b'/') {
+            self.skip_space();
+        }
+    }
+
+    fn skip_space(&mut self) {
         loop {
             match self.peek() {
                 Some(b' ' | b'\t' | b'\n' | b'\r') => self.at += 1,
@@ -254,34 +262,31 @@ impl<'a> Parser<'a> {
         Ok(&self.text[start..self.at])
     }
 
+    /// Skips the part of a string that needs no decoding.
+    #[inline]
+    fn skip_plain(&mut self) {
+        let rest = &self.text.as_bytes()[self.at..];
+        let end = rest
+            .iter()
+            .position(|&byte| byte < 0x20 || byte == b'"' || byte == b'\\');
+        self.at += end.unwrap_or(rest.len());
+    }
+
+    #[inline]
     fn string(&mut self) -> Parsed<Cow<'a, str>> {
         self.at += 1;
         let start = self.at;
         // Quotation marks and backslashes never are a part of another character.
-        loop {
-            match self.peek() {
-                Some(b'"') => {
-                    self.at += 1;
-                    return Ok(Cow::Borrowed(&self.text[start..self.at - 1]));
-                }
-                Some(b'\\') => break,
-                Some(0x20..) => self.at += 1,
-                _ => {
-                    return self.wrong(
-                        "a line break or control character in a text is written \\n or \\u…",
-                    );
-                }
-            }
+        self.skip_plain();
+        if self.take(b'"') {
+            return Ok(Cow::Borrowed(&self.text[start..self.at - 1]));
         }
         // Most texts have no escape and are borrowed. From the first backslash on this one has to be
         // put together.
         let mut text = self.text[start..self.at].to_owned();
         loop {
             let plain = self.at;
-            while matches!(self.peek(), Some(byte) if byte >= 0x20 && byte != b'"' && byte != b'\\')
-            {
-                self.at += 1;
-            }
+            self.skip_plain();
             text.push_str(&self.text[plain..self.at]);
             match self.peek() {
                 Some(b'"') => {
