@@ -204,7 +204,7 @@ impl Answer {
         let is_violated = answer.verdict == Verdict::Violated;
         answer.disagreement = disagreement.filter(|_| is_violated).map(|(says, _)| says);
         if judging.is_played {
-            answer.scenario = answer.picture(&judge, ruling.finding().filter(|_| is_violated));
+            answer.scenario = answer.picture(&judge, ruling.finding());
         }
         answer
     }
@@ -362,7 +362,7 @@ impl Answer {
             about: log
                 .strand(finding.map(|finding| log.entry(finding.entry)).or(first)?)
                 .about,
-            trouble: finding,
+            trouble: finding.filter(|_| self.verdict == Verdict::Violated),
             mutation: self.mutation.and_then(Mutation::named),
             says: sentences.join(". ") + ".",
             only: None,
@@ -375,7 +375,9 @@ impl Answer {
             let recent = recent(&picture, most);
             self.left_out = recent.as_ref().map_or(0, |(_, left_out)| *left_out);
             picture.only = recent.map(|(only, _)| only);
-            let scenario = picture.scenario()?;
+            let scenario = picture
+                .scenario()
+                .filter(|it| !it.script.is_empty() || picture.trouble.is_some())?;
             // A larger one could not be opened, or would lose the note about the finding.
             let is_small = scenario.script.len() <= limits::SCRIPT
                 && scenario.to_json().len() <= limits::FILE

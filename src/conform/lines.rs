@@ -272,8 +272,10 @@ impl<'a> Line<'a, '_> {
     }
 
     fn need(&self, name: Name) -> Result<Cow<'a, Node<'a>>, String> {
-        self.get(name)
-            .ok_or_else(|| format!("{} is missing", self.words.theirs(name)))
+        self.get(name).ok_or_else(|| match self.words.theirs(name) {
+            theirs if self.words.is_mapped(name) => format!("{theirs} is missing"),
+            ours => format!("{ours} is missing; if it has another name, pass --map {ours}=NAME"),
+        })
     }
 
     fn wrong(&self, name: Name, node: &Node, must_be: &str) -> String {

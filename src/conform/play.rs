@@ -81,7 +81,9 @@ impl Picture<'_> {
         player.is_at_trouble = true;
         if !with_trouble {
             player.play(&log.entries[trouble.entry as usize]);
-            return Some(player.scenario(end));
+            let mut scenario = player.scenario(end);
+            scenario.notes[0].text += " The stage shows what correct Paxos does instead.";
+            return Some(scenario);
         }
         // With the rule broken the rest of the log may be a run, too: it shows what harm came of it.
         let mut rest = self.behind(&before);
@@ -99,7 +101,17 @@ impl<'a> Picture<'a> {
     pub fn until_trouble(&self) -> Vec<u32> {
         let mut done = self.judge.order.done.as_slice();
         if let Some(trouble) = self.trouble {
-            let last = done.iter().rposition(|index| *index < trouble.entry);
+            // With one file per node, earlier steps of other nodes can be on later lines.
+            let (index, log) = (&self.judge.index, self.judge.log);
+            let ballot = log.entry(trouble.entry).step.ballot();
+            let last = done.iter().rposition(|&at| {
+                let entry = log.entry(at);
+                at < trouble.entry
+                    || index.of_strand(entry.strand)[0] > trouble.entry
+                        && ballot.is_none_or(|ballot| {
+                            entry.step.ballot().is_some_and(|its| its <= ballot)
+                        })
+            });
             done = &done[..last.map_or(0, |last| last + 1)];
         }
         let mut done = done.to_vec();

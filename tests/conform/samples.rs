@@ -515,3 +515,54 @@ fn advice_on_missing_promises_names_slots_only_if_a_promise_covers_later_ones() 
     ]);
     assert!(of_slots.help.unwrap().contains("only later slots"));
 }
+
+#[test]
+fn an_undecided_trace_plays_the_key_of_its_finding_if_that_has_a_step_to_play() {
+    let promise = |key: &str| {
+        format!(r#"{{"node":"A","step":"promise","key":"{key}","ballot":1,"vote":null}}"#)
+    };
+    let vote = r#"{"node":"A","step":"accept","key":"c","ballot":1,"value":"x"}"#;
+    let answer = played(&[&promise("a"), &promise("c"), vote]);
+    assert_eq!(answer.verdict, Verdict::Undecided);
+    assert!(answer.scenario.unwrap().title.ends_with("\"c\""));
+    assert!(played(&[&promise("a"), vote]).scenario.is_none());
+}
+
+#[test]
+fn a_violation_is_played_when_each_node_has_its_own_file() {
+    let lines = [
+        r#"{"node":"A","step":"promise","ballot":1,"vote":null}"#,
+        r#"{"node":"A","step":"accept","ballot":1,"value":"cats"}"#,
+        r#"{"node":"B","step":"promise","ballot":1,"vote":null}"#,
+        r#"{"node":"B","step":"accept","ballot":1,"value":"cats"}"#,
+        r#"{"node":"B","step":"promise","ballot":2,"vote":[1,"cats"]}"#,
+        r#"{"node":"B","step":"accept","ballot":2,"value":"dogs"}"#,
+        r#"{"node":"C","step":"promise","ballot":2,"vote":null}"#,
+        r#"{"node":"C","step":"accept","ballot":2,"value":"dogs"}"#,
+    ];
+    let (a, b, c) = (&lines[..2], &lines[2..6], &lines[6..]);
+    for files in [
+        [a, b, c],
+        [a, c, b],
+        [b, a, c],
+        [b, c, a],
+        [c, a, b],
+        [c, b, a],
+    ] {
+        let scenario = played(&files.concat()).scenario.unwrap();
+        let mut run = Run::new(scenario.clone().into()).unwrap();
+        run.run_until(scenario.until);
+        let mut invariants = run.cluster().invariants();
+        let split = invariants.find(|(invariant, _)| invariant.name() == "agreement");
+        assert!(split.unwrap().1.is_some(), "{files:?}");
+    }
+}
+
+fn played(lines: &[&str]) -> Answer {
+    let header = r#"{"paxos":1,"acceptors":["A","B","C"]}"#;
+    let judging = Judging {
+        is_played: true,
+        ..Judging::default()
+    };
+    judged(&[&[header], lines].concat(), judging).unwrap()
+}
