@@ -2,6 +2,7 @@
 //! which rules, and what they are called.
 
 use std::cell::RefMut;
+use std::ops::Range;
 use std::sync::Arc;
 
 use crate::base::ProcessId;
@@ -101,14 +102,33 @@ impl Page {
             step.commands = step.commands.min(run.commands_done());
         }
         self.redo_stack.clear();
+        self.started_together
+            .retain(|(id, steps)| *id != run.id() || steps.end <= run.cursor().steps);
         run
+    }
+
+    /// Undoes or redoes a command, and the others of its group.
+    fn repeat_within_group(&mut self, step: fn(&mut Run) -> bool) {
+        let mut session = self.session.borrow_mut();
+        let run = session.run_mut();
+        while step(run) {
+            let done = run.cursor().steps;
+            let is_inside = |(id, steps): &(RunId, Range<u64>)| {
+                *id == run.id() && steps.start < done && done < steps.end
+            };
+            if !self.started_together.iter().any(is_inside) {
+                break;
+            }
+        }
+        drop(session);
+        self.pause();
     }
 
     pub(super) fn undo(&mut self) {
         if self.command_to_undo(&self.session.borrow()).is_some() {
-            return self.seek_with(|run| {
+            return self.repeat_within_group(|run| {
                 run.seek_to(run.end());
-                run.undo();
+                run.undo()
             });
         }
         let step = last_possible(&mut self.undo_stack, &self.session.borrow());
@@ -120,9 +140,7 @@ impl Page {
 
     pub(super) fn redo(&mut self) {
         if self.command_to_redo(&self.session.borrow()).is_some() {
-            return self.seek_with(|run| {
-                run.redo();
-            });
+            return self.repeat_within_group(Run::redo);
         }
         let step = last_possible(&mut self.redo_stack, &self.session.borrow());
         if let Some(step) = step {

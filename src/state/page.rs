@@ -1,6 +1,7 @@
 //! Everything that the page shows, as one value.
 
 use std::cell::{Cell, RefCell};
+use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -98,10 +99,14 @@ pub struct Page {
     /// What changes of the cluster can be taken back, the latest last, and what was taken back.
     pub(super) undo_stack: Vec<UndoStep>,
     pub(super) redo_stack: Vec<UndoStep>,
+    /// The run and the steps of each group of proposals that started together. Undo treats a group as one action.
+    pub(super) started_together: Vec<(RunId, Range<u64>)>,
     /// What is to be read.
     pub unread: Rc<Cell<Option<Brought>>>,
     /// A log that the reader has brought.
     pub own_log: Option<OwnLog>,
+    /// Why the last trace could not be read.
+    pub trace_error: Option<Rc<str>>,
     /// When the moment of the next note comes, unless something happens before.
     pub next_note_at: Rc<Cell<f64>>,
     /// Virtual milliseconds that pass in a real one until something happens; below 0 where time goes
@@ -208,9 +213,11 @@ impl Page {
             round: None,
             past_end: false,
             undo_stack: Vec::new(),
+            started_together: Vec::new(),
             redo_stack: Vec::new(),
             unread: Rc::default(),
             own_log: None,
+            trace_error: None,
             next_note_at: Rc::new(Cell::new(f64::INFINITY)),
             pace: Rc::default(),
             notices: Vec::new(),

@@ -185,6 +185,7 @@ impl Page {
             )
         };
         let (first, rest): (Vec<_>, Vec<_>) = ids.into_iter().partition(is_scripted);
+        let mut group = None;
         for id in first.into_iter().chain(rest) {
             let Ok(command) = self.proposal(id) else {
                 continue;
@@ -192,10 +193,15 @@ impl Page {
             let before = self.edit_count();
             self.do_command(command);
             // A full session refuses the command, and the text must not be lost then.
-            if self.edit_count() != before {
+            let (run, steps) = self.edit_count();
+            if (run, steps) != before {
                 self.set_draft(id, String::new());
             }
+            if run == before.0 {
+                group.get_or_insert((run, before.1..steps)).1.end = steps;
+            }
         }
+        self.started_together.extend(group);
         // The next note was written for a run without these proposals.
         if self.session.borrow().run().is_changed() {
             self.next_stop = None;

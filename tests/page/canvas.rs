@@ -69,6 +69,19 @@ fn play_starts_all_typed_values_together() {
 }
 
 #[test]
+fn proposals_that_start_together_are_undone_and_redone_together() {
+    let mut user = prepared();
+    user.play();
+    user.crash("A");
+    let mut commands_after = |step: fn(&mut User)| {
+        step(&mut user);
+        user.run().commands().count()
+    };
+    let steps = [User::undo, User::undo, User::redo, User::redo];
+    assert_eq!(steps.map(&mut commands_after), [2, 0, 2, 3]);
+}
+
+#[test]
 fn a_value_that_cannot_be_proposed_stays_in_its_field() {
     let mut user = prepared();
     user.crash("P");

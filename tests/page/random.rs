@@ -153,20 +153,12 @@ fn assert_undoable(user: &mut User, action: Action) {
         )
     };
     let before = snapshot(user);
-    let drafts = user.page.prepared().len();
     user.act(action.clone());
-    // Proposals that start together are undone one at a time.
-    let steps = match action {
-        Action::Cluster(ClusterAction::ProposeDraft(_)) => {
-            drafts.saturating_sub(user.page.prepared().len()).max(1)
-        }
-        _ => 1,
-    };
     let after = snapshot(user);
     if after != before {
-        (0..steps).for_each(|_| user.undo());
+        user.undo();
         assert_eq!(snapshot(user), before, "undo of {action:?}");
-        (0..steps).for_each(|_| user.redo());
+        user.redo();
         assert_eq!(snapshot(user), after, "redo of {action:?}");
     }
 }
