@@ -254,9 +254,16 @@ fn a_card_always_tells_a_vote_from_a_promise() {
 
 #[test]
 fn a_short_name_is_written_whole() {
-    let scenario = built_in("one-boss").expect("it is in the library");
-    let cluster = scenario.cluster().expect("it is sound");
+    ["Boss", "A14", "A9"]
+        .into_iter()
+        .for_each(assert_written_whole);
+}
+
+fn assert_written_whole(name: &str) {
+    let mut scenario = built_in("one-boss").expect("it is in the library");
     let boss = scenario.setup.id_of("Boss").expect("it has a boss");
+    scenario.setup.processes[usize::from(boss.0)].name = name.into();
+    let cluster = scenario.cluster().expect("it is sound");
     for (width, height) in CANVASES.into_iter().chain([(678.0, 340.0)]) {
         let frame = Frame::new(width, height).of(&scenario.setup.processes, &arranged(&scenario));
         let (names, process) = (
@@ -271,6 +278,6 @@ fn a_short_name_is_written_whole() {
             process,
             None,
         );
-        assert_eq!(face.texts[0].says.to_string(), "Boss", "at {width}");
+        assert_eq!(face.texts[0].says.to_string(), name, "at {width}");
     }
 }

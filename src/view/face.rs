@@ -504,7 +504,9 @@ impl Writer<'_> {
     /// As much of a name as has room.
     fn name(&self, name: &str, size: f64, room: f64) -> String {
         let count = name.chars().count();
-        let short = (4..=count).rev().map(|length| shorten_name(name, length));
+        let short = (count.min(4)..=count)
+            .rev()
+            .map(|length| shorten_name(name, length));
         // Where there is hardly any room, the end of a name like node-1a tells it apart. The end of a word does not.
         let is_word = name.chars().all(char::is_alphabetic) || shorten_name(name, count) != name;
         let last = [3, 2].into_iter().map(|length| match is_word {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::app::look::Look;
 use crate::base::{ProcessId, Quorums};
 use crate::protocol::single::Phase;
-use crate::simulation::{Phrase, Process, ProcessSpec, Token, shorten_name};
+use crate::simulation::{Phrase, Process, ProcessSpec, Token, shorten, shorten_name};
 use crate::view::captions;
 use crate::view::captions::{FIRST, LINE};
 use crate::view::cards::Cards;
@@ -261,7 +261,7 @@ impl Figure<'_> {
         // A crowd has small letters, and short names.
         let fits = match self.frame.has_captions() {
             true if self.frame.is_small() => fits.min(self.room_inside(4.0, SMALL).max(SHORTEST)),
-            true => fits.min(self.room_inside(10.0, LETTER)),
+            true => fits.min(self.room_inside(10.0, LETTER).max(SHORTEST)),
             false => fits,
         };
         shorten_name(&self.spec.name, fits)
@@ -410,6 +410,9 @@ impl Figure<'_> {
                 } else {
                     Phrase::default()
                 };
+            }
+            if let [Token::Value(value)] = &mut line.0[..] {
+                *value = shorten(value, ((2.0 * reach / CHARACTER) as usize).max(2));
             }
         }
         lines.retain(|line| !line.0.is_empty());
