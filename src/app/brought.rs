@@ -12,8 +12,8 @@ use yew::prelude::*;
 use crate::conform::is_log;
 use crate::scenario::limits;
 
-use super::dom::get;
-use super::own_log::{Source, judge};
+use super::dom::{find, get};
+use super::own_log::{FLAGS, Source, judge};
 use super::state::{Action, Brought, Dispatch, OpenAction, Unread};
 
 /// So many files are opened at once, and no more.
@@ -28,6 +28,14 @@ struct Reading {
     /// The files among them that make up a trace.
     log: js_sys::Array,
     dispatch: Dispatch,
+}
+
+/// Queues files or a text for reading. Trace options that are not in view belong to an earlier trace.
+pub fn take(brought: Brought, dispatch: &Dispatch) {
+    if find::<Element>("dialog[open] .flags").is_none() {
+        FLAGS.take();
+    }
+    dispatch.dispatch(Action::Open(OpenAction::Unread(brought)));
 }
 
 /// Reads what was brought, and opens it once all is read.
@@ -157,7 +165,7 @@ pub fn use_dropping(dispatch: &Dispatch) {
             if let Some(files) = files.filter(|files| files.length() > 0) {
                 event.prevent_default();
                 let brought = Brought::Files(files);
-                dispatch.dispatch(Action::Open(OpenAction::Unread(brought)));
+                take(brought, &dispatch);
             }
         };
         on("drop", Box::new(drop));
@@ -184,7 +192,7 @@ pub fn use_pasting(dispatch: &Dispatch) {
                 None if text.trim().is_empty() => return,
                 None => Brought::Text(text),
             };
-            dispatch.dispatch(Action::Open(OpenAction::Unread(brought)));
+            take(brought, &dispatch);
         };
         // For as long as the window is there.
         if let Some(body) = body {

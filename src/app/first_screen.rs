@@ -29,6 +29,7 @@ pub fn enter(dispatch: &Dispatch, door: &str) {
         "goals" => vec![open(Dialog::Goals)],
         "build" => vec![Action::Open(OpenAction::Sandbox)],
         "empty" => vec![Action::Open(OpenAction::Blank)],
+        "trace" => vec![open(Dialog::Log)],
         "help" => vec![open(Dialog::Help)],
         _ => return,
     };

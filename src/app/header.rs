@@ -6,6 +6,7 @@ use crate::scenario::{LESSONS, Scenario};
 
 use super::buttons::press;
 use super::controls::speed;
+use super::dialog::open;
 use super::embed::author;
 use super::focus::focus_stage;
 use super::goals::goals;
@@ -16,7 +17,7 @@ use super::panel::{OpenPanel, Panel};
 use super::present::presents;
 use super::rules::badge;
 use super::share::share;
-use super::state::{Action, Dispatch, Page, Screen, ScreenAction, Tab, ViewAction};
+use super::state::{Action, Dialog, Dispatch, Page, Screen, ScreenAction, Tab, ViewAction};
 use super::theme::Theme;
 use super::timeline::any_rule;
 use super::tools::{build_tools, take_or_give_back, view_tools};
@@ -118,6 +119,7 @@ pub fn header(
                 { speed(page, dispatch) }
                 { view_tools(page, dispatch) }
                 { goals(page, dispatch) }
+                <button type="button" onclick={press(dispatch, open(Dialog::Log), None)}>{ "Check your implementation" }</button>
                 { author(page, dispatch, true) }
                 <Theme wanted={theme} />
                 { help(page, dispatch) }

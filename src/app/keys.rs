@@ -10,6 +10,7 @@ use crate::simulation::{Command, Roles};
 use super::dialog;
 use super::dom::root;
 use super::first_screen;
+use super::focus::{focus_soon, focus_stage};
 use super::next_acts;
 use super::state::{
     Action, ClusterAction, CompareAction, Dialog, HistoryAction, Mode, Onward, Page, Screen,
@@ -143,6 +144,12 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
                 return;
             };
             event.prevent_default();
+            match key.as_str() {
+                "x" => focus_soon(".sides button"),
+                // The Heal button goes away, and Space should play next.
+                "m" if inside(".status") => focus_stage(),
+                _ => {}
+            }
             dispatch.dispatch(action);
         };
         // At the body, where a key arrives last: what has the focus can use it, and stop it before

@@ -1,6 +1,6 @@
 //! The library: scenarios to open, files to open and to save, and the scenario as text.
 
-use web_sys::{HtmlElement, HtmlInputElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::scenario::{BUILT_IN, GROUPS, LESSONS, Scenario, built_in};
@@ -8,8 +8,9 @@ use crate::scenario::{BUILT_IN, GROUPS, LESSONS, Scenario, built_in};
 use super::dialog::{self, dialog};
 use super::dom::{find, on_typed};
 use super::file::{of_run, save};
+use super::file_picker::OpenFiles;
 use super::path::Path;
-use super::state::{Action, Brought, Dialog, Dispatch, NoticeAction, OpenAction, Page};
+use super::state::{Action, Dialog, Dispatch, NoticeAction, OpenAction, Page};
 use super::storage;
 
 /// The button, which says what is open, and the library that it opens.
@@ -128,27 +129,6 @@ pub fn Library(props: &LibraryProps) -> Html {
 fn Own(props: &LibraryProps) -> Html {
     let LibraryProps { page, dispatch } = props;
     let editing = use_state_eq(|| false);
-    let chooser = use_node_ref();
-    let choose = {
-        let chooser = chooser.clone();
-        Callback::from(move |_: MouseEvent| {
-            if let Some(chooser) = chooser.cast::<HtmlElement>() {
-                // A browser's own field for files cannot be styled, so it is hidden, and this
-                // button presses it.
-                chooser.click();
-            }
-        })
-    };
-    let onfile = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: Event| {
-            let field = event.target_dyn_into::<HtmlInputElement>();
-            if let Some(files) = field.and_then(|field| field.files()) {
-                let brought = Brought::Files(files);
-                dispatch.dispatch(Action::Open(OpenAction::Unread(brought)));
-            }
-        })
-    };
     let onsave = {
         let (page, dispatch) = (page.clone(), dispatch.clone());
         Callback::from(move |_: MouseEvent| save_scenario(&page, &dispatch))
@@ -165,8 +145,7 @@ fn Own(props: &LibraryProps) -> Html {
         <section class="own" aria-label="Your own">
             <h3>{ "Your own" }</h3>
             <div class="actions">
-                <input ref={chooser} type="file" multiple=true hidden=true aria-hidden="true" onchange={onfile} />
-                <button type="button" onclick={choose}>{ "Open a file" }</button>
+                <OpenFiles label="Open a file" dispatch={dispatch.clone()} />
                 <button type="button" onclick={onsave}>{ "Save this one" }</button>
                 <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ "Edit this one" }</button>
                 // It is where one shares.

@@ -21,6 +21,7 @@ mod dialog;
 mod dom;
 mod embed;
 mod file;
+mod file_picker;
 mod first_screen;
 mod focus;
 mod goals;

@@ -90,7 +90,7 @@ impl Table {
         let place = place.and_then(|svg| over(&svg, &self.props.page, drag.roles, now));
         // What is dropped beside the stage is not wanted after all.
         if place.is_some() {
-            self.add(drag.roles, place, true);
+            self.add(drag.roles, place);
         }
     }
 
@@ -99,9 +99,9 @@ impl Table {
         self.render.force_update();
     }
 
-    fn add(&self, roles: Roles, place: Option<Place>, by_pointer: bool) {
-        // A new proposer needs a value next. A keyboard user stays on the button, to add more.
-        if roles.proposer && by_pointer {
+    fn add(&self, roles: Roles, place: Option<Place>) {
+        // A new proposer needs a value next. On the button, its letters would be shortcuts.
+        if roles.proposer {
             focus_soon(".value-fields .vacant:last-child input");
         }
         let add = Action::Cluster(ClusterAction::Add(roles, place));
@@ -127,7 +127,7 @@ pub fn Palette(props: &PaletteProps) -> Html {
             let table = table.clone();
             Callback::from(move |event: MouseEvent| {
                 if !table.dropped.replace(false) || event.detail() == 0 {
-                    table.add(roles, None, event.detail() > 0);
+                    table.add(roles, None);
                 }
             })
         };

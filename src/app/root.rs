@@ -208,7 +208,7 @@ fn App(props: &AppProps) -> Html {
         };
     }
     let stage = stage_of(&snapshot, &painter, &dispatch, &svg);
-    let timeline = html! { <Timeline playback={snapshot.playback()} dispatch={dispatch.clone()} painter={painter.clone()} folds={snapshot.tells()} /> };
+    let timeline = html! { <Timeline playback={snapshot.playback()} dispatch={dispatch.clone()} painter={painter.clone()} folds={snapshot.tells() && !snapshot.is_sandbox()} /> };
     let around = html! { <Around page={snapshot.clone()} dispatch={dispatch.clone()} wanted={wanted.clone()} /> };
     if !alone {
         return html! {

@@ -52,6 +52,10 @@ impl Shared {
         if run.next_due().is_some_and(|due| due > instant) {
             run.run_until(instant);
         }
+        // A link has no text fields, so values that are only typed go into it as proposals.
+        for command in page.prepared().into_iter().flat_map(|id| page.proposal(id)) {
+            run.apply(command);
+        }
         let link = run.to_link();
         // Opened once here, since nobody should be given an address that does not open.
         match Run::from_link(&link) {
@@ -140,7 +144,6 @@ pub fn Share(props: &ShareProps) -> Html {
         });
     }
     let compares = props.page.beside().is_some();
-    let has_drafts = !props.page.prepared().is_empty();
     let moment = match &*shared {
         Shared::Address(address) => {
             let length = address.len();
@@ -157,9 +160,6 @@ pub fn Share(props: &ShareProps) -> Html {
                         true => "Anyone who opens this address sees these two runs side by side.",
                         false => "Anyone who opens this address sees this run at this moment, with all its branches, and can continue from there.",
                     } }</p>
-                    if has_drafts {
-                        <p>{ "Values that are typed but not yet proposed are not in the link. Press Play first to include them." }</p>
-                    }
                     <p class="address">
                         <input ref={field} type="text" readonly=true aria-label="Address" value={address.clone()} />
                         <button type="button" onclick={again.reform(|_: MouseEvent| ())}>{ "Copy" }</button>

@@ -290,6 +290,9 @@ impl Page {
             }
             // Only a session has runs.
             Err(error) if text.contains("\"runs\"") => Err(error.to_string()),
+            Err(_) if !text.contains('{') => Err(format!(
+                "{scenario}. For the format of a trace, see Check your implementation in the ⋯ menu"
+            )),
             Err(_) => Err(scenario.to_string()),
         }
     }

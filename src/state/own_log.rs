@@ -1,18 +1,25 @@
 //! A log of the reader's own Paxos: that it is being read, and what is said about it.
 
+use crate::conform::SCENARIO;
 use crate::scenario::Scenario;
 use crate::view::wrong_line::wrong_line;
 
-use super::{Judged, LogAction, OwnLog, Page, TimeAction};
+use super::{Dialog, Judged, LogAction, OwnLog, Page, TimeAction};
 
 impl Page {
     pub(super) fn reduce_log(&mut self, action: LogAction) {
         match action {
             LogAction::Begin(name) => {
-                self.dialog = None;
+                (self.dialog, self.trace_error) = (None, None);
                 self.own_log = Some(OwnLog::Read(name));
             }
             LogAction::Judged(judged) => {
+                // The stage must not show an earlier trace beside this verdict, and only the sandbox has room for one.
+                if judged.scenario.is_none()
+                    && (self.scenario().id == SCENARIO || !self.is_sandbox())
+                {
+                    self.open_sandbox(true);
+                }
                 let run = judged.scenario.as_deref().map(|scenario| {
                     self.show_log(scenario.clone());
                     self.session.borrow().run().id()
@@ -25,7 +32,7 @@ impl Page {
             }
             LogAction::Failed(why) => {
                 self.own_log = None;
-                self.notify(why, true);
+                (self.dialog, self.trace_error) = (Some(Dialog::Log), Some(why.into()));
             }
             LogAction::Close => self.own_log = None,
         }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use crate::app::dialog::hidden_dialog;
 use crate::app::dom::{find, on_typed};
+use crate::app::file_picker::OpenFiles;
 use crate::app::state::{Dialog, Dispatch, Page};
 
 use super::judge::{FLAGS, Source, TYPED, judge, last};
@@ -14,7 +15,7 @@ const SAMPLE: &str = include_str!("../../../tests/conform/cases/hides.jsonl");
 
 /// The dialog. The library opens it.
 pub fn bring(page: &Page, dispatch: &Dispatch) -> Html {
-    hidden_dialog(Dialog::Log, page, dispatch, || place(dispatch))
+    hidden_dialog(Dialog::Log, page, dispatch, || place(page, dispatch))
 }
 
 /// Validates a text.
@@ -29,7 +30,7 @@ fn check(name: &'static str, text: &str, dispatch: &Dispatch) {
 }
 
 /// What is in it.
-fn place(dispatch: &Dispatch) -> Html {
+fn place(page: &Page, dispatch: &Dispatch) -> Html {
     // Files cannot be shown in the field, but they can be checked again with other options.
     let again = last().filter(|source| !source.log.is_string());
     let own = {
@@ -57,6 +58,9 @@ fn place(dispatch: &Dispatch) -> Html {
     html! {
         <>
             <p>{ "Paste a trace of your Paxos or Multi-Paxos implementation, or drop its files on the page. It stays in your browser." }</p>
+            if let Some(why) = &page.trace_error {
+                <p class="wrong" role="alert">{ &**why }</p>
+            }
             <textarea aria-label="Trace" rows="9" spellcheck="false" autocomplete="off" wrap="off" {placeholder}
                 defaultvalue={TYPED.with_borrow(Clone::clone).unwrap_or(text)} oninput={on_typed(|typed| TYPED.set(Some(typed)))} />
             <p>{ "Log each promise with the vote that it reports, and each vote. Logfmt, gzip, and traces of TLC and Quint work too." }</p>
@@ -66,6 +70,7 @@ fn place(dispatch: &Dispatch) -> Html {
             </label>
             <div class="actions">
                 <button type="button" class="primary" onclick={own}>{ "Check this trace" }</button>
+                <OpenFiles label="Choose files" dispatch={dispatch.clone()} />
                 <button type="button" onclick={sample}>{ "Try the sample" }</button>
             </div>
         </>

@@ -8,8 +8,8 @@ use crate::app::dialog;
 use crate::app::dom::find;
 use crate::app::focus::focus_stage;
 use crate::app::state::{
-    Action, Dialog, Dispatch, Judged, LogAction, OpenAction, OwnLog, Page, StoryAction, Tab,
-    TimeAction, ViewAction,
+    Action, Dialog, Dispatch, HistoryAction, Judged, LogAction, OpenAction, OwnLog, Page,
+    StoryAction, Tab, TimeAction, ViewAction,
 };
 use crate::protocol::ProtocolName;
 use crate::simulation::{Millis, visible};
@@ -44,7 +44,7 @@ pub fn reading(page: &Page, dispatch: &Dispatch) -> Html {
 /// The answer about the log that is shown, if it is one.
 pub fn log_card(page: &Page, dispatch: &Dispatch) -> Html {
     let Some(judged) = page.judged() else {
-        return Html::default();
+        return way_back(page, dispatch);
     };
     let (sign, class) = match judged.verdict.as_str() {
         "conforms" => ("✓", "ok"),
@@ -59,11 +59,22 @@ pub fn log_card(page: &Page, dispatch: &Dispatch) -> Html {
                 <h2 id="own-log-title">{ &*judged.name }</h2>
                 <button type="button" class="icon" aria-label="Close the answer" onclick={close(dispatch)}>{ "×" }</button>
             </header>
-            <p class={classes!("verdict", class)}>{ format!("{sign} {}: {}{says}.", judged.verdict, place.unwrap_or_default()) }</p>
+            <p class={classes!("verdict", class)} tabindex="-1">{ format!("{sign} {}: {}{says}.", judged.verdict, place.unwrap_or_default()) }</p>
             { why(judged, dispatch) }
             { what_is_played(judged) }
             <div class="actions">{ for actions(judged, dispatch) }</div>
         </section>
+    }
+}
+
+/// While another run is shown, such as the counterexample, a button that leads back to the trace.
+fn way_back(page: &Page, dispatch: &Dispatch) -> Html {
+    match page.own_log {
+        Some(OwnLog::Judged(_, Some(run))) if page.session.borrow().get(run).is_some() => {
+            let back = Action::History(HistoryAction::ShowRun(run));
+            html! { <div class="actions">{ button(dispatch, back, None, "Back to the trace".into(), None) }</div> }
+        }
+        _ => Html::default(),
     }
 }
 

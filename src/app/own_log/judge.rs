@@ -8,6 +8,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
 use crate::app::dom::{find, get, number, object, text};
+use crate::app::focus::focus_soon;
 use crate::app::state::{Action, Dispatch, Judged, LogAction, OpenAction};
 use crate::app::worker::Helper;
 use crate::history::Run;
@@ -28,7 +29,7 @@ thread_local! {
     static LAST: RefCell<Option<Source>> = const { RefCell::new(None) };
     /// What was typed in the dialog since the last validation. Without it, the dialog shows the last trace.
     pub static TYPED: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// The flags that are typed in the dialog. They apply to dropped and pasted traces too.
+    /// The flags that are typed in the dialog. They also apply to files that are brought while it is open.
     pub static FLAGS: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
@@ -84,6 +85,7 @@ pub fn judge(source: Source, dispatch: &Dispatch) {
             }
         } else if let Some(answer) = said("answer") {
             let judged = judged(source.name.clone(), &answer, &flags);
+            focus_soon("[data-log] .verdict");
             end(LogAction::Judged(Rc::new(judged)));
         }
     };

@@ -6,4 +6,4 @@ mod judge;
 
 pub use bring::bring;
 pub use card::{log_card, reading};
-pub use judge::{Source, judge};
+pub use judge::{FLAGS, Source, judge};

@@ -52,7 +52,7 @@ fn the_canvas_fills_the_window_and_few_controls_show() {
 #[test]
 fn nodes_land_where_they_are_dropped_on_a_blank_canvas_and_nothing_else_moves() {
     story(async |page| {
-        enter(&page, (1280, 800), "an empty table").await;
+        enter(&page, (1280, 800), "a blank canvas").await;
         let mut placed: Vec<(&str, Point)> = vec![];
         for (role, name, x, y) in [
             ("acceptor", "A", 640.0, 160.0),
@@ -359,7 +359,7 @@ fn a_lesson_narrates_the_users_crash_and_its_share_leads_to_embed() {
 }
 
 #[test]
-fn a_typed_value_survives_a_reload_and_the_link_says_that_it_lacks_it() {
+fn a_typed_value_survives_a_reload_and_is_in_the_link() {
     story(async |page| {
         enter(&page, (1280, 800), "Let me build").await;
         page.press("Add proposer").await;
@@ -368,11 +368,10 @@ fn a_typed_value_survives_a_reload_and_the_link_says_that_it_lacks_it() {
         let typed = "document.querySelector('[aria-label=\"Value for Q\"]')?.value === 'dogs'";
         until(&page, "the value is back", typed).await;
         page.press("Share").await;
-        until(
-            &page,
-            "it is said",
-            "document.querySelector('dialog[open]')?.innerText.includes('not yet proposed')",
-        )
-        .await;
+        let link = page.field("Address").await.value().await.unwrap().unwrap();
+        page.forget().await;
+        page.open(&link[link.find('#').unwrap()..]).await;
+        let proposed = "document.querySelector('svg.stage').textContent.includes('dogs')";
+        until(&page, "Q proposes it", proposed).await;
     });
 }

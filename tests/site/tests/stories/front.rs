@@ -156,7 +156,7 @@ fn who_builds_has_tools_and_may_begin_with_nothing() {
         assert!(page.has_button("Add acceptor").await);
         go_back(&page).await;
         page.wait_until("it is the first screen", is_first).await;
-        page.press("an empty table").await;
+        page.press("a blank canvas").await;
         page.wait_until("nobody is there", async |page| {
             is_build(page).await && page.processes().await.is_empty()
         })

@@ -257,3 +257,33 @@ fn a_log_with_a_mistake_is_still_there_to_be_mended() {
         assert_eq!(page.ask::<String>(kept).await, typed);
     });
 }
+
+#[test]
+fn a_phone_goes_from_the_front_page_through_an_error_to_the_verdict_and_the_next_trace_starts_clean()
+ {
+    story(async |page| {
+        page.use_screen(375, 667).await;
+        page.arrive().await;
+        page.press("check your implementation").await;
+        page.paste_into("Trace", &HIDES.replace("\"node\"", "\"host\""))
+            .await;
+        page.press("Check this trace").await;
+        page.is_alerted("--map node=").await;
+        page.type_into("Options of paxos conform", "--map node=host")
+            .await;
+        page.press("Check this trace").await;
+        answer(&page, "violated").await;
+        page.wait_until("the verdict has the focus and is in view", async |page| {
+            page.ask::<bool>("const it = document.activeElement, box = it.getBoundingClientRect();
+                return it.matches('.verdict') && it.contains(document.elementFromPoint(box.left + 8, box.top + 8))").await
+        })
+        .await;
+        paste(
+            &page,
+            include_str!("../../../conform/traces/multi-no-learn.jsonl"),
+        )
+        .await;
+        answer(&page, "conforms").await;
+        assert_eq!(page.processes().await, Vec::<String>::new());
+    });
+}
