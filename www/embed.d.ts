@@ -1,35 +1,35 @@
-// Types of the element <paxos-playground>, which embed.js defines: docs/embedding.md says how to use it.
+// Types for the <paxos-playground> element, which embed.js defines. See docs/embedding.md for usage.
 //
-// With this file known to TypeScript, `document.querySelector("paxos-playground")` has the element's
-// methods, and `addEventListener` knows its events. For JSX there are react.d.ts and preact.d.ts.
+// With this file in your project, `document.querySelector("paxos-playground")` and `addEventListener` are typed with
+// the element's methods and events. For JSX, use react.d.ts or preact.d.ts.
 
 import type {
   Amnesia, EventFields, Invariant, NetworkSettings, PaxosEvent, ProcessState, Rule, Scenario, ScriptMessage, State,
 } from "./paxos_playground.js";
 
-/** What the element's tag may say. In HTML all of it is text. */
+/** The element's attributes. In HTML, all values are strings. */
 export interface PaxosPlaygroundAttributes {
-  /** A built-in scenario, by its name; `hello` unless given. */
+  /** The id of a built-in scenario. Default: `hello`. */
   scenario?: string;
-  /** A run, as *Share* writes it: an address with a `#`, or what follows that. */
+  /** A link from *Share*: the full URL, or the part after the `#`. */
   link?: string;
-  /** A rule: the same run is shown with it and without it, side by side. */
+  /** A rule to compare: shows the same run side by side, with the rule intact and broken. */
   compare?: Rule;
-  /** The folder with the playground; where embed.js is, unless given. A bundler puts that elsewhere. */
+  /** The URL of the playground's folder. Default: the location of embed.js. Set it if a bundler moves that file. */
   base?: string;
-  /** What there is below the picture; `minimal` unless given. */
+  /** The controls below the stage. Default: `minimal`. */
   controls?: "full" | "minimal" | "none";
-  /** `auto` unless given: as the page is around the element. */
+  /** Default: `auto`, which matches the surrounding page. */
   theme?: "auto" | "light" | "dark";
-  /** How fast it plays, from 0.1 to 100; 1 unless given. */
+  /** The playback speed, from 0.1 to 100. Default: 1. */
   speed?: string | number;
-  /** Plays as soon as it is seen. `"false"` is no. */
+  /** Starts playing when the element scrolls into view. `"false"` turns this off. */
   autoplay?: boolean | "" | "true" | "false";
-  /** Asks the reader what is going to happen before it does. `"false"` is no. */
+  /** Turns on quiz mode, which asks the reader to predict key events. `"false"` turns this off. */
   predict?: boolean | "" | "true" | "false";
 }
 
-/** Something that can be done to a running cluster: a script's entry without its time. */
+/** A command for a running cluster: a script entry without its time. */
 export type PaxosCommand =
   | { do: "propose"; process: string; value: string }
   | { do: "crash"; process: string; amnesia?: Amnesia }
@@ -45,84 +45,83 @@ export type PaxosCommand =
 
 /** A process. */
 export interface PlaygroundProcess extends ProcessState {
-  /** @deprecated It is `name`. */
+  /** @deprecated Use `name`. */
   id: string;
-  /** @deprecated It is `acceptor.promised`. */
+  /** @deprecated Use `acceptor.promised`. */
   promised: string | null;
-  /** @deprecated It is `acceptor.vote.value`. */
+  /** @deprecated Use `acceptor.vote.value`. */
   voted: string | null;
-  /** @deprecated It is `learner.learned.value`. */
+  /** @deprecated Use `learner.learned.value`. */
   learned: string | null;
 }
 
-/** What is shown: the module's `State`, and how it is shown. */
+/** The module's `State`, plus the playback state. */
 export interface PlaygroundState extends State {
   processes: PlaygroundProcess[];
-  /** Whether time passes. */
+  /** Whether the run is playing. */
   playing: boolean;
-  /** Whether nothing is left to happen by itself. */
+  /** Whether the run has no pending events. */
   over: boolean;
-  /** Which scenario it is. */
+  /** The current scenario. */
   scenario: { id: string; title: string };
-  /** @deprecated It is the first `learner.learned.value` of a process. */
+  /** @deprecated Use `learner.learned.value` of the first process that has one. */
   learned: string | null;
-  /** @deprecated It is `violations[0].invariant`. */
+  /** @deprecated Use `violations[0].invariant`. */
   violation: Invariant | null;
 }
 
-/** One thing that happened: the module's record of it. */
+/** An event, in the module's format. */
 export type PlaygroundEvent = PaxosEvent & {
-  /** @deprecated It is `at`. */
+  /** @deprecated Use `at`. */
   time: number;
-  /** @deprecated It is `event`, which tells more kinds apart. */
+  /** @deprecated Use `event`, which distinguishes more kinds. */
   kind: string;
-  /** Whom it happened to; null where the module's record has none, who sent or got a message where it names that. */
+  /** The process involved: the event's own `process`, or the sender or receiver of its message. Otherwise null. */
   process: string | null;
 };
 
-/** The kinds of event with one of their own, with the record in it. */
+/** The detail of an event kind that has its own DOM event. */
 type Told<Kind extends keyof EventFields> = PaxosEvent<Kind> & {
-  /** @deprecated It is `at`. */
+  /** @deprecated Use `at`. */
   time: number;
 };
 
-/** What the element tells. All of it bubbles, out of shadow trees too. */
+/** The element's DOM events. All of them bubble and cross shadow DOM boundaries. */
 export interface PaxosPlaygroundEventMap {
-  /** It is there. */
+  /** The playground has loaded. */
   "paxos:ready": CustomEvent<PlaygroundState>;
-  /** Something happened. What is gone back over and comes again is told again. */
+  /** An event happened. It fires again if the reader rewinds and replays it. */
   "paxos:event": CustomEvent<PlaygroundEvent>;
-  /** A value is chosen, the first time, or another one than before. */
+  /** A value is chosen for the first time, or a different value is chosen. */
   "paxos:chosen": CustomEvent<Told<"chosen">>;
-  /** A learner knows. */
+  /** A learner learns a value. */
   "paxos:learned": CustomEvent<Told<"learned">>;
-  /** An invariant does not hold any more. */
+  /** An invariant is violated. */
   "paxos:violation": CustomEvent<Told<"violated"> & {
     /** The invariant as a sentence. */
     meaning: string;
   }>;
-  /** The scenario, a command or the loading failed. */
+  /** Loading failed, or a scenario or command was invalid. */
   "paxos:error": CustomEvent<{ message: string }>;
 }
 
 /**
- * A live Paxos cluster. Every method waits until the playground is there, and is rejected with an
- * `Error` that says what is wrong, naming the field.
+ * A live Paxos cluster. Every method waits for the playground to load. On invalid input, its promise is rejected with
+ * an `Error` that names the field.
  */
 export interface PaxosPlaygroundElement extends HTMLElement {
   play(): Promise<PlaygroundState>;
   pause(): Promise<PlaygroundState>;
-  /** To the next thing that happens. */
+  /** Advances by one step. */
   step(): Promise<PlaygroundState>;
-  /** To before the last one. */
+  /** Goes back one step. */
   stepBack(): Promise<PlaygroundState>;
-  /** To this time, in milliseconds. What has not happened until then happens. */
+  /** Jumps to this time, in milliseconds, simulating ahead if necessary. */
   seek(ms: number): Promise<PlaygroundState>;
-  /** Shows another scenario: a built-in one by its name, or one's own as an object or as JSON. */
+  /** Loads a scenario: the id of a built-in one, or your own as an object or a JSON string. */
   load(scenario: Scenario | string): Promise<PlaygroundState>;
   /**
-   * Does something to the cluster, now. Time stands still or goes on as before. What would change
-   * nothing is the event `refused`.
+   * Runs a command now, without starting or pausing playback. A command that has no effect causes a `refused` event.
    */
   do(command: PaxosCommand): Promise<PlaygroundState>;
   state(): Promise<PlaygroundState>;
@@ -158,7 +157,7 @@ declare global {
   interface HTMLElementTagNameMap {
     "paxos-playground": PaxosPlaygroundElement;
   }
-  /** The element's events bubble, so the document hears them as well. */
+  /** The element's events bubble, so you can also listen on the document. */
   interface DocumentEventMap extends PaxosPlaygroundEventMap {}
   interface WindowEventMap extends PaxosPlaygroundEventMap {}
 }

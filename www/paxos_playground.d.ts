@@ -1,7 +1,7 @@
 // Types of paxos_playground.js.
 //
-// Importing the module loads the core, a WebAssembly file. Who only checks imports check.js instead,
-// which loads it in a worker at the first check.
+// Importing this module loads the WebAssembly core. If you only need the model checker, import check.js instead,
+// which loads the core in a worker on the first check.
 
 /// <reference lib="esnext.disposable" />
 
@@ -26,7 +26,7 @@ export type Rule =
   | "one-vote-learns"
   | "first-vote-only";
 
-/** A rule of a log that can be broken. */
+/** A rule of Multi-Paxos that can be broken. */
 export type LogRule =
   | "no-phase-1"
   | "own-value-always"
@@ -47,7 +47,7 @@ export type LogRule =
   | "gap-gets-command"
   | "ack-when-chosen";
 
-/** Another way to keep a rule of Paxos, as safe as the usual one. */
+/** A safe alternative to a standard rule of Paxos. */
 export type Variant =
   | "strict-accept"
   | "keeps-highest-vote"
@@ -55,7 +55,7 @@ export type Variant =
   | "answers-any-prepare"
   | "one-vote-per-ballot";
 
-/** What is always true of Paxos. */
+/** A safety property that correct Paxos never violates. */
 export type Invariant =
   | "agreement"
   | "validity"
@@ -71,108 +71,107 @@ export type Invariant =
   | "real-time-order";
 
 /**
- * What a check is to do. Everything is optional. A log (`multi-paxos`) has no `quorums`, `weights`, `variants`,
- * `forgets`, `reach` and `fair`.
+ * Options for the model checker, all optional. Multi-Paxos does not support `quorums`, `weights`, `variants`,
+ * `forgets`, `reach` or `fair`.
  */
 export interface CheckOptions {
-  /** What to check without a scenario; `paxos` unless given. */
+  /** The protocol to check when there is no scenario. Default: `paxos`. */
   protocol?: "paxos" | "multi-paxos";
-  /** How many slots of a log, 1 to 6; 2 unless given. */
+  /** The number of Multi-Paxos log slots, 1 to 6. Default: 2. */
   slots?: number;
   /**
-   * How much the leaders of a log keep to: `free` (any command into any slot that no vote binds), `log` (one slot after
-   * the other, and no-ops into gaps), or `view` (and one quorum's promises for all slots), which is usual.
+   * How Multi-Paxos leaders fill slots that have no reported vote: `free` (any command in any slot), `log` (in order,
+   * with no-ops in gaps) or `view` (like `log`, with one quorum of promises for all slots). Default: `view`.
    */
   style?: "free" | "log" | "view";
-  /** How many acceptors, 1 to 32; 3 unless given. A scenario has its own. */
+  /** The number of acceptors, 1 to 32. Default: 3. A scenario sets its own. */
   acceptors?: number;
   /**
-   * How many values, 1 to 16; 2 unless given. Of a scenario: any ballot may propose any of them then. Of a log, how
-   * many commands, 1 to 6.
+   * The number of values, 1 to 16. Default: 2. With a scenario, this lets any ballot propose any value. In Multi-Paxos,
+   * it is the number of commands, 1 to 6.
    */
   values?: number;
   /**
-   * How many ballots, 1 to 16; 2 unless given. Of a scenario one for each proposal, from 2 to 4; to 3 for five or six
-   * acceptors, and 2 for more.
+   * The number of ballots (proposal numbers), 1 to 16. Default: 2. With a scenario, the default is one per proposal: at
+   * least 2 and at most 4 (3 with five or six acceptors, 2 with more).
    */
   ballots?: number;
-  /** How many promises phase 1 needs, or whose, as in `A,B|C,D` or `2 of A,B,C`; a majority unless given. */
+  /** The phase 1 quorum: a size, or sets such as `A,B|C,D` or `2 of A,B,C`. Default: a majority. */
   phase1?: number | string;
-  /** The same of votes in phase 2. */
+  /** The phase 2 quorum, in the same notation. */
   phase2?: number | string;
-  /** Both at once, as in `grid: A,B|C,D` or `2 of each: A,B,C|D,E,F`. */
+  /** Both quorums at once, such as `grid: A,B|C,D` or `2 of each: A,B,C|D,E,F`. */
   quorums?: string;
-  /** How much acceptors weigh who do not weigh 1, by their names: sizes are then what quorums weigh. */
+  /** Acceptor weights, by name. Default: 1. Quorum sizes then mean total weight. */
   weights?: Record<string, number>;
-  /** Rules to break, beside those that the scenario breaks. */
+  /** Rules to break, in addition to those that the scenario breaks. */
   break?: (Rule | LogRule)[];
-  /** Rules to keep in another way, beside those of the scenario. */
+  /** Safe variants to use, in addition to the scenario's. */
   variants?: Variant[];
   /**
-   * What is to hold. Unless given, what the scenario expects to fail, or else agreement; for Multi-Paxos, a broken
-   * rule selects the property that it threatens. `decides`: a value is chosen in the end.
-   * `commands-once`, of a log alone: no command is chosen in two slots.
+   * The property to check. Default: the one the scenario expects to fail, or else agreement. In Multi-Paxos, a broken
+   * rule selects the property that it threatens. `decides` is liveness: a value is eventually chosen. `commands-once`
+   * (Multi-Paxos only) means that no command is chosen in two slots.
    */
   property?: Invariant | "commands-once" | "all" | "decides";
   /**
-   * For `decides`: who goes on as long as there is something to do, acceptors by their names and proposers by
-   * their ballots (`2` or `1.Q`, or `2:starts` if it need not go on). Unless given, the last ballot's and a quorum.
+   * For `decides`: the processes assumed to keep taking steps while they can. Give acceptors by name and proposers by
+   * ballot (`2` or `1.Q`, or `2:starts` if the proposer may stop after phase 1). Default: the last ballot's proposer
+   * and a quorum.
    */
   fair?: string[];
   /**
-   * A state to look for instead, as in `A=1:x, B=-, C^2, chosen=-`: the vote of A is x in ballot 1, B has none, C has
-   * promised ballot 2, nothing is chosen. Or an event: `chosen-twice`, `gives-way`, `split` or `stuck`.
+   * A state to search for instead of checking a property. `A=1:x, B=-, C^2, chosen=-` means that A's latest vote is for
+   * x in ballot 1, B has no vote, C has promised ballot 2, and nothing is chosen. You can also name an event:
+   * `chosen-twice`, `gives-way`, `split` or `stuck`.
    */
   reach?: string;
-  /**
-   * States that differ only in such names count as one. Unless given, none do; of a scenario, as many as
-   * is sound.
-   */
+  /** Merges states that differ only in these names. Default: `none`; with a scenario, as much as is sound. */
   symmetry?: "none" | "acceptors" | "values" | "both";
   /**
-   * Where a rule of storage is broken: how often acceptors may forget, by their names or numbers from 0,
-   * from 1 to 15 times; nobody else may. Unless given, each may any number of times.
+   * With an amnesia rule: how many times (1 to 15) each listed acceptor may lose its state. Keys are names or indexes
+   * from 0, and unlisted acceptors never forget. Default: any acceptor, any number of times.
    */
   forgets?: Record<string, number>;
-  /** Give up after so many distinct states. */
+  /** Stops after this many distinct states. */
   maxStates?: number;
-  /** Give up before using more memory than this, in MiB; 1024 unless given. */
+  /** Stops before using more memory than this, in MiB. Default: 1024. */
   maxMemory?: number;
   /**
-   * How many threads a check may have that takes long, 1 to 32; unless given, one for each core, up to 4. Where the
-   * browser lets no worker start others it has one.
+   * The most threads that a long check may use, 1 to 32. Default: one per core, up to 4. Browsers without nested
+   * workers use one thread.
    */
   threads?: number;
-  /** Ends the check early: it is then incomplete, with the limit "stopped". */
+  /** Stops the check early. The verdict is then "incomplete", with the limit "stopped". */
   signal?: AbortSignal;
 }
 
-/** How far a check is. */
+/** The progress of a running check. */
 export interface CheckProgress {
-  /** States, each counted once. */
+  /** The number of distinct states found. */
   distinct: number;
-  /** The initial state, and every step that changes a state. */
+  /** The number of states generated: the initial state, plus one for each step that changes a state. */
   generated: number;
-  /** States on the longest shortest path so far, the initial one included. */
+  /** The depth of the search so far, counting the initial state. */
   depth: number;
-  /** States that are still to be expanded. */
+  /** The number of states waiting to be expanded. */
   frontier: number;
-  /** The most bytes in use at once. */
+  /** Peak memory use, in bytes. */
   bytes: number;
-  /** How many distinct states there will be in all, roughly; null as long as nobody can tell. */
+  /** An estimate of the total number of distinct states, or null if there is none yet. */
   expected: number | null;
-  /** Since it began. */
+  /** The elapsed time. */
   seconds: number;
-  /** How many threads search: one at first. */
+  /** The number of threads in use. A check starts with one. */
   threads: number;
 }
 
 /** One step of a counterexample. Everything is numbered from 0. */
 export interface CheckStep {
   /**
-   * Lamport's name of the action, or `Forget` for a crash that loses what should be durable. Of the protocol
-   * `first-vote`: a proposer's `Suggest`, an acceptor's `Vote`, or `Forget`. Of a log also a replica's `Execute`, and
-   * a leader's `Answer` to a client.
+   * Lamport's name for the action, or `Forget` for a crash that loses durable state. The `first-vote` protocol uses
+   * `Suggest` (proposer), `Vote` (acceptor) and `Forget`. Multi-Paxos adds `Execute` (replica) and `Answer` (leader to
+   * client).
    */
   action:
     | "Phase1a"
@@ -185,128 +184,131 @@ export interface CheckStep {
     | "Execute"
     | "Answer";
   acceptor?: number;
-  /** Of a log: who executes it, which is the leader of the ballot with this number. */
+  /** Multi-Paxos only: the executing replica, which is the leader of the ballot with this number. */
   replica?: number;
   ballot?: number;
-  /** Of a log. */
+  /** Multi-Paxos only. */
   slot?: number;
-  /** Of a log it is missing where the command is a no-op. */
+  /** Missing for a Multi-Paxos no-op. */
   value?: number;
   /** The step as a sentence. */
   says: string;
 }
 
-/** Somebody proposes something. */
+/** A proposer and its value. */
 export interface CheckProposal {
   proposer: string;
   value: string;
 }
 
-/** A ballot of a check. */
+/** A ballot in the model. */
 export interface CheckBallot {
   /** Its number, from 0. */
   ballot: number;
-  /** Who proposes in it. */
+  /** The ballot's proposer. */
   proposer: string;
-  /** The scenario's process, if the proposer has another name: that one votes too, or has a lower ballot. */
+  /**
+   * The scenario process that this proposer stands in for, or null. The model uses a stand-in when the process is also
+   * an acceptor or already has a lower ballot.
+   */
   standsFor: string | null;
-  /** What it proposes if no vote binds it; null if it may propose any value. */
+  /** The value it proposes if no promise reports a vote, or null if it may propose any value. */
   proposes: string | null;
 }
 
-/** What was checked. */
+/** The model that was checked. */
 export interface CheckModel {
-  /** The scenario; null without one. */
+  /** The scenario, or null if there was none. */
   scenario: { id: string; title: string; file?: string } | null;
   protocol: Protocol;
   acceptors: number;
   values: number;
-  /** How many ballots; of the protocol `first-vote`, which has none, how many proposals. */
+  /** The number of ballots. For `first-vote`, which has no ballots, the number of proposals. */
   ballots: number;
-  /** Of a log: how many slots, and how much its leaders keep to. */
+  /** Multi-Paxos only: the number of slots, and how leaders fill them. */
   slots?: number;
   style?: "free" | "log" | "view";
   phase1: number;
   phase2: number;
-  /** Who promises and who votes, if that is more than a number; else null. */
+  /** The phase 1 and phase 2 quorums, or null if both are plain sizes. */
   quorums: [string, string] | null;
   broken: (Rule | LogRule)[];
-  /** Which rules are kept in another way. */
+  /** The safe variants in use. */
   variants: Variant[];
   property: Invariant | "commands-once" | "all" | "decides" | "reach";
-  /** The state that is looked for, as it was asked for; else null. */
+  /** The `reach` option as it was given, or null. */
   reach: string | null;
-  /** Why this property: somebody asked, the scenario expects it to fail, or it is the default for these rules. */
+  /** Why this property was checked: you asked for it, the scenario expects it to fail, or it is the default. */
   propertyBecause: "asked" | "expected" | "usual";
-  /** The invariants that the answer says nothing about. */
+  /** The invariants that were not checked. */
   notAsked: Invariant[];
-  /** Which states counted as one. */
+  /** The symmetry reduction that was used. */
   symmetry: "none" | "acceptors" | "values" | "both";
   /** The proposer of each ballot, lowest ballot first. */
   proposers: string[];
-  /** What each of them proposes, and for whom it stands. */
+  /** Each ballot's proposer and value. */
   proposals: CheckBallot[];
-  /** The values and the acceptors, by their numbers. */
+  /** The names of the values and acceptors, by index. */
   valueNames: string[];
   acceptorNames: string[];
-  /** Proposals that the scenario does not have, so that there are two values. */
+  /** Proposals that the checker added so that two values compete. */
   added: CheckProposal[];
-  /** Proposals of the scenario that got no ballot. */
+  /** The scenario's proposals that did not get a ballot. */
   leftOut: CheckProposal[];
-  /** How often acceptors may forget: any number of times, or those so often; null if none forgets. */
+  /** How often acceptors may lose their state: "any", a limit per acceptor, or null for never. */
   forgets: "any" | Record<string, number> | null;
-  /** With so many ballots a broken rule can do harm that it cannot with these; else null. */
+  /** The number of ballots that a broken rule needs to cause a violation, if the model has fewer; otherwise null. */
   takesMoreBallots: number | null;
-  /** When it gives up: distinct states, and memory in MiB. */
+  /** The search limits: distinct states, and memory in MiB. */
   maxStates: number | null;
   maxMemory: number | null;
-  /** What is not plain from the numbers, in sentences. */
+  /** Sentences that explain the model's assumptions. */
   says: string[];
 }
 
-/** What came out. */
+/** The result of a check. */
 export interface CheckResult {
   verdict: "holds" | "violated" | "reachable" | "unreachable" | "incomplete";
   /**
-   * Why it proves nothing that the property holds (only one value is proposed, a broken rule cannot break
-   * it or needs more ballots, the property does not apply to the protocol, the model leaves out a fault or a
-   * violation of the scenario), or null. A check has passed only if `verdict` is "holds" and this is null.
+   * Why a "holds" verdict proves nothing, or null. For example, only one value is proposed, a broken rule cannot
+   * violate the property or needs more ballots, the property does not apply to the protocol, or the model omits one of
+   * the scenario's faults or violations. A check has passed only if `verdict` is "holds" and this is null.
    */
   vacuous: string | null;
-  /** The property, or the invariant that is violated; `reach` if a state was looked for. */
+  /** The property that was checked or the invariant that was violated, or `reach` for a state search. */
   property: Invariant | "commands-once" | "all" | "decides" | "reach";
   distinct: number;
   generated: number;
   depth: number;
   /**
-   * States that were found and not expanded; none if it holds. A level that was not gone through to its
-   * end is counted whole: no number depends on the order of the search.
+   * The number of states found but not expanded; 0 if the property holds. A partly explored level counts in full, so no
+   * count depends on the search order.
    */
   frontier: number;
-  /** Steps to the violation; no way there is shorter. */
+  /** The length of the shortest counterexample. */
   steps: number | null;
   seconds: number;
-  /** How many threads have searched at the end. */
+  /** The number of threads in use at the end. */
   threads: number;
   bytes: number;
-  /** The steps to the violation. */
+  /** The steps of the counterexample. */
   trace: CheckStep[];
   /**
-   * The shortest way to get stuck, or null: nothing is chosen then, and nothing more can happen. Paxos never
-   * gets stuck, since there is always a higher ballot; the protocol `first-vote` may. It breaks no invariant.
+   * The shortest path to a terminal state with nothing chosen, or null. This violates no invariant. The `first-vote`
+   * protocol can get stuck; Paxos cannot, because a proposer can always start a higher ballot.
    */
   stuck: CheckStep[] | null;
-  /** Which limit was reached, if it is incomplete. */
+  /** The limit that stopped an incomplete check. */
   limit: "max-states" | "max-memory" | "stopped" | null;
   symmetry: "none" | "acceptors" | "values" | "both";
-  /** What would help, if it is incomplete: sentences. */
+  /** Suggestions for finishing an incomplete check. */
   advice: string[];
   about: CheckModel;
-  /** A scenario that plays the way that was found, to a violation or a state, or null. */
+  /** A scenario that replays the counterexample or the path to the requested state, or null. */
   counterexample: Scenario | null;
 }
 
-/** What is said about a log. */
+/** The result of trace validation. */
 export interface LogAnswer {
   verdict: "conforms" | "violated" | "undecided";
   /** What `line` counts: lines, the states of a TLC or ITF trace, or the items of a JSON array on one line. */
@@ -319,7 +321,7 @@ export interface LogAnswer {
   node: string | null;
   /** The finding, in a sentence. */
   says: string;
-  /** The other lines that the finding rests on. */
+  /** Other lines that support the finding. */
   related: { file: string | null; unit: "line" | "state" | "item"; line: number; says: string }[];
   /** For an undecided trace, what to log or declare. */
   help: string | null;
@@ -327,9 +329,9 @@ export interface LogAnswer {
   skipped: number;
   /** The safe variants that the trace shows. */
   variants: string[];
-  /** For a trace that conforms, the rules that it had steps to test. */
+  /** For a conforming trace, the rules that it exercised. */
   checked: string[];
-  /** For a trace that conforms, the rules that it had no steps to test, and why. */
+  /** For a conforming trace, the rules that it did not exercise, and why. */
   unchecked: string[];
   /** Sentences about variants, assumptions and skipped lines. */
   notes: string[];
@@ -337,33 +339,33 @@ export interface LogAnswer {
   warnings: string[];
   /** Help, warnings, notes, and what was and was not checked, as the command line prints them. Not in `--json`. */
   remarks: string[];
-  /** The line of the pseudocode that was not kept to, such as `A3`. */
+  /** The pseudocode line that was violated, such as `A3`. */
   rule: string | null;
-  /** The broken rule that explains it best. */
+  /** The likely cause: the broken rule that best explains the violation. */
   mutation: string | null;
-  /** All that would, each by itself. */
+  /** Every broken rule that would explain the violation on its own. */
   mutations: string[];
-  /** The same in a sentence. */
+  /** The likely cause, in a sentence. */
   explained: string | null;
   steps: number;
   processes: number;
-  /** What is chosen, each value as JSON; at most 100 choices. */
+  /** The chosen values, each as JSON; at most 100. */
   chosen: { about: string | null; slot: number | null; value: string }[];
-  /** How many promises were supposed. */
+  /** How many missing promises were assumed. */
   supposed: number;
-  /** How many lines the scenario leaves out, because the log is long and they change nothing in what it plays. */
+  /** How many lines of a long trace `scenario` omits because they do not affect the replay. */
   leftOut: number;
   /** Fields that were unknown or missing, and so not checked. */
   unseen: string[];
-  /** Two values that are chosen, in a sentence. */
+  /** A sentence that names two conflicting chosen values, or null. */
   disagreement: string | null;
-  /** The shortest harm that the broken rule can do; `link` is what follows the `#` of the page's address. */
+  /** The shortest counterexample for the likely cause. `link` is the part of a playground URL after the `#`. */
   harm: { steps: number; link: string | null } | null;
-  /** A scenario that plays the log up to that line, or null. */
+  /** A scenario that replays the trace up to that line, or null. */
   scenario: Scenario | null;
 }
 
-/** The options of `conform`, which mean what the flags of `paxos conform` do. */
+/** Options for `conform`. They match the flags of `paxos conform`. */
 export interface ConformOptions {
   /** What the trace calls steps and fields, as in `{ promise: "Promised", node: "fields.host" }`. */
   map?: Record<string, string | string[]>;
@@ -405,12 +407,11 @@ export function conform(
 ): Promise<LogAnswer>;
 
 /**
- * Tries every schedule of a cluster, in a worker; where there is none, as in Node, in short slices
- * that let others get their turn. The promise is rejected with an `Error` that names the field if
- * the scenario or an option is wrong.
+ * Model-checks every schedule of a cluster. The search runs in a web worker. Without web workers, as in Node, it runs
+ * in short slices that yield to the event loop. If the scenario or an option is invalid, the promise is rejected with
+ * an `Error` that names the field.
  *
- * @param scenario A scenario as an object or as JSON, or null for as many acceptors, values and
- *   ballots as the options say.
+ * @param scenario A scenario as an object or a JSON string, or null to build the model from the options alone.
  */
 export function check(
   scenario: Scenario | string | null,
@@ -419,88 +420,87 @@ export function check(
 ): Promise<CheckResult>;
 
 /**
- * What the processes follow: single-decree Paxos, or a naive way, in which each acceptor votes once, for the first
- * value that it gets. That one has no ballots: where a vote, a message or an event names its ballot, that is empty.
+ * The protocol that the processes run: single-decree Paxos, Multi-Paxos (a replicated log), or the naive `first-vote`,
+ * in which each acceptor votes once, for the first value it receives. `first-vote` has no ballots, so the `ballot` of
+ * its votes, messages and events is empty.
  */
 export type Protocol = "paxos" | "first-vote" | "multi-paxos";
 
-/** A client of a log has no other role, and there is none in the other protocols. */
+/** Clients exist only in Multi-Paxos and cannot have another role. */
 export type Role = "proposer" | "acceptor" | "learner" | "client";
 
-/** A cluster and what happens to it, version 1. Only `version` and `processes` must be there. */
+/** A cluster and a script of what happens to it (format version 1). Only `version` and `processes` are required. */
 export interface Scenario {
-  /** Where scenario.schema.json is, for editors; it changes nothing. */
+  /** The location of scenario.schema.json, for editors. It does not affect the run. */
   $schema?: string;
   version: 1;
   /** A short name. */
   id?: string;
   title?: string;
   summary?: string;
-  /** What the processes follow; Paxos unless given. */
+  /** Default: `paxos`. */
   protocol?: Protocol;
-  /** Where the generator starts that draws delays and losses; 0 unless given. */
+  /** The random seed for delays and losses. Default: 0. */
   seed?: number;
-  /**
-   * Ballots are compared by their round, and in the same round by the proposer's place in this list:
-   * the later one is higher.
-   */
+  /** Ballots are compared by round first. In a tie, the proposer that comes later in this list wins. */
   processes: ScenarioProcess[];
-  /** How many promises and votes it takes; majorities unless given. */
+  /** The quorums for the two phases. Default: majorities. */
   quorum?: {
-    /** So many; or one of these sets; or either as text, as in `2 of A,B,C`. */
+    /** A size, a list of sets of which any one is a quorum, or a string such as `2 of A,B,C`. */
     phase1?: number | string[][] | string;
     phase2?: number | string[][] | string;
-    /** How much acceptors weigh who do not weigh 1: sizes are then what quorums weigh. */
+    /** Acceptor weights, by name. Default: 1. Quorum sizes then mean total weight. */
     weights?: Record<string, number>;
-    /** Both phases at once, as in `grid: A,B|C,D`. */
+    /** Both quorums at once, such as `grid: A,B|C,D`. */
     shape?: string;
   };
   network?: NetworkSettings & {
     /** Whether every message is held until it is released. */
     hold?: boolean;
     /**
-     * Whether somebody has the network in hand: each act takes one unit of time, and nothing happens by itself. The
-     * other settings mean nothing then.
+     * Whether to use manual delivery: each action takes one unit of time, and nothing happens automatically. The other
+     * network settings are then ignored.
      */
     hand?: boolean;
   };
   rules?: {
     /** Rules to break. */
     break?: (Rule | LogRule)[];
-    /** Rules to keep in another way. */
+    /** Safe variants to use. */
     variants?: Variant[];
-    /** Whether acceptors say that they refuse; true unless given. */
+    /** Whether an acceptor sends a Nack when it rejects a ballot. Default: true. */
     nack?: boolean;
-    /** Whom a Prepare goes to; all unless given. */
+    /** Which acceptors a proposer sends Prepare to. Default: `all`. */
     prepareTo?: "all" | "majority";
   };
   retry?: {
-    /** How long a proposer waits for its ballot, in milliseconds; 400 unless given. */
+    /** How long a proposer waits for a ballot to succeed, in milliseconds. Default: 400. */
     timeout?: number;
-    /** What it does then: nothing, unless given. */
+    /** When to retry: never, after the timeout, or after a growing random delay. Default: `none`. */
     backoff?: "none" | "fixed" | "random";
   };
   /**
-   * Of `multi-paxos`: the time between two heartbeats of a leader, in milliseconds, less than the timeout of `retry`.
-   * Whoever hears none for that long and a random time more wants to lead. Unless given there are none.
+   * Multi-Paxos only: the interval between a leader's heartbeats, in milliseconds. It must be less than
+   * `retry.timeout`. A server that hears no heartbeat for that timeout plus a random delay tries to become leader.
+   * Default: no heartbeats.
    */
   heartbeat?: number;
   script?: ScriptEntry[];
-  /** What somebody did while it ran: each when there had been so many events. */
+  /** Commands that a user gave during the run. `after` is the number of events before each one. */
   asked?: (ScriptEntry & { after: number })[];
   /**
-   * What there is to read, and when: at a time once all of that time has happened, or on an occasion. In title and
-   * text `{P}` is the name of the process P, and `{P.value}` the value that the script has it propose first: they
-   * follow when a reader renames it or proposes something else. `about` is what the note speaks of: processes by their
-   * ids, and messages. Where something of it is not there at the note's moment, the note is left out.
+   * Notes for the reader. A note appears after all events at time `at`, or when the event `on` first happens. In the
+   * title and text, `{P}` stands for the name of process P and `{P.value}` for its first proposal in the script; both
+   * update when the reader changes them. `about` lists the processes (by id) and messages that the note refers to. If
+   * one of them does not exist when the note is due, the note is left out.
    */
   notes?: ({ title?: string; text: string; about?: (string | MessageName)[] } & (
     | { at: number }
     | { on: "chosen" | "adopted" | "learned" | "violation" }
   ))[];
-  /** What is to come out; null is none. For Multi-Paxos, a `chosen` or `learned` value refers to slot 1. */
+  /** The expected outcome; null means none. In Multi-Paxos, a `chosen` or `learned` value refers to slot 1. */
   expect?: { chosen?: string | null; learned?: string | null; violation?: Invariant | null };
-  /** When the run ends, in milliseconds; 60,000 unless given. */
+  /** When the run ends, in milliseconds. Default: 60,000. */
   until?: number;
 }
 
@@ -508,15 +508,15 @@ export interface ScenarioProcess {
   /** Its name. */
   id: string;
   roles: Role[];
-  /** Whether it is not there at first, and joins when the script or a command says so. Not for acceptors. */
+  /** Whether the process is absent until a `join` command adds it. An acceptor cannot join late. */
   late?: boolean;
-  /** Its place, from 0, left, to 1,000. */
+  /** The horizontal position, from 0 (left) to 1,000. */
   x?: number;
-  /** From 0, top, to 600. */
+  /** The vertical position, from 0 (top) to 600. */
   y?: number;
 }
 
-/** One thing that is done, and when. */
+/** A timed command. */
 export type ScriptEntry = {
   /** In milliseconds. */
   at: number;
@@ -524,7 +524,7 @@ export type ScriptEntry = {
   | { do: "propose"; process: string; value: string }
   | { do: "crash"; process: string; amnesia?: Amnesia }
   | { do: "restart" | "timeout" | "join"; process: string }
-  /** Drops an entry of the script, counted from 0, or all that is left of it. */
+  /** Cancels the script entry with this index, or all remaining entries. */
   | { do: "cancel"; entry?: number }
   | { do: "cut"; from: string; to: string; oneWay?: boolean }
   | { do: "heal"; from?: string; to?: string; oneWay?: boolean }
@@ -536,21 +536,21 @@ export type ScriptEntry = {
   | { do: "link"; from: string; to: string; delay: [number, number] | null; oneWay?: boolean }
 );
 
-/** What a crash loses although it should be durable. */
+/** The durable state that a crash erases. */
 export type Amnesia = false | "all" | "promise" | "vote";
 
 export interface NetworkSettings {
   /** The shortest and the longest delay in milliseconds. */
   delay?: [number, number];
-  /** The chance of a message to be lost, from 0 to 1. */
+  /** The probability that a message is lost, from 0 to 1. */
   loss?: number;
-  /** The chance of a message to be doubled, from 0 to 1. */
+  /** The probability that a message is duplicated, from 0 to 1. */
   duplicate?: number;
 }
 
 /**
- * `suggest` and `voted` are those of the protocol `first-vote`, `ask`, `tell`, `request`, `reply` and `heartbeat` those
- * of `multi-paxos` alone.
+ * Only `first-vote` uses `suggest` and `voted`. Only Multi-Paxos uses `ask`, `tell`, `request`, `reply` and
+ * `heartbeat`.
  */
 export type MessageKind =
   | "prepare"
@@ -566,116 +566,116 @@ export type MessageKind =
   | "reply"
   | "heartbeat";
 
-/** A message that may not be sent yet: the nth of its kind from one process to another. */
+/** The nth message of a kind from one process to another, even if it has not been sent yet. */
 export interface MessageName {
   kind: MessageKind;
   from: string;
   to: string;
-  /** From 1, which it is unless given. */
+  /** Counted from 1. Default: 1. */
   nth?: number;
 }
 
-/** Which message a script means: its name, or its number in the run. */
+/** Identifies a message in a script, by name or by id. */
 export type ScriptMessage = MessageName | { id: number };
 
-/** Which message is meant: its number, the message as a state lists it, or its name. */
+/** Identifies a message by id, by an entry of `State.inFlight`, or by name. */
 export type MessageChoice = number | { id: number } | MessageName;
 
-/** A vote. */
+/** A vote: a proposal that an acceptor has accepted. */
 export interface Vote {
   /** The ballot, as in `1.P`. */
   ballot: string;
   value: string;
 }
 
-/** What a learner has counted for one value in one ballot. */
+/** The votes that a learner has counted for one value in one ballot. */
 export interface Count extends Vote {
-  /** Who voted. */
+  /** The acceptors that voted. */
   votes: string[];
-  /** With `learner-adds-ballots` broken: the ballots of the votes, in their order, if they are not all of `ballot`. */
+  /** With `learner-adds-ballots`: the ballot of each vote, in order, if any differs from `ballot`. */
   ballots?: string[];
 }
 
-/** A message. Fields that its kind does not have are not there. */
+/** A message. Fields that do not apply to its kind are absent. */
 export interface Message {
-  /** Its number in the run. */
+  /** Its id in the run. */
   id: number;
   kind: MessageKind;
   from: string;
   to: string;
-  /** Which message of its kind between these two it is, from 1. */
+  /** Its position, from 1, among the messages of this kind from this sender to this receiver. */
   nth: number;
   /** The ballot, as in `1.P`. */
   ballot: string;
-  /** Of a log: the slot that it is about, from 1; of a prepare the first of them. */
+  /** Multi-Paxos only: the slot, from 1. For a Prepare, the first slot that it covers. */
   slot?: number;
-  /** The value; of a promise that of the vote that it reports. */
+  /** The value. For a promise, the value of the reported vote. */
   value?: string;
   /** The vote that a promise reports. */
   vote?: Vote;
-  /** Of a log: the votes that a promise reports, slot by slot. */
+  /** Multi-Paxos only: the votes that a promise reports, by slot. */
   votes?: (Vote & { slot: number })[];
   /** The ballot that the sender of a nack has promised. */
   promised?: string;
-  /** When it left, in milliseconds. */
+  /** When it was sent, in milliseconds. */
   sent: number;
-  /** When it arrives; of a held one, when it would have. */
+  /** When it arrives. For a held message, when it would have arrived. */
   arrives: number;
   /** Whether it is held until it is released. */
   held: boolean;
-  /** Whether it is the second one of a message. */
+  /** Whether it is a duplicate. */
   copy: boolean;
 }
 
-/** A link, one way or both. */
+/** A one-way or two-way network link. */
 export interface Link {
   from: string;
   to: string;
   oneWay: boolean;
 }
 
-/** What each kind of event says beside its time and its sentence. */
+/** The fields that each kind of event has in addition to its time and text. */
 export interface EventFields {
-  /** A message left. What becomes of it may follow at once: lost, doubled, held. */
+  /** A message was sent. A `lost`, `duplicated` or `held` event may follow immediately. */
   sent: { message: Message };
-  /** A message arrived. What the receiver made of it follows. */
+  /** A message arrived. The receiver's reaction follows. */
   delivered: { message: Message };
-  /** A message is gone. */
+  /** A message was lost. */
   lost: {
     message: Message;
     why: "receiver-down" | "cut-when-sent" | "cut-on-the-way" | "chance" | "by-hand";
   };
-  /** There is a second one of a message, this one. */
+  /** A message was duplicated. `message` is the copy. */
   duplicated: { message: Message };
   /** A message is held until it is released. */
   held: { message: Message };
-  /** A message goes on with the rest of its way. */
+  /** A held message was released. */
   released: { message: Message };
-  /** A message takes longer than it would have. */
+  /** A message was delayed. */
   delayed: { message: Message };
   /**
-   * A proposer begins phase 1 of a new ballot, for the value that it would like to see chosen; or a server for none,
-   * since it has heard from no leader.
+   * A proposer starts phase 1 of a new ballot. `value` is its own value, which is absent when a server starts a ballot
+   * because it has not heard from a leader.
    */
   "ballot-started": { process: string; ballot: string; value?: string };
-  /** One more promise, not yet enough. */
+  /** A proposer counts a promise but has no quorum yet. */
   "promise-counted": { process: string; ballot: string; have: number; need: number };
-  /** The last promise that was missing, and the value of the ballot from now on. */
+  /** A proposer has a quorum of promises, which fixes the ballot's value. */
   "promise-quorum": { process: string; ballot: string; value: string; by: string[] };
   "promise-ignored": { process: string; ballot: string };
-  /** One more vote that the proposer knows of, not yet enough. */
+  /** A proposer counts a vote but has no quorum yet. */
   "vote-counted": { process: string; ballot: string; have: number; need: number };
-  /** The last vote that was missing: the proposer knows that its value is chosen. */
+  /** A proposer has a quorum of votes and knows that its value is chosen. */
   "vote-quorum": { process: string; ballot: string; value: string; by: string[] };
   "vote-ignored": { process: string; ballot: string };
-  /** The proposer hears of a refusal. */
+  /** A proposer receives a Nack. */
   "nack-noted": { process: string; ballot: string };
   "nack-ignored": { process: string; ballot: string };
-  /** A proposer asks for votes, in the protocol `first-vote`. */
+  /** A `first-vote` proposer proposes a value. */
   suggested: { process: string; value: string };
   /** An acceptor promises a ballot. */
   promised: { process: string; ballot: string };
-  /** It answers a Prepare that is not higher than its promise, by a variant. */
+  /** Under a variant, an acceptor answers a Prepare that is not above its promise. */
   "promised-again": { process: string; ballot: string };
   "already-promised": { process: string; ballot: string };
   "prepare-refused": { process: string; ballot: string };
@@ -683,107 +683,107 @@ export interface EventFields {
   voted: { process: string; ballot: string; value: string };
   "voted-again": { process: string; ballot: string; value: string };
   "accept-refused": { process: string; ballot: string };
-  /** It does not vote in a ballot that it has not promised, by `strict-accept`. */
+  /** Under `strict-accept`, an acceptor does not vote in a ballot that it has not promised. */
   "not-promised": { process: string; ballot: string };
-  /** It has voted, and does not vote again, by `first-vote-only` or `one-vote-per-ballot`. */
+  /** Under `first-vote-only` or `one-vote-per-ballot`, an acceptor does not vote again. */
   "has-voted": { process: string; ballot: string };
-  /** One more vote that a learner has heard of, not yet enough. */
+  /** A learner counts a vote but has no quorum yet. */
   "learner-counted": { process: string; ballot: string; value: string; have: number; need: number };
   /**
-   * A learner knows that the value is chosen. With `learner-adds-ballots` broken the votes may be of
-   * several ballots: `ballots` are theirs then, in the order of `by`, and `ballot` is that of the last.
+   * A learner learns the chosen value. With `learner-adds-ballots`, the votes may come from several ballots: `ballots`
+   * then lists them in the order of `by`, and `ballot` is the last vote's ballot.
    */
   learned: { process: string; ballot: string; value: string; by: string[]; ballots?: string[] };
-  /** The votes of another ballot are complete too, for the value that the learner knows. */
+  /** Another ballot reaches a quorum for the value that the learner already knows. */
   "learner-confirmed": { process: string; ballot: string; value: string };
-  /** The votes of another ballot are complete for another value: only a broken Paxos lets this be. */
+  /** Another ballot reaches a quorum for a different value. This cannot happen in correct Paxos. */
   "learner-contradicted": { process: string; ballot: string; value: string; by: string[]; ballots?: string[] };
   "learner-ignored": { process: string; ballot: string; value: string };
-  /** A server was asked for a command of a log, and has no quorum of promises yet. */
+  /** A server queues a command because it has no quorum of promises yet. */
   "command-queued": { process: string; ballot: string; value: string };
-  /** It leads: a quorum has promised, once for all slots. */
+  /** A server becomes leader: a quorum has promised its ballot for all slots. */
   "leader-elected": { process: string; ballot: string; by: string[] };
-  /** A leader asks for votes in a slot. Slots are counted from 1. */
+  /** A leader proposes a value for a slot. Slots are numbered from 1. */
   "slot-asked": { process: string; ballot: string; slot: number; value: string };
   "slot-voted": { process: string; ballot: string; slot: number; value: string };
   "slot-voted-again": { process: string; ballot: string; slot: number; value: string };
   "slot-refused": { process: string; ballot: string; slot: number };
-  /** One more vote that a replica has heard of, not yet enough. */
+  /** A replica counts a vote but has no quorum yet. */
   "slot-counted": { process: string; ballot: string; slot: number; value: string; have: number; need: number };
-  /** A replica knows what is chosen for a slot. */
+  /** A replica learns the value chosen for a slot. */
   "slot-learned": { process: string; ballot: string; slot: number; value: string; by: string[] };
   "slot-known": { process: string; ballot: string; slot: number; value: string };
-  /** A replica that lacks slots asks another one for them. */
+  /** A replica asks another replica for the slots it is missing. */
   "slots-asked": { process: string };
   "slot-told": { process: string; ballot: string; slot: number; value: string };
   "slot-heard": { process: string; ballot: string; slot: number; value: string };
-  /** A replica carries out the command of the next slot. */
+  /** A replica executes the command in the next slot. */
   executed: { process: string; slot: number; value: string };
-  /** It has done so before, since the client has asked twice. */
+  /** A replica skips a repeated command that it has already executed. */
   "execution-skipped": { process: string; slot: number; value: string };
   "no-op-passed": { process: string; slot: number };
   /** A leader tells the client that its command is done. */
   "client-answered": { process: string; value: string };
-  /** A server passes a client's command on to who leads. */
+  /** A server forwards a client's command to the leader. */
   "command-passed-on": { process: string; value: string };
-  /** A leader lets the other servers know that it leads. */
+  /** A leader sends a heartbeat to the other servers. */
   "heartbeat-sent": { process: string; ballot: string };
-  /** A server hears from who leads. */
+  /** A server hears from the leader. */
   "leader-heard": { process: string; ballot: string };
-  /** It hears from who led before, and knows of a higher ballot. */
+  /** A server ignores a former leader because it knows of a higher ballot. */
   "leader-ignored": { process: string; ballot: string };
-  /** A client asks a server for a command. */
+  /** A client sends a command to a server. */
   "command-asked": { process: string; value: string };
-  /** It wants one more, and waits for an answer first. */
+  /** A client queues a command until its previous command is answered. */
   "command-waits": { process: string; value: string };
-  /** It hears that its command is done. */
+  /** A client learns that its command is done. */
   "command-done": { process: string; value: string };
   "answer-ignored": { process: string; value: string };
-  /** A quorum has now voted for one value in one ballot, before any process knows; of a log in this slot. */
+  /** A quorum has voted for one value in one ballot, though no process knows it yet. Multi-Paxos adds `slot`. */
   chosen: { ballot: string; value: string; by: string[]; slot?: number };
   /**
-   * A proposer leaves its ballot behind and tries the next one; or a client waits no longer for its command, or a server
-   * to hear from a leader.
+   * A timer fires: a proposer abandons its ballot for a higher one, a client stops waiting for an answer, or a server
+   * stops waiting for the leader.
    */
   "timed-out": { process: string; ballot?: string; value?: string };
-  /** Too few have not refused a ballot for a quorum: its proposer waits only a random while longer. */
+  /** Too many acceptors rejected a ballot for it to reach a quorum. Its proposer retries after a random delay. */
   "backs-off": { process: string; ballot: string };
-  /** `lost` is what the crash took of what is stored, if it took any. */
+  /** `lost` lists any durable state that the crash erased. */
   crashed: { process: string; lost?: ("promise" | "vote")[] };
-  /** `lost` is what the crash before it took. */
+  /** `lost` lists any durable state that the preceding crash erased. */
   restarted: { process: string; lost?: ("promise" | "vote")[] };
-  /** A process that was not there before is there from now on. */
+  /** A `late` process joins the cluster. */
   joined: { process: string };
-  /** What the script was going to do is dropped. */
+  /** A scripted command is canceled. */
   cancelled: { command: string; process?: string };
   cut: { link: Link };
-  /** A link is healed; all of them are if there is none. */
+  /** A link is restored. If `link` is absent, all links are. */
   healed: { link?: Link };
   partitioned: { groups: string[][] };
-  /** From now on every message is held. Those on their way follow. */
+  /** All messages are held from now on. Events for the messages in flight follow. */
   "all-held": {};
-  /** From now on messages pass. Those that were held follow. */
+  /** Messages are no longer held. Events for the released messages follow. */
   "all-released": {};
   "network-changed": {};
   /** A link's delays changed. */
   "link-changed": { link: Link };
   /** A command names a message that has not been sent yet, and waits for it. */
   waits: { command: string; process?: string };
-  /** A command that could not be followed or would change nothing: the sentence says why. */
+  /** A command was impossible or would have had no effect. The text says why. */
   refused: { command: string; process?: string };
-  /** An invariant does not hold any more. */
+  /** An invariant is violated. */
   violated: { invariant: Invariant };
 }
 
 export type EventKind = keyof EventFields;
 
-/** Something that happened; `paxos run --json` writes the same objects. */
+/** An event in a run. `paxos run --json` prints the same objects. */
 export type PaxosEvent<Kind extends EventKind = EventKind> = {
   [K in Kind]: {
     /** Virtual time in milliseconds. */
     at: number;
     event: K;
-    /** A sentence with its reason. */
+    /** A sentence that says what happened and why. */
     text: string;
   } & EventFields[K];
 }[Kind];
@@ -794,18 +794,18 @@ export interface State {
   time: number;
   /** In the order of the scenario. */
   processes: ProcessState[];
-  /** The messages on their way, in the order in which they will arrive, then those that are held. */
+  /** The messages in flight, in order of arrival, followed by held messages. */
   inFlight: (Message & {
-    /** How far it is, from 0 to 1. */
+    /** How far the message has traveled, from 0 to 1. */
     progress: number;
   })[];
-  /** What was chosen first; null as long as nothing is. */
+  /** The first value chosen, or null if there is none yet. */
   chosen: (Vote & { at: number }) | null;
-  /** The invariants that were violated, and when first. */
+  /** The violated invariants, each with the time of its first violation. */
   violations: { invariant: Invariant; at: number }[];
-  /** The network as it is now. */
+  /** The current network settings. */
   network: Required<NetworkSettings> & { hold: boolean; hand: boolean };
-  /** When the next thing happens by itself; null if nothing is left. */
+  /** When the next event is due, or null if none is pending. */
   nextDue: number | null;
 }
 
@@ -814,9 +814,9 @@ export interface ProcessState {
   name: string;
   roles: Role[];
   up: boolean;
-  /** Its place, from 0, left, to 1,000; the scenario's, or one that looks tidy. */
+  /** The horizontal position, from 0 (left) to 1,000, taken from the scenario or laid out automatically. */
   x: number;
-  /** From 0, top, to 600. */
+  /** The vertical position, from 0 (top) to 600. */
   y: number;
   acceptor: {
     /** The ballot that it has promised. */
@@ -828,146 +828,139 @@ export interface ProcessState {
     phase: "idle" | "preparing" | "accepting" | "done";
     /** Its current ballot. */
     ballot: string | null;
-    /** What it would like to see chosen. */
+    /** Its own value, which it proposes unless it must adopt another. */
     wish: string | null;
-    /** The value of its ballot, once that is fixed; without ballots, what it asks for. */
+    /** The value of its ballot, once fixed. In `first-vote`, the value it proposes. */
     value: string | null;
-    /** Who has promised, while it prepares. */
+    /** During phase 1, the acceptors that have promised. */
     promises: string[];
-    /** Whose votes it knows of, after that. */
+    /** After phase 1, the acceptors whose votes it has received. */
     votes: string[];
-    /** When it tries again unless this ballot is finished by then. */
+    /** When it will retry if this ballot has not succeeded. */
     retriesAt: number | null;
   } | null;
   learner: {
     /**
-     * The votes that it has heard of: at most 100 counts, those of the highest ballots. A run may have
-     * had far more ballots, and a state takes the same time however many there were.
+     * The vote counts for the highest ballots. The list is capped at 100 entries so that `state()` stays fast in long
+     * runs.
      */
     counts: Count[];
-    /** How many counts come before those: `Cluster.counts` has them all. */
+    /** How many earlier counts are omitted. `Cluster.counts` returns all of them. */
     earlier: number;
-    /** What it knows to be chosen. */
+    /** The value it has learned, or null. */
     learned: Vote | null;
   } | null;
 }
 
-/**
- * A format of an export; docs/exports.md says where each opens. A picture of points, PNG, is made of
- * the SVG by the page only.
- */
+/** An export format; see docs/exports.md. PNG is available only in the web page, which renders it from the SVG. */
 export type ExportFormat = "mermaid" | "svg" | "svg-animated" | "itf" | "shiviz" | "tla" | "scenario";
 
-/** A file of an export. */
+/** An exported file. */
 export interface ExportFile {
-  /** A name for it, safe on any system. */
+  /** A file name that is safe on any system. */
   name: string;
   mediaType: string;
-  /** What is in it. */
+  /** The file's contents. */
   text: string;
-  /** What whoever takes it should know, such as that Mermaid refuses a text so long; else null. */
+  /** A warning, such as that the diagram is too long for Mermaid, or null. */
   note: string | null;
 }
 
 /**
- * A cluster without a picture: processes, a network with faults, a virtual clock. The same scenario
- * and the same calls give the same events, everywhere.
+ * A headless simulation of a cluster: processes, a faulty network and a virtual clock. It is deterministic: the same
+ * scenario and calls produce the same events on every platform.
  *
- * Every command returns the events that it brought. One that cannot be followed, or would change
- * nothing, brings an event `refused` that says why. What is no command at all, such as an unknown
- * process, throws an `Error` that names the field, and changes nothing.
+ * Each command returns the events that it caused. A command that is impossible or would have no effect returns a
+ * `refused` event that says why. Invalid input, such as an unknown process, throws an `Error` that names the field and
+ * leaves the cluster unchanged.
  */
 export class Cluster {
   /**
-   * The cluster at time 0, with the script of the scenario still to come.
+   * Creates the cluster at time 0, before the scenario's script has started.
    *
-   * @param scenario An object, or JSON.
+   * @param scenario An object or a JSON string.
    */
   constructor(scenario: Scenario | string);
 
-  /** A client asks a proposer to get this value chosen. */
+  /** Asks a proposer to propose this value. */
   propose(process: string, value: string): PaxosEvent[];
-  /** The process stops. With amnesia it loses what should be durable. */
+  /** Crashes the process. With amnesia, it also loses durable state. */
   crash(process: string, amnesia?: Amnesia): PaxosEvent[];
-  /** The process comes back with what it had stored. */
+  /** Restarts the process from its stored state. */
   restart(process: string): PaxosEvent[];
-  /** The proposer's retry timer fires now. */
+  /** Fires the proposer's retry timer now. */
   timeout(process: string): PaxosEvent[];
-  /** A process that the scenario has as `late` is there from now on. */
+  /** Adds a process that the scenario marks as `late`. */
   join(process: string): PaxosEvent[];
-  /** Everything that the script was still going to do is dropped. */
+  /** Cancels all remaining script entries. */
   cancel(): PaxosEvent[];
-  /** This entry of the script is dropped, counted from 0. */
+  /** Cancels the script entry with this index, from 0. */
   cancel(entry: number): PaxosEvent[];
-  /** Processes reach each other within their groups only; in no group, nobody. */
+  /** Partitions the network into groups. A process that is in no group is isolated. */
   partition(groups: string[][]): PaxosEvent[];
-  /** Nothing gets through this link any more. */
+  /** Cuts this link. */
   cut(from: string, to: string, oneWay?: boolean): PaxosEvent[];
-  /** Mends every link, partitions included. */
+  /** Restores all links and ends any partition. */
   heal(): PaxosEvent[];
-  /** Mends this link. */
+  /** Restores this link. */
   heal(from: string, to: string, oneWay?: boolean): PaxosEvent[];
-  /** The message is lost. */
+  /** Drops the message. */
   drop(message: MessageChoice): PaxosEvent[];
-  /** There is a second one of the message. */
+  /** Duplicates the message. */
   duplicate(message: MessageChoice): PaxosEvent[];
-  /** Every message is held until it is released, those to come included. */
+  /** Holds all current and future messages until they are released. */
   hold(): PaxosEvent[];
-  /** The message is held until it is released. */
+  /** Holds the message until it is released. */
   hold(message: MessageChoice): PaxosEvent[];
-  /** All messages go on, and those to come pass. */
+  /** Releases all messages and stops holding new ones. */
   release(): PaxosEvent[];
-  /** The message goes on with the rest of its way. */
+  /** Releases the message, which continues with its remaining delay. */
   release(message: MessageChoice): PaxosEvent[];
-  /** The message arrives now. */
+  /** Delivers the message now. */
   deliver(message: MessageChoice): PaxosEvent[];
-  /** The message arrives so many milliseconds later. */
+  /** Delays the message by this many milliseconds. */
   delay(message: MessageChoice, by: number): PaxosEvent[];
   /** Changes the network for the messages sent from now on. */
   network(settings: NetworkSettings): PaxosEvent[];
-  /** Gives a link delays of its own, or with null those of the network. */
+  /** Sets the delay range of one link. Null restores the network's default. */
   link(from: string, to: string, delay: [number, number] | null, oneWay?: boolean): PaxosEvent[];
 
-  // A run may have no end. A cluster keeps at most 1,000,000 events and those of a page 8,000,000
-  // together; and no cluster has more than 1,000,000 messages under way and votes known. Where that
-  // would be exceeded, what follows throws an Error that says how far it got; what happened until then
-  // is there, no other cluster is harmed, and after `forget()` it goes on.
+  // A run may never end, so there are limits. A cluster stores at most 1,000,000 events, and all clusters on a page
+  // store at most 8,000,000 in total. A cluster also holds at most 1,000,000 in-flight messages and known votes. At a
+  // limit, the methods below throw an Error that says how far the run got. Earlier events remain available, other
+  // clusters are unaffected, and `forget()` frees the stored events so that the run can continue.
 
-  /** Lets the next thing happen, at its time. Null if nothing is left to happen. */
+  /** Advances the simulation by one step. Returns null if nothing is pending. */
   step(): PaxosEvent[] | null;
-  /** Lets everything happen up to this time, in whole milliseconds, and time pass until then. */
+  /** Advances the clock to this time, in whole milliseconds, running everything that is due. */
   runUntil(ms: number): PaxosEvent[];
-  /** Plays to the end: until nothing is left to happen, or the scenario's `until`. */
+  /** Runs until nothing is pending or the scenario's `until` time is reached. */
   run(): PaxosEvent[];
 
-  /** How the cluster is now. */
+  /** Returns the current state. */
   state(): State;
-  /**
-   * All that happened; or what happened from this event on, counted from 0, and before that one.
-   */
+  /** Returns all events, or those from index `from` up to but not including `to`. */
   events(from?: number, to?: number): PaxosEvent[];
-  /** What a learner has counted, in the order of ballots; or from this one on, and before that one. */
+  /** Returns a learner's vote counts in ballot order, or those from index `from` up to but not including `to`. */
   counts(process: string, from?: number, to?: number): Count[];
   /**
-   * The run so far for another tool, as `paxos export` writes it: one file, or of `tla` two, the
-   * module and its configuration. An `Error` says if the run is too long for the format.
+   * Exports the run so far, as `paxos export` does. `tla` returns two files, the module and its configuration; other
+   * formats return one. Throws an `Error` if the run is too long for the format.
    */
   export(format: ExportFormat): ExportFile[];
   /**
-   * The run so far as a scenario that plays it again, event by event: what was done to the cluster
-   * is in `asked`, and what has come out in `expect`. A run that stands between two things of the
-   * same instant is played to the end of that instant. An `Error` says if no scenario can hold it:
-   * the limit is 10,000 commands.
+   * Returns a scenario that replays the run so far, event by event. Your commands go in `asked` and the outcome in
+   * `expect`. If the run is paused partway through an instant, the replay finishes that instant. Throws an `Error` if
+   * the run does not fit in a scenario, which holds at most 10,000 commands.
    */
   scenario(): Scenario;
   /**
-   * Forgets the events so far, for runs so long that they would fill the memory. Those to come are
-   * counted as if it had not; `events` leaves out what was forgotten, and `state` stays the same. An
-   * export has the whole run all the same, which is played again for it.
+   * Discards the stored events to free memory in long runs. `events` omits them afterward, but event indexes and
+   * `state` do not change. Exports still cover the whole run, because they replay it.
    */
   forget(): void;
 
-  /** Gives its memory back at once; if not called, that happens some time after its last use. */
+  /** Frees the cluster's memory now. Otherwise it is freed by garbage collection. */
   free(): void;
   [Symbol.dispose](): void;
 }
