@@ -19,7 +19,7 @@ const GROUPS = [
 const folder = process.argv[2];
 for (const [what, files] of GROUPS) {
   const paths = readdirSync(folder).filter(name => files.test(name)).map(name => join(folder, name));
-  if (paths.length === 0) throw new Error(`${folder} has nothing of this: ${what}`);
+  if (paths.length === 0) throw new Error(`${folder} has no files for: ${what}`);
   const raw = paths.reduce((sum, path) => sum + statSync(path).size, 0);
   const gzip = paths.reduce((sum, path) => sum + execFileSync('gzip', ['-9c', path], { maxBuffer: 1 << 26 }).length, 0);
   console.log(`${what}: ${raw} raw, ${gzip} gzip`);

@@ -104,7 +104,7 @@ function read(file) {
       if (made) rows.push(made);
     }
   }
-  if (rows.length === 0) throw new Error(`${file}: none of the lines is one that is known of ${part}`);
+  if (rows.length === 0) throw new Error(`${file}: no line matches the output format of ${part}`);
   return rows;
 }
 
@@ -164,7 +164,7 @@ if (write) {
   const text = readFileSync(DOCUMENT, 'utf8');
   const from = text.indexOf(begin) + begin.length;
   const to = text.indexOf(end, from);
-  if (from < begin.length || to < 0) throw new Error(`${DOCUMENT} must have ${begin.trim()} and ${end}, for the table to be written between them`);
+  if (from < begin.length || to < 0) throw new Error(`${DOCUMENT} must have ${begin.trim()} and ${end} to mark where the table goes`);
   writeFileSync(DOCUMENT, `${text.slice(0, from)}\n${wrapped(table)}\n\n${text.slice(to)}`);
 }
 

@@ -1,6 +1,6 @@
-// Says how much of the built site is waited for, gzip -9, and fails if that is more than it may be.
+// Reports the download sizes of the built site (gzip -9), and fails if one exceeds its budget.
 //
-// node script/budget.mjs FOLDER            all that has a budget
+// node script/budget.mjs FOLDER            everything that has a budget
 // node script/budget.mjs FOLDER FILE…      these files, as a first visit
 
 import { execFileSync } from 'node:child_process';
@@ -9,11 +9,11 @@ import { join } from 'node:path';
 
 const BUDGETS = [
   ['a first visit', 40_000, /^(index\.html|(style|sandbox|front)-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/],
-  ['the program of the page, at the first move', 775_000, /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
-  ['the core as a module, at the first check or export', 1_100_000, /^(paxos_core(\.js|_bg\.wasm)|(checker|check|conform|trace-input|core|team|paxos_playground)\.js)$/],
-  ['for other pages', 7_500, /^(embed\.js|preview\.svg)$/],
+  ['the app, loaded on first interaction', 775_000, /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
+  ['the core module, loaded on first check or export', 1_100_000, /^(paxos_core(\.js|_bg\.wasm)|(checker|check|conform|trace-input|core|team|paxos_playground)\.js)$/],
+  ['the embed script and preview', 7_500, /^(embed\.js|preview\.svg)$/],
   ['the article', 20_000, /^paxos-explained\./],
-  ['the article about a log', 8_000, /^paxos-log\./],
+  ['the Multi-Paxos article', 8_000, /^paxos-log\./],
 ];
 
 const [folder, ...visited] = process.argv.slice(2);

@@ -14,7 +14,7 @@ import { folder } from './folder.mjs';
 
 const { NPM_BUILD } = process.env;
 if (!NPM_BUILD) {
-  console.log('There are no videos: NPM_BUILD does not say what makes them; script/build knows it.');
+  console.log('Skipping video export: its tools were not found in NPM_BUILD, which script/build sets.');
 } else {
   const modules = join(NPM_BUILD, 'node_modules');
   const { version, license } = JSON.parse(readFileSync(join(modules, 'mediabunny/package.json'), 'utf8'));

@@ -29,7 +29,7 @@ export const light = svg => svg.replace(/@media \(prefers-color-scheme: dark\) \
 /** The same without its title, its ground and its legend: its markup, and how wide and high it is. */
 export function diagram(svg) {
   const [, width, height] = /<svg [^>]*width="([\d.]+)" height="([\d.]+)"/.exec(svg) ?? [];
-  if (!width) throw new Error('the export is no drawing');
+  if (!width) throw new Error('the export is not an SVG');
   const legend = /\n<g transform="translate\(20 ([\d.]+)\)">/.exec(svg);
   const inside = light(svg.slice(0, legend?.index))
     .replace(/^<svg [^>]*>|<\/svg>\s*$/g, '')

@@ -54,7 +54,7 @@ module_text = [
     "TraceInit == at = 1 /\\ Is(States[1])",
     "TraceNext == at < Len(States) /\\ at' = at + 1 /\\ Becomes(States[at + 1])",
     "TraceSpec == TraceInit /\\ [][TraceNext]_<<at, vars>>",
-    "\\* A leader of a cluster asks for nothing where it knows what is chosen.",
+    "\\* A simulated leader skips slots that it knows are chosen.",
     "IsSentOrChosen(b, s) == IsSent(b, s) \\/ Chosen(s) # {}",
     *(f"Trace{name} == {{{items}}}" for name, items in constants.items()),
     "====",

@@ -65,7 +65,7 @@ function made(name, text) {
   return null;
 }
 
-if (!esbuild) console.log('Nothing is made smaller: NPM_BUILD does not say where esbuild is; script/build knows it.');
+if (!esbuild) console.log('Skipping minification: esbuild was not found in NPM_BUILD, which script/build sets.');
 else for (const name of readdirSync(folder)) {
   const file = join(folder, name);
   if (!/\.(js|css|html)$/.test(name)) continue;

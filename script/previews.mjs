@@ -31,7 +31,7 @@ function whereItLies() {
   if (!said) return null;
   const url = URL.canParse(said) ? new URL(said) : null;
   if (!url || !/^https?:$/.test(url.protocol) || url.search || url.hash) {
-    throw new Error(`PAXOS_URL is ${said}, and must be the address of the page, as in https://example.org/paxos/`);
+    throw new Error(`PAXOS_URL is ${said}, but must be the URL of the page, as in https://example.org/paxos/`);
   }
   return url.href.endsWith('/') ? url : new URL(`${url.href}/`);
 }
@@ -79,7 +79,7 @@ function tell(name, image, kind) {
 function artist() {
   const { NPM_BUILD } = process.env;
   if (!NPM_BUILD) {
-    console.log('There are no cards: NPM_BUILD does not say where resvg and DejaVu are; script/build knows them.');
+    console.log('Skipping preview cards: resvg and DejaVu were not found in NPM_BUILD, which script/build sets.');
     return null;
   }
   const { Resvg } = createRequire(join(NPM_BUILD, 'package.json'))('@resvg/resvg-js');

@@ -32,9 +32,9 @@ ${data.join('\n')}
 </header>
 <p><a class="open" href="${play}">Play it in the playground</a></p>
 <figure><img src="./${id}.svg" alt="The space-time diagram of the run, with a lane for each process and a line for each message" /></figure>
-${told.length ? `<h2>What there is to see</h2>\n<ol>\n${told.join('\n')}\n</ol>` : ''}
+${told.length ? `<h2>What happens</h2>\n<ol>\n${told.join('\n')}\n</ol>` : ''}
 </main>
-<footer class="site"><p class="note">${[way('Before it', before), way('After it', after)].filter(Boolean).join(' · ')}</p></footer>
+<footer class="site"><p class="note">${[way('Previous', before), way('Next', after)].filter(Boolean).join(' · ')}</p></footer>
 </body>
 </html>
 `;

@@ -93,13 +93,13 @@ for (const [tool, convert] of Object.entries(TOOLS)) {
     try {
       html = await convert([text]);
     } catch (error) {
-      throw new Error(`${tool} does not take ${what}: ${error.message}\n${text}`);
+      throw new Error(`${tool} rejects ${what}: ${error.message}\n${text}`);
     }
-    assert.deepEqual(pasted(html), pasted(text), `${tool} changes ${what}:\n${text}\nIt makes of it:\n${html}`);
+    assert.deepEqual(pasted(html), pasted(text), `${tool} changes ${what}:\n${text}\nIts output:\n${html}`);
     const { textContent } = new JSDOM(html).window.document.body;
     assert.match(textContent, /Before it, with words\.[^]*After it, with words\./, `${tool}, ${what}: the text around it:\n${html}`);
   }
   const texts = cases.map(({ text }) => text);
-  assert.deepEqual(pasted(await convert(texts)), pasted(texts.join('')), `${tool} changes some where there are many`);
+  assert.deepEqual(pasted(await convert(texts)), pasted(texts.join('')), `${tool} changes a snippet when all are in one document`);
   console.log(`ok ${tool}: ${cases.length} snippets, and all in one document`);
 }

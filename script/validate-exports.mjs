@@ -74,7 +74,7 @@ for (const [name, text] of files("shiviz")) {
     for (const [host, count] of Object.entries(clock)) {
       if (!(count <= known[host])) fail(name, `${groups.host} knows what has not happened`);
     }
-    if (groups.event === "") fail(name, "an event says nothing");
+    if (groups.event === "") fail(name, "an event has no text");
     found += 1;
   }
   if (hosts && Object.keys(known).length !== hosts) fail(name, `not ${hosts} hosts: ${Object.keys(known)}`);
