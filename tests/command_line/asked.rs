@@ -73,8 +73,8 @@ fn ballots_proposals_and_what_is_left_out_are_said() {
         "ballot 1: P proposes “a”\n",
         "ballot 2: A·1 (a stand-in for A, which also votes) proposes “b”\n",
         "ballot 3: P·1 (P again) proposes “c”\n",
-        "left out: “d” of P, since there are 3 ballots for 4 proposals; ballots 4 includes",
-        "symmetry: acceptors; states that differ only in names count once\n",
+        "left out: “d” from P, since there are 3 ballots for 4 proposals; set ballots to 4 to include",
+        "symmetry: acceptors; states that differ only in names are merged\n",
     ] {
         assert!(out.contains(says), "{says}: {out}");
     }
@@ -134,7 +134,7 @@ fn many_acceptors_have_fewer_ballots_unless_somebody_asks_for_more() {
         );
     }
     let (_, out, _) = run(&["check", "-", "--max-states", "100"], &many(5, ""));
-    let says = "left out: “3” of P3 and “4” of P4, since there are 3 ballots for 5 proposals";
+    let says = "left out: “3” from P3 and “4” from P4, since there are 3 ballots for 5 proposals";
     assert!(out.contains(says), "{out}");
     let adds = r#", "rules": {"break": ["learner-adds-ballots"]},
         "expect": {"violation": "learned-implies-chosen"}"#;
@@ -162,20 +162,19 @@ fn how_often_acceptors_forget_is_said_and_limited() {
     for (args, sentence) in [
         (
             &["duel", "--forgets", "B:1"][..],
-            "--forgets is about acceptors that forget, and none does: break amnesia, \
-             amnesia-promise or amnesia-vote",
+            "--forgets requires a broken storage rule: break amnesia, amnesia-promise or amnesia-vote",
         ),
         (
             &["amnesia", "--forgets", "X:1"],
-            "--forgets names \"X\", and there is no such acceptor",
+            "--forgets names \"X\", which is not an acceptor",
         ),
         (
             &["amnesia", "--forgets", "B"],
-            "--forgets is \"B\", and must be an acceptor and a number from 1 to 15, as in B:1",
+            "--forgets is \"B\", but must be an acceptor and a number from 1 to 15, as in B:1",
         ),
         (
             &["amnesia", "--forgets", "B:16"],
-            "--forgets is \"B:16\", and must be an acceptor and a number from 1 to 15, as in B:1",
+            "--forgets is \"B:16\", but must be an acceptor and a number from 1 to 15, as in B:1",
         ),
     ] {
         assert_eq!(refused(args), sentence);
@@ -192,7 +191,7 @@ fn what_a_file_has_too_much_of_is_not_called_an_option() {
         acceptors.join(", ")
     );
     let (status, _, err) = run(&["check", "-"], &text);
-    let sentence = "paxos: processes: 90 acceptors, and from 1 to 32 can be checked\n";
+    let sentence = "paxos: processes: 90 acceptors, but the model checker supports 1 to 32\n";
     assert_eq!((status, err.as_str()), (2, sentence));
 }
 
@@ -202,8 +201,8 @@ fn an_incomplete_check_says_what_would_help() {
     let (_, out, _) = run(&[&["check"], &limit[..]].concat(), "");
     for says in [
         "incomplete: max-states was reached; agreement holds in the 10000 states found",
-        "symmetry both counts states that differ only in names once",
-        "3 ballots have far fewer states than 4",
+        "symmetry both merges states that differ only in names",
+        "3 ballots give far fewer states than 4",
     ] {
         assert!(out.contains(says), "{says}: {out}");
     }

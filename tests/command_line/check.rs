@@ -58,7 +58,7 @@ fn several_rules_may_be_broken_and_any_property_asked_for() {
     assert_eq!(line["property"], "reported-votes-were-cast");
     let (status, line) = check(&[&broken[..], &["--property", "promise-never-falls"]].concat());
     assert_eq!((status, &line["verdict"]), (3, &"holds".into()));
-    let nothing = "lowest-vote cannot break promise-never-falls";
+    let nothing = "lowest-vote cannot violate promise-never-falls";
     assert_eq!(line["vacuous"], nothing);
 }
 
@@ -77,7 +77,7 @@ fn a_scenario_for_one_value_is_asked_about_two() {
     let added = serde_json::json!([{"proposer": "Q", "value": "World"}]);
     assert_eq!(line["about"]["added"], added);
     let (_, out, _) = run(&["check", "hello"], "");
-    let sentence = "added: Q, which proposes “World”, since one value alone is always agreed on";
+    let sentence = "added: Q, which proposes “World”, since agreement on a single value is trivial";
     assert!(out.contains(sentence), "{out}");
 }
 
@@ -119,15 +119,15 @@ fn what_holds_and_says_nothing_exits_3_and_says_why() {
     for (args, why) in [
         (
             &["hello", "--values", "1"][..],
-            "only one value is proposed, so no two can be chosen",
+            "only one value is proposed, so two values cannot be chosen",
         ),
         (
             &["hello", "--ballots", "1"],
-            "there is only one ballot, so no two can contradict each other",
+            "there is only one ballot, so ballots cannot conflict",
         ),
         (
             &["shared-ballots", "--ballots", "1"],
-            "only one value is proposed, so no two can be chosen",
+            "only one value is proposed, so two values cannot be chosen",
         ),
         (
             &["--acceptors", "1"],
@@ -135,11 +135,11 @@ fn what_holds_and_says_nothing_exits_3_and_says_why() {
         ),
         (
             &["--break", "lowest-vote"],
-            "lowest-vote needs 3 ballots to do harm",
+            "lowest-vote needs 3 ballots to cause a violation",
         ),
         (
             &["learner-adds-ballots", "--property", "agreement"],
-            "learner-adds-ballots cannot break agreement",
+            "learner-adds-ballots cannot violate agreement",
         ),
     ] {
         let (status, line) = check(args);
@@ -277,7 +277,7 @@ fn a_mistake_that_takes_more_ballots_is_said_to() {
     let (status, out, _) = run(&["check", "--break", "accept-keeps-promise"], "");
     assert_eq!(status, 3);
     assert!(
-        out.ends_with("needs 3 ballots to do harm: try --ballots 3\n"),
+        out.ends_with("needs 3 ballots to cause a violation: try --ballots 3\n"),
         "{out}"
     );
 }
@@ -294,66 +294,65 @@ fn bad_input_names_the_option_and_the_limit() {
     let known = [
         (
             &["--acceptors", "0"][..],
-            "--acceptors is 0, and must be from 1 to 32",
+            "--acceptors is 0, but must be from 1 to 32",
         ),
         (
             &["--acceptors", "100000"],
-            "--acceptors is 100000, and must be from 1 to 32",
+            "--acceptors is 100000, but must be from 1 to 32",
         ),
         (
             &["--values", "17"],
-            "--values is 17, and must be from 1 to 16",
+            "--values is 17, but must be from 1 to 16",
         ),
         (
             &["--ballots", "0"],
-            "--ballots is 0, and must be from 1 to 16",
+            "--ballots is 0, but must be from 1 to 16",
         ),
-        (&["--phase1", "4"], "--phase1 is 4, and must be from 1 to 3"),
-        (&["--phase2", "0"], "--phase2 is 0, and must be from 1 to 3"),
+        (&["--phase1", "4"], "--phase1 is 4, but must be from 1 to 3"),
+        (&["--phase2", "0"], "--phase2 is 0, but must be from 1 to 3"),
         (
             &["--acceptors", "three"],
-            "--acceptors is \"three\", and must be a whole number",
+            "--acceptors is \"three\", but must be a whole number",
         ),
         (
             &["--acceptors", "-1"],
-            "--acceptors is \"-1\", and must be a whole number",
+            "--acceptors is \"-1\", but must be a whole number",
         ),
         (
             &["--threads", "0"],
-            "--threads is 0, and must be a whole number from 1 to 256",
+            "--threads is 0, but must be a whole number from 1 to 256",
         ),
         (
             &["--max-states", "0"],
-            "--max-states is 0, and must be a whole number from 1 to 4294967295",
+            "--max-states is 0, but must be a whole number from 1 to 4294967295",
         ),
         (
             &["hello", "--ballots", "99"],
-            "--ballots is 99, and must be from 1 to 16",
+            "--ballots is 99, but must be from 1 to 16",
         ),
         (
             &["hello", "--acceptors", "3"],
-            "--acceptors cannot be combined with a scenario, which has its own",
+            "--acceptors cannot be combined with a scenario, which sets its own",
         ),
         (
             &["no-such-file.json"],
-            "no-such-file.json: there is no such file, and no built-in scenario with this id",
+            "no-such-file.json: no such file or built-in scenario",
         ),
         (
             &["--symmetry", "values", "--values", "7"],
-            "--values is 7, and must be from 1 to 6",
+            "--values is 7, but must be from 1 to 6",
         ),
     ];
     for (args, sentence) in known {
         assert_eq!(refused(args), sentence);
     }
     let wide = refused(&["--acceptors", "32", "--ballots", "16"]);
-    let sentence = "a state of this model takes 1072 bits, and not so many can be packed: \
-                    take fewer ballots, values or acceptors";
+    let sentence = "a state of this model needs 1072 bits, which is too many: use fewer ballots, values or acceptors";
     assert_eq!(wide, sentence);
     let mutation = refused(&["--break", "gravity"]);
-    assert!(mutation.starts_with("--break is \"gravity\", and must be one of shared-ballots, "));
+    assert!(mutation.starts_with("--break is \"gravity\", but must be one of shared-ballots, "));
     let property = refused(&["--property", "liveness"]);
-    assert!(property.starts_with("--property is \"liveness\", and must be one of agreement, "));
+    assert!(property.starts_with("--property is \"liveness\", but must be one of agreement, "));
     assert!(refused(&["--ballots"]).contains("--ballots"));
     assert!(refused(&["--speed"]).contains("--speed"));
 }

@@ -65,7 +65,7 @@ fn other_names_can_be_told() {
     let (status, _, err) = run(&["conform", "-"], &foreign);
     assert_eq!(status, 2);
     assert!(
-        err.contains("line 2: step is \"Promised\", and must be one of prepare"),
+        err.contains("line 2: step is \"Promised\", but must be one of prepare"),
         "{err}"
     );
     let (status, out, err) = run(
@@ -76,7 +76,7 @@ fn other_names_can_be_told() {
     let (status, _, err) = run(&["conform", "-", "--map", "promised=Promised"], GOOD);
     assert_eq!(status, 2);
     assert!(
-        err.starts_with("paxos: --map has \"promised\", and must have one of "),
+        err.starts_with("paxos: --map has \"promised\", but the standard names are "),
         "{err}"
     );
 }

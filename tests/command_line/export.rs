@@ -28,7 +28,7 @@ fn every_format_goes_to_standard_output() {
 fn a_violation_is_exported_like_anything_else() {
     let (status, out, _) = run(&["export", "amnesia", "--as", "mermaid"], "");
     assert_eq!(status, 0);
-    assert!(out.contains("An invariant is broken"), "{out}");
+    assert!(out.contains("Invariant violated"), "{out}");
 }
 
 #[test]
@@ -93,16 +93,11 @@ fn the_options_of_a_model_mean_what_its_protocol_says() {
     assert_eq!(status, 0);
     assert!(module.contains("\nNotThere == ~ ("), "{module}");
     for (id, option, value, protocols) in [
-        ("hello", "slots", "3", "--protocol multi-paxos"),
-        (
-            "log-gap",
-            "reach",
-            "A=1:x",
-            "other protocols than multi-paxos",
-        ),
+        ("hello", "slots", "3", "requires --protocol multi-paxos"),
+        ("log-gap", "reach", "A=1:x", "does not apply to multi-paxos"),
     ] {
         let args = ["export", id, "--as", "tla", &format!("--{option}"), value];
-        let why = format!("paxos: --{option} is for {protocols}\n");
+        let why = format!("paxos: --{option} {protocols}\n");
         assert_eq!(run(&args, ""), (2, String::new(), why));
     }
 }
@@ -122,9 +117,9 @@ fn a_diagram_that_mermaid_refuses_says_so_in_it_and_beside_it() {
     let characters = diagram.encode_utf16().count();
     assert!(diagram.starts_with("sequenceDiagram\n") && characters > 50_000);
     let note = format!(
-        "this diagram has {characters} characters, and Mermaid refuses more than 50000 unless \
-         whoever runs it sets maxTextSize higher; the svg has no such limit, and `paxos export \
-         --as mermaid` writes a part of the run with --from and --to"
+        "this diagram has {characters} characters, but Mermaid rejects more than 50000 unless maxTextSize is \
+         raised; export an svg instead, or export part of the run with `paxos export --as mermaid`, --from \
+         and --to"
     );
     assert_eq!(first, format!("%% Note: {note}."));
     assert_eq!(said, format!("paxos: {note}\n"));
@@ -157,7 +152,7 @@ fn what_is_wrong_is_said_in_one_sentence() {
     for (args, why) in [
         (
             &["export"][..],
-            "the scenario is missing; `paxos export --help` says how",
+            "no scenario given; see `paxos export --help`",
         ),
         (
             &["export", "hello"],
@@ -165,33 +160,33 @@ fn what_is_wrong_is_said_in_one_sentence() {
         ),
         (
             &["export", "hello", "--as", "pdf"],
-            "--as is \"pdf\", and must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario",
+            "--as is \"pdf\", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario",
         ),
         (
             &["export", "hello", "--as", "svg", "--ballots", "3"],
-            "--ballots is for --as tla, and the format is svg",
+            "--ballots requires --as tla, but the format is svg",
         ),
         (
             &["export", "hello", "--as", "svg", "--to", "3"],
-            "--to is for --as mermaid, and the format is svg",
+            "--to requires --as mermaid, but the format is svg",
         ),
         (
             &[
                 "export", "hello", "--as", "mermaid", "--from", "9", "--to", "3",
             ],
-            "--to is 3, and --from, 9, is later",
+            "--to is 3, but must not be earlier than --from, which is 9",
         ),
         (
             &["export", "hello", "--as", "mermaid", "--from", "-1"],
-            "--from is \"-1\", and must be whole milliseconds",
+            "--from is \"-1\", but must be a whole number of milliseconds",
         ),
         (
             &["export", "hello", "--as", "tla", "--ballots", "17"],
-            "--ballots is 17, and must be from 1 to 16",
+            "--ballots is 17, but must be from 1 to 16",
         ),
         (
             &["export", "nobody", "--as", "svg"],
-            "nobody: there is no such file, and no built-in scenario with this id",
+            "nobody: no such file or built-in scenario",
         ),
         (
             &["export", "hello", "--as", "svg", "--out", missing],

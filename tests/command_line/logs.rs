@@ -41,8 +41,8 @@ fn what_a_log_says_is_about_slots() {
     for says in [
         "multi-paxos: acceptors 3, commands 2, slots 2, ballots 2, quorums 2 and 2",
         "broken rule: gap-left-open",
-        "violated: decides, in 12 steps; no schedule breaks it in fewer",
-        "and promises, for all slots",
+        "violated: decides, in 12 steps (the shortest counterexample)",
+        "and promises for all slots",
         "Accept(1.Q, slot 2, “set x 2”)",
     ] {
         assert!(out.contains(says), "{says}: {out}");
@@ -54,7 +54,7 @@ fn where_nothing_could_go_wrong_that_is_said() {
     for (options, why) in [
         (
             ["--break", "any-vote"],
-            "any-vote needs 3 ballots to do harm",
+            "any-vote needs 3 ballots to cause a violation",
         ),
         (["--ballots", "1"], "there is only one ballot"),
     ] {
@@ -67,21 +67,21 @@ fn where_nothing_could_go_wrong_that_is_said() {
 #[test]
 fn options_of_one_protocol_are_refused_by_the_other() {
     let log = |options: &[&str]| refused(&[&LOG, options].concat());
-    let of_another = "a rule of another protocol: --protocol paxos has it";
+    let of_another = "a rule of another protocol: use --protocol paxos";
     assert!(log(&["--break", "shared-ballots"]).contains(of_another));
-    assert!(log(&["--reach", "A=-"]).contains("--reach is for other protocols"));
-    assert!(log(&["hello"]).contains("is of another protocol than multi-paxos"));
-    assert!(log(&["--slots", "7"]).contains("--slots is 7, and must be from 1 to 6"));
+    assert!(log(&["--reach", "A=-"]).contains("--reach does not apply to multi-paxos"));
+    assert!(log(&["hello"]).contains("is not a multi-paxos scenario"));
+    assert!(log(&["--slots", "7"]).contains("--slots is 7, but must be from 1 to 6"));
     assert!(log(&["--style", "raft"]).contains("must be one of free, log, view"));
     let why = log(&["--break", "accept-ignores-promise", "--property", "decides"]);
-    assert!(why.contains("they can go round for ever"), "{why}");
+    assert!(why.contains("a run can loop forever"), "{why}");
     let why = refused(&["--break", "no-phase-1"]);
-    assert!(why.contains("--protocol multi-paxos has it"), "{why}");
+    assert!(why.contains("use --protocol multi-paxos"), "{why}");
     let why = refused(&["--protocol", "raft"]);
     assert!(why.contains("must be one of paxos, multi-paxos"), "{why}");
     let why = refused(&["--slots", "2"]);
     assert!(
-        why.contains("--slots is for --protocol multi-paxos"),
+        why.contains("--slots requires --protocol multi-paxos"),
         "{why}"
     );
 }
@@ -96,7 +96,7 @@ fn a_log_of_the_library_is_checked_and_says_what_it_came_to() {
     assert_eq!(status, 0);
     for says in [
         "slot 2: “no-op”",
-        "C has executed 4: x is 1, y is 9, z is 1",
+        "C has executed 4 slots: x is 1, y is 9, z is 1",
     ] {
         assert!(out.contains(says), "{says}: {out}");
     }
@@ -114,7 +114,7 @@ fn what_is_found_in_a_log_is_saved_and_plays_to_the_violation() {
     let found = ["--break", "takes-one-whole-log", "--save", path];
     let (status, out, _) = run(&[&["check"][..], &LOG, &found].concat(), "");
     assert_eq!(status, 1);
-    assert!(out.contains("plays it"), "{out}");
+    assert!(out.contains("replay it with"), "{out}");
     let (status, out, _) = run(&["run", path], "");
     std::fs::remove_file(&file).unwrap();
     assert_eq!(status, 0, "{out}");
@@ -126,7 +126,10 @@ fn what_is_found_in_a_log_is_saved_and_plays_to_the_violation() {
     );
     assert_eq!(status, 2, "{out}");
     assert!(out.contains("violated: decides"), "{out}");
-    assert!(err.contains("no run shows that decides is broken"), "{err}");
+    assert!(
+        err.contains("a violation of decides cannot be replayed"),
+        "{err}"
+    );
     assert!(!file.exists());
 }
 

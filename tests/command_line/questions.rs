@@ -91,12 +91,12 @@ fn variants_are_asked_as_broken_rules_are() {
     );
     let why = refused(&["--variant", "amnesia"]);
     assert!(
-        why.starts_with("--variant is \"amnesia\", and must be one of"),
+        why.starts_with("--variant is \"amnesia\", but must be one of"),
         "{why}"
     );
     let why = refused(&["--break", "strict-accept"]);
     assert!(
-        why.starts_with("--break is \"strict-accept\", and must be one of"),
+        why.starts_with("--break is \"strict-accept\", but must be one of"),
         "{why}"
     );
 }
@@ -118,18 +118,18 @@ fn what_is_wrong_is_named() {
     for (args, says) in [
         (
             &["--reach", "Z=1:x"][..],
-            "--reach: \"Z=1:x\" is about none of the acceptors A, B, C",
+            "--reach: \"Z=1:x\" names none of the acceptors A, B, C",
         ),
         (
             &["--reach", "A=1:x, A=-"],
-            "--reach: \"A=-\" cannot be so together with \"A=1:x\"",
+            "--reach: \"A=-\" contradicts \"A=1:x\"",
         ),
         (&["--reach", "A=99:x"], "--reach: "),
-        (&["--phase1", "A,Z"], "--phase1: \"Z\" is no acceptor"),
+        (&["--phase1", "A,Z"], "--phase1: \"Z\" is not an acceptor"),
         (&["--phase1", ""], "--phase1"),
         (
             &["--weight", "A:0"],
-            "--weight is \"A:0\", and must be an acceptor and a number",
+            "--weight is \"A:0\", but must be an acceptor and a number",
         ),
         (&["--quorums", "ring: A,B"], "--quorums"),
         (
@@ -139,35 +139,32 @@ fn what_is_wrong_is_named() {
         (&["--model", "triel"], "--model is \"triel\""),
         (
             &["--model", "duel", "--max-states", "3"],
-            "--model goes with --acceptors",
+            "--model can only be combined with --acceptors",
         ),
         (
             &["--quorums", "grid: A,B|C", "--phase1", "1"],
-            "--quorums: a shape says all",
+            "--quorums: a shape defines both phases",
         ),
         (
             &["--weight", "A:2", "--phase1", "A,B"],
-            "--weight: where a phase says who",
+            "--weight: weights cannot be combined",
         ),
         (
             &["--reach", "A^17"],
-            "--reach: \"A^17\" names the ballot \"17\"",
+            "--reach: \"A^17\" names ballot \"17\"",
         ),
-        (
-            &["--reach", "A=1:x", "--reach", "A=1:y"],
-            "cannot be so together with",
-        ),
+        (&["--reach", "A=1:x", "--reach", "A=1:y"], "contradicts"),
         (
             &["first-vote-wins", "--reach", "A=1:x"],
-            "--reach says nothing here",
+            "--reach does not apply:",
         ),
         (
             &["first-vote-wins", "--weight", "A:3"],
-            "--weight says nothing here",
+            "--weight does not apply:",
         ),
         (
             &["--break", "shared-ballots", "--reach", "gives-way"],
-            "--reach: nobody can tell",
+            "--reach: gives-way is undefined",
         ),
     ] {
         let why = refused(args);

@@ -194,13 +194,10 @@ fn the_help_says_when_the_exit_status_is_0() {
     let (_, out, _) = run(&["run", "--help"], "");
     let text = out.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
-        text.contains("0 every expectation of the scenario was met"),
+        text.contains("0 the run met every expectation of the scenario"),
         "{out}"
     );
-    assert!(
-        text.contains("Others may be violated along with it"),
-        "{out}"
-    );
+    assert!(text.contains("the run may violate others too"), "{out}");
     assert!(!text.contains("no other invariant was violated"), "{out}");
 }
 
@@ -286,7 +283,7 @@ fn a_message_that_is_never_sent_is_reported_and_so_is_an_early_end() {
         "{out}"
     );
     assert!(
-        out.contains("ended at 60 ms: more would happen at "),
+        out.contains("ended at 60 ms: the next event was due at "),
         "{out}"
     );
 }
@@ -298,8 +295,8 @@ fn a_run_without_an_end_is_printed_up_to_the_limit_and_ends_with_3() {
     assert_eq!(status, 3);
     assert_eq!(
         err,
-        "paxos: at 250 ms the run has 1003 events, and 1000 is the limit: more would happen at \
-         251 ms (--max-events sets it)\n"
+        "paxos: at 250 ms the run has 1003 events; the limit is 1000, and the next event is due at 251 ms \
+         (raise the limit with --max-events)\n"
     );
     let printed: Vec<&str> = out.lines().collect();
     assert!(
@@ -319,14 +316,14 @@ fn a_run_without_an_end_is_printed_up_to_the_limit_and_ends_with_3() {
         (&end["event"], &end["events"], &end["next"]),
         (&"end".into(), &1_003.into(), &251.into())
     );
-    assert!(end["limit"].as_str().unwrap().contains("1000 is the limit"));
+    assert!(end["limit"].as_str().unwrap().contains("the limit is 1000"));
     let (status, out, err) = run(
         &["export", "-", "--as", "svg", "--max-events", "1000"],
         endless,
     );
     assert_eq!((status, &*out), (3, ""));
     assert!(
-        err.starts_with("paxos: at 250 ms the run has 1003 events, "),
+        err.starts_with("paxos: at 250 ms the run has 1003 events; "),
         "{err}"
     );
 }
@@ -350,27 +347,27 @@ fn bad_input_ends_with_2_and_one_sentence() {
         (
             &["run", "-"][..],
             broken.as_str(),
-            "paxos: -: until is -1, and must be a whole number from 0 to 1000000000 (line 2, column 11)",
+            "paxos: -: until is -1, but must be a whole number from 0 to 1000000000 (line 2, column 11)",
         ),
         (
             &["run", "-"],
             "{",
-            "paxos: -: the scenario is not valid JSON: the text ends too early (line 1, column 2)",
+            "paxos: -: the scenario is not valid JSON: unexpected end of input (line 1, column 2)",
         ),
         (
             &["run", "no-such"],
             "",
-            "paxos: no-such: there is no such file, and no built-in scenario with this id",
+            "paxos: no-such: no such file or built-in scenario",
         ),
-        (&["run"], "", "paxos: the scenario is missing"),
+        (&["run"], "", "paxos: no scenario given"),
         (&["run", "hello", "hello"], "", "paxos: unexpected argument"),
         (
             &["run", "--fast", "hello"],
             "",
             "paxos: invalid option '--fast'",
         ),
-        (&["dance"], "", "paxos: there is no command \"dance\""),
-        (&[], "", "paxos: a command is missing"),
+        (&["dance"], "", "paxos: unknown command \"dance\""),
+        (&[], "", "paxos: no command given"),
     ] {
         let (status, out, err) = run(args, input);
         assert_eq!((status, out.as_str()), (2, ""), "{args:?}");
@@ -380,14 +377,14 @@ fn bad_input_ends_with_2_and_one_sentence() {
     let large = " ".repeat(10_000_000);
     let (status, _, err) = run(&["run", "-"], &large);
     assert_eq!(status, 2);
-    assert!(err.contains("larger than 1000000 bytes"), "{err}");
+    assert!(err.contains("exceeds the limit of 1000000 bytes"), "{err}");
 }
 
 #[test]
 fn help_says_what_there_is() {
     let (status, out, _) = run(&["--help"], "");
     assert_eq!(status, 0);
-    assert!(out.contains("run          play a scenario"), "{out}");
+    assert!(out.contains("run          run a scenario"), "{out}");
     let (status, out, _) = run(&["run", "--help"], "");
     assert_eq!(status, 0);
     assert!(BUILT_IN.iter().all(|(id, _)| out.contains(id)), "{out}");

@@ -98,7 +98,7 @@ fn what_is_missed_is_named_with_the_command_that_plays_it() {
     for line in [
         "seeds 1 to 50: 50 of 50 runs chose a value".to_owned(),
         format!("chosen: “World” in {world} of 50 runs"),
-        format!("missed: something, in {world} of 50 runs"),
+        format!("missed: {world} of 50 runs failed an expectation"),
         format!("  seed {seed}: {missed}"),
         format!("    paxos run - --seed {seed}"),
     ] {
@@ -117,7 +117,7 @@ fn violations_are_counted_and_an_expected_one_is_no_miss() {
     );
     let (_, out, _) = run(&["run", "quorums-that-do-not-meet", "--seeds", "1..20"], "");
     assert!(
-        out.contains("violated: agreement in 20 of 20 runs, the first with seed 1\n"),
+        out.contains("violated: agreement in 20 of 20 runs, first with seed 1\n"),
         "{out}"
     );
     assert!(out.ends_with("agreement violated, in every run\n"), "{out}");
@@ -151,21 +151,21 @@ fn what_is_wrong_with_seeds_is_said() {
     for (args, why) in [
         (
             &["--seeds", "9..1"][..],
-            "--seeds is \"9..1\", and must not begin higher than it ends",
+            "--seeds is \"9..1\", but must not start after it ends",
         ),
         (
             &["--seeds", "7"],
-            "--seeds is \"7\", and must be two whole numbers",
+            "--seeds is \"7\", but must be two whole numbers",
         ),
         (
             &["--seed", "x"],
-            "--seed is \"x\", and must be a whole number from 0 to 9007199254740991",
+            "--seed is \"x\", but must be a whole number from 0 to 9007199254740991",
         ),
         (
             &["--seed", "1", "--seeds", "1..2"],
-            "--seed is one seed and --seeds are many",
+            "--seed and --seeds cannot be combined",
         ),
-        (&["--threads", "2"], "--threads is for --seeds"),
+        (&["--threads", "2"], "--threads requires --seeds"),
     ] {
         let (status, out, err) = run(&[&["run", "hello"], args].concat(), "");
         assert_eq!((status, out.as_str()), (2, ""), "{args:?}");

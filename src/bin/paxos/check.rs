@@ -63,7 +63,7 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
             ..Question::default()
         };
         if *question != acceptors || source.is_some() || request.how != How::default() {
-            let with = "--model goes with --acceptors, --save and --json, and with nothing else";
+            let with = "--model can only be combined with --acceptors, --save and --json";
             return Err(with.into());
         }
         return duel::check(question.acceptors, patience, save.as_deref(), *json);
@@ -205,7 +205,7 @@ fn budget(args: &mut lexopt::Parser) -> Result<(String, u32), String> {
     match parts {
         Some((who, times)) if (1..=FORGET_LIMIT).contains(&times) => Ok((who.into(), times)),
         _ => Err(format!(
-            "--forgets is {text:?}, and must be an acceptor and a number from 1 to {FORGET_LIMIT}, as in B:1"
+            "--forgets is {text:?}, but must be an acceptor and a number from 1 to {FORGET_LIMIT}, as in B:1"
         )),
     }
 }

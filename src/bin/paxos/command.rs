@@ -20,7 +20,7 @@ pub struct Command {
 }
 
 const BEGIN: &str = "\
-Single-decree Paxos on the command line.
+Simulate, model-check and validate Paxos and Multi-Paxos.
 
 Usage: paxos [options] <command>
 
@@ -28,13 +28,13 @@ Commands:
 ";
 pub const END: &str = "
 Options:
-      --color <when>  colours: always, never, or auto (on a terminal, and if NO_COLOR is not set);
-                      may stand anywhere before `--`
-  -h, --help          this text; `paxos <command> --help` says more
-  -V, --version       the version
+      --color <when>  when to use color: always, never or auto (on a terminal, unless NO_COLOR is
+                      set); allowed anywhere before `--`
+  -h, --help          print this help; use `paxos <command> --help` for a command
+  -V, --version       print the version
 
-Exit status: 0 as expected, 1 not as expected, 2 bad input, 3 no answer: a limit
-was reached first, or the check proves nothing.
+Exit status: 0 as expected, 1 not as expected, 2 invalid input, 3 inconclusive (a limit was reached,
+or the check proves nothing).
 ";
 
 /// The help of the command line as a whole.

@@ -14,25 +14,25 @@ use super::{check, completions, conform, export, man, run, scenarios, schema};
 const COMMANDS: [Command; 8] = [
     Command {
         name: "run",
-        about: "play a scenario and say what happens, once or with many seeds",
+        about: "run a scenario and print its events, or summarize many seeds",
         help: run::help,
         run: |args, _| run::command(args),
     },
     Command {
         name: "check",
-        about: "try every schedule: is it safe, or what is the shortest way to break it?",
+        about: "model-check every schedule and print the shortest counterexample",
         help: check::help,
         run: |args, _| check::command(args),
     },
     Command {
         name: "conform",
-        about: "validate a trace of your own implementation: does a step violate Paxos, and why?",
+        about: "validate a trace of your own Paxos implementation",
         help: conform::help,
         run: |args, _| conform::command(args),
     },
     Command {
         name: "export",
-        about: "play a scenario and write it for another tool: Mermaid, SVG, ITF, ShiViz, TLA+",
+        about: "export a run as Mermaid, SVG, ITF, ShiViz or TLA+",
         help: export::help,
         run: |args, _| export::command(args),
     },
@@ -44,19 +44,19 @@ const COMMANDS: [Command; 8] = [
     },
     Command {
         name: "schema",
-        about: "print the JSON Schema of scenario files, for editors that complete and check",
+        about: "print the JSON Schema for scenario files",
         help: schema::help,
         run: |args, _| schema::command(args),
     },
     Command {
         name: "completions",
-        about: "print what bash, zsh or fish needs to complete commands and options",
+        about: "print a completion script for bash, zsh or fish",
         help: completions::help,
         run: completions::command,
     },
     Command {
         name: "man",
-        about: "print the manual as a man page",
+        about: "print the man page",
         help: man::help,
         run: man::command,
     },
@@ -78,7 +78,7 @@ pub fn run(args: impl Iterator<Item = OsString>) -> Result<Status, String> {
             print(concat!("paxos ", env!("CARGO_PKG_VERSION"), "\n"))
         }
         Some(other) => Err(unexpected(other, &help(&COMMANDS))),
-        None => Err("a command is missing; `paxos --help` lists them".into()),
+        None => Err("no command given; `paxos --help` lists the commands".into()),
     }
 }
 
@@ -87,7 +87,7 @@ fn command(name: &OsStr) -> Result<&'static Command, String> {
     found.ok_or_else(|| {
         let known = COMMANDS.iter().map(|command| command.name);
         let hint = hint(&name.to_string_lossy(), known);
-        format!("there is no command {name:?}; `paxos --help` lists them{hint}")
+        format!("unknown command {name:?}; `paxos --help` lists the commands{hint}")
     })
 }
 
@@ -125,7 +125,7 @@ fn color(when: &str) -> Result<ColorChoice, String> {
         "always" => Ok(ColorChoice::Always),
         "never" => Ok(ColorChoice::Never),
         _ => Err(format!(
-            "--color is {when:?}, and must be one of auto, always, never"
+            "--color is {when:?}, but must be one of auto, always, never"
         )),
     }
 }

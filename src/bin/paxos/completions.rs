@@ -21,7 +21,7 @@ const SHELLS: [(&str, Shell); 3] = [
 ];
 
 const HELP: &str = "\
-Print what a shell needs to complete commands, options, and the names that they take.
+Print a shell script that completes commands, options and their values.
 
 Usage: paxos completions <shell>
 
@@ -29,12 +29,12 @@ Arguments:
   <shell>       bash, zsh or fish
 
 Options:
-  -h, --help    this text
+  -h, --help    print this help
 
-Where it goes:
-  bash    source <(paxos completions bash) in ~/.bashrc
-  zsh     paxos completions zsh > _paxos, in a folder of $fpath
-  fish    paxos completions fish > ~/.config/fish/completions/paxos.fish
+Installation:
+  bash    add `source <(paxos completions bash)` to ~/.bashrc
+  zsh     run `paxos completions zsh > _paxos` in a directory on your $fpath
+  fish    run `paxos completions fish > ~/.config/fish/completions/paxos.fish`
 ";
 
 pub fn help() -> String {
@@ -51,12 +51,12 @@ pub fn command(mut args: lexopt::Parser, commands: &[Command]) -> Result<Status,
             other => return Err(unexpected(other, HELP)),
         }
     }
-    let name = shell.ok_or("the shell is missing: bash, zsh or fish")?;
+    let name = shell.ok_or("no shell given; use bash, zsh or fish")?;
     let known = SHELLS.map(|(known, _)| known);
     match SHELLS.iter().find(|(known, _)| name == *known) {
         Some((_, shell)) => print_file(&completions(*shell, commands)),
         None => Err(format!(
-            "the shell is {name:?}, and must be bash, zsh or fish{}",
+            "the shell is {name:?}, but must be bash, zsh or fish{}",
             hint(&name.to_string_lossy(), known)
         )),
     }

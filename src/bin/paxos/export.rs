@@ -20,7 +20,7 @@ use super::screen::{errors, print, print_file};
 use super::suggest::unexpected;
 
 const HELP: &str = "\
-Play a scenario to its end and write it for another tool.
+Run a scenario to its end and export it for another tool.
 
 Usage: paxos export <file or id> --as <format> [options]
 
@@ -28,42 +28,41 @@ Arguments:
   <file or id>    a scenario file, `-` for standard input, or the id of a built-in scenario
 
 Options:
-      --as <format>       which format, see below
-      --out <path>        write to this file, or into this folder under a name of its own;
-                          without it the export goes to standard output (of tla the module only)
-      --seed <n>          this seed instead of the scenario's
-      --max-events <n>    a run with more events is not written (1000000)
-  -h, --help              this text
+      --as <format>       one of the formats listed below
+      --out <path>        write to this file, or into this directory under a generated name
+                          (default: standard output)
+      --seed <n>          use this random seed instead of the scenario's
+      --max-events <n>    give up if the run has more events than this (default: 1000000)
+  -h, --help              print this help
 
-Only for mermaid, which refuses long diagrams unless it is told otherwise:
-      --from <ms>         nothing that happened before this time
-      --to <ms>           nothing that happened after it
+Options for mermaid, which rejects long diagrams by default:
+      --from <ms>         omit events before this time
+      --to <ms>           omit events after this time
 
-Only for tla, as for `paxos check`:
-      --ballots <n>       how many ballots (one for each proposal, as `paxos check` has it)
-      --values <n>        how many values; any ballot may propose any of them then
-      --slots <n>         how many slots a log has (2)
-      --style <name>      how much the leaders of a log keep to: free, log or view (view)
-      --phase1 <quorum>   how many promises phase 1 needs, or whose, as in A,B|C,D
-      --phase2 <quorum>   the same of votes in phase 2
-      --quorums <shape>   both at once, as in grid: A,B|C,D
-      --weight <who>:<n>  this acceptor weighs so much and not 1; may be given more than once
-      --break <rule>      without this rule of Paxos; may be given more than once
-      --variant <name>    with this rule kept in another way; may be given more than once
-      --property <name>   what is to hold (agreement, or what the scenario expects to
-                          fail); `all` is every invariant. For multi-paxos, a broken rule selects
-                          the property it threatens
-      --reach <state>     a state that TLC is to find, as in A=1:x, B=-; or an event
-      --fair <who>        for the property decides: who goes on as long as there is something to do;
-                          may be given more than once
+Options for tla (see `paxos check --help` for details):
+      --ballots <n>       number of ballots (default: one per proposal, as in `paxos check`)
+      --values <n>        number of values; any ballot may then propose any value
+      --slots <n>         number of Multi-Paxos log slots (default: 2)
+      --style <name>      how Multi-Paxos leaders fill slots: free, log or view (default: view)
+      --phase1 <quorum>   the phase 1 quorum: a size, or sets such as A,B|C,D
+      --phase2 <quorum>   the phase 2 quorum, in the same notation
+      --quorums <shape>   both quorums at once, such as 'grid: A,B|C,D'
+      --weight <who>:<n>  give an acceptor weight n instead of 1 (repeatable)
+      --break <rule>      break this rule of the protocol (repeatable)
+      --variant <name>    use this safe variant of a rule (repeatable)
+      --property <name>   the property to check, or `all` for every invariant (default: the one the
+                          scenario expects to fail, or else agreement). In Multi-Paxos, a broken
+                          rule selects the property that it threatens
+      --reach <state>     have TLC search for a state, such as 'A=1:x, B=-', or for an event
+      --fair <who>        for --property decides, assume that this process keeps running (repeatable)
 
-tla is two files, the module and its configuration, each named like the module: --out is then a
-folder, which is created if it does not exist.
+The tla format has two files, a module and its configuration. --out names a directory for both and
+creates it if needed. Without --out, only the module is printed.
 
 Exit status:
-  0    the export is written, whatever the outcome of the scenario
-  2    bad input, or the export cannot be written
-  3    a limit was reached before the end of the run; nothing is written
+  0    the export was written, whatever the outcome of the scenario
+  2    invalid input, or the export could not be written
+  3    the run reached a limit before it ended; nothing was written
 
 Formats:
 ";
@@ -96,12 +95,14 @@ impl Request {
         if format != Format::Mermaid {
             let name = format.name();
             return Err(format!(
-                "--{option} is for --as mermaid, and the format is {name}"
+                "--{option} requires --as mermaid, but the format is {name}"
             ));
         }
         match from <= to {
             true => Ok(Some(Millis(from)..=Millis(to))),
-            false => Err(format!("--to is {to}, and --from, {from}, is later")),
+            false => Err(format!(
+                "--to is {to}, but must not be earlier than --from, which is {from}"
+            )),
         }
     }
 }
@@ -139,7 +140,7 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
         return print(&help());
     };
     let source = request.source.as_ref();
-    let source = source.ok_or("the scenario is missing; `paxos export --help` says how")?;
+    let source = source.ok_or("no scenario given; see `paxos export --help`")?;
     let format = request.format;
     let format = format.ok_or("--as is missing; `paxos export --help` lists the formats")?;
     // Refused and not passed over: whoever gives an option expects it to do something.
@@ -148,7 +149,7 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
     {
         let name = format.name();
         return Err(format!(
-            "--{option} is for --as tla, and the format is {name}"
+            "--{option} requires --as tla, but the format is {name}"
         ));
     }
     let part = request.part(format)?;

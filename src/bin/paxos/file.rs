@@ -26,9 +26,7 @@ pub fn read(source: &Path) -> Result<Scenario, String> {
                 return known.ok_or_else(|| {
                     let ids = BUILT_IN.iter().map(|(id, _)| *id);
                     let hint = hint(&source.to_string_lossy(), ids);
-                    said(&format_args!(
-                        "there is no such file, and no built-in scenario with this id{hint}"
-                    ))
+                    said(&format_args!("no such file or built-in scenario{hint}"))
                 });
             }
             // The file is there and cannot be read, so it is not the built-in scenario that is
@@ -42,7 +40,7 @@ pub fn read(source: &Path) -> Result<Scenario, String> {
     if bytes.len() > limits::FILE {
         let limit = limits::FILE;
         return Err(said(&format_args!(
-            "the scenario is larger than {limit} bytes, which is the limit"
+            "the scenario exceeds the limit of {limit} bytes"
         )));
     }
     Scenario::from_bytes(&bytes).map_err(|why| said(&why))

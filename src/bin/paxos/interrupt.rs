@@ -17,6 +17,7 @@ pub fn listen() -> Result<Arc<AtomicBool>, String> {
             std::process::exit(INTERRUPTED);
         }
     };
-    ctrlc::set_handler(handler).map_err(|why| format!("Ctrl-C cannot be listened for: {why}"))?;
+    ctrlc::set_handler(handler)
+        .map_err(|why| format!("cannot install the Ctrl-C handler: {why}"))?;
     Ok(interrupted)
 }

@@ -9,13 +9,13 @@ use super::screen::{print, print_file};
 use super::suggest::unexpected;
 
 const HELP: &str = "\
-Print the manual as a man page: all that `paxos --help` and the help of each command say.
+Print the man page, which combines the help of every command.
 
 Usage: paxos man | man -l -
        paxos man > /usr/local/share/man/man1/paxos.1
 
 Options:
-  -h, --help    this text
+  -h, --help    print this help
 ";
 
 pub fn help() -> String {
@@ -37,7 +37,9 @@ fn page(commands: &[Command]) -> String {
     // Without a date, so that the same version always gives the same page.
     roff.control("TH", ["PAXOS", "1", "", version, "User Commands"]);
     roff.control("SH", ["NAME"]);
-    roff.text([roman("paxos - single-decree Paxos on the command line")]);
+    roff.text([roman(
+        "paxos - simulate, model-check and validate Paxos and Multi-Paxos",
+    )]);
     roff.control("SH", ["SYNOPSIS"]);
     let general = command::help(commands);
     for command in commands
@@ -67,12 +69,12 @@ fn page(commands: &[Command]) -> String {
     entry(
         &mut roff,
         "NO_COLOR",
-        "if it is set and not empty, nothing is coloured unless `--color always` says so",
+        "if set and not empty, disables color unless you pass `--color always`",
     );
     entry(
         &mut roff,
         "CLICOLOR_FORCE",
-        "if it is set and not 0, colours are also for what is no terminal",
+        "if set and not 0, enables color even when the output is not a terminal",
     );
     roff.render()
 }

@@ -61,7 +61,7 @@ pub fn read_into(
         }
         _ => {
             text(args)?;
-            return Err(format!("--{option} is for --protocol multi-paxos"));
+            return Err(format!("--{option} requires --protocol multi-paxos"));
         }
     }
     Ok(())
@@ -100,7 +100,7 @@ pub fn read_into_log(
 
 /// Why an option is refused where the question is about a log.
 pub fn of_other_protocols(option: &str) -> String {
-    format!("--{option} is for other protocols than multi-paxos")
+    format!("--{option} does not apply to multi-paxos")
 }
 
 fn text(args: &mut lexopt::Parser) -> Result<String, String> {
@@ -123,8 +123,7 @@ fn quorum(
     match text.trim().parse::<u64>() {
         Ok(number) => {
             let number = u32::try_from(number);
-            *size =
-                Some(number.map_err(|_| format!("--{option} is {text}, and that is too large"))?);
+            *size = Some(number.map_err(|_| format!("--{option} is {text}, which is too large"))?);
         }
         Err(_) => *sets = Some(text),
     }
@@ -141,7 +140,7 @@ fn weight(args: &mut lexopt::Parser) -> Result<(String, u32), String> {
             Ok((who.into(), weight.into()))
         }
         _ => Err(format!(
-            "--weight is {text:?}, and must be an acceptor and a number from 1 to {WEIGHT_LIMIT}, as in A:2"
+            "--weight is {text:?}, but must be an acceptor and a number from 1 to {WEIGHT_LIMIT}, as in A:2"
         )),
     }
 }
@@ -158,7 +157,7 @@ fn rule<T>(
     let text = text.to_string_lossy();
     match find(&text).is_none() && others.contains(&&*text) {
         true => Err(format!(
-            "--break is {text:?}, and that is a rule of another protocol: --protocol {protocol} has it"
+            "--break is {text:?}, which is a rule of another protocol: use --protocol {protocol}"
         )),
         false => named("break", args, find, known),
     }

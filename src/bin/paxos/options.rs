@@ -12,9 +12,9 @@ pub fn number(option: &str, args: &mut lexopt::Parser, most: u64) -> Result<u64,
     let shown = text.to_string_lossy().into_owned();
     let range = format!("must be a whole number from 1 to {most}");
     let number = text.parse::<u64>();
-    let number = number.map_err(|_| format!("--{option} is {shown:?}, and {range}"))?;
+    let number = number.map_err(|_| format!("--{option} is {shown:?}, but {range}"))?;
     if number == 0 || number > most {
-        return Err(format!("--{option} is {number}, and {range}"));
+        return Err(format!("--{option} is {number}, but {range}"));
     }
     Ok(number)
 }
@@ -25,7 +25,7 @@ pub fn seed(option: &str, args: &mut lexopt::Parser) -> Result<u64, String> {
     let seed = text.to_str().and_then(|text| text.parse().ok());
     seed.filter(|&seed| seed <= limits::SEED).ok_or_else(|| {
         let (shown, most) = (text.to_string_lossy(), limits::SEED);
-        format!("--{option} is {shown:?}, and must be a whole number from 0 to {most}")
+        format!("--{option} is {shown:?}, but must be a whole number from 0 to {most}")
     })
 }
 
@@ -34,7 +34,9 @@ pub fn time(option: &str, args: &mut lexopt::Parser) -> Result<u64, String> {
     let text = args.value().map_err(|error| error.to_string())?;
     let time = text.to_str().and_then(|text| text.parse::<u64>().ok());
     let shown = text.to_string_lossy();
-    time.ok_or_else(|| format!("--{option} is {shown:?}, and must be whole milliseconds"))
+    time.ok_or_else(|| {
+        format!("--{option} is {shown:?}, but must be a whole number of milliseconds")
+    })
 }
 
 /// A number of the model, which says itself what the range is.
@@ -43,8 +45,8 @@ pub fn small(option: &'static str, args: &mut lexopt::Parser) -> Result<u32, Str
     let shown = text.to_string_lossy().into_owned();
     let number = text.parse::<u64>();
     let number =
-        number.map_err(|_| format!("--{option} is {shown:?}, and must be a whole number"))?;
-    u32::try_from(number).map_err(|_| format!("--{option} is {number}, and that is too large"))
+        number.map_err(|_| format!("--{option} is {shown:?}, but must be a whole number"))?;
+    u32::try_from(number).map_err(|_| format!("--{option} is {number}, which is too large"))
 }
 
 /// A word of these.
@@ -59,7 +61,7 @@ pub fn named<T>(
     let found = find(&shown);
     found.ok_or_else(|| {
         format!(
-            "--{option} is {shown:?}, and must be one of {}{}",
+            "--{option} is {shown:?}, but must be one of {}{}",
             known.join(", "),
             hint(&shown, known.iter().copied())
         )

@@ -20,7 +20,7 @@ use super::summary::{Log, Summary, in_words, names_one};
 use super::{scenarios, seeds};
 
 const HELP: &str = "\
-Play a scenario to its end and say what happens.
+Run a scenario in the deterministic simulator and print its events.
 
 Usage: paxos run [options] <file or id>
 
@@ -28,32 +28,31 @@ Arguments:
   <file or id>    a scenario file, `-` for standard input, or the id of a built-in scenario
 
 Options:
-      --seed <n>        this seed instead of the scenario's
-      --seeds <range>   play once with each of these seeds, such as 1..1000, and sum up: how many
-                        runs chose a value, how long it took them, and which of them missed what
-                        the scenario expects
-      --threads <n>     how many threads play the seeds (one for each core)
-      --max-events <n>  stop a run after so many events (1000000); a run may have no end
-      --json            one JSON object for each event, and a summary as the last one;
-                        with --seeds one object for all
-  -h, --help            this text
+      --seed <n>        use this random seed instead of the scenario's
+      --seeds <range>   run once per seed in a range, such as 1..1000, and summarize how many runs
+                        chose a value, how long that took, and which runs failed an expectation
+      --threads <n>     number of threads for --seeds (default: one per core)
+      --max-events <n>  stop a run after this many events, since it may never end (default: 1000000)
+      --json            print one JSON object per event, then a summary; with --seeds, print only
+                        a summary of all runs
+  -h, --help            print this help
 
-Without --json each event is one line: its time in milliseconds and a sentence. Ctrl-C ends --seeds
-and sums up the runs so far.
+Without --json, each line shows an event's time in milliseconds and describes the event.
+Ctrl-C interrupts --seeds and summarizes the runs so far.
 
 Exit status:
-  0    every expectation of the scenario was met
-  1    one was missed
-  2    bad input
-  3    a limit was reached before the end of the run, or of some of the --seeds; what happened
-       until then is printed
+  0    the run met every expectation of the scenario
+  1    the run failed an expectation
+  2    invalid input
+  3    a run reached a limit before it ended; the results so far are printed
 
-What a scenario expects is in its field `expect`. If `violation` is null or missing, no invariant
-may be violated. If it names one, that one must be violated. Others may be violated along with it,
-because invariants depend on each other: they are listed (`also failed`; in JSON `alsoFailed`), and
-the exit status is still 0. Three things are printed and do not count as missed: commands whose
-message was never sent, notes that are left out because they refer to something that is not there,
-and the end of a run by its `until`.
+A scenario lists its expectations in the `expect` field. If `expect.violation` is null or missing,
+every invariant must hold. If it names an invariant, the run must violate that one. Invariants
+depend on each other, so the run may violate others too. They are listed as `also failed`
+(`alsoFailed` in JSON), and the exit status is still 0.
+
+Three things are reported but do not fail a run: a command that waits for a message that is never
+sent, a note that refers to something missing from the run, and reaching the scenario's `until` time.
 
 Built-in scenarios:
 ";
@@ -75,12 +74,12 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
         return print(&help());
     };
     let source = request.source;
-    let source = source.ok_or("the scenario is missing; `paxos run --help` says how")?;
+    let source = source.ok_or("no scenario given; see `paxos run --help`")?;
     if request.seed.is_some() && request.seeds.is_some() {
-        return Err("--seed is one seed and --seeds are many: give one of the two".into());
+        return Err("--seed and --seeds cannot be combined".into());
     }
     if request.threads.is_some() && request.seeds.is_none() {
-        return Err("--threads is for --seeds, and one run takes one thread".into());
+        return Err("--threads requires --seeds: a single run uses one thread".into());
     }
     let mut scenario = read(&source)?;
     if let Some(seed) = request.seed {
@@ -141,7 +140,7 @@ pub fn limited(reached: &Reached) -> Result<Status, String> {
     let sets = match reached.kept {
         // What is kept has a limit that no option sets.
         Some(_) => "",
-        None => " (--max-events sets it)",
+        None => " (raise the limit with --max-events)",
     };
     errors().line(format_args!("paxos: {reached}{sets}"))?;
     Ok(Status::Incomplete)
@@ -241,7 +240,7 @@ fn play_text(
     if let Some(next) = summary.next {
         let until = scenario.until;
         screen.line(format_args!(
-            "ended at {until} ms: more would happen at {next} ms"
+            "ended at {until} ms: the next event was due at {next} ms"
         ))?;
     }
     for sentence in &summary.never_sent {

@@ -11,15 +11,15 @@ use super::suggest::unexpected;
 use super::summary::{in_words, wanted};
 
 const HELP: &str = "\
-List the built-in scenarios: the id of each, its title, and what is to come out.
+List the built-in scenarios with their ids, titles and expected outcomes.
 
 Usage: paxos scenarios [options]
 
-`paxos run <id>` plays one; `paxos export <id> --as scenario` prints its file.
+Run one with `paxos run <id>`, or print its file with `paxos export <id> --as scenario`.
 
 Options:
-      --json    one JSON object for each scenario, on a line of its own
-  -h, --help    this text
+      --json    print one JSON object per line for each scenario
+  -h, --help    print this help
 ";
 
 /// A scenario for programs. The names of the fields are what scripts rely on; they stay.

@@ -10,16 +10,16 @@ use super::suggest::unexpected;
 pub const SCHEMA: &str = include_str!("../../../schema/scenario.schema.json");
 
 const HELP: &str = "\
-Print the JSON Schema of scenario files, version 1.
+Print the JSON Schema for scenario files (format version 1).
 
 Usage: paxos schema > scenario.schema.json
 
-An editor that knows it completes and checks what is written: name it in the file, as in
-{\"$schema\": \"./scenario.schema.json\", \"version\": 1, ...}. What depends on other fields, such as
-the names of processes in a script, `paxos run` checks.
+Editors use the schema for completion and validation. Refer to it from a scenario file, as in
+{\"$schema\": \"./scenario.schema.json\", \"version\": 1, ...}. The schema cannot check rules that span
+several fields, such as whether a script names an existing process; `paxos run` checks those.
 
 Options:
-  -h, --help    this text
+  -h, --help    print this help
 ";
 
 pub fn help() -> String {

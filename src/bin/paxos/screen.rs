@@ -173,7 +173,7 @@ impl<W: Write> Screen<W> {
             // Whoever reads has seen enough, as `head` does. That is no mistake, and the exit status
             // still counts.
             Err(error) if error.kind() == ErrorKind::BrokenPipe => self.closed = true,
-            Err(error) => return Err(format!("the output cannot be written: {error}")),
+            Err(error) => return Err(format!("cannot write the output: {error}")),
             Ok(()) => {}
         }
         Ok(())

@@ -28,18 +28,18 @@ pub fn range(text: &str) -> Result<RangeInclusive<u64>, String> {
     let Some((first, last)) = ends else {
         let most = limits::SEED;
         return Err(format!(
-            "--seeds is {text:?}, and must be two whole numbers up to {most}, as in 1..1000"
+            "--seeds is {text:?}, but must be two whole numbers up to {most}, as in 1..1000"
         ));
     };
     if first > last {
         return Err(format!(
-            "--seeds is {text:?}, and must not begin higher than it ends"
+            "--seeds is {text:?}, but must not start after it ends"
         ));
     }
     // Both ends are played, so there is one more than the difference.
     if last - first >= MOST {
         return Err(format!(
-            "--seeds is {text:?}, and {MOST} seeds at once is the limit"
+            "--seeds is {text:?}, but the limit is {MOST} seeds"
         ));
     }
     Ok(first..=last)
@@ -93,12 +93,12 @@ mod tests {
             ("1..", "must be two whole numbers"),
             ("-1..5", "must be two whole numbers"),
             ("1..9007199254740992", "must be two whole numbers"),
-            ("5..4", "must not begin higher than it ends"),
-            ("0..1000000", "1000000 seeds at once is the limit"),
+            ("5..4", "must not start after it ends"),
+            ("0..1000000", "the limit is 1000000 seeds"),
         ] {
             let error = range(text).unwrap_err();
             assert!(
-                error.starts_with(&format!("--seeds is {text:?}, and ")),
+                error.starts_with(&format!("--seeds is {text:?}, but ")),
                 "{error}"
             );
             assert!(error.contains(why), "{error}");

@@ -165,17 +165,21 @@ impl Log {
             let numbers = server.numbers.iter();
             let numbers: Vec<String> = numbers.map(|(key, it)| format!("{key} is {it}")).collect();
             let (name, executed) = (shorten(&server.process, usize::MAX), server.executed);
+            let slots = if executed == 1 { "slot" } else { "slots" };
             let is = if numbers.is_empty() { "" } else { ": " };
-            format!("{name} has executed {executed}{is}{}", numbers.join(", "))
+            format!(
+                "{name} has executed {executed} {slots}{is}{}",
+                numbers.join(", ")
+            )
         }));
         let clients = self.clients.iter();
         let clients = clients.skip(self.clients.len().saturating_sub(MOST));
         lines.extend(clients.map(|asked| {
             let (client, command) = (shorten(&asked.client, usize::MAX), &asked.command);
             match (asked.answered, asked.told) {
-                (true, Some(number)) => format!("{client} asked for “{command}”: {number}"),
-                (true, None) => format!("{client} asked for “{command}”: done"),
-                (false, _) => format!("{client} asked for “{command}”: no answer"),
+                (true, Some(number)) => format!("{client} requested “{command}”: {number}"),
+                (true, None) => format!("{client} requested “{command}”: done"),
+                (false, _) => format!("{client} requested “{command}”: no answer"),
             }
         }));
         let overflows = self
@@ -187,10 +191,10 @@ impl Log {
         }));
         let verdict = match self.linearizability {
             Linearizability::Holds => {
-                "linearizable: clients were told what one server would have told them"
+                "linearizable: a single server could have given clients the same answers"
             }
             Linearizability::Violated => {
-                "not linearizable: no order of the commands explains what clients were told"
+                "not linearizable: no order of the commands explains the answers that clients got"
             }
             Linearizability::Unknown => {
                 "linearizability unknown: too many concurrent commands to try every order"

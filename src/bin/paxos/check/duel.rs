@@ -20,7 +20,7 @@ pub fn check(
     let acceptors = acceptors.unwrap_or(3);
     if acceptors == 0 || acceptors > DUEL_ACCEPTORS {
         return Err(format!(
-            "--acceptors is {acceptors}, and must be from 1 to {DUEL_ACCEPTORS} in a duel"
+            "--acceptors is {acceptors}, but must be from 1 to {DUEL_ACCEPTORS} in a duel"
         ));
     }
     let begun = Instant::now();
@@ -51,15 +51,15 @@ fn words(report: &DuelReport) -> String {
         ..
     } = *report;
     let mut text = format!(
-        "model {}: 2 proposers that try again whenever they are refused, acceptors {acceptors}\n",
+        "model {}: 2 proposers that retry when rejected, acceptors {acceptors}\n",
         report.model
     );
     text += &match (report.steps, report.cycle) {
         (Some(steps), Some(cycle)) => format!(
-            "violated: decides; after {steps} steps the same {cycle} steps come again and again, and \
-             nothing is ever chosen\n"
+            "violated: decides; livelock: after {steps} steps, a cycle of {cycle} steps repeats forever and \
+             nothing is chosen\n"
         ),
-        _ => "holds: decides; a value is chosen in the end, whatever happens\n".into(),
+        _ => "holds: decides; a value is eventually chosen in every schedule\n".into(),
     };
     let _ = writeln!(
         text,

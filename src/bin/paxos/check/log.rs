@@ -53,7 +53,7 @@ pub fn command(args: lexopt::Parser, loaded: Option<Scenario>) -> Result<Status,
     let is_other = |scenario: &&Scenario| scenario.setup.protocol != ProtocolName::MultiPaxos;
     if let (Some(source), Some(_)) = (&source, scenario.as_ref().filter(is_other)) {
         let id = source.to_string_lossy();
-        return Err(format!("{id} is of another protocol than multi-paxos"));
+        return Err(format!("{id} is not a multi-paxos scenario"));
     }
     let mut posed = question.pose(scenario.as_ref()).map_err(option)?;
     posed.about.read_from(source.as_deref());
@@ -96,7 +96,7 @@ fn save_found(path: &Path, posed: &PosedLog, verdict: &Verdict<LogAction>) -> Re
         None if matches!(verdict, Verdict::Found { .. }) => {
             let property = posed.model.property.name();
             Err(format!(
-                "--save writes nothing: no run shows that {property} is broken"
+                "--save wrote nothing: a violation of {property} cannot be replayed as a scenario"
             ))
         }
         None => Ok(()),
@@ -180,13 +180,13 @@ fn words(report: &Report) -> String {
         ("holds", _, Some(why)) => format!("holds, but that proves nothing: {why}\n"),
         ("holds", ..) => format!("holds: {property}, in every schedule within these bounds\n"),
         (_, Some(steps), _) => {
-            format!("violated: {property}, in {steps} steps; no schedule breaks it in fewer\n")
+            format!("violated: {property}, in {steps} steps (the shortest counterexample)\n")
         }
         _ => {
             let (limit, depth) = (report.limit.unwrap_or_default(), report.depth - 1);
             let helps = helps(&report.advice);
             format!(
-                "incomplete: {limit}; {property} holds in all schedules of {depth} steps\n{helps}"
+                "incomplete: {limit}; {property} holds in all schedules of up to {depth} steps\n{helps}"
             )
         }
     };

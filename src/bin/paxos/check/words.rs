@@ -24,7 +24,7 @@ pub fn words(posed: &Posed, outcome: &Outcome, report: &Report, saved: Option<&P
             if let Some((mutation, more)) = posed.model.takes_more_ballots().filter(|_| helps) {
                 let mutation = mutation.name();
                 text += &format!(
-                    "\n{mutation} needs {more} ballots to do harm: try --ballots {more}\n"
+                    "\n{mutation} needs {more} ballots to cause a violation: try --ballots {more}\n"
                 );
             }
         }
@@ -34,7 +34,7 @@ pub fn words(posed: &Posed, outcome: &Outcome, report: &Report, saved: Option<&P
     if let Some(steps) = &report.stuck {
         let count = steps.len();
         text += &format!(
-            "\nbut it can get stuck: after {count} steps nothing is chosen, and nothing more can happen\n"
+            "\nbut it can get stuck: after {count} steps nothing is chosen and no further step is possible\n"
         );
         for (number, step) in (1..).zip(steps) {
             text += &format!("{number:>4}  {}\n", step.says);
@@ -48,7 +48,7 @@ pub fn words(posed: &Posed, outcome: &Outcome, report: &Report, saved: Option<&P
 
 /// What would let a search end that a limit has stopped.
 pub fn helps(advice: &[String]) -> String {
-    let mut text = "\nwhat helps:\n".to_owned();
+    let mut text = "\nsuggestions:\n".to_owned();
     for advice in advice {
         text += &format!("  {advice}\n");
     }
@@ -58,7 +58,7 @@ pub fn helps(advice: &[String]) -> String {
 /// Where the way that was found is, and what to do with it.
 pub fn written(path: &Path) -> String {
     let path = path.display();
-    format!("\nsaved: {path}; `paxos run {path}` plays it\n")
+    format!("\nsaved: {path}; replay it with `paxos run {path}`\n")
 }
 
 /// What is asked.
@@ -99,7 +99,7 @@ fn verdict(model: &Model, outcome: &Outcome, report: &Report) -> String {
     let (property, ballots) = (model.property.name(), model.ballots);
     match (&outcome.verdict, &report.vacuous) {
         (Verdict::Holds, _) if model.property == Property::Reach => {
-            format!("unreachable: no schedule of up to {ballots} ballots leads there\n")
+            format!("unreachable: no schedule of up to {ballots} ballots reaches this state\n")
         }
         (Verdict::Holds, Some(why)) => format!("holds, but that proves nothing: {why}\n"),
         (Verdict::Holds, None) => {
@@ -112,28 +112,27 @@ fn verdict(model: &Model, outcome: &Outcome, report: &Report) -> String {
         (Verdict::Found { trace }, _) => {
             let steps = trace.len();
             match model.property {
-                Property::Reach => format!("reachable: in {steps} steps; no way is shorter\n"),
+                Property::Reach => format!("reachable: in {steps} steps (the shortest path)\n"),
                 _ => format!(
-                    "violated: {property}; after {steps} steps nothing is chosen, and nobody who goes on \
-                     can do anything more\n"
+                    "violated: {property}; after {steps} steps nothing is chosen and no fair process can take a step\n"
                 ),
             }
         }
         (Verdict::Violated { invariant, trace }, _) => {
             let name = invariant.name();
             format!(
-                "violated: {name}, in {} steps; no schedule breaks it in fewer\n",
+                "violated: {name}, in {} steps (the shortest counterexample)\n",
                 trace.len()
             )
         }
         (Verdict::Incomplete(stop), _) => {
             let why = match stop {
-                Stop::Asked => String::from("it was stopped"),
+                Stop::Asked => String::from("interrupted"),
                 limit => format!("{} was reached", limit.name()),
             };
             format!(
-                "incomplete: {why}; {property} holds in the {distinct} states found, among them \
-                 all within {} steps\n",
+                "incomplete: {why}; {property} holds in the {distinct} states found, which include every \
+                 state within {} steps\n",
                 depth - 1
             )
         }

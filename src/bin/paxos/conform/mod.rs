@@ -23,20 +23,20 @@ Arguments:
   <trace>               the files of one run, such as one per node, or `-` for standard input
 
 Options:
-      --map <pairs>         your names for steps and fields, as in accept=voted,node=fields.host
+      --map <pairs>         map step and field names to yours, as in accept=voted,node=fields.host
       --acceptors <names>   all acceptors, as in A,B,C, in place of a header line
-      --phase1 <quorum>     how many promises phase 1 needs, or whose, as in A,B|C,D
-      --phase2 <quorum>     how many votes choose a value, or whose
+      --phase1 <quorum>     the phase 1 quorum: a size, or sets such as A,B|C,D
+      --phase2 <quorum>     the phase 2 quorum, in the same notation
       --protocol <name>     paxos or multi-paxos; inferred from the slots by default
-      --complete            no promise or vote is missing from the trace
+      --complete            declare that no promise or vote is missing from the trace
       --partial             assume promises that are not in the trace, and count them
-      --shared-clock        all timestamps come from one clock
+      --shared-clock        declare that all timestamps come from one clock
       --strict              allow only Lamport's exact rules and the declared variants
       --variant <name>      declare a safe variant, such as first-ballot-skips-phase-1
       --link                print a link that plays the likely cause's shortest counterexample
       --save <file>         write a single-decree trace as a scenario, for the page or `paxos run`
       --json                print the result as one JSON object
-  -h, --help                print this text
+  -h, --help                print this help
 
 Log a header, and then each promise and vote before you send it:
 
@@ -51,7 +51,7 @@ docs/conform.md has the details.
 
 Exit status:
   0    conforms: the trace justifies every step; the output says what was not checked
-  1    violated: a step endangers safety, whatever is missing from the trace
+  1    violated: a step is unsafe, regardless of any lines missing from the trace
   2    the trace cannot be read
   3    undecided: the output says what to log or declare
 ";
@@ -80,7 +80,7 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
         return print(&help());
     };
     if request.sources.is_empty() {
-        return Err("a trace is missing; see `paxos conform --help`".into());
+        return Err("no trace given; see `paxos conform --help`".into());
     }
     let mut reader = Reader::new(&request.words).map_err(|why| format!("--map {why}"))?;
     for (field, text) in &request.declared {

@@ -179,7 +179,7 @@ impl<'a> Report<'a> {
         }
         if let Some(messages) = &self.messages_to_choose {
             screen.line(format_args!(
-                "messages sent until then: {}",
+                "messages sent by then: {}",
                 messages.words("")
             ))?;
         }
@@ -207,7 +207,7 @@ impl<'a> Report<'a> {
         }
         if self.left > 0 {
             screen.line(format_args!(
-                "incomplete: it was stopped, and {} seeds are left",
+                "incomplete: interrupted with {} seeds left",
                 self.left
             ))?;
         }
@@ -230,7 +230,7 @@ impl<'a> Report<'a> {
         if self.values.len() > NAMED {
             let more = self.values.len() - NAMED;
             screen.line(format_args!(
-                "{more} more values were chosen, each less often"
+                "{more} other values were chosen, none more often than these"
             ))?;
         }
         for Violated {
@@ -241,14 +241,14 @@ impl<'a> Report<'a> {
         } in &self.violations
         {
             screen.line(format_args!(
-                "violated: {invariant} in {runs} of {} runs, the first with seed {seed}",
+                "violated: {invariant} in {runs} of {} runs, first with seed {seed}",
                 self.runs
             ))?;
         }
         if self.missed > 0 {
             let (missed, runs) = (self.missed, self.runs);
             screen.line(format_args!(
-                "missed: something, in {missed} of {runs} runs"
+                "missed: {missed} of {runs} runs failed an expectation"
             ))?;
         }
         Ok(())
