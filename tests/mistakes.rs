@@ -90,7 +90,7 @@ fn a_proposer_that_hears_of_a_vote_believes_its_value_chosen_without_phase_2() {
     stage.restart("B");
     stage.propose("Q", "World");
     stage.until(56);
-    assert!(stage.said("so it must send Accept(1.Q, Hello) and not “World”"));
+    assert!(stage.said("so it must send Accept(1.Q, Hello) instead of “World”"));
     assert_eq!(stage.chosen(), None);
     let q = stage.cluster.process(stage.id("Q")).unwrap();
     let phase = q.node.proposer().unwrap().phase();

@@ -43,11 +43,11 @@ fn every_error_names_its_field() {
     for (text, expected) in [
         (
             "".into(),
-            "the scenario is not valid JSON: the text ends too early (line 1, column 1)",
+            "the scenario is not valid JSON: unexpected end of input (line 1, column 1)",
         ),
         (
             "[]".into(),
-            "the scenario is a list, and must be an object (line 1, column 1)",
+            "the scenario is a list, but must be an object (line 1, column 1)",
         ),
         (
             "{\"version\": 1,\n \"version\": 1}".into(),
@@ -56,34 +56,34 @@ fn every_error_names_its_field() {
         ("{}".into(), "version is missing (line 1, column 1)"),
         (
             r#"{"version": 2, "processes": []}"#.into(),
-            "version is 2, and must be a whole number from 1 to 1",
+            "version is 2, but must be a whole number from 1 to 1",
         ),
         (
             r#"{"version": 2, "colour": 1}"#.into(),
-            "version is 2, and must be a whole number from 1 to 1",
+            "version is 2, but must be a whole number from 1 to 1",
         ),
         (r#"{"version": 1}"#.into(), "processes is missing"),
         (
             with(r#""colour": 1"#),
-            "colour is unknown here, where a field is version, id,",
+            "colour is not a known field; expected version, id,",
         ),
         (
             with(r#""seed": -1"#),
-            "seed is -1, and must be a whole number from 0 to 9007199254740991",
+            "seed is -1, but must be a whole number from 0 to 9007199254740991",
         ),
         (
             with(r#""seed": 0.5"#),
-            "seed is 0.5, and must be a whole number",
+            "seed is 0.5, but must be a whole number",
         ),
         (
             with(r#""seed": "7""#),
-            "seed is \"7\", and must be a number",
+            "seed is \"7\", but must be a number",
         ),
-        (with(r#""title": 7"#), "title is 7, and must be a text"),
-        (cast(""), "processes must have an acceptor"),
+        (with(r#""title": 7"#), "title is 7, but must be a string"),
+        (cast(""), "processes must include an acceptor"),
         (
             cast(r#"{"id": "P", "roles": ["proposer"]}"#),
-            "processes must have an acceptor",
+            "processes must include an acceptor",
         ),
         (
             cast(r#"{"roles": ["acceptor"]}"#),
@@ -92,34 +92,33 @@ fn every_error_names_its_field() {
         (cast(r#"{"id": "A"}"#), "processes[0].roles is missing"),
         (
             cast(r#"{"id": "", "roles": ["acceptor"]}"#),
-            "processes[0].id must have a character that is seen",
+            "processes[0].id must have a visible character",
         ),
         (
             cast(r#"{"id": "A\n", "roles": ["acceptor"]}"#),
-            "processes[0].id must have a character that is seen, and none that is a control",
+            "processes[0].id must have a visible character, and no control",
         ),
         (
             cast(r#"{"id": "A\u202eevil", "roles": ["acceptor"]}"#),
-            "processes[0].id must have a character that is seen, and none that is a control, \
-             invisible or turns the direction of writing",
+            "processes[0].id must have a visible character, and no control, invisible or text-direction characters",
         ),
         (
             cast(r#"{"id": "A", "roles": ["acceptor"]}, {"id": "\u3164", "roles": ["learner"]}"#),
-            "processes[1].id must have a character that is seen",
+            "processes[1].id must have a visible character",
         ),
         (
             cast(
                 r#"{"id": "a b", "roles": ["acceptor"]}, {"id": " a\u00a0 b", "roles": ["learner"]}"#,
             ),
-            "processes[1].id is \" a\u{a0} b\", which is taken",
+            "processes[1].id is \" a\u{a0} b\", which is already in use",
         ),
         (
             cast(r#"{"id": "P\u200b", "roles": ["acceptor"]}"#),
-            "processes[0].id must have a character that is seen",
+            "processes[0].id must have a visible character",
         ),
         (
             cast(r#"{"id": "\u009b1m", "roles": ["acceptor"]}"#),
-            "processes[0].id must have a character that is seen",
+            "processes[0].id must have a visible character",
         ),
         (
             cast(r#"{"id": "A", "roles": []}"#),
@@ -127,15 +126,15 @@ fn every_error_names_its_field() {
         ),
         (
             cast(r#"{"id": "A", "roles": ["king"]}"#),
-            "processes[0].roles[0] is \"king\", and must be proposer, acceptor, learner or client",
+            "processes[0].roles[0] is \"king\", but must be proposer, acceptor, learner or client",
         ),
         (
             cast(r#"{"id": "A", "roles": ["acceptor", "acceptor"]}"#),
-            "processes[0].roles[1] is named twice",
+            "processes[0].roles[1] is listed twice",
         ),
         (
             cast(r#"{"id": "A", "roles": ["acceptor"]}, {"id": "A", "roles": ["acceptor"]}"#),
-            "processes[1].id is \"A\", which is taken",
+            "processes[1].id is \"A\", which is already in use",
         ),
         (
             cast(r#"{"id": "A", "roles": ["acceptor"], "x": 1}"#),
@@ -143,31 +142,31 @@ fn every_error_names_its_field() {
         ),
         (
             cast(r#"{"id": "A", "roles": ["acceptor"], "x": -1, "y": 0}"#),
-            "processes[0].x is -1, and must be from 0 to 1000",
+            "processes[0].x is -1, but must be from 0 to 1000",
         ),
         (
             cast(r#"{"id": "A", "roles": ["acceptor"], "x": 1, "y": 1e999}"#),
-            "processes[0].y is 1e999, and must be from 0 to 600",
+            "processes[0].y is 1e999, but must be from 0 to 600",
         ),
         (
             cast(r#"{"id": "A", "roles": ["acceptor"], "x": NaN, "y": 0}"#),
-            "the scenario is not valid JSON: a value is expected here",
+            "the scenario is not valid JSON: expected a value",
         ),
         (
             with(r#""quorum": {"phase1": 3}"#),
-            "quorum.phase1 is 3, and must not exceed the number of acceptors, 2",
+            "quorum.phase1 is 3, but must not exceed the number of acceptors, 2",
         ),
         (
             with(r#""quorum": {"phase2": 0}"#),
-            "quorum.phase2 is 0, and must be a whole number from 1 to 2",
+            "quorum.phase2 is 0, but must be a whole number from 1 to 2",
         ),
         (
             with(r#""quorum": {"phase2": 5000000000}"#),
-            "quorum.phase2 is 5000000000, and must be a whole number from 1 to 2",
+            "quorum.phase2 is 5000000000, but must be a whole number from 1 to 2",
         ),
         (
             with(r#""network": {"delay": [5, 4]}"#),
-            "network.delay is [5, 4], and must not begin higher than it ends",
+            "network.delay is [5, 4], but must list the shorter delay first",
         ),
         (
             with(r#""network": {"delay": [5]}"#),
@@ -175,51 +174,51 @@ fn every_error_names_its_field() {
         ),
         (
             with(r#""network": {"delay": [5, 6, 7]}"#),
-            "network.delay has 3 entries, and 2 is the limit",
+            "network.delay has 3 entries, but the limit is 2",
         ),
         (
             with(r#""network": {"delay": [0.5, 1]}"#),
-            "network.delay[0] is 0.5, and must be a whole number",
+            "network.delay[0] is 0.5, but must be a whole number",
         ),
         (
             with(r#""network": {"loss": 1.5}"#),
-            "network.loss is 1.5, and must be from 0 to 1",
+            "network.loss is 1.5, but must be from 0 to 1",
         ),
         (
             with(r#""network": {"hold": 1}"#),
-            "network.hold is 1, and must be true or false",
+            "network.hold is 1, but must be true or false",
         ),
         (
             with(r#""rules": {"break": ["all"]}"#),
-            "rules.break[0] is \"all\", and must be shared-ballots, ",
+            "rules.break[0] is \"all\", but must be shared-ballots, ",
         ),
         (
             with(r#""rules": {"break": ["amnesia", "amnesia"]}"#),
-            "rules.break[1] is named twice",
+            "rules.break[1] is listed twice",
         ),
         (
             with(r#""rules": {"prepareTo": "some"}"#),
-            "rules.prepareTo is \"some\", and must be all or majority",
+            "rules.prepareTo is \"some\", but must be all or majority",
         ),
         (
             with(r#""retry": {"timeout": 0}"#),
-            "retry.timeout is 0, and must be a whole number from 1",
+            "retry.timeout is 0, but must be a whole number from 1",
         ),
         (
             with(r#""retry": {"backoff": "linear"}"#),
-            "retry.backoff is \"linear\", and must be none, fixed or random",
+            "retry.backoff is \"linear\", but must be none, fixed or random",
         ),
         (
             with(r#""heartbeat": 0"#),
-            "heartbeat is 0, and must be a whole number from 1",
+            "heartbeat is 0, but must be a whole number from 1",
         ),
         (
             with(r#""heartbeat": 100"#),
-            "heartbeat is given, and only multi-paxos has leaders that send any",
+            "heartbeat requires multi-paxos",
         ),
         (
             with(r#""protocol": "multi-paxos", "heartbeat": 400"#),
-            "heartbeat is 400, and must be from 1 to less than retry.timeout, which is 400",
+            "heartbeat is 400 but must be at least 1 and less than retry.timeout (400)",
         ),
         (
             with(r#""asked": [{"at": 0, "do": "heal"}]"#),
@@ -227,30 +226,30 @@ fn every_error_names_its_field() {
         ),
         (
             with(r#""asked": [{"at": 0, "after": -1, "do": "heal"}]"#),
-            "asked[0].after is -1, and must be a whole number from 0 to",
+            "asked[0].after is -1, but must be a whole number from 0 to",
         ),
         (
             script(r#"{"at": 0, "after": 1, "do": "heal"}"#),
-            "script[0].after is unknown here",
+            "script[0].after is not a known field",
         ),
-        (script("7"), "script[0] is 7, and must be an object"),
+        (script("7"), "script[0] is 7, but must be an object"),
         (script(r#"{"at": 0}"#), "script[0].do is missing"),
         (
             script(r#"{"at": 0, "do": "dance"}"#),
-            "script[0].do is \"dance\", and must be propose, crash,",
+            "script[0].do is \"dance\", but must be propose, crash,",
         ),
         (script(r#"{"do": "heal"}"#), "script[0].at is missing"),
         (
             script(r#"{"at": -5, "do": "heal"}"#),
-            "script[0].at is -5, and must be a whole number from 0 to 1000000000",
+            "script[0].at is -5, but must be a whole number from 0 to 1000000000",
         ),
         (
             script(r#"{"at": 0, "do": "crash", "process": "Z"}"#),
-            "script[0].process is \"Z\", and there is no such process",
+            "script[0].process is \"Z\", but there is no such process",
         ),
         (
             script(r#"{"at": 0, "do": "crash", "process": "A", "value": "x"}"#),
-            "script[0].value is unknown here, where a field is at, do, process or amnesia",
+            "script[0].value is not a known field; expected at, do, process or amnesia",
         ),
         (
             script(r#"{"at": 0, "do": "crash", "process": "A", "amnesia": true}"#),
@@ -262,7 +261,7 @@ fn every_error_names_its_field() {
         ),
         (
             script(r#"{"at": 0, "do": "cut", "from": "A", "to": "A"}"#),
-            "script[0].to must be another process",
+            "script[0].to must differ from the sender",
         ),
         (
             script(r#"{"at": 0, "do": "heal", "from": "A"}"#),
@@ -270,7 +269,7 @@ fn every_error_names_its_field() {
         ),
         (
             script(r#"{"at": 0, "do": "partition", "groups": [["P"], ["A", "Z"]]}"#),
-            "script[0].groups[1][1] is \"Z\", and there is no such process",
+            "script[0].groups[1][1] is \"Z\", but there is no such process",
         ),
         (
             script(r#"{"at": 0, "do": "network"}"#),
@@ -278,11 +277,11 @@ fn every_error_names_its_field() {
         ),
         (
             message(r#""kind": "vote", "from": "P", "to": "A", "nth": 1"#),
-            "script[0].message.kind is \"vote\", and must be prepare, ",
+            "script[0].message.kind is \"vote\", but must be prepare, ",
         ),
         (
             message(r#""kind": "accept", "from": "P", "to": "A", "nth": 0"#),
-            "script[0].message.nth is 0, and must be a whole number from 1",
+            "script[0].message.nth is 0, but must be a whole number from 1",
         ),
         (
             message(r#""kind": "accept", "to": "A", "nth": 1"#),
@@ -290,7 +289,7 @@ fn every_error_names_its_field() {
         ),
         (
             message(r#""id": 3, "kind": "accept""#),
-            "script[0].message must have id alone, or kind, from, to and nth",
+            "script[0].message must have either id, or kind, from, to and nth",
         ),
         (
             with(r#""notes": [{"text": "x"}]"#),
@@ -298,20 +297,20 @@ fn every_error_names_its_field() {
         ),
         (
             with(r#""notes": [{"on": "noon", "text": "x"}]"#),
-            "notes[0].on is \"noon\", and must be chosen, adopted, learned or violation",
+            "notes[0].on is \"noon\", but must be chosen, adopted, learned or violation",
         ),
         (with(r#""notes": [{"at": 1}]"#), "notes[0].text is missing"),
         (
             with(r#""expect": {"chosen": 1}"#),
-            "expect.chosen is 1, and must be a text",
+            "expect.chosen is 1, but must be a string",
         ),
         (
             with(r#""expect": {"violation": "x"}"#),
-            "expect.violation is \"x\", and must be agreement, ",
+            "expect.violation is \"x\", but must be agreement, ",
         ),
         (
             with(r#""until": "soon""#),
-            "until is \"soon\", and must be a number",
+            "until is \"soon\", but must be a number",
         ),
     ] {
         let why = error(&text);
@@ -383,7 +382,7 @@ fn what_is_too_large_is_refused_at_once() {
     let why = error(&" ".repeat(ten));
     assert_eq!(
         why,
-        "the scenario has 10000000 bytes, and 1000000 is the limit"
+        "the scenario has 10000000 bytes, but the limit is 1000000"
     );
     let many = |count: usize, item: &str| vec![item; count].join(",");
     let why = error(&with(&format!(
@@ -391,7 +390,7 @@ fn what_is_too_large_is_refused_at_once() {
         many(limits::SCRIPT + 1, r#"{"at":0,"do":"heal"}"#)
     )));
     assert!(
-        why.starts_with("script has 10001 entries, and 10000 is the limit"),
+        why.starts_with("script has 10001 entries, but the limit is 10000"),
         "{why}"
     );
     let why = error(&with(&format!(
@@ -401,7 +400,7 @@ fn what_is_too_large_is_refused_at_once() {
     assert!(why.starts_with("notes has 1001 entries"), "{why}");
     let why = error(&cast(&many(limits::PROCESSES + 1, "1")));
     assert!(
-        why.starts_with("processes has 1001 entries, and 1000 is the limit"),
+        why.starts_with("processes has 1001 entries, but the limit is 1000"),
         "{why}"
     );
     let long = "x".repeat(limits::VALUE + 1);
@@ -409,12 +408,12 @@ fn what_is_too_large_is_refused_at_once() {
         r#"{{"at": 0, "do": "propose", "process": "P", "value": "{long}"}}"#
     )));
     assert!(
-        why.starts_with("script[0].value must not have more than 100000 characters"),
+        why.starts_with("script[0].value must be at most 100000 characters long"),
         "{why}"
     );
     let why = error(&cast(&format!(r#"{{"id": "{long}", "roles": []}}"#)));
     assert!(
-        why.starts_with("processes[0].id must not have more than 40 characters"),
+        why.starts_with("processes[0].id must be at most 40 characters long"),
         "{why}"
     );
     let why = error(&"[".repeat(limits::FILE));
@@ -426,10 +425,7 @@ fn what_is_too_large_is_refused_at_once() {
 #[test]
 fn bytes_that_are_no_text_are_refused() {
     let why = Scenario::from_bytes(b"{\"id\": \"\xff\"}").unwrap_err().0;
-    assert_eq!(
-        why,
-        "the scenario is not in UTF-8: byte 9 belongs to no character"
-    );
+    assert_eq!(why, "the scenario is not valid UTF-8 at byte 9");
 }
 
 #[test]
@@ -441,7 +437,7 @@ fn a_command_by_itself_is_read_as_one_of_a_script_and_its_errors_name_the_field(
         (
             "propose",
             r#"{"process": "X", "value": "x"}"#,
-            "propose.process is \"X\", and there is no such process",
+            "propose.process is \"X\", but there is no such process",
         ),
         (
             "propose",
@@ -452,12 +448,12 @@ fn a_command_by_itself_is_read_as_one_of_a_script_and_its_errors_name_the_field(
         (
             "restart",
             r#"{"at": 1}"#,
-            "restart.at is unknown here, where a field is process",
+            "restart.at is not a known field; expected process",
         ),
         (
             "drop",
             r#"{"message": {"id": 1.5}}"#,
-            "drop.message.id is 1.5, and must be a whole number from 0 to 9007199254740991",
+            "drop.message.id is 1.5, but must be a whole number from 0 to 9007199254740991",
         ),
         (
             "network",
@@ -467,13 +463,13 @@ fn a_command_by_itself_is_read_as_one_of_a_script_and_its_errors_name_the_field(
         (
             "partition",
             r#"{"groups": [["P"], ["Z"]]}"#,
-            "partition.groups[1][0] is \"Z\", and there is no such process",
+            "partition.groups[1][0] is \"Z\", but there is no such process",
         ),
-        ("heal", "[]", "heal is a list, and must be an object"),
+        ("heal", "[]", "heal is a list, but must be an object"),
         (
             "heal",
             "{",
-            "heal is not valid JSON: the text ends too early",
+            "heal is not valid JSON: unexpected end of input",
         ),
     ] {
         let error = hello.command(name, needs).unwrap_err();
@@ -481,7 +477,7 @@ fn a_command_by_itself_is_read_as_one_of_a_script_and_its_errors_name_the_field(
     }
     let error = hello.command("dance", "{}").unwrap_err().to_string();
     assert!(
-        error.starts_with("the command is \"dance\", and must be propose, crash,"),
+        error.starts_with("the command is \"dance\", but must be propose, crash,"),
         "{error}"
     );
 }

@@ -11,7 +11,7 @@ const WATCH = 5_000;
 export function textOf(scenario) {
   if (typeof scenario === "string") return scenario;
   if (typeof scenario !== "object" || scenario === null) {
-    throw new TypeError("scenario must be an object or a JSON text");
+    throw new TypeError("scenario must be an object or a JSON string");
   }
   try {
     return JSON.stringify(scenario);
@@ -53,7 +53,7 @@ export function check(scenario, options = {}, onProgress = undefined) {
     const failed = (message) => {
       engine.end();
       // A worker may be forbidden although it could be made. Then the check goes on without.
-      if (about) end(reject, new Error(message || "the worker has failed"));
+      if (about) end(reject, new Error(message || "the worker failed"));
       else begin(inSlices);
     };
     const begin = (how) => {
@@ -72,7 +72,7 @@ export function check(scenario, options = {}, onProgress = undefined) {
 }
 
 function inWorker(scenario, options, tell, failed) {
-  if (typeof Worker !== "function") throw new Error("there are no workers");
+  if (typeof Worker !== "function") throw new Error("workers are not available");
   const { worker, release } = start();
   // Until it is loaded, which may take long, it says nothing.
   let silent = -Infinity;
@@ -108,7 +108,7 @@ function start() {
   const own = new URL(import.meta.url).origin === globalThis.location?.origin;
   try {
     // Not every browser says at once that it starts no worker from another origin.
-    if (!own) throw new Error("it is from another origin");
+    if (!own) throw new Error("the worker script is on another origin");
     // Bundlers know a worker by these very words.
     return { worker: new Worker(new URL("checker.js", import.meta.url), { type: "module" }), release() {} };
   } catch {

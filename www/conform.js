@@ -78,7 +78,7 @@ async function* parts(log) {
       else yield `${(typeof line === "string" ? line : JSON.stringify(line)).replace(/\n$/, "")}\n`;
     }
   } else {
-    throw new TypeError("log must be a text, bytes, a file, a response, or lines");
+    throw new TypeError("log must be a string, bytes, a file, a response, or lines");
   }
 }
 

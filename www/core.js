@@ -27,8 +27,8 @@ export function guarded(asks) {
     return asks();
   } catch (error) {
     if (!(error instanceof WebAssembly.RuntimeError)) throw error;
-    broken = new Error("the core has failed before: load it again, with its page");
-    throw new Error(`the core has failed: ${error.message}`);
+    broken = new Error("the WebAssembly core crashed earlier: reload the page");
+    throw new Error(`the WebAssembly core crashed: ${error.message}`);
   }
 }
 

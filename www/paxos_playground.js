@@ -149,7 +149,7 @@ export class Cluster {
   #apply(name, needs) {
     for (const [field, value] of Object.entries(needs ?? {})) {
       if (typeof value === "string" && /\p{Surrogate}/u.test(value)) {
-        throw new Error(`${name}.${field} must not hold half a character`);
+        throw new Error(`${name}.${field} must not contain an unpaired surrogate`);
       }
     }
     let text;

@@ -48,7 +48,7 @@ function answer(worker) {
   return () =>
     new Promise((resolve, reject) => {
       worker.onmessage = ({ data }) => (data.error === undefined ? resolve(data.answer) : reject(new Error(data.error)));
-      worker.onerror = (event) => reject(new Error(event.message || "a worker has failed"));
+      worker.onerror = (event) => reject(new Error(event.message || "a worker failed"));
     });
 }
 

@@ -114,7 +114,7 @@ export function readFlags(text) {
     } else if (["complete", "partial", "strict", "shared-clock"].includes(name) && !value) {
       options[name === "shared-clock" ? "sharedClock" : name] = true;
     } else {
-      throw new Error(`the option "${flag.trim()}" is unknown`);
+      throw new Error(`unknown option "${flag.trim()}"`);
     }
   }
   return options;

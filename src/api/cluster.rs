@@ -121,7 +121,7 @@ impl Cluster {
         let id = setup.id_of(process);
         let learner = id.and_then(|id| self.world.process(id)?.node.learner());
         let learner = learner.ok_or_else(|| {
-            JsError::new(&format!("process is {process:?}, and must be a learner"))
+            JsError::new(&format!("process is {process:?}, but must be a learner"))
         })?;
         let all = learner.tallies();
         let part = part(from, to, 0, all.len())?;
@@ -169,7 +169,7 @@ impl Cluster {
     fn room(&self) -> Result<(), JsError> {
         let own = self.events.len();
         if own as u64 >= limits::EVENTS {
-            let why = format!("{own} events are kept, which is the limit");
+            let why = format!("this cluster holds {own} events, which is the limit");
             return Err(full(&why));
         }
         room_for_all(KEPT.get())
@@ -239,7 +239,7 @@ fn room_for_all(kept: usize) -> Result<(), JsError> {
     match kept < limits::ALL_EVENTS {
         true => Ok(()),
         false => Err(full(&format!(
-            "the clusters of this page keep {kept} events together, which is the limit"
+            "the clusters on this page hold {kept} events in total, which is the limit"
         ))),
     }
 }
@@ -247,7 +247,7 @@ fn room_for_all(kept: usize) -> Result<(), JsError> {
 /// A limit that goes with the events.
 fn full(why: &str) -> JsError {
     JsError::new(&format!(
-        "{why}. events(from, to) tells them, and after forget() the cluster goes on"
+        "{why}. Read them with events(from, to), then call forget() to continue"
     ))
 }
 
@@ -263,11 +263,8 @@ fn millis(name: &str, value: &JsValue) -> Result<Millis, JsError> {
 /// A place in a list; one beyond its end is its end.
 fn place(name: &str, value: &JsValue, forgotten: usize, count: usize) -> Result<usize, JsError> {
     let number = whole(value);
-    let number = number.ok_or_else(|| {
-        JsError::new(&format!(
-            "{name} must be a whole number that is not negative"
-        ))
-    })?;
+    let number = number
+        .ok_or_else(|| JsError::new(&format!("{name} must be a non-negative whole number")))?;
     let number = usize::try_from(number).unwrap_or(usize::MAX);
     // Places are those of the whole run, whatever was forgotten of it.
     Ok(number.saturating_sub(forgotten).min(count))

@@ -24,11 +24,11 @@ pub fn try_duel(model: &str, acceptors: u32) -> Result<JsValue, JsError> {
     let patience = Patience::of_model(model);
     let patience = patience.ok_or_else(|| {
         let known = Patience::MODELS.map(|(name, _)| name).join(", ");
-        JsError::new(&format!("model is {model:?}, and must be one of {known}"))
+        JsError::new(&format!("model is {model:?}, but must be one of {known}"))
     })?;
     if acceptors == 0 || acceptors > DUEL_ACCEPTORS {
         return Err(JsError::new(&format!(
-            "acceptors is {acceptors}, and must be from 1 to {DUEL_ACCEPTORS} in a duel"
+            "acceptors is {acceptors}, but must be from 1 to {DUEL_ACCEPTORS} in a duel"
         )));
     }
     let found = duel(acceptors, patience);

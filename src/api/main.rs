@@ -16,7 +16,7 @@ mod picture;
 
 fn main() {
     #[cfg(not(target_arch = "wasm32"))]
-    println!("This is a module for JavaScript: import paxos_playground.js.");
+    println!("This is a JavaScript module: import paxos_playground.js.");
 }
 
 /// A plain object or list.

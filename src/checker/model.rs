@@ -257,52 +257,49 @@ impl fmt::Display for ModelError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ModelError::OutOfRange { field, value, most } => {
-                write!(f, "{field} is {value}, and must be from 1 to {most}")
+                write!(f, "{field} is {value}, but must be from 1 to {most}")
             }
             ModelError::TooWide { bits } => write!(
                 f,
-                "a state of this model takes {bits} bits, and not so many can be packed: take fewer \
-                 ballots, values or acceptors"
+                "a state of this model needs {bits} bits, which is too many: use fewer ballots, values or acceptors"
             ),
             ModelError::Given { field } => {
                 write!(
                     f,
-                    "{field} cannot be combined with a scenario, which has its own"
+                    "{field} cannot be combined with a scenario, which sets its own"
                 )
             }
             ModelError::Acceptors { acceptors } => write!(
                 f,
-                "processes: {acceptors} acceptors, and from 1 to {ACCEPTOR_LIMIT} can be checked"
+                "processes: {acceptors} acceptors, but the model checker supports 1 to {ACCEPTOR_LIMIT}"
             ),
             ModelError::NoBallots { field, protocol } => write!(
                 f,
-                "{field} says nothing here: the protocol {} has no ballots",
+                "{field} does not apply: the protocol {} has no ballots",
                 protocol.name()
             ),
             ModelError::NoSuchRule(why) => why.fmt(f),
             ModelError::NobodyForgets => f.write_str(
-                "forgets is about acceptors that forget, and none does: break amnesia, \
-                 amnesia-promise or amnesia-vote",
+                "forgets requires a broken storage rule: break amnesia, amnesia-promise or amnesia-vote",
             ),
             ModelError::Quorums { field, why } => write!(f, "{field}: {why}"),
             ModelError::Reach { why } => write!(f, "reach: {why}"),
             ModelError::Fair { name } => write!(
                 f,
-                "fair names {name:?}, which is neither an acceptor nor a ballot; a ballot is like 2 or \
-                 1.Q, or 2:starts if its proposer need not go on"
+                "fair names {name:?}, which is neither an acceptor nor a ballot; write a ballot as 2 or 1.Q, \
+                 or as 2:starts if its proposer may stop after phase 1"
             ),
             ModelError::NeverRests { mutation } => write!(
                 f,
-                "decides is told from where runs come to rest, and with {} they can go round for \
-                 ever",
+                "decides is checked in terminal states, but with {} a run can loop forever",
                 mutation
             ),
             ModelError::OfALog => f.write_str(
-                "the scenario is a log, and this is about one value; `paxos check --protocol \
-                     multi-paxos` checks logs",
+                "this is a Multi-Paxos scenario, but the model is single-decree; use `paxos check --protocol \
+                 multi-paxos`",
             ),
             ModelError::NoSuchAcceptor { name } => {
-                write!(f, "forgets names {name:?}, and there is no such acceptor")
+                write!(f, "forgets names {name:?}, which is not an acceptor")
             }
         }
     }
@@ -542,7 +539,7 @@ mod tests {
     fn numbers_have_ranges() {
         assert_eq!(said(|_| ()), "fine");
         let most = |field: &str, number: u32, most: u32| {
-            format!("{field} is {number}, and must be from 1 to {most}")
+            format!("{field} is {number}, but must be from 1 to {most}")
         };
         let few = |field| most(field, 0, 3);
         assert_eq!(said(|model| model.phase1 = 0), few("phase1"));
@@ -568,7 +565,7 @@ mod tests {
         };
         let limit = SYMMETRIC_VALUE_LIMIT;
         assert_eq!(with(limit), "fine");
-        let range = format!("values is {}, and must be from 1 to {limit}", limit + 1);
+        let range = format!("values is {}, but must be from 1 to {limit}", limit + 1);
         assert_eq!(with(limit + 1), range);
     }
 
@@ -577,9 +574,9 @@ mod tests {
         let own_values =
             |own_values: &[u32]| said(|model| model.own_values = Some(own_values.into()));
         assert_eq!(own_values(&[0, 2]), "fine");
-        let short = "own_values is 1, and must be from 1 to 2";
+        let short = "own_values is 1, but must be from 1 to 2";
         assert_eq!(own_values(&[0]), short);
-        let high = "own_values is 3, and must be from 1 to 2";
+        let high = "own_values is 3, but must be from 1 to 2";
         assert_eq!(own_values(&[0, 3]), high);
     }
 

@@ -40,19 +40,18 @@ impl fmt::Display for Vacuous {
     /// A sentence without its capital and its full stop.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
-            Vacuous::OneValue => f.write_str("only one value is proposed, so no two can be chosen"),
+            Vacuous::OneValue => f.write_str("only one value is proposed, so two values cannot be chosen"),
             Vacuous::OneBallot => {
-                f.write_str("there is only one ballot, so no two can contradict each other")
+                f.write_str("there is only one ballot, so ballots cannot conflict")
             }
             Vacuous::OneAcceptor => {
                 f.write_str("there is only one acceptor, so all quorums are the same")
             }
             Vacuous::Validity => f.write_str(
-                "in the model only proposed values are ever sent, whatever rule is broken, so \
-                 validity cannot fail",
+                "the model only ever sends proposed values, whichever rule is broken, so validity cannot fail",
             ),
             Vacuous::Learners => f.write_str(
-                "in the model learners know what is chosen unless learner-adds-ballots is broken",
+                "the model's learners only learn chosen values unless learner-adds-ballots is broken",
             ),
             Vacuous::Replaced(invariant) if needs_log(invariant) => {
                 let name = invariant.name();
@@ -65,19 +64,19 @@ impl fmt::Display for Vacuous {
                 let name = invariant.name();
                 write!(
                     f,
-                    "one of the variants does without {name}, so it is not checked"
+                    "one of the variants does not maintain {name}, so it is not checked"
                 )
             }
             Vacuous::NoBallots(property) => {
                 let property = property.name();
                 write!(
                     f,
-                    "the protocol has no ballots, and {property} is about them"
+                    "{property} is about ballots, and this protocol has none"
                 )
             }
             Vacuous::Untouched(mutation, property) => {
                 let (mutation, property) = (mutation.name(), property.name());
-                write!(f, "{mutation} cannot break {property}")
+                write!(f, "{mutation} cannot violate {property}")
             }
             Vacuous::Quorums(mutation) => {
                 let name = mutation.name();
@@ -91,11 +90,11 @@ impl fmt::Display for Vacuous {
                     }
                     _ => "a proposer never has to choose between votes for different values",
                 };
-                write!(f, "{name} does no harm with quorums of these sizes: {why}")
+                write!(f, "{name} is harmless with these quorum sizes: {why}")
             }
             Vacuous::Ballots(mutation, ballots) => {
                 let mutation = mutation.name();
-                write!(f, "{mutation} needs {ballots} ballots to do harm")
+                write!(f, "{mutation} needs {ballots} ballots to cause a violation")
             }
         }
     }

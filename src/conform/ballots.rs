@@ -142,9 +142,7 @@ fn uuid(text: &str) -> Option<Result<Label, &'static str>> {
         }
         6 | 7 => bits,
         _ => {
-            return Some(Err(
-                "a UUID without a time does not say which ballot is higher",
-            ));
+            return Some(Err("a UUID without a timestamp cannot be ordered"));
         }
     };
     Some(Ok(Label {

@@ -47,7 +47,7 @@ impl Builder {
     /// Reads a ballot, without numbering it. `None` is a spelling of "no ballot".
     pub fn label(&mut self, name: &str, node: &Node) -> Result<Option<Label>, String> {
         let label = ballots::read(node, &mut self.tails);
-        label.map_err(|why| format!("{name} is {}, and {why}", Field::alone(node).shown()))
+        label.map_err(|why| format!("{name} is {}, but {why}", Field::alone(node).shown()))
     }
 
     /// Whether this ballot is of the same kind as the earlier ones.

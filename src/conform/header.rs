@@ -147,7 +147,7 @@ impl Declarations {
         if let Some(version) = field(object, "paxos").filter(|version| word(version) != Some("1")) {
             let shown = Field::alone(version).shown();
             return Err(format!(
-                "paxos is {shown}, and must be 1, the version of the trace format"
+                "paxos is {shown}, but must be 1, the version of the trace format"
             ));
         }
         self.line.get_or_insert(line);
@@ -157,7 +157,7 @@ impl Declarations {
                     inner.iter().find(|(name, _)| !QUORUM.contains(&&**name))
                 {
                     return Err(format!(
-                        "quorum has {:?}, and may have {}",
+                        "quorum has {:?}, but may only have {}",
                         shorten(unknown, 40),
                         one_of(QUORUM.into_iter())
                     ));
@@ -315,7 +315,7 @@ fn variants(names: &[Arc<str>]) -> Result<(Mutations, Vec<Variant>), String> {
             .chain(others)
             .collect();
         return Err(format!(
-            "variants has {unknown:?}, and may have {}",
+            "variants has {unknown:?}, but may only have {}",
             one_of(known.into_iter())
         ));
     }
@@ -332,7 +332,7 @@ fn names(list: &Node, field: &str) -> Result<Vec<Arc<str>>, String> {
     let list = inner.as_ref().unwrap_or(list);
     let wrong = || {
         format!(
-            "{field} is {}, and must be a list of names",
+            "{field} is {}, but must be a list of names",
             Field::alone(list).shown()
         )
     };
@@ -351,7 +351,7 @@ fn names(list: &Node, field: &str) -> Result<Vec<Arc<str>>, String> {
     };
     if all.len() > PROCESS_LIMIT {
         return Err(format!(
-            "{field} has {} names, and {PROCESS_LIMIT} is the limit",
+            "{field} has {} names, but the limit is {PROCESS_LIMIT}",
             all.len()
         ));
     }

@@ -280,7 +280,7 @@ impl<'a> Line<'a, '_> {
 
     fn wrong(&self, name: Name, node: &Node, must_be: &str) -> String {
         format!(
-            "{} is {}, and must be {must_be}",
+            "{} is {}, but must be {must_be}",
             self.words.theirs(name),
             Field::alone(node).shown()
         )

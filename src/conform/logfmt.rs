@@ -29,7 +29,7 @@ pub fn parse(mut rest: &str) -> Result<Pairs<'_>, &'static str> {
         let is_nested = rest.starts_with(['"', '[', '{']);
         let (value, length) = match is_nested.then(|| parse_start(rest)) {
             Some(Ok(parsed)) => parsed,
-            Some(Err(_)) if rest.starts_with('"') => return Err("a quoted value does not end"),
+            Some(Err(_)) if rest.starts_with('"') => return Err("a quoted value is not closed"),
             _ => bare(rest),
         };
         pairs.fields.push((key.into(), value));

@@ -469,7 +469,7 @@ impl<'a> Player<'a> {
         scenario.summary =
             "The trace, played line by line. Ballots are renumbered in the same order.".into();
         if self.picture.only.is_some() {
-            scenario.summary += " Older lines are left out where they change nothing in these.";
+            scenario.summary += " Earlier lines that do not affect these are left out.";
         }
         scenario.until = self.now.after(WAY);
         let failed = self.cluster.invariants();

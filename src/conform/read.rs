@@ -400,7 +400,7 @@ impl Reader {
             Kind::Comment => {
                 return match text.split_once("*/") {
                     Some((_, rest)) => self.text(rest.trim()),
-                    None => Err((*line, "this comment does not end".into())),
+                    None => Err((*line, "this comment is not closed".into())),
                 };
             }
             Kind::Tlc => tlc::read,

@@ -126,7 +126,7 @@ impl Parser<'_> {
 
     fn word(&mut self) -> Result<Node<'static>, String> {
         if self.take("\"") {
-            let end = self.rest.find('"').ok_or("a text does not end")?;
+            let end = self.rest.find('"').ok_or("a string is not closed")?;
             let text = self.rest[..end].to_owned();
             self.rest = &self.rest[end + 1..];
             return Ok(node(Json::Text(text.into())));

@@ -61,7 +61,7 @@ impl Vocabulary {
             .filter(|(_, theirs)| !theirs.is_empty())
         else {
             return Err(format!(
-                "is {pair:?}, and must be our name and the trace's, as in promise=Promised"
+                "is {pair:?}, but must pair a standard name with the trace's name, as in promise=Promised"
             ));
         };
         if let Some(step) = STEPS.into_iter().find(|step| *step == ours) {
@@ -71,7 +71,7 @@ impl Vocabulary {
         } else {
             let known: Vec<&str> = STEPS.into_iter().chain(FIELDS).collect();
             return Err(format!(
-                "has {ours:?}, and must have one of {}",
+                "has {ours:?}, but the standard names are {}",
                 one_of(known.into_iter())
             ));
         }

@@ -24,22 +24,22 @@ named_enum! {
         /// A sequence diagram of Mermaid.
         Mermaid = Row {
             name: "mermaid",
-            meaning: "a sequence diagram for Mermaid, as Markdown pages show it",
+            meaning: "a Mermaid sequence diagram, for Markdown pages",
         },
         /// The space-time diagram as a drawing.
         Svg = Row {
             name: "svg",
-            meaning: "the space-time diagram as a drawing that needs nothing else",
+            meaning: "the space-time diagram as a self-contained SVG",
         },
         /// The run on the stage, as a drawing that moves.
         SvgAnimated = Row {
             name: "svg-animated",
-            meaning: "the run on the stage as a drawing that moves by itself, for a README",
+            meaning: "the run as an animated SVG, for a README",
         },
         /// A trace of states, as the tools of TLA+ exchange it.
         Itf = Row {
             name: "itf",
-            meaning: "the trace of Lamport's variables, as Apalache and others read it",
+            meaning: "a trace in the Informal Trace Format, for Apalache and Quint tools",
         },
         /// A log with vector clocks.
         ShiViz = Row {
@@ -49,12 +49,12 @@ named_enum! {
         /// A TLA+ module of the cluster and its configuration: two files.
         Tla = Row {
             name: "tla",
-            meaning: "a TLA+ module of the cluster and its configuration, for TLC",
+            meaning: "a TLA+ module and its configuration, for TLC",
         },
         /// The run as a scenario that plays it again.
         Scenario = Row {
             name: "scenario",
-            meaning: "the run as a scenario, which plays it again",
+            meaning: "a scenario file that replays the run",
         },
     }
 }
@@ -132,18 +132,18 @@ impl fmt::Display for ExportError {
             ExportError::Format(name) => {
                 let known = Format::ALL.map(Format::name).join(", ");
                 let only = match &**name {
-                    "png" => ": only the page makes a png, of the svg",
+                    "png" => "; only the web page can export a png",
                     _ => "",
                 };
                 let name = quoted(name);
-                write!(f, "format is {name}, and must be one of {known}{only}")
+                write!(f, "format is {name}, but must be one of {known}{only}")
             }
             ExportError::Scenario(error) => {
-                write!(f, "no scenario file can hold this run: {error}")
+                write!(f, "this run does not fit in a scenario file: {error}")
             }
             ExportError::Protocol { format, protocol } => write!(
                 f,
-                "{format} is about the variables of Paxos, and this run follows the protocol {}",
+                "{format} needs the variables of Paxos, but this run uses the protocol {}",
                 protocol.name()
             ),
             ExportError::Model(error) => error.fmt(f),
@@ -153,7 +153,7 @@ impl fmt::Display for ExportError {
                 unit,
             } => write!(
                 f,
-                "the run is too long for {format}: {limit} {unit} is the limit"
+                "the run is too long for {format}: the limit is {limit} {unit}"
             ),
         }
     }

@@ -23,9 +23,9 @@ pub fn write(played: &Played) -> (String, Option<String>) {
         return (diagram, None);
     }
     let note = format!(
-        "this diagram has {long} characters, and Mermaid refuses more than {LIMIT} unless whoever \
-         runs it sets maxTextSize higher; the svg has no such limit, and \
-         `paxos export --as mermaid` writes a part of the run with --from and --to"
+        "this diagram has {long} characters, but Mermaid rejects more than {LIMIT} unless maxTextSize is \
+         raised; export an svg instead, or export part of the run with `paxos export --as mermaid`, --from \
+         and --to"
     );
     // In the file as well: whoever is given it has not read the note beside it.
     (format!("%% Note: {note}.\n{diagram}"), Some(note))
@@ -58,7 +58,7 @@ fn diagram(played: &Played) -> String {
     // What is under way is so at the end of the run, which may not be shown.
     let open = played.cluster().under_way();
     for envelope in open.filter(|_| *to >= now) {
-        let held = if envelope.held { "held" } else { "on its way" };
+        let held = if envelope.held { "held" } else { "in flight" };
         let message = played.message(&envelope.message);
         let to = visible(&setup.spec(envelope.to).name);
         let says = format!("{message} to {to} is {held} at the end");

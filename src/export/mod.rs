@@ -170,7 +170,7 @@ mod tests {
         }
         let error = scenario(&nobody).unwrap_err().to_string();
         assert!(
-            error.starts_with("no scenario file can hold this run: processes"),
+            error.starts_with("this run does not fit in a scenario file: processes"),
             "{error}"
         );
     }

@@ -93,7 +93,7 @@ fn module(model: &Model, names: &ModelNames) -> String {
     let definitions = Definitions::of(mutations);
     let mut text = String::new();
     let mut say = |lines: &str| put(&mut text, &[lines, "\n"]);
-    say("\\* Single-decree Paxos for one cluster, as a model for TLC. Whatever was sent can be");
+    say("\\* A TLC model of single-decree Paxos for one cluster. A message, once sent, can be");
     say("\\* received at any time, any number of times, or never.");
     // Each rule is a definition of its own in the module, and a mutation puts another one in its
     // place.
@@ -113,9 +113,9 @@ fn module(model: &Model, names: &ModelNames) -> String {
     say(&format!("Ballots == 0..{}", model.ballots - 1));
     say(&format!("NoValue == \"{NO_VALUE}\""));
     say("NoBallot == -1\n");
-    say("\\* Who has to promise, and who has to vote: any so many.");
+    say("\\* The quorums for phase 1 (promises) and phase 2 (votes).");
     if mutations.has(Mutation::CountsMessages) {
-        say("\\* Promises are counted, and one can be received again and again.");
+        say("\\* The proposer counts messages, so one duplicated promise can pass for a quorum.");
     }
     let quorums = |size, sets: &Sets| match sets.is_empty() {
         true => module::quorums(size),
@@ -136,7 +136,7 @@ fn module(model: &Model, names: &ModelNames) -> String {
     say(&format!("PromiseQuorums == {promises}"));
     let votes = quorums(model.phase2, &model.vote_sets);
     say(&format!("VoteQuorums == {votes}\n"));
-    say("\\* What the proposer of a ballot may propose if no vote binds it.");
+    say("\\* The values that a ballot's proposer may propose if no promise reports a vote.");
     say(&format!("Wishes(b) == {}\n", own_values(model, &values)));
     say(VARIABLES);
     say(&definitions.steps());
@@ -181,10 +181,10 @@ fn own_values(model: &Model, values: &[String]) -> String {
 }
 
 const VARIABLES: &str = r#"VARIABLES
-    maxBal,   \* the promise of each acceptor
+    maxBal,   \* each acceptor's promise
     maxVBal,  \* the ballot of its last vote
     maxVal,   \* the value of its last vote
-    msgs      \* all that was ever sent
+    msgs      \* every message ever sent
 vars == <<maxBal, maxVBal, maxVal, msgs>>
 
 Sent(kind) == {m \in msgs : m.type = kind}
@@ -210,7 +210,7 @@ Init ==
     /\ msgs = {}
 "#;
 
-const FORGET: &str = r"\* An acceptor crashes, and restarts with this.
+const FORGET: &str = r"\* An acceptor crashes and restarts with this state.
 Forget(a, promise, ballot, value) ==
     /\ maxBal' = [maxBal EXCEPT ![a] = promise]
     /\ maxVBal' = [maxVBal EXCEPT ![a] = ballot]
@@ -230,7 +230,7 @@ IsChosen(v) == \E b \in Ballots : IsChosenIn(b, v)
 \* At most one value is ever chosen.
 Agreement == \A v, w \in Values : IsChosen(v) /\ IsChosen(w) => v = w
 
-\* Only what somebody wants is sent, and only what was sent is voted for.
+\* Every Accept carries a proposed value, and every vote answers an Accept.
 Validity ==
     /\ \A m \in Sent("2a") : \E b \in Ballots : m.val \in Wishes(b)
     /\ \A m \in Sent("2b") : [type |-> "2a", bal |-> m.bal, val |-> m.val] \in msgs
@@ -242,11 +242,11 @@ OneValuePerBallot ==
 \* No vote is in a ballot above the promise.
 PromiseAtLeastVote == \A a \in Acceptors : maxBal[a] >= maxVBal[a]
 
-\* A promise only rises.
+\* An acceptor's promise never decreases.
 PromiseNeverFalls == [][\A a \in Acceptors : maxBal'[a] >= maxBal[a]]_vars
 
-\* A ballot can choose a value if Accept was sent for it there or may still be, and enough voted
-\* for it or can still vote.
+\* A ballot can choose a value if its Accept was sent or can still be sent, and a quorum has
+\* voted for it or still can.
 CanSend(b, v) ==
     \/ [type |-> "2a", bal |-> b, val |-> v] \in msgs
     \/ IsFree(b) /\ \E c \in Ballots : v \in Wishes(c)
@@ -256,10 +256,10 @@ IsSafeAt(b, v) ==
     /\ \A c \in 0..(b - 1), w \in Values \ {v} : ~ (CanSend(c, w) /\ CanChoose(c, w))
     /\ \A m \in Sent("2a") : m.bal > b /\ m.val # v => ~ CanChoose(b, v)
 
-\* Below an Accept that was sent, no ballot has chosen another value or still can.
+\* When an Accept is sent, no lower ballot has chosen another value or still can.
 AcceptIsSafe == [][\A m \in msgs' \ msgs : m.type = "2a" => IsSafeAt(m.bal, m.val)]_vars
 
-\* A promise reports a vote that was cast, and keeps no later one back.
+\* A promise reports a vote that was cast, and hides no later one.
 ReportsTruly(m) ==
     /\ m.mbal # NoBallot => Voted(m.acc, m.mbal, m.mval)
     /\ \A n \in Sent("2b") : n.acc = m.acc /\ n.bal < m.bal => n.bal <= m.mbal

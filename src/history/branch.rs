@@ -71,7 +71,7 @@ impl fmt::Display for BranchError {
         match self {
             BranchError::Unknown(id) => write!(f, "there is no branch {}", id.0),
             BranchError::Only(id) => {
-                write!(f, "branch {} is the only one, and a run needs one", id.0)
+                write!(f, "branch {} is the only one and cannot be removed", id.0)
             }
         }
     }

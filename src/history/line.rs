@@ -146,7 +146,7 @@ pub(super) fn replay(
             given += 1;
         } else {
             let happened = cluster.step(&mut events);
-            debug_assert!(happened, "step {steps} is recorded and did not happen");
+            debug_assert!(happened, "recorded step {steps} did not happen");
         }
         each(cluster, &mut events);
         events.clear();

@@ -75,7 +75,7 @@ impl Run {
         let length = link.chars().count();
         if length > LINK_LIMIT {
             return wrong(format!(
-                "the link has {length} characters, and {LINK_LIMIT} is the limit"
+                "the link has {length} characters, but the limit is {LINK_LIMIT}"
             ));
         }
         Self::from_long_link(link, &mut LinkLimits::of_links())
@@ -92,13 +92,11 @@ impl Run {
         let Some((version, rest)) = known else {
             let first: String = link.chars().take(1).collect();
             return wrong(format!(
-                "the link begins with “{first}”, and the versions that are known are 1 and 2"
+                "the link begins with “{first}”, but the known versions are 1 and 2"
             ));
         };
         let Some(bytes) = bytes::from_characters(rest) else {
-            return wrong(
-                "the link is damaged: it is cut short or has characters of no link".into(),
-            );
+            return wrong("the link is damaged: it is cut off or has invalid characters".into());
         };
         match bytes.split_last_chunk() {
             // Mail programs cut long addresses. Without the sum half a link might open as another

@@ -62,7 +62,7 @@ fn branch(field: &Field) -> Read<Branch> {
         let numbers = numbers(&steps, KEPT)?;
         // For each command the steps before it, and the branch that it opened from.
         if numbers.len() != 2 * read.len() {
-            return steps.wrong("has not two numbers for each command");
+            return steps.wrong("must have two numbers per command");
         }
         for ((time, command), numbers) in read.into_iter().zip(numbers.chunks(2)) {
             let at = Position {

@@ -260,8 +260,8 @@ impl About {
         // A model has no crashes but those that forget: who is down does nothing for a while.
         let spare = self.acceptors - self.phase2;
         says.push(match (self.acceptors, spare) {
-            (1, _) => "while its one acceptor is down, nothing can be chosen".into(),
-            (all, 0) => format!("while one of the {all} acceptors is down, nothing can be chosen"),
+            (1, _) => "while the only acceptor is down, nothing can be chosen".into(),
+            (all, 0) => format!("while any of the {all} acceptors is down, nothing can be chosen"),
             (all, spare) => {
                 format!(
                     "while more than {spare} of {all} acceptors are down, nothing can be chosen"
@@ -282,10 +282,12 @@ impl About {
             listed("and", members.collect())
         };
         let meet = match as_quorums(model).and_then(|quorums| quorums.apart()) {
-            None => "each meets each".into(),
-            Some((one, other)) => format!("{} and {} do not meet", list(&one), list(&other)),
+            None => "they always intersect".into(),
+            Some((one, other)) => format!("{} and {} do not intersect", list(&one), list(&other)),
         };
-        Some(format!("quorums: {promises} promise, {votes} vote; {meet}"))
+        Some(format!(
+            "quorums: phase 1 needs {promises}, phase 2 needs {votes}; {meet}"
+        ))
     }
 
     #[cold]
@@ -305,7 +307,7 @@ impl About {
             // If all of them were added, the scenario has nobody propose anything.
             let why = match proposals.all == proposals.added.len() {
                 true => "the scenario proposes nothing",
-                false => "one value alone is always agreed on",
+                false => "agreement on a single value is trivial",
             };
             says.push(format!("added: {added}, since {why}"));
         }
@@ -315,7 +317,7 @@ impl About {
             const NAMED: usize = 3;
             let mut out = Vec::new();
             for AboutProposal { proposer, value } in self.left_out.iter().take(NAMED) {
-                out.push(format!("{} of {proposer}", quoted(value)));
+                out.push(format!("{} from {proposer}", quoted(value)));
             }
             if self.left_out.len() > NAMED {
                 out.push(format!("{} more", self.left_out.len() - NAMED));
@@ -333,8 +335,8 @@ impl About {
                 more => format!("are {more} ballots"),
             };
             says.push(format!(
-                "left out: {out}, since there {ballots} for {all} proposals; ballots {room} \
-                 includes as many as possible"
+                "left out: {out}, since there {ballots} for {all} proposals; set ballots to {room} to \
+                 include as many as possible"
             ));
         }
         says
@@ -355,7 +357,9 @@ impl About {
         let others = self.not_asked.len();
         vec![
             format!("property: {}{expected}", self.property),
-            format!("not checked: the {others} other invariants; property all checks every one"),
+            format!(
+                "not checked: the {others} other invariants; set property to all to check them"
+            ),
         ]
     }
 
@@ -372,16 +376,16 @@ impl About {
         let proposes = bits(fair.proposes, &self.proposers);
         let starts = starts
             .into_iter()
-            .map(|name| format!("{name}, which need not propose"));
+            .map(|name| format!("{name} (phase 1 only)"));
         let all: Vec<String> = proposes
             .into_iter()
             .chain(starts)
             .chain(acceptors)
             .collect();
         match all.is_empty() {
-            true => "nobody has to go on".into(),
+            true => "fairness: none; any process may stop".into(),
             false => format!(
-                "who goes on as long as there is something to do: {}; whoever else may stop",
+                "fairness: assumed for {}; any other process may stop",
                 listed("and", all)
             ),
         }
@@ -398,7 +402,7 @@ impl About {
         }
         if model.symmetry != Symmetry::NONE {
             says.push(format!(
-                "symmetry: {}; states that differ only in names count once",
+                "symmetry: {}; states that differ only in names are merged",
                 self.symmetry
             ));
         } else if self.scenario.is_none() && question.symmetry.is_none() {
@@ -427,7 +431,7 @@ impl About {
                     _ => format!("{who} {times} times"),
                 });
                 format!(
-                    "forgetting: {what}, {} at most; nobody else",
+                    "forgetting: {what}, at most {}; no other acceptor forgets",
                     listed("and", who.collect())
                 )
             }

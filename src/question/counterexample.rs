@@ -43,15 +43,16 @@ impl Posed {
         let steps = trace.len();
         let there = match &self.about.reach {
             Some(state) => match EVENTS.iter().find(|(name, _)| name == state) {
-                Some((_, what)) => format!("where {what}"),
-                None => format!("“{state}”"),
+                Some((_, what)) => (*what).into(),
+                None => format!("the state is “{state}”"),
             },
-            None => "a rest with nothing chosen".into(),
+            None => "the run is stuck with nothing chosen".into(),
         };
+        let goal = self.about.reach.as_deref().unwrap_or("stuck");
         scenario.id = format!("there-in-{steps}-steps");
-        scenario.title = format!("The shortest way to {there}: {steps} steps");
+        scenario.title = format!("Shortest path to “{goal}”: {steps} steps");
         scenario.summary =
-            String::from("No schedule leads there in fewer. Each ballot has its own proposer.");
+            String::from("No schedule gets there sooner. Each ballot has its own proposer.");
         scenario.notes = evidence::notes_of_way(&scenario, &there, steps);
         scenario.until = played.end;
         // With a broken rule the way there may break something, which is to be no surprise.
@@ -134,7 +135,7 @@ pub fn counterexample(
     drop_the_rest(&mut scenario);
     scenario.id = format!("{}-in-{steps}-steps", invariant.name());
     scenario.title = format!(
-        "The shortest way to break {}: {steps} steps",
+        "Shortest counterexample to {}: {steps} steps",
         invariant.name()
     );
     let Model {
@@ -145,12 +146,11 @@ pub fn counterexample(
     } = model;
     scenario.summary = match model.protocol.has_ballots() {
         true => format!(
-            "Among all schedules of {acceptors} acceptors, {values} values and {ballots} ballots. \
-             Each ballot has its own proposer."
+            "Checked with {acceptors} acceptors, {values} values and {ballots} ballots. Each ballot has its \
+             own proposer."
         ),
         false => format!(
-            "Among all schedules of {ballots} proposals, where a choice takes {} of {acceptors} \
-             votes.",
+            "Checked with {ballots} proposals. Choosing a value takes {} of {acceptors} votes.",
             model.phase2
         ),
     };

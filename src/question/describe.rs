@@ -47,7 +47,7 @@ impl ModelNames {
                 let acceptor = &self.acceptors[acceptor as usize];
                 let proposer = &self.proposers[proposal as usize];
                 let value = self.value(value);
-                format!("{acceptor} hears {proposer} first and votes for {value}")
+                format!("{acceptor} hears from {proposer} first and votes for {value}")
             }
             Action::Forget { acceptor, lost } => {
                 let acceptor = &self.acceptors[acceptor as usize];
@@ -210,7 +210,7 @@ mod tests {
                     proposal: 1,
                     value,
                 },
-                "C hears Q first and votes for Hello",
+                "C hears from Q first and votes for Hello",
                 "Vote",
                 (Some(2), None, Some(0)),
             ),

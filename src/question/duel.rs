@@ -81,13 +81,13 @@ fn acceptor(place: usize) -> &'static str {
 fn says(step: DuelStep) -> String {
     let who = proposer(step.proposer());
     match step {
-        DuelStep::Starts { .. } => format!("{who} begins a ballot above all others"),
+        DuelStep::Starts { .. } => format!("{who} starts a new highest ballot"),
         DuelStep::Promised { acceptor: it, .. } => {
             format!("{} promises {who}’s ballot", acceptor(it))
         }
         DuelStep::Voted { acceptor: it, .. } => format!("{} votes in {who}’s ballot", acceptor(it)),
         DuelStep::Refused { acceptor: it, .. } => format!(
-            "{} refuses {who}, whose ballot is lower than what it has promised, and {who} gives up",
+            "{} has promised a higher ballot and rejects {who}, so {who} abandons its ballot",
             acceptor(it)
         ),
     }
@@ -108,10 +108,10 @@ pub fn play(found: &Duel, acceptors: u32) -> Option<(Scenario, Vec<(Millis, Mill
     scenario.until = player.now;
     drop_the_rest(&mut scenario);
     scenario.id = "endless-duel".into();
-    scenario.title = "A duel without an end".into();
+    scenario.title = "An endless duel".into();
     scenario.summary = format!(
-        "After {} steps the same {} steps come again and again: each proposer outbids the other \
-         before it has its votes.",
+        "Livelock: after {} steps, a cycle of {} steps repeats forever. Each proposer preempts the other \
+         before it gets a quorum of votes.",
         stem.len(),
         cycle.len()
     );
@@ -125,18 +125,18 @@ pub fn play(found: &Duel, acceptors: u32) -> Option<(Scenario, Vec<(Millis, Mill
         note(
             Millis(0),
             "Will it ever end?",
-            "Both proposers go on, all messages arrive, and nobody crashes.",
+            "Both proposers keep running, all messages arrive, and nothing crashes.",
         ),
         note(
             rounds[0].0,
-            "Here the loop begins",
-            "From now on the same happens again and again, only with higher ballots.",
+            "The cycle begins",
+            "From here the same steps repeat, with ever higher ballots.",
         ),
         note(
             rounds[1].0,
-            "Where it was before",
-            "Whoever is promised more has refused whoever came first. If one of them waited for a \
-             random time, the other would have its votes by then.",
+            "Back where it started",
+            "Each new promise makes an acceptor reject the earlier ballot. A random backoff would give one \
+             proposer time to collect its votes.",
         ),
     ];
     Some((scenario, rounds))

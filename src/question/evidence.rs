@@ -13,24 +13,24 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
     let agreement = invariant == Invariant::Agreement;
     let what = match agreement {
         true => "two values are chosen.".into(),
-        false => format!("{name} is broken: “{meaning}”"),
+        false => format!("{name} is violated: “{meaning}”"),
     };
     let opening = Note {
         when: When::At(Millis(0)),
         title: "What to watch for".into(),
         // The search goes by levels: it has been through all shorter ways.
-        text: format!("In {steps} steps {what} No schedule does it in fewer."),
+        text: format!("In {steps} steps, {what} No schedule does it in fewer."),
         about: Vec::new(),
     };
     let mut broken = event_that_breaks(scenario, invariant).map(|(at, evidence)| Note {
         when: When::At(at),
         title: match agreement {
             true => "Two values are chosen".into(),
-            false => format!("{name} is broken"),
+            false => format!("{name} is violated"),
         },
         text: match agreement {
             true => evidence,
-            false => format!("{evidence} That breaks “{meaning}”"),
+            false => format!("{evidence} That violates “{meaning}”"),
         },
         about: Vec::new(),
     });
@@ -58,7 +58,7 @@ pub(super) fn notes_of_way(scenario: &Scenario, there: &str, steps: usize) -> Ve
     let opening = Note {
         when: When::At(Millis(0)),
         title: "Where this leads".into(),
-        text: format!("In {steps} steps to {there}. No schedule gets there in fewer."),
+        text: format!("After {steps} steps, {there}. No schedule gets there sooner."),
         about: Vec::new(),
     };
     let told = steps::steps(scenario, steps).into_iter().map(|step| Note {
@@ -189,13 +189,13 @@ mod tests {
     #[test]
     fn two_values_are_told_with_the_votes_for_each() {
         let mut scenario = found(Mutation::OwnValueAlways, Invariant::Agreement, 2);
-        let steps = "In 12 steps two values are chosen. No schedule does it in fewer.";
+        let steps = "In 12 steps, two values are chosen. No schedule does it in fewer.";
         assert_eq!(scenario.filled_in(&scenario.notes[0].text), steps);
         let text = scenario.notes[12].text.clone();
         assert_eq!(
             scenario.filled_in(&text),
             "“World” is chosen: A and B, 2 of 3, voted in ballot 1.Q. Two values are chosen! \
-             “World” was, and now “Hello” is: B and C, 2 of 3, voted in ballot 1.P."
+             “World” earlier, and now “Hello”: B and C, 2 of 3, voted in ballot 1.P."
         );
         scenario
             .rename(scenario.setup.id_of("A").unwrap(), "first")
@@ -216,7 +216,7 @@ mod tests {
         let text = told(Mutation::SharedBallots, Invariant::OneValuePerBallot, 1);
         assert!(text.contains(" votes for “World” in ballot 1.P"), "{text}");
         assert!(
-            text.ends_with("That breaks “All votes of one ballot are for the same value.”"),
+            text.ends_with("That violates “All votes in a ballot are for the same value.”"),
             "{text}"
         );
     }

@@ -55,9 +55,9 @@ impl PosedLog {
         drop_the_rest(&mut scenario);
         let name = self.model.property.name();
         scenario.id = format!("{name}-in-{steps}-steps");
-        scenario.title = format!("The shortest way to break {name}: {steps} steps");
+        scenario.title = format!("Shortest counterexample to {name}: {steps} steps");
         scenario.summary = format!(
-            "Among all schedules of {} acceptors, {} commands, {} slots and {} ballots. Each ballot has its own leader.",
+            "Checked with {} acceptors, {} commands, {} slots and {} ballots. Each ballot has its own leader.",
             self.model.acceptors, self.model.commands, self.model.slots, self.model.ballots
         );
         let mut watched = ProtocolName::MultiPaxos.invariants().iter();
@@ -68,7 +68,7 @@ impl PosedLog {
             }
             // That a command stands in the log once is no invariant: with three ballots it may be there twice.
             None => {
-                let there = "a command that is chosen in two slots";
+                let there = "a command is chosen in two slots";
                 scenario.notes = evidence::notes_of_way(&scenario, there, steps);
             }
         }

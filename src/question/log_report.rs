@@ -138,12 +138,12 @@ fn meaning(property: Property) -> String {
 fn advice(model: &LogModel, stop: Stop) -> Vec<String> {
     let mut advice = Vec::new();
     if model.symmetry == Symmetry::NONE {
-        advice.push("symmetry both counts states that differ only in names once".into());
+        advice.push("symmetry both merges states that differ only in names".into());
     }
     let bounds = [("ballots", model.ballots), ("slots", model.slots)];
     for (what, many) in bounds.into_iter().filter(|(_, many)| *many > 1) {
         let fewer = many - 1;
-        advice.push(format!("{fewer} {what} have far fewer states than {many}"));
+        advice.push(format!("{fewer} {what} give far fewer states than {many}"));
     }
     advice.extend(more_room(stop));
     advice
@@ -222,7 +222,7 @@ fn says(names: &ModelNames, action: &LogAction) -> String {
         } => {
             let ballot = names.ballot(ballot);
             format!(
-                "{} receives Prepare({ballot}) and promises, for all slots",
+                "{} receives Prepare({ballot}) and promises for all slots",
                 acceptor(who)
             )
         }

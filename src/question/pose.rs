@@ -139,23 +139,23 @@ impl Question {
         };
         let several = self.phase1.is_some() || self.phase2.is_some() || !weights.is_empty();
         if shape.is_some() && (several || phase1.is_some() || phase2.is_some()) {
-            let why = "a shape says all of both phases: leave out phase1, phase2 and weight";
+            let why = "a shape defines both phases: omit phase1, phase2 and weight";
             return Err(wrong("quorums", why.into()));
         }
         if !weights.is_empty() && (phase1.is_some() || phase2.is_some()) {
-            let why = "where a phase says who is in its quorums, nobody is weighed";
+            let why = "weights cannot be combined with explicit quorum sets";
             return Err(wrong("weight", why.into()));
         }
         if !weights.is_empty() {
             let mut all = vec![1; names.acceptors.len()];
             if all.len() > WEIGHED_LIMIT as usize {
-                let why = format!("at most {WEIGHED_LIMIT} acceptors can be weighed");
+                let why = format!("at most {WEIGHED_LIMIT} acceptors can be weighted");
                 return Err(wrong("weight", why));
             }
             for (name, weight) in weights {
                 let place = place(name);
                 let place =
-                    place.ok_or_else(|| wrong("weight", format!("{name:?} is no acceptor")))?;
+                    place.ok_or_else(|| wrong("weight", format!("{name:?} is not an acceptor")))?;
                 all[place] = *weight;
             }
             let total: u32 = all.iter().sum();

@@ -45,7 +45,7 @@ impl<A: fmt::Debug> fmt::Display for ReplayError<A> {
         let Self { step, action } = self;
         write!(
             f,
-            "step {step} of the trace, {action:?}, has no counterpart in a cluster"
+            "step {step} of the trace, {action:?}, cannot be replayed in a cluster"
         )
     }
 }

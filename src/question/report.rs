@@ -145,8 +145,8 @@ fn steps(trace: &[Action], names: &ModelNames) -> Vec<Step> {
 /// What helps against the limit itself.
 pub(super) fn more_room(stop: Stop) -> Option<String> {
     let advice = match stop {
-        Stop::Memory => "more memory (max-memory) holds more states",
-        Stop::States => "more states are allowed with a higher max-states",
+        Stop::Memory => "raise max-memory to store more states",
+        Stop::States => "raise max-states to explore more states",
         Stop::Asked => return None,
     };
     Some(advice.into())
@@ -164,19 +164,19 @@ fn advice(Posed { model, about, .. }: &Posed, stop: Stop, found: &Progress) -> V
     if more != model.symmetry {
         let name = more.name();
         advice.push(format!(
-            "symmetry {name} counts states that differ only in names once"
+            "symmetry {name} merges states that differ only in names"
         ));
     }
     let has_ballots = model.protocol.has_ballots();
     if model.ballots > 2 && has_ballots {
         let fewer = model.ballots - 1;
         advice.push(format!(
-            "{fewer} ballots have far fewer states than {}",
+            "{fewer} ballots give far fewer states than {}",
             model.ballots
         ));
     }
     if model.property == Property::All && has_ballots {
-        advice.push("agreement alone takes smaller states than all invariants".into());
+        advice.push("checking only agreement needs less memory per state".into());
     }
     advice.extend(more_room(stop));
     // The module for TLC is made of a scenario, and there is none of bare numbers.
@@ -184,14 +184,14 @@ fn advice(Posed { model, about, .. }: &Posed, stop: Stop, found: &Progress) -> V
         // TLC keeps a fingerprint of 8 bytes for each state.
         let size = found.expected.map_or(String::new(), |all| {
             format!(
-                ", {} MiB for the {} million states to be expected",
+                " ({} MiB for about {} million states)",
                 all >> 17,
                 all / 1_000_000
             )
         });
         advice.push(format!(
-            "TLC keeps its states on disk, and in distributed mode on several machines{size}: export the \
-             scenario to it (`paxos export FILE --as tla`)"
+            "export the scenario to TLC (`paxos export FILE --as tla`), which stores states on disk or \
+             across machines{size}"
         ));
     }
     advice

@@ -16,7 +16,9 @@ impl Step {
     /// Where a broken rule made the difference, this is said after the text.
     pub(super) fn why(&self) -> String {
         let why = self.by_the_rules.as_ref();
-        why.map_or_else(String::new, |rightly| format!(" By the rules: {rightly}"))
+        why.map_or_else(String::new, |rightly| {
+            format!(" In correct Paxos: {rightly}")
+        })
     }
 }
 
@@ -140,7 +142,7 @@ mod tests {
     use crate::protocol::{Invariant, Mutation};
     use crate::question::counterexample;
 
-    const WHY: &str = " By the rules: ";
+    const WHY: &str = " In correct Paxos: ";
 
     /// What is said at each step of the shortest way to two chosen values.
     fn told(mutation: Mutation) -> Vec<String> {

@@ -9,12 +9,9 @@ const LETTERS: [&str; 3] = ["x", "y", "z"];
 /// What happens in some run, by name, and what it is.
 pub const EVENTS: [(&str, &str); 4] = [
     ("chosen-twice", "a value is chosen in two ballots"),
-    (
-        "gives-way",
-        "a proposer asks for another value than its own",
-    ),
+    ("gives-way", "a proposer adopts a value other than its own"),
     ("split", "every acceptor has voted, and nothing is chosen"),
-    ("stuck", "nothing is chosen, and nobody can go on"),
+    ("stuck", "nothing is chosen, and no step is possible"),
 ];
 
 /// The one of [`EVENTS`] with this name, as what is looked for.
@@ -60,7 +57,7 @@ pub(super) fn state(text: &str, model: &Model, names: &ModelNames) -> Result<Wan
     }
     if event == Some(Wanted::State(vec![Term::GaveWay])) && model.mutations.reuses_ballots() {
         return Err(wrong(String::from(
-            "nobody can tell who gives way where a ballot is used again: it has several values",
+            "gives-way is undefined when a ballot is reused: it may have several values",
         )));
     }
     if let Some(event) = event {
@@ -72,9 +69,7 @@ pub(super) fn state(text: &str, model: &Model, names: &ModelNames) -> Result<Wan
         let term = reader.term(written)?;
         let other = terms.iter().find(|(other, _)| contradict(*other, term));
         if let Some((_, other)) = other {
-            return Err(wrong(format!(
-                "{written:?} cannot be so together with {other:?}"
-            )));
+            return Err(wrong(format!("{written:?} contradicts {other:?}")));
         }
         terms.push((term, written));
     }
@@ -188,8 +183,7 @@ impl Reader<'_> {
         let Some((_, acceptor, rest)) = rest.max() else {
             let known = self.names.acceptors.join(", ");
             return Err(wrong(format!(
-                "{written:?} is about none of the acceptors {known}; a term is like A=1:x, A=-, \
-                 A^2, chosen=x or chosen=-"
+                "{written:?} names none of the acceptors {known}; use terms like A=1:x, A=-, A^2, chosen=x or chosen=-"
             )));
         };
         let what = rest[1..].trim();
@@ -202,7 +196,7 @@ impl Reader<'_> {
             vote => {
                 let Some((ballot, value)) = vote.split_once(':') else {
                     return Err(wrong(format!(
-                        "{written:?} must name a ballot and a value, as in A=1:x, or none: A=-"
+                        "{written:?} must name a ballot and a value, as in A=1:x, or no vote: A=-"
                     )));
                 };
                 let ballot = self.known_ballot(written, ballot.trim())?;
@@ -226,8 +220,7 @@ impl Reader<'_> {
                 ballots.map(|number| format!("{number} ({})", self.names.ballot(number - 1)));
             let known = known.collect::<Vec<_>>().join(", ");
             wrong(format!(
-                "{written:?} names the ballot {text:?}, and there are {known}; at most \
-                 {BALLOT_LIMIT} can be checked"
+                "{written:?} names ballot {text:?}, but the ballots are {known}; the limit is {BALLOT_LIMIT}"
             ))
         })
     }
@@ -244,8 +237,7 @@ impl Reader<'_> {
             let known = values.iter().map(|value| shorten_value(value));
             let known = known.collect::<Vec<_>>().join(", ");
             wrong(format!(
-                "{written:?} names the value {text:?}, and there are {known}: x, y and z stand for \
-                 the first three"
+                "{written:?} names value {text:?}, but the values are {known}; x, y and z mean the first three"
             ))
         })
     }

@@ -202,12 +202,9 @@ impl<'s> Watch<'s> {
         };
         let Some(moment) = moment else {
             return Err(match (whole, note.when) {
-                (false, _) => format!(
-                    "its moment does not come among the first {} events",
-                    self.now.events
-                ),
+                (false, _) => format!("it is not due within the first {} events", self.now.events),
                 (true, When::At(time)) => format!(
-                    "the run ends at {} ms, and its moment is at {time} ms",
+                    "the run ends at {} ms, but the note is due at {time} ms",
                     self.scenario.until
                 ),
                 (true, When::On(occasion)) => {
@@ -218,7 +215,7 @@ impl<'s> Watch<'s> {
         // What somebody did in the run is not what the note was written for.
         let asked = self.scenario.asked.first();
         if asked.is_some_and(|its| its.at <= moment.time && its.after < moment.events) {
-            return Err("somebody has changed the run before its moment".into());
+            return Err("a user command changed the run before the note was due".into());
         }
         let about = note.about.iter().map(|its| self.find(its, moment));
         let text = [&note.title, &note.text].map(|text| self.scenario.filled_in(text));
@@ -255,7 +252,7 @@ impl<'s> Watch<'s> {
         match found.ok().and_then(|index| self.wanted[index].sent) {
             Some((id, steps)) if steps <= moment.steps => Ok(About::Message(id)),
             _ => Err(format!(
-                "it refers to {} from {from} to {to}, which is not sent before its moment",
+                "it refers to {} from {from} to {to}, which has not been sent by then",
                 numbered(kind, nth)
             )),
         }
@@ -352,10 +349,10 @@ mod tests {
             left_out(&late),
             [
                 "notes[0] is left out: it refers to “Z”, but there is no such process",
-                "notes[1] is left out: it refers to promise from A to Q, which is not sent before its moment",
-                "notes[2] is left out: it refers to promise number 2 from A to P, which is not sent before its moment",
+                "notes[1] is left out: it refers to promise from A to Q, which has not been sent by then",
+                "notes[2] is left out: it refers to promise number 2 from A to P, which has not been sent by then",
                 "notes[3] is left out: “violation” does not happen in this run",
-                "notes[4] is left out: the run ends at 60000 ms, and its moment is at 60001 ms",
+                "notes[4] is left out: the run ends at 60000 ms, but the note is due at 60001 ms",
             ]
         );
     }
@@ -379,7 +376,7 @@ mod tests {
         duel.until = Millis(limits::MILLIS.into());
         duel.notes.truncate(1);
         duel.notes[0].when = When::On(Occasion::Learned);
-        let why = "notes[0] is left out: its moment does not come among the first ";
+        let why = "notes[0] is left out: it is not due within the first ";
         assert!(left_out(&duel)[0].starts_with(why));
     }
 

@@ -102,7 +102,7 @@ impl<'n> Field<'n> {
     }
 
     fn must_be<T>(&self, what: impl Display) -> Read<T> {
-        self.wrong(format_args!("is {}, and must be {what}", self.shown()))
+        self.wrong(format_args!("is {}, but must be {what}", self.shown()))
     }
 
     pub fn is_null(&self) -> bool {
@@ -127,12 +127,12 @@ impl<'n> Field<'n> {
     /// A text of at most so many characters.
     pub fn text(&self, limit: usize) -> Read<&'n str> {
         let Some(text) = self.as_text() else {
-            return self.must_be("a text");
+            return self.must_be("a string");
         };
         // Only as far as the limit: a text of a million characters need not be counted to be refused.
         match text.chars().nth(limit) {
             None => Ok(text),
-            Some(_) => self.wrong(format_args!("must not have more than {limit} characters")),
+            Some(_) => self.wrong(format_args!("must be at most {limit} characters long")),
         }
     }
 
@@ -198,7 +198,7 @@ impl<'n> Field<'n> {
             let value = Field { node, ..*self };
             let Ok(number) = value.small(range.clone()) else {
                 let (shown, (least, most)) = (value.shown(), (range.start(), range.end()));
-                let why = format!("is {shown}, and must be a whole number from {least} to {most}");
+                let why = format!("is {shown}, but must be a whole number from {least} to {most}");
                 return self.wrong_at(node.at, &shorten(name, limits::NAME), &why);
             };
             numbers.push((&**name, number));
@@ -214,7 +214,7 @@ impl<'n> Field<'n> {
         let count = items.len();
         if count > limit {
             return self.wrong(format_args!(
-                "has {count} entries, and {limit} is the limit"
+                "has {count} entries, but the limit is {limit}"
             ));
         }
         let text = self.text;
@@ -244,7 +244,7 @@ impl<'n> Field<'n> {
         for (name, node) in fields {
             if !names.contains(&&**name) {
                 let known = one_of(names.iter().copied());
-                let why = format!("is unknown here, where a field is {known}");
+                let why = format!("is not a known field; expected {known}");
                 return self.wrong_at(node.at, &shorten(name, limits::NAME), &why);
             }
         }

@@ -85,7 +85,7 @@ fn read_bytes(bytes: &[u8]) -> Read<Scenario> {
     match std::str::from_utf8(bytes) {
         Ok(text) => read(text, Demand::Complete),
         Err(error) => Err(ScenarioError(format!(
-            "the scenario is not in UTF-8: byte {} belongs to no character",
+            "the scenario is not valid UTF-8 at byte {}",
             error.valid_up_to() + 1
         ))),
     }
@@ -94,7 +94,7 @@ fn read_bytes(bytes: &[u8]) -> Read<Scenario> {
 fn too_large(bytes: usize, limit: usize) -> Read<()> {
     if bytes > limit {
         return Err(ScenarioError(format!(
-            "the scenario has {bytes} bytes, and {limit} is the limit"
+            "the scenario has {bytes} bytes, but the limit is {limit}"
         )));
     }
     Ok(())
@@ -259,8 +259,7 @@ fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>
         let name = id.text(limits::NAME)?;
         if demand == Demand::Complete && !is_name(name) {
             return id.wrong(
-                "must have a character that is seen, and none that is a control, invisible or \
-                 turns the direction of writing",
+                "must have a visible character, and no control, invisible or text-direction characters",
             );
         }
         let name = Arc::<str>::from(name);
@@ -270,14 +269,14 @@ fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>
             _ => name.to_string(),
         };
         if !names.insert(read) {
-            return id.wrong(format_args!("is \"{name}\", which is taken"));
+            return id.wrong(format_args!("is \"{name}\", which is already in use"));
         }
         let roles = roles(&process.need("roles")?)?;
         if let Some(late) = process.get("late")
             && late.bool()?
         {
             if roles.acceptor {
-                return late.wrong("must be false: the acceptors are the configuration of a run");
+                return late.wrong("must be false: an acceptor cannot join late");
             }
             setup.late.insert(ProcessId(setup.processes.len() as u16));
         }
@@ -293,7 +292,7 @@ fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>
     }
     let acceptor = setup.processes.iter().any(|spec| spec.roles.acceptor);
     if demand == Demand::Complete && !acceptor {
-        return list.wrong("must have an acceptor: without one nothing is ever chosen");
+        return list.wrong("must include an acceptor, or nothing can be chosen");
     }
     // Where a process stands whom nobody has placed depends on how many there are, so all have to be
     // known.
@@ -309,7 +308,7 @@ fn roles(list: &Field) -> Read<Roles> {
         let role = field.word(&ROLES)?;
         let both = roles.and(role);
         if both == roles {
-            return field.wrong("is named twice");
+            return field.wrong("is listed twice");
         }
         roles = both;
     }
@@ -337,7 +336,7 @@ fn rules(field: &Field, setup: &mut Setup) -> Read<()> {
             let field = item.of(&list);
             let rule = field.word(&known)?;
             if mutations.contains(&rule) {
-                return field.wrong("is named twice");
+                return field.wrong("is listed twice");
             }
             mutations.push(rule);
         }
@@ -361,7 +360,7 @@ fn rules_of_a_log(list: &Field, are_variants: bool) -> Read<multi::Mutations> {
         let field = item.of(list);
         let rule = field.word(&known)?;
         if mutations.has(rule) {
-            return field.wrong("is named twice");
+            return field.wrong("is listed twice");
         }
         mutations = mutations.with(rule);
     }

@@ -156,11 +156,11 @@ mod tests {
         let crash = wrong("crash", r#"{"process": "Z"}"#);
         assert_eq!(
             crash,
-            "crash.process is \"Z\", and there is no such process"
+            "crash.process is \"Z\", but there is no such process"
         );
         let known = wrong("dance", "{}");
         assert!(
-            known.starts_with("the command is \"dance\", and must be propose, "),
+            known.starts_with("the command is \"dance\", but must be propose, "),
             "{known}"
         );
         assert!(wrong("heal", "{").starts_with("heal is not valid JSON: "));

@@ -46,18 +46,18 @@ impl fmt::Display for Reached {
         write!(f, "at {at} ms the run has {} events", self.events)?;
         let most = match self.kept {
             Some(kept) => {
-                write!(f, " and keeps {kept} messages and votes")?;
+                write!(f, " and holds {kept} messages and votes")?;
                 limit.kept as u64
             }
             None if self.events < limit.events => {
-                write!(f, " that take as long as {work} do")?;
+                write!(f, ", which cost as much as {work} simple ones")?;
                 limit.events
             }
             None => limit.events,
         };
         write!(
             f,
-            ", and {most} is the limit: more would happen at {next} ms"
+            "; the limit is {most}, and the next event is due at {next} ms"
         )
     }
 }

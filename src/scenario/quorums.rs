@@ -18,7 +18,7 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
     if let Some(weights) = quorum.get("weights") {
         for (name, weight) in weights.numbers(1..=WEIGHT_LIMIT.into())? {
             let Some(id) = acceptor(name) else {
-                return weights.wrong(format_args!("names {name:?}, which is no acceptor"));
+                return weights.wrong(format_args!("names {name:?}, which is not an acceptor"));
             };
             if weight != 1 {
                 uneven.weights.push((id, weight as u16));
@@ -29,12 +29,12 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
     }
     if let Some(shape) = quorum.get("shape") {
         if quorum.len() > 1 {
-            return shape.wrong("says both phases, so that nothing else is said beside it");
+            return shape.wrong("defines both phases, so it must be the only field");
         }
         let text = shape.text(limits::TEXT)?;
         match read_shape(text, &acceptor) {
             Ok([promises, votes]) => (uneven.promises, uneven.votes) = (promises, votes),
-            Err(why) => return shape.wrong(format_args!("cannot be: {why}")),
+            Err(why) => return shape.wrong(format_args!("is invalid: {why}")),
         }
     }
     let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
@@ -51,7 +51,7 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
         if let Some(text) = its.as_text() {
             return match read_quorums(text, &acceptor) {
                 Ok(sets) => Ok((None, sets)),
-                Err(why) => its.wrong(format_args!("cannot be: {why}")),
+                Err(why) => its.wrong(format_args!("is invalid: {why}")),
             };
         }
         if its.is_list() {
@@ -72,10 +72,10 @@ fn size(field: &Field, acceptors: u32, most: u32) -> Read<u16> {
         Ok(whole) if whole > most => {
             let what = match most == acceptors {
                 true => "the number of acceptors",
-                false => "what the acceptors weigh together",
+                false => "the acceptors' total weight",
             };
             field.wrong(format_args!(
-                "is {whole}, and must not exceed {what}, {most}"
+                "is {whole}, but must not exceed {what}, {most}"
             ))
         }
         Ok(whole) => Ok(whole as u16),
@@ -93,18 +93,18 @@ fn sets(list: &Field, acceptor: &dyn Fn(&str) -> Option<ProcessId>) -> Read<Vec<
             let member = member.of(&field);
             let name = member.text(limits::NAME)?;
             match acceptor(name) {
-                Some(id) if !set.insert(id) => return member.wrong("is named twice"),
+                Some(id) if !set.insert(id) => return member.wrong("is listed twice"),
                 Some(_) => {}
-                None => return member.wrong(format_args!("is {name:?}, which is no acceptor")),
+                None => return member.wrong(format_args!("is {name:?}, which is not an acceptor")),
             }
         }
         if set.is_empty() {
-            return field.wrong("is empty, and would be a quorum of nobody");
+            return field.wrong("must name at least one acceptor");
         }
         sets.push(set);
     }
     if sets.is_empty() {
-        return list.wrong("has no set, so that there would be no quorum");
+        return list.wrong("must list at least one quorum");
     }
     Ok(sets)
 }
@@ -180,24 +180,30 @@ mod tests {
         for (quorum, why) in [
             (
                 r#"{"phase1": [["A", "P"]]}"#,
-                "quorum.phase1[0][1] is \"P\", which is no acceptor",
+                "quorum.phase1[0][1] is \"P\", which is not an acceptor",
             ),
-            (r#"{"phase2": [[]]}"#, "quorum.phase2[0] is empty"),
-            (r#"{"phase2": []}"#, "quorum.phase2 has no set"),
+            (
+                r#"{"phase2": [[]]}"#,
+                "quorum.phase2[0] must name at least one acceptor",
+            ),
+            (
+                r#"{"phase2": []}"#,
+                "quorum.phase2 must list at least one quorum",
+            ),
             (
                 r#"{"phase1": "A,Z"}"#,
-                "quorum.phase1 cannot be: \"Z\" is no acceptor",
+                "quorum.phase1 is invalid: \"Z\" is not an acceptor",
             ),
             (
                 r#"{"weights": {"A": 0}}"#,
-                "quorum.weights.A is 0, and must be",
+                "quorum.weights.A is 0, but must be",
             ),
             (r#"{"weights": {"Z": 2}}"#, "quorum.weights names \"Z\""),
             (
                 r#"{"phase1": 6, "weights": {"A": 2}}"#,
-                "quorum.phase1 is 6, and must not exceed what",
+                "quorum.phase1 is 6, but must not exceed the acceptors' total weight",
             ),
-            (r#"{"shape": "star: A"}"#, "quorum.shape cannot be"),
+            (r#"{"shape": "star: A"}"#, "quorum.shape is invalid"),
         ] {
             let said = scenario(quorum).unwrap_err();
             assert!(said.starts_with(why), "{quorum}: {said}");

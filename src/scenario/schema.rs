@@ -17,11 +17,11 @@ const SCHEMA: &str = include_str!("../../schema/scenario.schema.json");
 /// What only the parser knows: how fields depend on others.
 const BEYOND: [&str; 6] = [
     "there is no such process",
-    "which is taken",
+    "which is already in use",
     "must not exceed the number of acceptors",
-    "must not begin higher than it ends",
-    "must be another process than from",
-    "cannot be: ",
+    "must list the shorter delay first",
+    "must differ from the sender",
+    "is invalid: ",
 ];
 
 struct Validator(Schemas, SchemaIndex);
@@ -422,7 +422,7 @@ fn where_the_schema_is_changes_nothing() {
     file["$schema"] = json!(7);
     let why = Scenario::parse(&file.to_string()).unwrap_err();
     assert!(
-        why.0.starts_with("$schema is 7, and must be a text"),
+        why.0.starts_with("$schema is 7, but must be a string"),
         "{why}"
     );
 }

@@ -79,7 +79,7 @@ impl<'a> Names<'a> {
         match self.processes.get(name) {
             Some(&id) => Ok(id),
             None => field.wrong(format_args!(
-                "is {}, and there is no such process",
+                "is {}, but there is no such process",
                 quoted(name)
             )),
         }
@@ -115,7 +115,7 @@ fn form<'a>(field: &'a Field<'a>, more: &[&'static str]) -> Read<(Object<'a>, &'
         // What is no text at all gets that for an answer, and not a list of words.
         what.text(usize::MAX)?;
         let known = one_of(FORMS.iter().map(|(name, _)| *name));
-        return what.wrong(format_args!("is {}, and must be {known}", what.shown()));
+        return what.wrong(format_args!("is {}, but must be {known}", what.shown()));
     };
     let entry = field.object(&[fields, more].concat())?;
     Ok((entry, what))
@@ -137,7 +137,7 @@ fn single(name: &str, needs: &str, setup: &Setup) -> Read<Command> {
     let form = FORMS.iter().find(|(known, _)| *known == name);
     let Some(&(what, fields)) = form else {
         let known = one_of(FORMS.iter().map(|(name, _)| *name));
-        let why = format!("the command is {}, and must be {known}", quoted(name));
+        let why = format!("the command is {}, but must be {known}", quoted(name));
         return Err(ScenarioError(why));
     };
     let tree = json::parse(needs).map_err(|problem| {
@@ -265,7 +265,7 @@ fn of_message(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<
             message: message()?,
             by: entry.need("by")?.small(1..=limits::MILLIS)?,
         },
-        _ => return field.wrong("is in the list of forms, and cannot be read yet"),
+        _ => return field.wrong("is not supported yet"),
     })
 }
 
@@ -291,7 +291,7 @@ fn link(entry: &Object, names: &Names) -> Read<Link> {
         },
     };
     if link.from == link.to {
-        return to.wrong("must be another process than from: a process always reaches itself");
+        return to.wrong("must differ from the sender: a process can always reach itself");
     }
     Ok(link)
 }
@@ -315,7 +315,7 @@ fn message(field: &Field, names: &Names) -> Read<Selector> {
     if let Some(id) = message.get("id") {
         // The number says it all, and the rest could only contradict it.
         if message.len() > 1 {
-            return field.wrong("must have id alone, or kind, from, to and nth");
+            return field.wrong("must have either id, or kind, from, to and nth");
         }
         return Ok(Selector::Id(MessageId(id.whole(0..=limits::SEED)?)));
     }

@@ -71,12 +71,12 @@ pub fn delay_range(field: &Field) -> Read<DelayRange> {
         ends.push(item.of(field).small(0..=limits::MILLIS)?);
     }
     let [shortest, longest] = ends[..] else {
-        return field.wrong("must have two entries, the shortest delay and the longest");
+        return field.wrong("must have two entries: the shortest and longest delay");
     };
     match DelayRange::new(shortest, longest) {
         Ok(range) => Ok(range),
         Err(_) => field.wrong(format_args!(
-            "is [{shortest}, {longest}], and must not begin higher than it ends"
+            "is [{shortest}, {longest}], but must list the shorter delay first"
         )),
     }
 }

@@ -54,7 +54,7 @@ fn a_run_without_an_end_is_played_up_to_a_limit() {
     assert_eq!(
         reached.to_string(),
         format!(
-            "at {at} ms the run has {events} events, and 10000 is the limit: more would happen at {next} ms"
+            "at {at} ms the run has {events} events; the limit is 10000, and the next event is due at {next} ms"
         )
     );
 }
@@ -69,7 +69,7 @@ fn an_export_of_a_run_without_an_end_is_refused_before_it_takes_the_memory() {
     let few = Played::within(Limit::of_events(100), endless).unwrap_err();
     assert!(
         few.to_string()
-            .contains(" ms the run has 103 events, and 100 is the limit"),
+            .contains(" ms the run has 103 events; the limit is 100,"),
         "{few}"
     );
 }
@@ -81,7 +81,7 @@ fn a_log_that_grows_with_events_times_processes_is_refused() {
     let log = |count| export(Format::ShiViz, &crowd(count).unwrap());
     assert!(log(20).unwrap()[0].text.len() > 100_000);
     let why = log(200).unwrap_err().to_string();
-    let limit = "the run is too long for shiviz: 67108864 bytes is the limit";
+    let limit = "the run is too long for shiviz: the limit is 67108864 bytes";
     assert_eq!(why, limit);
 }
 
@@ -102,7 +102,7 @@ fn what_a_run_keeps_has_a_limit_too() {
     );
     let why = reached.unwrap().to_string();
     assert!(
-        why.contains(" messages and votes, and 5000 is the limit: more would"),
+        why.contains(" messages and votes; the limit is 5000, and the next event"),
         "{why}"
     );
 }
@@ -114,8 +114,7 @@ fn a_session_that_takes_too_long_to_open_says_which_run_it_is() {
     let why = kept(endless).unwrap_err();
     assert_eq!(
         why,
-        "runs[0] cannot be opened: the link's branch 1 takes longer to play again than 2000000 \
-         events do, which is the limit (line 2, column 1)"
+        "runs[0] cannot be opened: the link's branch 1 exceeds the replay limit of 2000000 events (line 2, column 1)"
     );
 }
 
@@ -137,7 +136,7 @@ fn what_a_session_will_cost_is_known_before_it_is_kept() {
     let why = Session::restore_within(cost - 1, &text).unwrap_err();
     assert!(
         why.to_string()
-            .starts_with("runs[1] cannot be opened: the link's branch 1 takes longer"),
+            .starts_with("runs[1] cannot be opened: the link's branch 1 exceeds the replay limit"),
         "{why}"
     );
     assert_eq!(Session::restore(&text).unwrap().work(), cost);
@@ -156,7 +155,7 @@ fn each_branch_of_a_session_is_charged_for_though_nothing_happens_in_it() {
     );
     let why = Session::restore(&many).unwrap_err().to_string();
     assert!(
-        why.starts_with("runs[0].branches[1991] takes longer to play again"),
+        why.starts_with("runs[0].branches[1991] exceeds the replay limit"),
         "{why}"
     );
 }
@@ -166,10 +165,7 @@ fn a_link_is_charged_for_its_partitions() {
     let why = Run::from_link(HEAVY_LINK.trim()).unwrap_err().to_string();
     let (which, why) = why.split_at("the link's branch ".len() + 1);
     assert!(which.starts_with("the link's branch "), "{which}");
-    assert_eq!(
-        why,
-        " takes longer to play again than 50000 events do, which is the limit"
-    );
+    assert_eq!(why, " exceeds the replay limit of 50000 events");
 }
 
 #[test]

@@ -155,7 +155,7 @@ fn an_early_answer_alone_reorders_commands_with_three_ballots() {
     let model = LogQuestion::default().model(Some(&scenario)).unwrap();
     assert_eq!(
         model.vacuous().unwrap(),
-        "ack-when-chosen needs 3 ballots to do harm"
+        "ack-when-chosen needs 3 ballots to cause a violation"
     );
 }
 

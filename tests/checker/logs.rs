@@ -108,7 +108,7 @@ fn some_take_three_ballots_and_are_safe_with_two() {
             ..broken(&[mutation], Property::Agreement, [2, ballots])
         };
         assert_eq!(steps(&alike(2)), None, "{mutation:?}");
-        let needs = format!("{} needs 3 ballots to do harm", mutation.name());
+        let needs = format!("{} needs 3 ballots to cause a violation", mutation.name());
         assert_eq!(alike(2).vacuous(), Some(needs));
         assert_eq!(steps(&alike(3)), Some(expected), "{mutation:?}");
     }

@@ -237,7 +237,7 @@ fn a_replay_has_what_the_trace_needs_and_no_more() {
 
     let told = of(Invariant::LearnedImpliesChosen);
     assert_eq!(&*told.setup.processes.last().unwrap().name, "L");
-    assert_eq!(told.script.len(), wanted.len() + 2, "L hears of both votes");
+    assert_eq!(told.script.len(), wanted.len() + 2, "L sees both votes votes");
     assert_eq!(told.end, Millis(700));
 }
 
@@ -308,7 +308,7 @@ fn what_the_cluster_cannot_do_is_said_with_its_step() {
     .unwrap_err();
     assert_eq!((error.step, error.action), (2, early));
     let words =
-        "step 2 of the trace, Phase1b { acceptor: 0, ballot: 1 }, has no counterpart in a cluster";
+        "step 2 of the trace, Phase1b { acceptor: 0, ballot: 1 }, cannot be replayed in a cluster";
     assert_eq!(error.to_string(), words);
 }
 

@@ -216,16 +216,19 @@ fn the_reason_is_a_sentence_with_the_names_and_the_numbers() {
     let one = agreement(None, (3, 1, 2));
     assert_eq!(
         reason(&one),
-        "only one value is proposed, so no two can be chosen"
+        "only one value is proposed, so two values cannot be chosen"
     );
     let three = agreement(Some(Mutation::LowestVote), (3, 2, 2));
-    assert_eq!(reason(&three), "lowest-vote needs 3 ballots to do harm");
+    assert_eq!(
+        reason(&three),
+        "lowest-vote needs 3 ballots to cause a violation"
+    );
     let learner = agreement(Some(Mutation::LearnerAddsBallots), (3, 2, 2));
-    let nothing = "learner-adds-ballots cannot break agreement";
+    let nothing = "learner-adds-ballots cannot violate agreement";
     assert_eq!(reason(&learner), nothing);
     let mut meet = agreement(Some(Mutation::LowestVote), (3, 2, 3));
     meet.phase1 = 3;
-    let never = "lowest-vote does no harm with quorums of these sizes: a proposer never has to choose \
+    let never = "lowest-vote is harmless with these quorum sizes: a proposer never has to choose \
                  between votes for different values";
     assert_eq!(reason(&meet), never);
 }

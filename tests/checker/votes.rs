@@ -145,7 +145,7 @@ fn a_property_about_ballots_says_nothing_of_votes_without_them() {
         model.vacuous().map(|why| why.to_string())
     };
     assert_eq!(says(Property::All), None);
-    let about_ballots = "the protocol has no ballots, and promise-never-falls is about them";
+    let about_ballots = "promise-never-falls is about ballots, and this protocol has none";
     let property = Property::One(Invariant::PromiseNeverFalls);
     assert_eq!(says(property).as_deref(), Some(about_ballots));
     let one_value = model(3, 1).vacuous().map(|why| why.to_string());

@@ -264,7 +264,7 @@ fn bad_input_is_named_with_its_line_and_field() {
             vec!["{", "\"version\": 1}"],
             "line 1: no line is a header or a step",
         ),
-        (vec![r#"{"paxos":2}"#], "line 1: paxos is 2, and must be 1"),
+        (vec![r#"{"paxos":2}"#], "line 1: paxos is 2, but must be 1"),
         (vec![r#"{"paxos":1}"#], "line 1: acceptors is missing"),
         (
             vec![r#"{"paxos":1,"acceptors":["A","A"]}"#],
@@ -287,7 +287,7 @@ fn bad_input_is_named_with_its_line_and_field() {
         ),
         (
             vec![header, r#"{"node":"A","step":"vote"}"#],
-            "line 2: step is \"vote\", and must be one of prepare, promise",
+            "line 2: step is \"vote\", but must be one of prepare, promise",
         ),
         (
             vec![header, r#"{"node":"A","step":"accept","ballot":1}"#],
@@ -295,7 +295,7 @@ fn bad_input_is_named_with_its_line_and_field() {
         ),
         (
             vec![header, r#"{"node":"A","step":"promise","ballot":1.5}"#],
-            "line 2: ballot is 1.5, and must be a whole number",
+            "line 2: ballot is 1.5, but must be a whole number",
         ),
         (
             vec![

@@ -1,5 +1,5 @@
 ------------------------ MODULE PaxosHello ------------------------
-\* Single-decree Paxos for one cluster, as a model for TLC. Whatever was sent can be
+\* A TLC model of single-decree Paxos for one cluster. A message, once sent, can be
 \* received at any time, any number of times, or never.
 EXTENDS Integers, FiniteSets
 
@@ -9,18 +9,18 @@ Ballots == 0..1
 NoValue == "(none)"
 NoBallot == -1
 
-\* Who has to promise, and who has to vote: any so many.
+\* The quorums for phase 1 (promises) and phase 2 (votes).
 PromiseQuorums == {Q \in SUBSET Acceptors : Cardinality(Q) = 2}
 VoteQuorums == {Q \in SUBSET Acceptors : Cardinality(Q) = 2}
 
-\* What the proposer of a ballot may propose if no vote binds it.
+\* The values that a ballot's proposer may propose if no promise reports a vote.
 Wishes(b) == CASE b = 0 -> {"Hello"} [] b = 1 -> {"World"}
 
 VARIABLES
-    maxBal,   \* the promise of each acceptor
+    maxBal,   \* each acceptor's promise
     maxVBal,  \* the ballot of its last vote
     maxVal,   \* the value of its last vote
-    msgs      \* all that was ever sent
+    msgs      \* every message ever sent
 vars == <<maxBal, maxVBal, maxVal, msgs>>
 
 Sent(kind) == {m \in msgs : m.type = kind}
@@ -48,10 +48,10 @@ Init ==
 \* A ballot has one value.
 IsFree(b) == \A m \in Sent("2a") : m.bal # b
 
-\* Which of these promises binds the proposer, by its report.
+\* Whether the proposer may adopt the vote that this promise reports.
 Binds(m, reports) == \A other \in reports : m.mbal >= other.mbal
 
-\* If no vote is reported the proposer is free, and else bound.
+\* The proposer adopts a reported vote, or proposes its own value if there is none.
 Allows(promises, b, v) ==
     LET reports == {m \in promises : m.mbal # NoBallot}
     IN  IF reports = {} THEN v \in Wishes(b)
@@ -60,12 +60,12 @@ Allows(promises, b, v) ==
 \* A promise reports the last vote.
 Reported(a) == [bal |-> maxVBal[a], val |-> maxVal[a]]
 
-\* Prepare is sent.
+\* A proposer sends a Prepare.
 Phase1a(b) ==
     /\ Send([type |-> "1a", bal |-> b])
     /\ UNCHANGED <<maxBal, maxVBal, maxVal>>
 
-\* An acceptor receives Prepare of a higher ballot, and promises.
+\* An acceptor receives a Prepare for a higher ballot and promises.
 Phase1b(a) == \E m \in Sent("1a") :
     /\ m.bal > maxBal[a]
     /\ maxBal' = [maxBal EXCEPT ![a] = m.bal]
@@ -73,7 +73,7 @@ Phase1b(a) == \E m \in Sent("1a") :
              mbal |-> Reported(a).bal, mval |-> Reported(a).val])
     /\ UNCHANGED <<maxVBal, maxVal>>
 
-\* A quorum has promised, and Accept is sent with a value that its promises allow.
+\* With a quorum of promises, a proposer sends an Accept for a value that they allow.
 Phase2a(b, v) ==
     /\ IsFree(b)
     /\ \E Q \in PromiseQuorums :
@@ -83,12 +83,12 @@ Phase2a(b, v) ==
     /\ Send([type |-> "2a", bal |-> b, val |-> v])
     /\ UNCHANGED <<maxBal, maxVBal, maxVal>>
 
-\* It has promised no higher ballot.
+\* The acceptor has not promised a higher ballot.
 MayVote(a, b) == b >= maxBal[a]
-\* A vote is a promise too.
+\* A vote also counts as a promise.
 AfterVote(a, b) == b
 
-\* An acceptor receives Accept, and votes.
+\* An acceptor receives an Accept and votes.
 Phase2b(a) == \E m \in Sent("2a") :
     /\ MayVote(a, m.bal)
     /\ maxBal' = [maxBal EXCEPT ![a] = AfterVote(a, m.bal)]
@@ -110,7 +110,7 @@ IsChosen(v) == \E b \in Ballots : IsChosenIn(b, v)
 \* At most one value is ever chosen.
 Agreement == \A v, w \in Values : IsChosen(v) /\ IsChosen(w) => v = w
 
-\* Only what somebody wants is sent, and only what was sent is voted for.
+\* Every Accept carries a proposed value, and every vote answers an Accept.
 Validity ==
     /\ \A m \in Sent("2a") : \E b \in Ballots : m.val \in Wishes(b)
     /\ \A m \in Sent("2b") : [type |-> "2a", bal |-> m.bal, val |-> m.val] \in msgs
@@ -122,11 +122,11 @@ OneValuePerBallot ==
 \* No vote is in a ballot above the promise.
 PromiseAtLeastVote == \A a \in Acceptors : maxBal[a] >= maxVBal[a]
 
-\* A promise only rises.
+\* An acceptor's promise never decreases.
 PromiseNeverFalls == [][\A a \in Acceptors : maxBal'[a] >= maxBal[a]]_vars
 
-\* A ballot can choose a value if Accept was sent for it there or may still be, and enough voted
-\* for it or can still vote.
+\* A ballot can choose a value if its Accept was sent or can still be sent, and a quorum has
+\* voted for it or still can.
 CanSend(b, v) ==
     \/ [type |-> "2a", bal |-> b, val |-> v] \in msgs
     \/ IsFree(b) /\ \E c \in Ballots : v \in Wishes(c)
@@ -136,10 +136,10 @@ IsSafeAt(b, v) ==
     /\ \A c \in 0..(b - 1), w \in Values \ {v} : ~ (CanSend(c, w) /\ CanChoose(c, w))
     /\ \A m \in Sent("2a") : m.bal > b /\ m.val # v => ~ CanChoose(b, v)
 
-\* Below an Accept that was sent, no ballot has chosen another value or still can.
+\* When an Accept is sent, no lower ballot has chosen another value or still can.
 AcceptIsSafe == [][\A m \in msgs' \ msgs : m.type = "2a" => IsSafeAt(m.bal, m.val)]_vars
 
-\* A promise reports a vote that was cast, and keeps no later one back.
+\* A promise reports a vote that was cast, and hides no later one.
 ReportsTruly(m) ==
     /\ m.mbal # NoBallot => Voted(m.acc, m.mbal, m.mval)
     /\ \A n \in Sent("2b") : n.acc = m.acc /\ n.bal < m.bal => n.bal <= m.mbal

@@ -1,7 +1,7 @@
 ------------------------ MODULE PaxosLogOneLeader ------------------------
-\* Multi-Paxos for one cluster, as a model for TLC: a log of slots, with one promise for all of
-\* them. Whatever was sent can be received at any time, any number of times, or never.
-\* Style view: a leader takes one quorum's promises for all slots, puts commands one slot after the other, and no-ops into gaps.
+\* A TLC model of Multi-Paxos for one cluster: a replicated log in which one promise covers all
+\* slots. A message, once sent, can be received at any time, any number of times, or never.
+\* Style view: a leader uses one quorum's promises for all slots, proposes commands in slot order, and fills gaps with no-ops.
 EXTENDS Integers, FiniteSets, Sequences
 
 Acceptors == {"A", "B", "C"}
@@ -13,15 +13,15 @@ Ballots == 0..1
 NoBallot == -1
 NoVote == [bal |-> NoBallot, val |-> "(none)"]
 
-\* Who has to promise, and who has to vote: any so many.
+\* The quorums for phase 1 (promises) and phase 2 (votes).
 PromiseQuorums == {Q \in SUBSET Acceptors : Cardinality(Q) = 2}
 VoteQuorums == {Q \in SUBSET Acceptors : Cardinality(Q) = 2}
 
 VARIABLES
-    maxBal,   \* the promise of each acceptor, for all slots
-    vote,     \* its last vote in each slot
-    view,     \* by whose promises the leader of each ballot goes, if that is one quorum
-    msgs      \* all that was ever sent
+    maxBal,   \* each acceptor's promise, which covers all slots
+    vote,     \* each acceptor's last vote in each slot
+    view,     \* the quorum of promises that each ballot's leader uses, in style view
+    msgs      \* every message ever sent
 vars == <<maxBal, vote, view, msgs>>
 
 Sent(kind) == {m \in msgs : m.type = kind}
@@ -42,65 +42,65 @@ Init ==
 \* A promise reports the last vote in each slot.
 Reported(a) == vote[a]
 
-\* Prepare is sent, for all slots.
+\* A leader sends one Prepare for all slots.
 Phase1a(b) ==
     /\ Send([type |-> "1a", bal |-> b])
     /\ UNCHANGED <<maxBal, vote, view>>
 
-\* An acceptor receives Prepare of a higher ballot, and promises.
+\* An acceptor receives a Prepare for a higher ballot and promises.
 Phase1b(a) == \E m \in Sent("1a") :
     /\ m.bal > maxBal[a]
     /\ maxBal' = [maxBal EXCEPT ![a] = m.bal]
     /\ Send([type |-> "1b", acc |-> a, bal |-> m.bal, votes |-> Reported(a)])
     /\ UNCHANGED <<vote, view>>
 
-\* Of the votes that these promises report for a slot, those that bind a leader.
+\* The reported votes for a slot whose value the leader must adopt.
 Binding(promises, s) ==
     LET votes == {m.votes[s] : m \in promises} \ {NoVote}
     IN  {its \in votes : \A other \in votes : its.bal >= other.bal}
 
-\* Whether Accept was sent for a slot.
+\* Whether an Accept was sent for a slot.
 IsSent(b, s) == \E m \in Sent("2a") : m.bal = b /\ m.slot = s
 
-\* Whether a leader has seen to a slot. One of a cluster leaves out what it knows to be chosen, too.
+\* Whether a leader has handled a slot. A simulated leader also skips slots that it knows are chosen.
 IsDone(b, s) == IsSent(b, s)
 
-\* A slot that nothing binds, below one that is bound.
+\* A gap is a slot with no reported vote below a slot that has one.
 IsGap(promises, s) ==
     Binding(promises, s) = {} /\ \E t \in Slots : t > s /\ Binding(promises, t) # {}
 
-\* What a leader sends where nothing binds it: behind all gaps a command, one slot after the other.
+\* What a leader proposes in a slot with no reported vote. After the gaps, commands fill slots in order.
 Fresh(promises, b, s, v) ==
     IF IsGap(promises, s) THEN v = NoOp
     ELSE /\ v \in Commands
          /\ \A t \in 1..(s - 1) : IsDone(b, t)
          /\ \A m \in Sent("2a") : m.bal = b => m.val # v
 
-\* What was reported for a slot binds the leader.
+\* The leader must adopt the value reported for a slot.
 Allows(promises, b, s, v) ==
     IF Binding(promises, s) = {} THEN Fresh(promises, b, s, v)
     ELSE \E its \in Binding(promises, s) : its.val = v
 
-\* A quorum has promised the ballot, for all slots, and allows the value in this one.
+\* A quorum has promised the ballot, and its promises allow this value in this slot.
 MaySend(b, s, v) == \E Q \in PromiseQuorums :
     LET promises == {m \in Sent("1b") : m.bal = b /\ m.acc \in Q}
     IN  /\ \A a \in Q : \E m \in promises : m.acc = a
         /\ Allows(promises, b, s, v)
-        \* It goes by the same quorum in all slots.
+        \* The leader uses the same quorum for all slots.
         /\ view[b] \in {{}, Q}
         /\ view' = [view EXCEPT ![b] = Q]
 
-\* Accept is sent for a slot.
+\* A leader sends an Accept for a slot.
 Phase2a(b, s, v) ==
     /\ ~ IsSent(b, s)
     /\ MaySend(b, s, v)
     /\ Send([type |-> "2a", bal |-> b, slot |-> s, val |-> v])
     /\ UNCHANGED <<maxBal, vote>>
 
-\* It has promised no higher ballot.
+\* The acceptor has not promised a higher ballot.
 MayVote(a, b, s) == b >= maxBal[a]
 
-\* An acceptor receives Accept, and votes. That is a promise too.
+\* An acceptor receives an Accept and votes. A vote also counts as a promise.
 Phase2b(a) == \E m \in Sent("2a") :
     /\ MayVote(a, m.bal, m.slot)
     /\ maxBal' = [maxBal EXCEPT ![a] = IF @ > m.bal THEN @ ELSE m.bal]

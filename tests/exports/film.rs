@@ -261,6 +261,6 @@ fn a_run_that_nobody_would_see_to_its_end_is_refused() {
     assert!(matches!(error, ExportError::TooLong { .. }));
     assert_eq!(
         error.to_string(),
-        "the run is too long for svg-animated: 1500 events is the limit"
+        "the run is too long for svg-animated: the limit is 1500 events"
     );
 }

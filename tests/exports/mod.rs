@@ -82,7 +82,7 @@ fn a_format_that_has_only_the_variables_of_paxos_says_so_of_another_protocol() {
             Err(why) => assert_eq!(
                 why.to_string(),
                 format!(
-                    "{name} is about the variables of Paxos, and this run follows the protocol first-vote"
+                    "{name} needs the variables of Paxos, but this run uses the protocol first-vote"
                 )
             ),
         }

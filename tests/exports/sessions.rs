@@ -171,6 +171,6 @@ fn what_could_not_be_read_again_is_not_written() {
     let error = export(Format::Scenario, &played).unwrap_err();
     assert_eq!(
         error.to_string(),
-        "the run is too long for scenario: 10000 commands is the limit"
+        "the run is too long for scenario: the limit is 10000 commands"
     );
 }

@@ -137,7 +137,7 @@ fn what_no_model_can_hold_is_said_with_the_name_of_the_option() {
     };
     assert_eq!(
         said(&many, &Question::default()),
-        "processes: 40 acceptors, and from 1 to 32 can be checked"
+        "processes: 40 acceptors, but the model checker supports 1 to 32"
     );
     let question = Question {
         ballots: Some(17),
@@ -145,12 +145,12 @@ fn what_no_model_can_hold_is_said_with_the_name_of_the_option() {
     };
     assert_eq!(
         said(&play("hello"), &question),
-        "ballots is 17, and must be from 1 to 16"
+        "ballots is 17, but must be from 1 to 16"
     );
     let question = LogQuestion {
         slots: Some(7),
         ..LogQuestion::default()
     };
     let error = log_model(&play("log-gap"), &question).unwrap_err();
-    assert_eq!(error.to_string(), "slots is 7, and must be from 1 to 6");
+    assert_eq!(error.to_string(), "slots is 7, but must be from 1 to 6");
 }

@@ -199,7 +199,7 @@ fn branches_are_named_and_deleted_and_their_children_stay() {
     let error = run.delete(main).unwrap_err();
     assert_eq!(
         error.to_string(),
-        "branch 0 is the only one, and a run needs one"
+        "branch 0 is the only one and cannot be removed"
     );
 }
 

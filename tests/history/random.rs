@@ -332,7 +332,7 @@ fn a_session_is_played_again_within_one_budget() {
     assert_eq!(Session::restore(&of(2)).unwrap().runs().len(), 2);
     let error = Session::restore(&of(120)).unwrap_err().to_string();
     assert!(
-        error.contains("takes longer to play again than 2000000 events do"),
+        error.contains("exceeds the replay limit of 2000000 events"),
         "{error}"
     );
 }

@@ -72,12 +72,12 @@ test("a run without an end stops at a limit, says so, and no other cluster is ha
   const other = new Cluster(scenario("hello"));
   const cluster = new Cluster(endless);
   const says =
-    /^Error: at 250\d\d\d ms the run has 100000\d events, and 1000000 is the limit: more would happen at 250\d\d\d ms\. events\(from, to\) tells them, and after forget\(\) the cluster goes on$/;
+    /^Error: at 250\d\d\d ms the run has 100000\d events; the limit is 1000000, and the next event is due at 250\d\d\d ms\. Read them with events\(from, to\), then call forget\(\) to continue$/;
   assert.throws(() => cluster.runUntil(1_000_000_000), says);
   const { time } = cluster.state();
   assert.ok(time > 249_999, String(time));
   for (const asks of [() => cluster.run(), () => cluster.step(), () => cluster.propose("P", "y")]) {
-    assert.throws(asks, /is the limit.* after forget\(\) the cluster goes on$/);
+    assert.throws(asks, /is the limit.* then call forget\(\) to continue$/);
   }
   assert.deepEqual(cluster.events(999_999, 1_000_000).map(({ at }) => at), [time]);
   cluster.forget();
@@ -97,8 +97,8 @@ test("a state stays as small as it was, and all counts of a learner can be asked
   assert.deepEqual(cluster.counts("L", 200), counts);
   assert.deepEqual(cluster.counts("L", 0, 2).map(({ ballot }) => ballot), ["1.P", "2.P"]);
   assert.deepEqual(cluster.counts("L", 500), []);
-  assert.throws(() => cluster.counts("P"), { message: 'process is "P", and must be a learner' });
-  assert.throws(() => cluster.counts("L", -1), { message: "from must be a whole number that is not negative" });
+  assert.throws(() => cluster.counts("P"), { message: 'process is "P", but must be a learner' });
+  assert.throws(() => cluster.counts("L", -1), { message: "from must be a non-negative whole number" });
 });
 
 /** A run in which much was done, also several things in one instant. */
@@ -162,7 +162,7 @@ test("a diagram that Mermaid refuses says so", () => {
     cluster.run();
   }
   const [{ text, note }] = cluster.export("mermaid");
-  assert.match(note, /^this diagram has [0-9]+ characters, and Mermaid refuses more than 50000 unless/);
+  assert.match(note, /^this diagram has [0-9]+ characters, but Mermaid rejects more than 50000 unless/);
   assert.ok(text.startsWith(`%% Note: ${note}.\nsequenceDiagram\n`));
 });
 
@@ -172,7 +172,7 @@ test("a run of more commands than a scenario can hold is said to be too long", (
   assert.equal(cluster.scenario().asked.length, 10_000);
   cluster.crash("A");
   for (const format of ["svg", "scenario"]) {
-    assert.throws(() => cluster.export(format), { message: `the run is too long for ${format}: 10000 commands is the limit` });
+    assert.throws(() => cluster.export(format), { message: `the run is too long for ${format}: the limit is 10000 commands` });
   }
 });
 
@@ -196,32 +196,32 @@ test("bad input throws an Error that names the field, and changes nothing", () =
   const circle = {};
   circle.self = circle;
   const wrong = [
-    [() => cluster.propose("X", "a"), 'propose.process is "X", and there is no such process'],
-    [() => cluster.propose("P"), "propose.value is null, and must be a text"],
+    [() => cluster.propose("X", "a"), 'propose.process is "X", but there is no such process'],
+    [() => cluster.propose("P"), "propose.value is null, but must be a string"],
     [() => cluster.propose("P", ""), "propose.value must not be empty"],
-    [() => cluster.propose("P", "x".repeat(100_001)), "propose.value must not have more than 100000 characters"],
-    [() => cluster.propose("P", "\ud800"), "propose.value must not hold half a character"],
-    [() => cluster.crash("A", "never"), 'crash.amnesia is "never", and must be all, promise or vote'],
-    [() => cluster.partition([["A", "A1"]]), 'partition.groups[0][1] is "A1", and there is no such process'],
-    [() => cluster.cut("A", "A"), "cut.to must be another process than from: a process always reaches itself"],
-    [() => cluster.heal(undefined), "heal.from is null, and must be a text"],
-    [() => cluster.hold(undefined), "hold.message is null, and must be an object"],
-    [() => cluster.drop({ kind: "hello", from: "P", to: "A" }), 'drop.message.kind is "hello", and must be prepare, promise, accept, accepted, nack, suggest, voted, ask, tell, request, reply or heartbeat'],
-    [() => cluster.drop(1.5), "drop.message.id is 1.5, and must be a whole number from 0 to 9007199254740991"],
-    [() => cluster.network({ speed: 2 }), "network.speed is unknown here, where a field is delay, loss or duplicate"],
-    [() => cluster.network({ loss: 2 }), "network.loss is 2, and must be from 0 to 1"],
+    [() => cluster.propose("P", "x".repeat(100_001)), "propose.value must be at most 100000 characters long"],
+    [() => cluster.propose("P", "\ud800"), "propose.value must not contain an unpaired surrogate"],
+    [() => cluster.crash("A", "never"), 'crash.amnesia is "never", but must be all, promise or vote'],
+    [() => cluster.partition([["A", "A1"]]), 'partition.groups[0][1] is "A1", but there is no such process'],
+    [() => cluster.cut("A", "A"), "cut.to must differ from the sender: a process can always reach itself"],
+    [() => cluster.heal(undefined), "heal.from is null, but must be a string"],
+    [() => cluster.hold(undefined), "hold.message is null, but must be an object"],
+    [() => cluster.drop({ kind: "hello", from: "P", to: "A" }), 'drop.message.kind is "hello", but must be prepare, promise, accept, accepted, nack, suggest, voted, ask, tell, request, reply or heartbeat'],
+    [() => cluster.drop(1.5), "drop.message.id is 1.5, but must be a whole number from 0 to 9007199254740991"],
+    [() => cluster.network({ speed: 2 }), "network.speed is not a known field; expected delay, loss or duplicate"],
+    [() => cluster.network({ loss: 2 }), "network.loss is 2, but must be from 0 to 1"],
     [() => cluster.network({ loss: 2n }), "network is not valid JSON: Do not know how to serialize a BigInt"],
-    [() => cluster.network(), "network is null, and must be an object"],
+    [() => cluster.network(), "network is null, but must be an object"],
     [() => cluster.runUntil("5"), "ms must be a whole number from 0 to 1000000000"],
     [() => cluster.runUntil(-1), "ms must be a whole number from 0 to 1000000000"],
-    [() => cluster.events(0.5), "from must be a whole number that is not negative"],
-    [() => cluster.export("pdf"), 'format is "pdf", and must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario'],
-    [() => cluster.export("png"), 'format is "png", and must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario: only the page makes a png, of the svg'],
-    [() => cluster.export(), 'format is "undefined", and must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario'],
-    [() => new Cluster(), "scenario must be an object or a JSON text"],
+    [() => cluster.events(0.5), "from must be a non-negative whole number"],
+    [() => cluster.export("pdf"), 'format is "pdf", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario'],
+    [() => cluster.export("png"), 'format is "png", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario; only the web page can export a png'],
+    [() => cluster.export(), 'format is "undefined", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario'],
+    [() => new Cluster(), "scenario must be an object or a JSON string"],
     [() => new Cluster({ version: 1 }), "processes is missing"],
     [() => new Cluster('{"version": 1}'), "processes is missing (line 1, column 1)"],
-    [() => new Cluster("{"), "the scenario is not valid JSON: the text ends too early (line 1, column 2)"],
+    [() => new Cluster("{"), "the scenario is not valid JSON: unexpected end of input (line 1, column 2)"],
   ];
   for (const [act, message] of wrong) {
     assert.throws(act, (error) => error instanceof Error && error.message === message, message);
@@ -259,9 +259,9 @@ test("a log is checked as a value is", async () => {
   assert.match(log.vacuous, /^there is only one ballot/);
   const whole = await check(scenario("log-whole-log"));
   assert.deepEqual([whole.steps, whole.property, whole.counterexample.protocol], [14, "agreement", "multi-paxos"]);
-  await assert.rejects(check(null, { protocol: "multi-paxos", reach: "A=-" }), { message: "options.reach is not known" });
+  await assert.rejects(check(null, { protocol: "multi-paxos", reach: "A=-" }), { message: "options.reach is not a known option" });
   await assert.rejects(check(scenario("hello"), { protocol: "multi-paxos" }), {
-    message: "options.protocol is another one than the scenario’s, which is paxos",
+    message: "options.protocol does not match the scenario’s, which is paxos",
   });
 });
 
@@ -274,10 +274,10 @@ test("a check can be stopped, others run beside it, and its errors name the opti
   clearInterval(ticking);
   assert.equal(stopped.limit, "stopped");
   assert.equal((await check(null, { ballots: 6, signal: AbortSignal.abort() })).limit, "stopped");
-  await assert.rejects(check(null, { acceptors: 0 }), { message: "options.acceptors is 0, and must be from 1 to 32" });
+  await assert.rejects(check(null, { acceptors: 0 }), { message: "options.acceptors is 0, but must be from 1 to 32" });
   await assert.rejects(check(null, { break: () => {} }), { message: "options.break must be a list of names" });
   await assert.rejects(check({ version: 1 }), { message: "processes is missing" });
-  await assert.rejects(check(5), { message: "scenario must be an object or a JSON text" });
+  await assert.rejects(check(5), { message: "scenario must be an object or a JSON string" });
 });
 
 test("a log is judged as the command line judges it, in whatever pieces it comes", async () => {
@@ -315,8 +315,8 @@ test("a log is judged as the command line judges it, in whatever pieces it comes
   const foreign = text.replaceAll('"node"', '"host"');
   assert.equal((await conform(foreign, { map: { node: "host" } })).line, 6);
   await assert.rejects(conform(foreign), { message: "line 2: node is missing" });
-  await assert.rejects(conform(text, { map: { nodes: "host" } }), { message: /^map has "nodes", and must have one of / });
-  await assert.rejects(conform(5), { message: "log must be a text, bytes, a file, a response, or lines" });
+  await assert.rejects(conform(text, { map: { nodes: "host" } }), { message: /^map has "nodes", but the standard names are / });
+  await assert.rejects(conform(5), { message: "log must be a string, bytes, a file, a response, or lines" });
 });
 
 test("a program ends when its check does", () => {

@@ -25,10 +25,10 @@ test("a trap ends the check with an error, and so does all else that asks the sa
   // One of them traps; the other goes on in the same core.
   const both = await Promise.allSettled([check(null, large), check(null, large)]);
   const [other, trapped] = both.map(({ reason }) => String(reason)).sort();
-  assert.match(other, /^Error: the core has failed before/);
-  assert.equal(trapped, "Error: the core has failed: unreachable");
-  await assert.rejects(check(null, large), /^Error: the core has failed before/);
+  assert.match(other, /^Error: the WebAssembly core crashed earlier/);
+  assert.equal(trapped, "Error: the WebAssembly core crashed: unreachable");
+  await assert.rejects(check(null, large), /^Error: the WebAssembly core crashed earlier/);
   assert.equal(advanced, 2);
-  assert.throws(() => cluster.state(), /^Error: the core has failed before/);
+  assert.throws(() => cluster.state(), /^Error: the WebAssembly core crashed earlier/);
   cluster.free();
 });

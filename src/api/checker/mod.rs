@@ -171,7 +171,7 @@ fn asked(scenario: Option<String>, options: &JsValue) -> Result<(Question, Limit
     if named.is_some_and(|named| named != protocol) {
         let own = protocol.name();
         return Err(options::wrong(format_args!(
-            "protocol is another one than the scenario’s, which is {own}"
+            "protocol does not match the scenario’s, which is {own}"
         )));
     }
     if protocol != ProtocolName::MultiPaxos {

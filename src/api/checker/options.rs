@@ -135,12 +135,14 @@ fn read(
             "threads" => {
                 let threads = number(&name, value)?;
                 if !(1..=THREADS).contains(&threads) {
-                    let why = format_args!("{name} is {threads}, and must be from 1 to {THREADS}");
+                    let why = format_args!("{name} is {threads}, but must be from 1 to {THREADS}");
                     return Err(wrong(why));
                 }
             }
             // Passed over, a slip in a name would check something else than was asked for.
-            _ if !set(&name, value)? => return Err(wrong(format_args!("{name} is not known"))),
+            _ if !set(&name, value)? => {
+                return Err(wrong(format_args!("{name} is not a known option")));
+            }
             _ => {}
         }
     }
@@ -152,7 +154,7 @@ fn budgets(name: &str, value: &JsValue) -> Result<Vec<(String, u32)>, JsError> {
     let object = value.dyn_ref::<Object>();
     let object = object.ok_or_else(|| {
         wrong(format_args!(
-            "{name} must be an object of names and numbers"
+            "{name} must be an object that maps names to numbers"
         ))
     })?;
     let mut budgets = Vec::new();
@@ -170,7 +172,7 @@ fn number(name: &str, value: JsValue) -> Result<u32, JsError> {
     let number: f64 = field(name, value, "a whole number")?;
     if number.fract() != 0.0 || !(0.0..=f64::from(u32::MAX)).contains(&number) {
         return Err(wrong(format_args!(
-            "{name} is {number}, and must be a whole number"
+            "{name} is {number}, but must be a whole number"
         )));
     }
     Ok(number as u32)
@@ -195,5 +197,9 @@ fn field<T: DeserializeOwned>(name: &str, value: JsValue, what: &str) -> Result<
 }
 
 fn known<T>(name: &str, text: &str, found: Option<T>) -> Result<T, JsError> {
-    found.ok_or_else(|| wrong(format_args!("{name} is {text:?}, which is not known")))
+    found.ok_or_else(|| {
+        wrong(format_args!(
+            "{name} is {text:?}, which is not a known value"
+        ))
+    })
 }

@@ -14,8 +14,8 @@ impl LogModel {
         };
         if let Some((rule, ballots, slots)) = self.takes_more() {
             return match ballots > self.ballots {
-                true => needs(rule.name(), ballots, "ballots", "do harm"),
-                false => needs(rule.name(), slots, "slots", "do harm"),
+                true => needs(rule.name(), ballots, "ballots", "cause a violation"),
+                false => needs(rule.name(), slots, "slots", "cause a violation"),
             };
         }
         let threatened = self.default_property();

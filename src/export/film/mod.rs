@@ -76,7 +76,7 @@ impl Film {
             });
         }
         let mut description =
-            String::from("The processes of the run, and the messages between them.");
+            String::from("An animation of the run's processes and their messages.");
         for (_, says) in told(played, events) {
             let _ = write!(description, " {says}");
         }

@@ -8,14 +8,14 @@ use super::visible;
 const KINDS: [(&str, &str); 3] = [
     ("one", "thin: Prepare and Promise"),
     ("two", "thick: Accept and Accepted"),
-    ("nack", "grey: Nack"),
+    ("nack", "gray: Nack"),
 ];
 const SIGNS: [(Sign, &str); 5] = [
     (Sign::Chosen, "a value is chosen"),
-    (Sign::Learned, "a learner knows"),
+    (Sign::Learned, "a value is learned"),
     (Sign::Crash, "a crash"),
     (Sign::Restart, "a restart"),
-    (Sign::Violated, "an invariant fails"),
+    (Sign::Violated, "an invariant is violated"),
 ];
 
 impl Drawing<'_> {
@@ -56,21 +56,21 @@ impl Drawing<'_> {
         }
         if !self.axis.cuts.is_empty() {
             let sample = "<rect class=\"cut\" x=\"8\" y=\"-9\" width=\"32\" height=\"18\"/>";
-            add(sample.to_owned(), "time is cut short: nothing happens");
+            add(sample.to_owned(), "idle time is skipped");
         }
         if !self.axis.instants().is_empty() {
             let sample = "<path class=\"axis\" d=\"M4-3v6h40v-6\"/>";
-            let says = "one instant: what follows from something is to the right of it";
+            let says = "one instant: effects are drawn to the right of their causes";
             add(sample.to_owned(), says);
         }
         match silent {
             0 => {}
             1 => add(
                 String::new(),
-                "1 line has no room for its text: point at it to read it",
+                "1 line has no room for its label: hover over it to read it",
             ),
             _ => {
-                let says = "lines have no room for their text: point at one to read it";
+                let says = "lines have no room for their labels: hover over one to read it";
                 add(String::new(), &format!("{silent} {says}"));
             }
         }

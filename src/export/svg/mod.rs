@@ -168,7 +168,8 @@ impl<'a> Drawing<'a> {
     #[inline(never)]
     fn description(&self) -> String {
         let count = self.diagram.strokes().len();
-        let mut text = format!("A space-time diagram: a lane for each process, {count} messages.");
+        let mut text =
+            format!("A space-time diagram with one lane per process and {count} messages.");
         for (at, says) in told(self.played, usize::MAX) {
             let _ = write!(text, " {}: {says}", self.played.moment(at.0));
         }
@@ -298,7 +299,7 @@ impl<'a> Drawing<'a> {
                 }
                 says
             }
-            Fact::Violated { invariant } => format!("{} is broken", invariant.name()),
+            Fact::Violated { invariant } => format!("{} is violated", invariant.name()),
             _ => String::new(),
         }
     }

@@ -253,9 +253,9 @@ impl Drawing<'_> {
         let message = self.played.message(message);
         let [start, end] = [stroke.start, stroke.end].map(|at| self.played.moment(at));
         let fate = match (stroke.fate, fate) {
-            (Fate::Open, _) => "on its way at the end".to_owned(),
+            (Fate::Open, _) => "still in flight at the end".to_owned(),
             (Fate::Lost, Some(LossReason::ReceiverDown)) => {
-                format!("reaches it at {end}, when it is down")
+                format!("arrives at {end}, while the receiver is down")
             }
             (Fate::Lost, _) => "lost".to_owned(),
             (Fate::Held, _) => "held".into(),

@@ -137,17 +137,17 @@ impl Definitions {
 }
 
 const STEPS: &str = r#"%is_free%
-\* Which of these promises binds the proposer, by its report.
+\* Whether the proposer may adopt the vote that this promise reports.
 Binds(m, reports) == %binds%
 
 %allows%
 %reported%
-\* Prepare is sent.
+\* A proposer sends a Prepare.
 Phase1a(b) ==
 %starts%    /\ Send([type |-> "1a", bal |-> b])
     /\ UNCHANGED <<maxBal, maxVBal, maxVal>>
 
-\* An acceptor receives Prepare of a higher ballot, and promises.
+\* An acceptor receives a Prepare for a higher ballot and promises.
 Phase1b(a) == \E m \in Sent("1a") :
     /\ %may_promise%
     /\ maxBal' = [maxBal EXCEPT ![a] = %raised%]
@@ -155,7 +155,7 @@ Phase1b(a) == \E m \in Sent("1a") :
              mbal |-> Reported(a).bal, mval |-> Reported(a).val])
     /\ UNCHANGED <<maxVBal, maxVal>>
 
-\* A quorum has promised, and Accept is sent with a value that its promises allow.
+\* With a quorum of promises, a proposer sends an Accept for a value that they allow.
 Phase2a(b, v) ==
     /\ IsFree(b)
 %proposes%    /\ \E Q \in PromiseQuorums :
@@ -167,7 +167,7 @@ Phase2a(b, v) ==
 
 %may_vote%
 %after_vote%
-\* An acceptor receives Accept, and votes.
+\* An acceptor receives an Accept and votes.
 Phase2b(a) == \E m \in Sent("2a") :
     /\ MayVote(a, m.bal)
 %abstains%    /\ maxBal' = [maxBal EXCEPT ![a] = AfterVote(a, m.bal)]
@@ -182,18 +182,18 @@ const SHARED_IS_FREE: &str = r"\* Several proposers share a ballot, so another v
 IsFree(b) == %left%TRUE
 ";
 
-const FORGOTTEN_IS_FREE: &str = r"\* Its proposer may have forgotten that it has used the ballot.
+const FORGOTTEN_IS_FREE: &str = r"\* The proposer may have forgotten that it already used the ballot.
 IsFree(b) == %left%TRUE
 ";
 
-const ALLOWS: &str = r"\* If no vote is reported the proposer is free, and else bound.
+const ALLOWS: &str = r"\* The proposer adopts a reported vote, or proposes its own value if there is none.
 Allows(promises, b, v) ==
     LET reports == {m \in promises : m.mbal # NoBallot}
     IN  IF reports = {} THEN v \in Wishes(b)
         ELSE \E m \in reports : m.mval = v /\ Binds(m, reports)
 ";
 
-const OWN_VALUE: &str = r"\* It sends its own value, whatever is reported.
+const OWN_VALUE: &str = r"\* The proposer ignores reported votes and proposes its own value.
 Allows(promises, b, v) == v \in Wishes(b)
 ";
 
@@ -208,7 +208,7 @@ const HIDDEN: &str = r"\* A promise hides the vote.
 Reported(a) == [bal |-> NoBallot, val |-> NoValue]
 ";
 
-const AS_PROMISED: &str = r"\* A promise reports the last vote with the ballot that was promised last.
+const AS_PROMISED: &str = r"\* A promise reports the last vote, but labels it with the last promised ballot.
 Reported(a) ==
     [bal |-> IF maxVBal[a] = NoBallot \/ maxBal[a] = NoBallot THEN maxVBal[a] ELSE maxBal[a],
      val |-> maxVal[a]]
@@ -216,35 +216,35 @@ Reported(a) ==
 
 const NOT_LEFT: &str = r#"(\A m \in Sent("1a") : m.bal <= b) /\ "#;
 
-const NONE_HIGHER: &str = r#"    \* All ballots have one proposer, which leaves one behind for a higher one.
+const NONE_HIGHER: &str = r#"    \* One proposer owns all ballots and abandons each when it starts a higher one.
     /\ \A m \in Sent("1a") : m.bal <= b
 "#;
 
 const HAS_STARTED: &str = r#"    /\ [type |-> "1a", bal |-> b] \in msgs
 "#;
 
-const MAY_VOTE: &str = r"\* It has promised no higher ballot.
+const MAY_VOTE: &str = r"\* The acceptor has not promised a higher ballot.
 MayVote(a, b) == b >= maxBal[a]";
 
-const VOTES_ANYWHERE: &str = r"\* It votes in any ballot.
+const VOTES_ANYWHERE: &str = r"\* The acceptor votes in any ballot.
 MayVote(a, b) == TRUE";
 
-const VOTES_WHERE_PROMISED: &str = r"\* It has promised this very ballot.
+const VOTES_WHERE_PROMISED: &str = r"\* The acceptor has promised exactly this ballot.
 MayVote(a, b) == b = maxBal[a]";
 
-const AFTER_VOTE: &str = r"\* A vote is a promise too.
+const AFTER_VOTE: &str = r"\* A vote also counts as a promise.
 AfterVote(a, b) == b
 ";
 
-const PROMISE_STAYS: &str = r"\* A vote leaves the promise as it is.
+const PROMISE_STAYS: &str = r"\* A vote does not change the promise.
 AfterVote(a, b) == maxBal[a]
 ";
 
-const FIRST_VOTE: &str = r"    \* It has not voted for anything else.
+const FIRST_VOTE: &str = r"    \* The acceptor has cast no other vote.
     /\ maxVBal[a] # NoBallot => maxVBal[a] = m.bal /\ maxVal[a] = m.val
 ";
 
-const ONE_PER_BALLOT: &str = r"    \* It has voted for no other value in this ballot.
+const ONE_PER_BALLOT: &str = r"    \* The acceptor has not voted for another value in this ballot.
     /\ maxVBal[a] = m.bal => maxVal[a] = m.val
 ";
 
@@ -252,7 +252,7 @@ const NEW_VOTE: &str = r"    /\ maxVBal' = [maxVBal EXCEPT ![a] = m.bal]
     /\ maxVal' = [maxVal EXCEPT ![a] = m.val]
 ";
 
-const HIGHEST_VOTE: &str = r"    \* Of its votes it keeps the highest.
+const HIGHEST_VOTE: &str = r"    \* The acceptor keeps its highest vote.
     /\ maxVBal' = [maxVBal EXCEPT ![a] = IF @ > m.bal THEN @ ELSE m.bal]
     /\ maxVal' = [maxVal EXCEPT ![a] = IF maxVBal[a] > m.bal THEN @ ELSE m.val]
 ";
@@ -263,5 +263,5 @@ CanBeLearned(v) == IsChosen(v)";
 const ADDS_BALLOTS: &str = r"\* A learner adds up the votes of all ballots.
 CanBeLearned(v) == \E Q \in VoteQuorums : \A a \in Q : \E b \in Ballots : Voted(a, b, v)";
 
-const ONE_VOTE: &str = r"\* A learner believes the first vote.
+const ONE_VOTE: &str = r"\* A learner treats a single vote as a choice.
 CanBeLearned(v) == \E a \in Acceptors, b \in Ballots : Voted(a, b, v)";

@@ -77,9 +77,11 @@ fn module(model: &LogModel, acceptors: &[Arc<str>], values: &[Arc<str>]) -> Stri
     let mut text = String::new();
     let mut say = |lines: &str| put(&mut text, &[lines, "\n"]);
     say(
-        "\\* Multi-Paxos for one cluster, as a model for TLC: a log of slots, with one promise for all of",
+        "\\* A TLC model of Multi-Paxos for one cluster: a replicated log in which one promise covers all",
     );
-    say("\\* them. Whatever was sent can be received at any time, any number of times, or never.");
+    say(
+        "\\* slots. A message, once sent, can be received at any time, any number of times, or never.",
+    );
     let style = model.style;
     say(&format!("\\* Style {}: {}.", style.name(), style.meaning()));
     for mutation in model.mutations.iter() {
@@ -103,7 +105,7 @@ fn module(model: &LogModel, acceptors: &[Arc<str>], values: &[Arc<str>]) -> Stri
     say(&format!(
         "NoVote == [bal |-> NoBallot, val |-> \"{NO_VALUE}\"]\n"
     ));
-    say("\\* Who has to promise, and who has to vote: any so many.");
+    say("\\* The quorums for phase 1 (promises) and phase 2 (votes).");
     say(&format!("PromiseQuorums == {}", quorums(model.phase1)));
     say(&format!("VoteQuorums == {}\n", quorums(model.phase2)));
     say(&steps(model));

@@ -19,7 +19,7 @@ pub(super) fn definition(
             let terms = terms.iter().map(|term| holds(*term, acceptors, values));
             let terms: String = terms.map(|term| format!("    /\\ {term}\n")).collect();
             format!(
-                "\\* What is looked for: TLC shows the way there as a violation.\n{NAME} == ~ (\n{terms})"
+                "\\* The target state. TLC reports the path to it as a violation.\n{NAME} == ~ (\n{terms})"
             )
         }
         Wanted::Rest(fair) => {
@@ -73,7 +73,7 @@ pub(super) fn rests(fair: Fair, acceptors: &[String], ballots: u32, proposes: &s
     let meant = meant.filter(|(place, _)| fair.acceptors >> place & 1 == 1);
     let meant: Vec<String> = meant.map(|(_, name)| name.clone()).collect();
     format!(
-        "\\* Nobody who goes on can do anything more.\n\
+        "\\* A terminal state: no fair process can take a step.\n\
          Rests ==\n    \
          /\\ \\A b \\in {starts} : ~ ENABLED <<Phase1a(b)>>_vars\n    \
          /\\ \\A b \\in {leaders} : {proposes}\n    \

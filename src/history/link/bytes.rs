@@ -140,7 +140,7 @@ impl<'a> Reader<'a> {
 
     /// What is wrong, now that all is read.
     pub fn end(&self) -> Option<&'static str> {
-        let more = "scenario says more than it can say";
+        let more = "scenario has trailing data";
         self.wrong.or((!self.rest.is_empty()).then_some(more))
     }
 
@@ -151,7 +151,7 @@ impl<'a> Reader<'a> {
                 self.rest = rest;
                 *byte
             }
-            None => self.is_wrong("scenario ends too early"),
+            None => self.is_wrong("scenario is cut off"),
         }
     }
 
@@ -194,7 +194,7 @@ impl<'a> Reader<'a> {
         self.rest = rest;
         match std::str::from_utf8(text) {
             Ok(text) => text,
-            Err(_) => self.is_wrong("texts are not in UTF-8"),
+            Err(_) => self.is_wrong("text is not valid UTF-8"),
         }
     }
 
@@ -204,7 +204,7 @@ impl<'a> Reader<'a> {
         match self.byte() {
             0 => false,
             1 => true,
-            _ => self.is_wrong("choices are neither yes nor no"),
+            _ => self.is_wrong("flags are invalid"),
         }
     }
 
@@ -219,7 +219,7 @@ impl<'a> Reader<'a> {
         match usize::try_from(count) {
             // Otherwise a few bytes could ask for as much memory as there is.
             Ok(count) if count <= self.rest.len() => count,
-            _ => self.is_wrong("lists and texts are longer than the link"),
+            _ => self.is_wrong("lists or strings are longer than the link"),
         }
     }
 
@@ -231,7 +231,7 @@ impl<'a> Reader<'a> {
     pub fn listed<T: Copy>(&mut self, list: &[T]) -> Option<T> {
         let place = self.byte();
         let found = list.get(usize::from(place)).copied();
-        found.or_else(|| self.is_wrong("scenario has something of a kind that is not known"))
+        found.or_else(|| self.is_wrong("scenario has an unknown kind of entry"))
     }
 }
 
@@ -297,7 +297,7 @@ mod tests {
         assert_eq!(signed.map(|_| reader.signed()), signed);
         assert_eq!(reader.end(), None);
         assert_eq!(reader.byte(), 0);
-        assert_eq!(reader.end(), Some("scenario ends too early"));
+        assert_eq!(reader.end(), Some("scenario is cut off"));
         let mut endless = Reader::new(&[0xff; 11]);
         endless.whole();
         assert_eq!(endless.end(), Some("numbers are too large"));

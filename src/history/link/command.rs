@@ -136,8 +136,7 @@ pub fn read(from: &mut Reader, known: &Known) -> Command {
             let place: u32 = from.number();
             // Each value stands in the link once, and commands name its place in that list.
             let value = known.values.get(place as usize).cloned();
-            let value =
-                value.unwrap_or_else(|| from.is_wrong("commands propose what is not there"));
+            let value = value.unwrap_or_else(|| from.is_wrong("commands propose an unknown value"));
             Command::Propose { process, value }
         }
         opcode::CRASH => {
@@ -215,7 +214,7 @@ fn read_about_message(code: u8, from: &mut Reader, known: &Known) -> Command {
             by: from.number(),
         },
         _ => {
-            from.is_wrong::<()>("commands are of a kind that is not known");
+            from.is_wrong::<()>("commands are of an unknown kind");
             // Nobody sees it: a link with something wrong is refused as a whole.
             Command::Heal { link: None }
         }
@@ -226,7 +225,7 @@ fn process(from: &mut Reader, known: &Known) -> ProcessId {
     let id: u16 = from.number();
     match usize::from(id) < known.setup.processes.len() {
         true => ProcessId(id),
-        false => ProcessId(from.is_wrong("commands name a process that is not there")),
+        false => ProcessId(from.is_wrong("commands name an unknown process")),
     }
 }
 
@@ -286,7 +285,7 @@ pub fn write_delay(out: &mut Writer, delay: DelayRange) {
 /// Reads how long messages take.
 pub fn read_delay(from: &mut Reader) -> DelayRange {
     let range = DelayRange::new(from.number(), from.number());
-    range.unwrap_or_else(|_| from.is_wrong("delays begin higher than they end"))
+    range.unwrap_or_else(|_| from.is_wrong("minimum delay exceeds its maximum"))
 }
 
 /// Writes a chance.
@@ -297,5 +296,5 @@ pub fn write_chance(out: &mut Writer, chance: Chance) {
 /// Reads a chance.
 pub fn read_chance(from: &mut Reader) -> Chance {
     let chance = Chance::per_million_of(from.number());
-    chance.unwrap_or_else(|| from.is_wrong("chances are more than certain"))
+    chance.unwrap_or_else(|| from.is_wrong("probabilities exceed 1"))
 }

@@ -51,7 +51,7 @@ fn choices(
     if setup.processes.len() > limits.processes {
         let most = limits.processes;
         return Err(ScenarioError(format!(
-            "the link's cast has more than {most} processes"
+            "the link's cluster has more than {most} processes"
         )));
     }
     // The notes of the library have the library's names.
@@ -93,7 +93,7 @@ fn choices(
     }
     if let Err(ScenarioError(why)) = check(scenario.clone(), &all) {
         return Err(ScenarioError(format!(
-            "the link's scenario is wrong: {why}"
+            "the link's scenario is invalid: {why}"
         )));
     }
     Ok(Choices {
@@ -116,7 +116,7 @@ fn additions(from: &mut Reader, known: &Known, scenario: &mut Scenario) {
         notes.for_each(|note| note.about = from.list(subject));
     } else if scenario.asked.is_empty() {
         // One run has one link: an empty list would be a second way to write it.
-        from.is_wrong::<()>("scenario says more than it can say");
+        from.is_wrong::<()>("scenario has unknown flags");
     }
 }
 
@@ -153,10 +153,7 @@ fn view(from: &mut Reader, branches: &[Branch]) -> (BranchId, Position, Option<P
     let shown: u32 = from.number();
     let (shown, end) = match branches.get(shown as usize) {
         Some(shown) => (shown.id, shown.end),
-        None => (
-            BranchId(0),
-            from.is_wrong("branch that is shown is not there"),
-        ),
+        None => (BranchId(0), from.is_wrong("current branch does not exist")),
     };
     let cursor = position(from, end);
     (shown, cursor, from.maybe(|from| position(from, end)))
@@ -260,7 +257,7 @@ fn processes(from: &mut Reader, setup: &mut Setup) {
             true => cast.last().and_then(|last| next_name(&last.name)),
             false => names.next().map(String::from),
         };
-        let name = name.unwrap_or_else(|| from.is_wrong("cast has a process without a name"));
+        let name = name.unwrap_or_else(|| from.is_wrong("cluster has a process without a name"));
         let roles = Roles {
             proposer,
             acceptor,
@@ -282,7 +279,7 @@ fn move_places(from: &mut Reader, places: &mut [Place]) {
         let [x, y] = [(); 2].map(|()| f64::from(from.number::<u16>()) / 10.0);
         match rest.nth(usize::from(skipped)) {
             Some(place) => *place = Place { x, y },
-            None => from.is_wrong("cast has more places than processes"),
+            None => from.is_wrong("cluster has more positions than processes"),
         }
     }
 }
@@ -331,7 +328,7 @@ fn uneven(from: &mut Reader, processes: usize) -> Uneven {
         let id = from.number();
         match usize::from(id) < processes {
             true => ProcessId(id),
-            false => ProcessId(from.is_wrong("quorums name a process that is not there")),
+            false => ProcessId(from.is_wrong("quorums name an unknown process")),
         }
     };
     let weights = from.list(|from| (member(from), from.number()));
@@ -384,7 +381,7 @@ fn branch(
         _ => Log::default(),
     };
     if branch.commands.len() < same as usize || (parent > 0 && branch.parent.is_none()) {
-        from.is_wrong::<()>("branches speak of one that is not there");
+        from.is_wrong::<()>("branches refer to an unknown branch");
     }
     let last = branch.commands.len().checked_sub(1);
     let last = last.and_then(|last| branch.commands.get(last));
@@ -415,6 +412,6 @@ fn position(from: &mut Reader, start: Position) -> Position {
             steps,
             time: Millis(time),
         },
-        _ => from.is_wrong("moments are none"),
+        _ => from.is_wrong("times are out of range"),
     }
 }

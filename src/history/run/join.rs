@@ -27,11 +27,11 @@ pub enum JoinError {
 impl fmt::Display for JoinError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            JoinError::Acceptor => f.write_str("the acceptors of a run do not change"),
+            JoinError::Acceptor => f.write_str("an acceptor cannot join a run"),
             JoinError::Setup(error) => error.fmt(f),
             JoinError::TooLong => write!(
                 f,
-                "with all its branches the run has more than {PLAYED} events, too many for somebody to join"
+                "the run and its branches have more than {PLAYED} events, too many to add a process"
             ),
         }
     }

@@ -48,12 +48,12 @@ impl Run {
                 why,
             };
             if branches.last().is_some_and(|last| last.id >= branch.id) {
-                return Err(wrong("has an id that is not above those before it".into()));
+                return Err(wrong("must have a higher id than earlier branches".into()));
             }
             // Their ids rise, and there may be many.
             let known = |id| branches.binary_search_by_key(&id, Branch::id).is_ok();
             if branch.parent.is_some_and(|id| !known(id)) {
-                let why = "has a parent that is not among the branches before it";
+                let why = "must have an earlier branch as its parent";
                 return Err(wrong(why.into()));
             }
             // Each from the start, also what it has in common with others: a text may say anything of
@@ -132,7 +132,7 @@ impl Playing {
             // A cluster may rely on it that whoever is named has been there from the start, or is
             // to join.
             if named.iter().any(|id| u64::from(id.0) >= size) {
-                return Err("names a process that is not there".into());
+                return Err("names an unknown process".into());
             }
             let before = run.cluster.work();
             run.apply(recorded.command.clone());
@@ -147,7 +147,7 @@ impl Playing {
         while run.cursor.steps < to.steps {
             let before = run.cluster.work();
             if !run.step() {
-                return Err("has more steps than there is to happen".into());
+                return Err("has more steps than the run allows".into());
             }
             self.spend(1 + run.cluster.work() - before)?;
         }
@@ -159,7 +159,7 @@ impl Playing {
         }
         if run.cursor.time < to.time {
             if early {
-                return Err("skips what is due".into());
+                return Err("skips an event that is due".into());
             }
             run.run_until(to.time);
         }
@@ -171,9 +171,7 @@ impl Playing {
             Some(left) => self.left = left,
             None => {
                 let of = self.of;
-                return Err(format!(
-                    "takes longer to play again than {of} events do, which is the limit"
-                ));
+                return Err(format!("exceeds the replay limit of {of} events"));
             }
         }
         Ok(())

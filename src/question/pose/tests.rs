@@ -74,8 +74,8 @@ fn the_ballots_are_limited_unless_told_and_two_values_come_first() {
     assert_eq!(of("123456", None).ballots, 3, "there are five acceptors");
     assert_eq!(of("123456", Some(6)).values, 6);
     let left = said(&more("123456"), &Question::default());
-    let sentence = "left out: “4” of P, “5” of P and “6” of P, since there are 3 ballots for 6 \
-                    proposals; ballots 6 includes as many as possible";
+    let sentence = "left out: “4” from P, “5” from P and “6” from P, since there are 3 ballots for 6 proposals; \
+     set ballots to 6 to include as many as possible";
     assert!(left.iter().any(|says| says == sentence), "{left:?}");
     // Five ask for one value before the sixth asks for another.
     let mut alike = scenario("");
@@ -110,7 +110,7 @@ fn a_second_value_is_added_by_an_idle_proposer_or_by_one_that_is_invented() {
     assert!(said(&few, &asked).iter().any(|says| says == stand_in));
     few.remove(few.setup.id_of("E").unwrap());
     assert_eq!(added(&few), [one("Q", "Hello")], "whose name is free again");
-    let why = "added: Q, which proposes “Hello”, since one value alone is always agreed on";
+    let why = "added: Q, which proposes “Hello”, since agreement on a single value is trivial";
     assert!(said(&few, &asked).iter().any(|says| says == why));
     few.script.clear();
     assert_eq!(added(&few), [one("P", "Hello"), one("Q", "World")]);
@@ -224,7 +224,7 @@ fn a_scenario_is_asked_about_what_it_expects_to_fail_unless_somebody_asks_otherw
         (usual.property, usual.property_because),
         ("agreement", "usual")
     );
-    let says = "not checked: the 7 other invariants; property all checks every one";
+    let says = "not checked: the 7 other invariants; set property to all to check them";
     assert!(usual.says.contains(&says.into()), "{usual:?}");
 }
 
@@ -292,7 +292,7 @@ fn how_often_acceptors_may_forget_is_said_and_can_be_limited() {
     // By name, or by number where that is nobody's name.
     let some = pose(&[("B", 1), ("0", 2)]).unwrap();
     assert_eq!(some.model.forgets, Some(vec![2, 1, 0]));
-    let says = "forgetting: its promise and its vote, A 2 times and B once at most; nobody else";
+    let says = "forgetting: its promise and its vote, at most A 2 times and B once; no other acceptor forgets";
     assert!(
         some.about.says.contains(&says.into()),
         "{:?}",
@@ -300,7 +300,7 @@ fn how_often_acceptors_may_forget_is_said_and_can_be_limited() {
     );
     for nobody in ["X", "3", "P"] {
         let refused = pose(&[(nobody, 1)]).unwrap_err();
-        let sentence = format!("forgets names {nobody:?}, and there is no such acceptor");
+        let sentence = format!("forgets names {nobody:?}, which is not an acceptor");
         assert_eq!(refused.to_string(), sentence);
     }
     let question = Question {
@@ -321,7 +321,7 @@ fn what_a_scenario_has_too_much_of_is_no_option_of_anybody() {
     let many = Scenario::parse(&text).unwrap();
     let refused = Question::default().pose(Some(&many)).unwrap_err();
     assert!(!refused.names_an_option());
-    let sentence = "processes: 90 acceptors, and from 1 to 32 can be checked";
+    let sentence = "processes: 90 acceptors, but the model checker supports 1 to 32";
     assert_eq!(refused.to_string(), sentence);
 }
 

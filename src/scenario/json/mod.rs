@@ -45,7 +45,7 @@ impl Json<'_> {
             Json::Bool(true) => "true",
             Json::Bool(false) => "false",
             Json::Number(_) => "a number",
-            Json::Text(_) => "a text",
+            Json::Text(_) => "a string",
             Json::List(_) => "a list",
             Json::Object(_) => "an object",
         }

@@ -35,7 +35,7 @@ pub fn parse(text: &str) -> Result<Node<'_>, Problem> {
     parser.space();
     match parser.peek() {
         None => Ok(node),
-        Some(_) => parser.wrong("there is more text after the end"),
+        Some(_) => parser.wrong("unexpected text after the JSON value"),
     }
 }
 
@@ -73,7 +73,7 @@ impl<'a> Parser<'a> {
         // A text that was cut off lacks more than what is expected next.
         let (before, rest) = self.text.as_bytes().split_at(at.min(self.text.len()));
         let why = match rest {
-            [] => "the text ends too early",
+            [] => "unexpected end of input",
             [b'`', b'`', b'`', ..] => "remove the Markdown code fence",
             [b'/', b'/' | b'*', ..] | [b'#', ..] => "JSON does not allow comments",
             [b']' | b'}', ..] if before.trim_ascii_end().ends_with(b",") => {
@@ -150,7 +150,7 @@ impl<'a> Parser<'a> {
                 return Ok(json);
             }
         }
-        self.wrong("a value is expected here")
+        self.wrong("expected a value")
     }
 
     fn nested(&mut self, inside: fn(&mut Self) -> Parsed<Json<'a>>) -> Parsed<Json<'a>> {
@@ -178,7 +178,7 @@ impl<'a> Parser<'a> {
                 return Ok(Json::List(items));
             }
             if !self.take(b',') {
-                return self.wrong("a comma or ] is expected here");
+                return self.wrong("expected a comma or ]");
             }
             if self.ends_after_comma(b']') {
                 return Ok(Json::List(items));
@@ -197,7 +197,7 @@ impl<'a> Parser<'a> {
             self.space();
             let at = self.at;
             if self.peek() != Some(b'"') {
-                return self.wrong("the name of a field is expected here, in quotation marks");
+                return self.wrong("expected a field name in double quotes");
             }
             let name = self.string()?;
             if fields.len() == FIELD_LIMIT && !self.is_lenient {
@@ -206,7 +206,7 @@ impl<'a> Parser<'a> {
             }
             self.space();
             if !self.take(b':') {
-                return self.wrong("a colon is expected here");
+                return self.wrong("expected a colon");
             }
             let value = self.value()?;
             // Of two equal fields most readers take the last one, in silence.
@@ -224,7 +224,7 @@ impl<'a> Parser<'a> {
                 return Ok(Json::Object(fields));
             }
             if !self.take(b',') {
-                return self.wrong("a comma or } is expected here");
+                return self.wrong("expected a comma or }");
             }
             if self.ends_after_comma(b'}') {
                 return Ok(Json::Object(fields));
@@ -234,7 +234,7 @@ impl<'a> Parser<'a> {
 
     fn digits(&mut self) -> Parsed<()> {
         if !matches!(self.peek(), Some(b'0'..=b'9')) {
-            return self.wrong("a digit is expected here");
+            return self.wrong("expected a digit");
         }
         while matches!(self.peek(), Some(b'0'..=b'9')) {
             self.at += 1;
@@ -247,7 +247,7 @@ impl<'a> Parser<'a> {
         self.take(b'-');
         if self.take(b'0') {
             if matches!(self.peek(), Some(b'0'..=b'9')) {
-                return self.wrong("a number does not begin with 0");
+                return self.wrong("a number must not have a leading zero");
             }
         } else {
             self.digits()?;
@@ -295,9 +295,7 @@ impl<'a> Parser<'a> {
                 }
                 Some(b'\\') => text.push(self.escape()?),
                 _ => {
-                    return self.wrong(
-                        "a line break or control character in a text is written \\n or \\u…",
-                    );
+                    return self.wrong("escape line breaks and control characters as \\n or \\u…");
                 }
             }
         }
@@ -330,10 +328,10 @@ impl<'a> Parser<'a> {
                 };
                 return code.and_then(char::from_u32).ok_or(Problem {
                     at: start,
-                    why: "this is half a character".into(),
+                    why: "unpaired surrogate".into(),
                 });
             }
-            _ => return self.wrong("this escape does not exist"),
+            _ => return self.wrong("invalid escape sequence"),
         };
         self.at += 1;
         Ok(c)
@@ -345,7 +343,7 @@ impl<'a> Parser<'a> {
         for _ in 0..4 {
             let digit = self.peek().and_then(|byte| char::from(byte).to_digit(16));
             let Some(digit) = digit else {
-                return self.wrong("four hexadecimal digits are expected here");
+                return self.wrong("expected four hexadecimal digits");
             };
             unit = unit * 16 + digit;
             self.at += 1;
@@ -396,7 +394,7 @@ mod tests {
             let problem = parse(half).unwrap_err();
             assert_eq!(
                 (problem.at, &*problem.why),
-                (1, "this is half a character"),
+                (1, "unpaired surrogate"),
                 "{half}"
             );
         }
@@ -405,21 +403,21 @@ mod tests {
     #[test]
     fn what_is_no_json_is_said_with_its_place() {
         for (json, at, why) in [
-            ("", 0, "ends too early"),
-            ("[1", 2, "ends too early"),
+            ("", 0, "unexpected end of input"),
+            ("[1", 2, "unexpected end of input"),
             ("[1 2]", 3, "a comma or ]"),
             ("[1,]", 3, "a trailing comma"),
-            ("{a: 1}", 1, "name of a field"),
+            ("{a: 1}", 1, "a field name"),
             (r#"{"a" 1}"#, 5, "a colon"),
             (r#"{"a": 1, "a": 2}"#, 9, "the field a appears twice"),
-            ("01", 1, "does not begin with 0"),
-            ("-", 1, "ends too early"),
-            ("NaN", 0, "a value is expected"),
-            ("Infinity", 0, "a value is expected"),
+            ("01", 1, "a leading zero"),
+            ("-", 1, "unexpected end of input"),
+            ("NaN", 0, "expected a value"),
+            ("Infinity", 0, "expected a value"),
             ("1.x", 2, "a digit"),
-            ("{} {}", 3, "more text"),
-            ("\"a\nb\"", 2, "a line break"),
-            ("\"\\x\"", 2, "this escape"),
+            ("{} {}", 3, "unexpected text after"),
+            ("\"a\nb\"", 2, "escape line breaks"),
+            ("\"\\x\"", 2, "invalid escape"),
             ("\"\\u12g4\"", 5, "four hexadecimal"),
         ] {
             let problem = parse(json).unwrap_err();

@@ -127,7 +127,7 @@ pub(super) fn execution(model: &LogModel, [first, second]: [&str; 2]) -> String 
     let mut text = String::new();
     if model.is_sequential() {
         text += &format!(
-            "\\* What one client wants.\nFirst == \"{first}\"\nSecond == \"{second}\"\n\n"
+            "\\* One client's two commands.\nFirst == \"{first}\"\nSecond == \"{second}\"\n\n"
         );
     }
     text += &fill(
@@ -147,10 +147,10 @@ pub(super) fn execution(model: &LogModel, [first, second]: [&str; 2]) -> String 
 }
 
 const STEPS: &str = r#"VARIABLES
-    maxBal,   \* the promise of each acceptor, for all slots
-    vote,     \* its last vote in each slot
-    view,     \* by whose promises the leader of each ballot goes, if that is one quorum
-    msgs      \* all that was ever sent
+    maxBal,   \* each acceptor's promise, which covers all slots
+    vote,     \* each acceptor's last vote in each slot
+    view,     \* the quorum of promises that each ballot's leader uses, in style view
+    msgs      \* every message ever sent
 %vars%
 Sent(kind) == {m \in msgs : m.type = kind}
 Send(m) == msgs' = msgs \cup {m}
@@ -168,41 +168,41 @@ Init%log% ==
     /\ msgs = {}
 
 %highest%%reported%
-\* Prepare is sent, for all slots.
+\* A leader sends one Prepare for all slots.
 Phase1a(b) ==
     /\ Send([type |-> "1a", bal |-> b])
     /\ UNCHANGED <<maxBal, vote, view>>
 
-\* An acceptor receives Prepare of a higher ballot, and promises.
+\* An acceptor receives a Prepare for a higher ballot and promises.
 Phase1b(a) == \E m \in Sent("1a") :
     /\ m.bal > maxBal[a]
     /\ maxBal' = [maxBal EXCEPT ![a] = m.bal]
     /\ Send([type |-> "1b", acc |-> a, bal |-> m.bal, votes |-> Reported(a)])
     /\ UNCHANGED <<vote, view>>
 
-\* Of the votes that these promises report for a slot, those that bind a leader.
+\* The reported votes for a slot whose value the leader must adopt.
 Binding(promises, s) ==
     LET votes == {m.votes[s] : m \in promises} \ {NoVote}
     IN  {its \in votes : %slots%%binds%}
 
-\* Whether Accept was sent for a slot.
+\* Whether an Accept was sent for a slot.
 IsSent(b, s) == \E m \in Sent("2a") : m.bal = b /\ m.slot = s
 
 %allows%
-\* A quorum has promised the ballot, for all slots, and allows the value in this one.
+\* A quorum has promised the ballot, and its promises allow this value in this slot.
 MaySend(b, s, v) == \E Q \in PromiseQuorums :
     LET promises == {m \in Sent("1b") : m.bal = b /\ m.acc \in Q}
     IN  /\ \A a \in Q : \E m \in promises : m.acc = a
         /\ Allows(promises, b, s, v)
 %view%
-\* Accept is sent for a slot.
+\* A leader sends an Accept for a slot.
 Phase2a(b, s, v) ==
     /\ ~ IsSent(b, s)
 %leads%    /\ Send([type |-> "2a", bal |-> b, slot |-> s, val |-> v])
     /\ UNCHANGED <<maxBal, vote>>
 
 %may_vote%
-\* An acceptor receives Accept, and votes. That is a promise too.
+\* An acceptor receives an Accept and votes. A vote also counts as a promise.
 Phase2b(a) == \E m \in Sent("2a") :
     /\ MayVote(a, m.bal, m.slot)
     /\ maxBal' = [maxBal EXCEPT ![a] = IF @ > m.bal THEN @ ELSE m.bal]
@@ -216,7 +216,7 @@ Chosen(s) == {v \in Values : \E b \in Ballots : IsChosenIn(b, s, v)}
 
 "#;
 
-const HIGHEST: &str = r"\* The highest ballot of these votes, one for each slot.
+const HIGHEST: &str = r"\* The highest ballot among an acceptor's votes in all slots.
 Highest(votes) == CHOOSE b \in Ballots \cup {NoBallot} :
     (\E s \in Slots : votes[s].bal = b) /\ \A s \in Slots : votes[s].bal <= b
 
@@ -226,65 +226,65 @@ const REPORTED: &str = r"\* A promise reports the last vote in each slot.
 Reported(a) == vote[a]
 ";
 
-const LAST_SLOT: &str = r"\* A promise reports only the vote of the highest slot.
+const LAST_SLOT: &str = r"\* A promise reports only the vote in the highest slot.
 Reported(a) ==
     [s \in Slots |-> IF \A t \in Slots : t > s => vote[a][t] = NoVote THEN vote[a][s] ELSE NoVote]
 ";
 
-const AS_BALLOT: &str = r"\* A promise reports the last vote in each slot, all with one ballot.
+const AS_BALLOT: &str = r"\* A promise reports the last vote in each slot, but labels them all with the same ballot.
 Reported(a) ==
     [s \in Slots |-> IF vote[a][s] = NoVote THEN NoVote ELSE [vote[a][s] EXCEPT !.bal = %ballot%]]
 ";
 
 const ALLOWS: &str = r"%fresh%
-\* What was reported for a slot binds the leader.
+\* The leader must adopt the value reported for a slot.
 Allows(promises, b, s, v) ==
     IF Binding(promises, s) = {} THEN Fresh(promises, b, s, v)
     ELSE \E its \in Binding(promises, s) : its.val = v
 ";
 
-const WHOLE_LOG: &str = r"\* It takes the log of a promise with the highest vote as it is: what that lacks may be anything.
+const WHOLE_LOG: &str = r"\* The leader copies the log of the promise with the highest vote, and fills its gaps with any value.
 Allows(promises, b, s, v) == \E m \in promises :
     /\ \A other \in promises : Highest(m.votes) >= Highest(other.votes)
     /\ m.votes[s] = NoVote \/ m.votes[s].val = v
 ";
 
-const ANYTHING: &str = r"\* Where nothing binds it a leader may send anything.
+const ANYTHING: &str = r"\* In a slot with no reported vote, a leader may propose any value.
 Fresh(promises, b, s, v) == TRUE
 ";
 
-const FRESH: &str = r#"\* Whether a leader has seen to a slot. One of a cluster leaves out what it knows to be chosen, too.
+const FRESH: &str = r#"\* Whether a leader has handled a slot. A simulated leader also skips slots that it knows are chosen.
 IsDone(b, s) == IsSent(b, s)
 
-\* A slot that nothing binds, below one that is bound.
+\* A gap is a slot with no reported vote below a slot that has one.
 IsGap(promises, s) ==
     Binding(promises, s) = {} /\ \E t \in Slots : t > s /\ Binding(promises, t) # {}
 
-\* What a leader sends where nothing binds it: behind all gaps a command, one slot after the other.
+\* What a leader proposes in a slot with no reported vote. After the gaps, commands fill slots in order.
 Fresh(promises, b, s, v) ==
     IF IsGap(promises, s) THEN %gap%
     ELSE /\ v \in Commands
          /\ \A t \in 1..(s - 1) : IsDone(b, t)%skips%%once%
 "#;
 
-const ONE_VIEW: &str = r"        \* It goes by the same quorum in all slots.
+const ONE_VIEW: &str = r"        \* The leader uses the same quorum for all slots.
         /\ view[b] \in {{}, Q}
         /\ view' = [view EXCEPT ![b] = Q]
 ";
 
-const WITHOUT_PHASE_1: &str = r#"    \* Only the first leader asks for promises.
+const WITHOUT_PHASE_1: &str = r#"    \* Only the first leader runs phase 1.
     /\ IF b = 0 THEN MaySend(b, s, v) ELSE [type |-> "1a", bal |-> b] \in msgs /\ UNCHANGED view
 "#;
 
-const MAY_VOTE: &str = r"\* It has promised no higher ballot.
+const MAY_VOTE: &str = r"\* The acceptor has not promised a higher ballot.
 MayVote(a, b, s) == b >= maxBal[a]
 ";
 
-const VOTES_ANYWHERE: &str = r"\* It votes in any ballot.
+const VOTES_ANYWHERE: &str = r"\* The acceptor votes in any ballot.
 MayVote(a, b, s) == TRUE
 ";
 
-const VOTES_BEHIND_FIRST: &str = r"\* It has promised no higher ballot; behind the first slot it has not voted in one.
+const VOTES_BEHIND_FIRST: &str = r"\* The promise protects only slot 1. In later slots, only a higher vote blocks a ballot.
 MayVote(a, b, s) == b >= maxBal[a] \/ (s > 1 /\ b >= vote[a][s].bal)
 ";
 
@@ -295,23 +295,23 @@ const NEXT: &str = r"Next%log% ==
     \/ \E a \in Acceptors : Phase1b(a) \/ Phase2b(a)
 ";
 
-const EXECUTION: &str = r"\* Who executes the log, and who is answered. The leader of each ballot is a replica.
+const EXECUTION: &str = r"\* Replicas execute the log and answer clients. Each ballot's leader is a replica.
 Replicas == 0..%replicas%
 VARIABLES
-    log,       \* what each replica has executed, in its order: slots and values
-    answered   \* the commands that clients were answered
+    log,       \* the slots and values that each replica has executed, in order
+    answered   \* the commands that were acknowledged to clients
 vars == <<maxBal, vote, view, msgs, log, answered>>
 
 Init == InitLog /\ log = [r \in Replicas |-> <<>>] /\ answered = {}
 
-\* A replica executes what is chosen in a slot.
+\* A replica executes the value chosen in a slot.
 Execute(r, s, v) ==
     /\ v \in Chosen(s)
     /\ %next%
     /\ log' = [log EXCEPT ![r] = Append(@, <<s, v>>)]
     /\ UNCHANGED <<maxBal, vote, view, msgs, answered>>
 
-\* The leader of a ballot answers the client whose command it was.
+\* A ballot's leader acknowledges a command to its client.
 Answer(b, s, v) ==
     /\ v \in Commands \ answered
     /\ %may_answer%
@@ -324,27 +324,27 @@ Next ==
     \/ \E r \in Replicas, s \in Slots, v \in Values : Execute(r, s, v)
     \/ \E b \in Ballots, s \in Slots, v \in Values : Answer(b, s, v)
 
-\* Of any two replicas, one has executed what the other has, and maybe more.
+\* For any two replicas, one's executed log is a prefix of the other's.
 PrefixConsistency == \A q, r \in Replicas : \A i \in 1..Len(log[q]) :
     i <= Len(log[r]) => log[q][i] = log[r][i]
 
-\* Whether a replica carries out what it executes there.
+\* Whether a replica applies this log entry to its state.
 CarriesOut(r, i) == log[r][i][2] \in Commands%skips%
 
-\* No replica carries out a command twice.
+\* No replica applies a command twice.
 ExactlyOnce == \A r \in Replicas : \A i, j \in 1..Len(log[r]) :
     i # j /\ CarriesOut(r, i) /\ CarriesOut(r, j) => log[r][i][2] # log[r][j][2]
 
-\* What a client was answered is chosen.
+\* Every acknowledged command is chosen.
 AckedIsChosen == \A v \in answered : \E s \in Slots : v \in Chosen(s)
 ";
 
 const ISSUED: &str = r#"
-       \* The client wants the second command when the first was answered.
+       \* The client issues the second command only after the first is acknowledged.
        /\ First \in answered \/ \A m \in msgs' : m.type = "2a" => m.val # Second"#;
 
 const REAL_TIME_ORDER: &str = r#"
-\* A command that is issued after the answer to another stands behind it in the log.
+\* A command issued after another was acknowledged comes later in the log.
 RealTimeOrder == \A s \in Slots : Second \in Chosen(s) => \E t \in 1..(s - 1) : First \in Chosen(t)
 "#;
 
@@ -360,7 +360,7 @@ CommandsOnce == \A s, t \in Slots : s # t => Chosen(s) \cap Chosen(t) \cap Comma
 
 /// What is to be so once nobody who goes on can do anything more.
 pub(super) const DECIDES: &str = r"
-\* The log begins in the end, and has no gap.
+\* Eventually slot 1 is chosen and every gap is filled.
 Decides == Rests =>
     /\ Chosen(1) # {}
     /\ \A s \in Slots : Chosen(s) # {} => \A t \in 1..s : Chosen(t) # {}";
