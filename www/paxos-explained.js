@@ -93,9 +93,9 @@ function rule({ target }) {
 
 /** What came out of a check, in a sentence: `wrong` is what it looked for, and `right` is said if there is none. */
 function verdict({ verdict, steps, vacuous, advice }, wrong, right) {
-  if (verdict === 'incomplete') return ['', `No answer: it was stopped. ${advice.join(' ')}`];
-  if (verdict === 'violated') return ['wrong', `In ${steps} steps ${wrong}. No schedule does it in fewer.`];
-  return vacuous ? ['', `Nothing goes wrong, but that proves nothing: ${vacuous}.`] : ['right', right];
+  if (verdict === 'incomplete') return ['', `The check stopped before it finished. ${advice.join(' ')}`];
+  if (verdict === 'violated') return ['wrong', `After ${steps} steps, ${wrong}. This is the shortest counterexample.`];
+  return vacuous ? ['', `No violation found, but that proves nothing: ${vacuous}.`] : ['right', right];
 }
 
 /** The check at the end. */
