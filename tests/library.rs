@@ -109,7 +109,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         "late-proposer",
         &[
             "“Hello” is chosen: ",
-            "so it must send Accept(1.Q, Hello) and not “World”",
+            "so it must send Accept(1.Q, Hello) instead of “World”",
             "“Hello” is chosen again",
         ],
     ),
@@ -118,7 +118,8 @@ const PROMISES: &[(&str, &[&str])] = &[
         &[
             "A votes for “Monday” in ballot 1.P",
             "B votes for “Tuesday” in ballot 1.Q",
-            "The highest vote reported is for “Tuesday” in ballot 1.Q, so it must send Accept(1.R, Tuesday) and not “Friday”",
+            "The highest vote reported is for “Tuesday” in ballot 1.Q, so it must send \
+             Accept(1.R, Tuesday) instead of “Friday”",
             "“Tuesday” is chosen",
         ],
     ),
@@ -162,7 +163,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         &[
             "P crashes",
             "A votes for “Hello” in ballot 1.P",
-            "so it must send Accept(1.Q, Hello) and not “World”",
+            "so it must send Accept(1.Q, Hello) instead of “World”",
             "“Hello” is chosen: ",
         ],
     ),
@@ -182,8 +183,8 @@ const PROMISES: &[(&str, &[&str])] = &[
         "crash-with-storage",
         &[
             "A and B, 2 of 3, voted in ballot 1.P",
-            "B crashes: only what it has stored survives",
-            "so it must send Accept(1.Q, Hello) and not “World”",
+            "B crashes: only its stored state survives",
+            "so it must send Accept(1.Q, Hello) instead of “World”",
         ],
     ),
     (
@@ -201,7 +202,7 @@ const PROMISES: &[(&str, &[&str])] = &[
             "promise reaches P: 2 of 3",
             "C, D and E, 3 of 5, voted in ballot 1.Q",
             "All links are healed",
-            "so it must send Accept(3.P, World) and not “Hello”",
+            "so it must send Accept(3.P, World) instead of “Hello”",
             "M learns “World”",
         ],
     ),
@@ -225,7 +226,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         "chained",
         &[
             "A and B, 2 of 3, voted in ballot 1.A",
-            "so it must send Accept(1.C, Hello) and not “World”",
+            "so it must send Accept(1.C, Hello) instead of “World”",
             "C learns “Hello”",
         ],
     ),
@@ -236,7 +237,7 @@ const PROMISES: &[(&str, &[&str])] = &[
             "A and B, 2 of 4, voted",
             "promise reaches Q: 2 of 3",
             "C restarts",
-            "and not “World”",
+            "instead of “World”",
         ],
     ),
     (
@@ -250,7 +251,7 @@ const PROMISES: &[(&str, &[&str])] = &[
     (
         "own-value-always",
         &[
-            "but that rule is broken: it sends Accept(1.Q, World)",
+            "but it sends Accept(1.Q, World) (broken rule)",
             "Two values are chosen!",
         ],
     ),
@@ -285,7 +286,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         &[
             "“Hello” is chosen: A and B",
             "accept-is-safe",
-            "“World” is: C and D",
+            "and now “World”: C and D",
             "M learns “World”",
         ],
     ),
@@ -295,15 +296,15 @@ const PROMISES: &[(&str, &[&str])] = &[
             "L learns “Hello”: A voted in 1.P, B in 2.P, which are different ballots",
             "learned-implies-chosen",
             "“World” is chosen: ",
-            "But it had learned “Hello”",
+            "But it had already learned “Hello”",
         ],
     ),
     (
         "stale-promise",
         &[
             "“World” is chosen: ",
-            "a quorum for 2.P, although B promised 1.P: that rule is broken",
-            "Two values are chosen! “World” was, and now “Hello” is",
+            "a quorum for 2.P, although B promised 1.P (broken rule)",
+            "Two values are chosen! “World” earlier, and now “Hello”:",
         ],
     ),
     (
@@ -319,7 +320,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         "counts-messages",
         &[
             "Promise(1.Q) from C to Q is duplicated",
-            "although one was counted more than once: that rule is broken",
+            "although one was counted more than once (broken rule)",
             "Two values are chosen!",
         ],
     ),
@@ -327,7 +328,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         "promise-as-vote-ballot",
         &[
             "“World” is chosen: ",
-            "It reports a vote for “Hello” in ballot 1.R, which it cast in 1.P: that rule is broken",
+            "It reports a vote for “Hello” in ballot 1.R, which it cast in 1.P (broken rule)",
             "Two values are chosen!",
         ],
     ),
@@ -336,7 +337,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         &[
             "C, D and E, 3 of 5, voted in ballot 1.Q",
             "accept-is-safe",
-            "Two values are chosen! “World” was, and now “Hello” is",
+            "Two values are chosen! “World” earlier, and now “Hello”:",
         ],
     ),
     (
@@ -351,7 +352,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         "first-vote-only",
         &[
             "A does not vote in ballot 1.Q: it has voted for “Hello” in ballot 1.P",
-            "so it must send Accept(2.P, World) and not “Hello”",
+            "so it must send Accept(2.P, World) instead of “Hello”",
             "C does not vote in ballot 3.P: it has voted for “World” in ballot 2.P",
         ],
     ),
@@ -366,21 +367,21 @@ const PROMISES: &[(&str, &[&str])] = &[
         "keeps-highest-vote",
         &[
             "B and C, 2 of 3, voted in ballot 1.Q",
-            "What it keeps is its vote for “World” in ballot 1.Q",
-            "so it must send Accept(1.R, World) and not “again”",
+            "It keeps its vote for “World” in ballot 1.Q",
+            "so it must send Accept(1.R, World) instead of “again”",
         ],
     ),
     (
         "answers-equal-prepare",
         &[
-            "B answers for 1.P, which it has promised before",
+            "B answers the Prepare for 1.P, which it has already promised",
             "A and B, 2 of 3, voted in ballot 1.P",
         ],
     ),
     (
         "answers-any-prepare",
         &[
-            "A answers for 1.P, and keeps its promise for 1.Q",
+            "A answers the Prepare for 1.P, and keeps its promise for 1.Q",
             "A refuses to vote in ballot 1.P: it has promised 1.Q",
             "B and C, 2 of 3, voted in ballot 1.P",
         ],
@@ -396,17 +397,17 @@ const PROMISES: &[(&str, &[&str])] = &[
     (
         "so-29880949",
         &[
-            "C votes for “b” in ballot 1.P2: it has no promise to keep",
+            "C votes for “b” in ballot 1.P2: it has made no promise",
             "C refuses to vote in ballot 1.P1: it has promised 1.P2",
-            "so it must send Accept(1.P3, b) and not “c”",
+            "so it must send Accept(1.P3, b) instead of “c”",
         ],
     ),
     (
         "so-29880949-broken",
         &[
             "C votes for “b” in ballot 1.P2",
-            "C votes for “a” in ballot 1.P1: it has no promise to keep",
-            "Two values are chosen! “b” was, and now “a” is",
+            "C votes for “a” in ballot 1.P1: it has made no promise",
+            "Two values are chosen! “b” earlier, and now “a”:",
         ],
     ),
     (
@@ -414,15 +415,15 @@ const PROMISES: &[(&str, &[&str])] = &[
         &[
             "A3 votes for “y” in ballot 1.Q",
             "A4 votes for “x” in ballot 1.R",
-            "so it must send Accept(1.S, y) and not “s”",
+            "so it must send Accept(1.S, y) instead of “s”",
         ],
     ),
     (
         "mypaxos-18",
         &[
             "B and C, 2 of 3, voted in ballot 1.Q",
-            "P ignores a promise for 1.P: its ballot is 2.P now",
-            "so it must send Accept(3.P, b) and not “a”",
+            "P ignores a promise for 1.P: it has moved on to 2.P",
+            "so it must send Accept(3.P, b) instead of “a”",
         ],
     ),
     (
@@ -438,21 +439,21 @@ const PROMISES: &[(&str, &[&str])] = &[
         &[
             "L learns “A”: A1 voted in 1.P, A4 in 1.S, A5 in 1.T, which are different ballots",
             "“C” is chosen: ",
-            "But it had learned “A”",
+            "But it had already learned “A”",
         ],
     ),
     (
         "ongaro-chosen",
         &[
             "“X” is chosen: S1, S2 and S3, 3 of 5",
-            "so it must send Accept(1.Q, X) and not “Y”",
+            "so it must send Accept(1.Q, X) instead of “Y”",
         ],
     ),
     (
         "ongaro-seen",
         &[
             "S3 votes for “X” in ballot 1.P",
-            "so it must send Accept(1.Q, X) and not “Y”",
+            "so it must send Accept(1.Q, X) instead of “Y”",
             "“X” is chosen: S3, S4 and S5, 3 of 5",
         ],
     ),
@@ -469,7 +470,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         &[
             "P crashes",
             "“foo” is chosen: A and C, 2 of 3",
-            "so it must send Accept(1.Q, foo) and not “bar”",
+            "so it must send Accept(1.Q, foo) instead of “bar”",
         ],
     ),
     (
@@ -484,7 +485,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         "scylla-6299-ab",
         &[
             "P crashes",
-            "so it must send Accept(1.Q, V) and not “nothing”",
+            "so it must send Accept(1.Q, V) instead of “nothing”",
             "“V” is chosen again",
         ],
     ),
@@ -501,7 +502,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         &[
             "A, B and C, 3 of 4, voted in ballot 1.P",
             "Q has promises from C and D",
-            "so it must send Accept(1.Q, x) and not “y”",
+            "so it must send Accept(1.Q, x) instead of “y”",
         ],
     ),
     (
@@ -517,15 +518,15 @@ const PROMISES: &[(&str, &[&str])] = &[
         &[
             "A and B, 2 of 4, voted in ballot 1.P",
             "Q has promises from B, C and D",
-            "so it must send Accept(1.Q, x) and not “y”",
+            "so it must send Accept(1.Q, x) instead of “y”",
         ],
     ),
     (
         "log-one-leader",
         &[
-            "A leads in 1.A",
+            "A becomes leader in 1.A",
             "150  “set x 1” is chosen for slot 1",
-            "400  A asks for votes for “add x 1” in slot 2",
+            "400  A proposes “add x 1” in slot 2",
             "500  A tells the client that “add x 1” is done",
         ],
     ),
@@ -534,28 +535,31 @@ const PROMISES: &[(&str, &[&str])] = &[
         &[
             "“add x 2” is chosen for slot 3",
             "“add x 1” is chosen for slot 2",
-            "A executes “add x 1”, slot 2",
-            "A executes “add x 2”, slot 3",
+            "A executes “add x 1” from slot 2",
+            "A executes “add x 2” from slot 3",
         ],
     ),
     (
         "log-gap",
         &[
             "A crashes",
-            "C asks for votes for “no-op” in slot 2, ballot 2.C: nobody has reported a vote there",
+            "C proposes “no-op” in slot 2, ballot 2.C: votes were reported only in later slots",
             "“no-op” is chosen for slot 2",
         ],
     ),
     (
         "log-two-leaders",
         &[
-            "B leads in 2.B",
+            "B becomes leader in 2.B",
             "B does not vote in 1.A, slot 2: it has promised 2.B",
         ],
     ),
     (
         "log-catch-up",
-        &["C lacks slot 2 and asks A", "C executes “add x 3”, slot 4"],
+        &[
+            "C is missing slot 2 and asks A",
+            "C executes “add x 3” from slot 4",
+        ],
     ),
     (
         "log-asked-twice",
@@ -569,13 +573,13 @@ const PROMISES: &[(&str, &[&str])] = &[
         &[
             "“add x 1” is chosen for slot 2",
             "“add x 1” is chosen for slot 3",
-            "skips “add x 1” in slot 3: it was executed before",
+            "skips “add x 1” in slot 3: already executed",
         ],
     ),
     (
         "log-duel",
         &[
-            "B wants to lead, to put “set x 2” into the log: it asks for promises for 4.B",
+            "B tries to become leader to put “set x 2” in the log: it asks for promises in 4.B",
             "“set x 2” is chosen for slot 1",
         ],
     ),
@@ -589,15 +593,15 @@ const PROMISES: &[(&str, &[&str])] = &[
     (
         "log-election",
         &[
-            "A lets the others know that it leads in 1.A",
+            "A sends a heartbeat as leader of 1.A",
             "A crashes",
-            "B has not heard from a leader for too long",
-            "B leads in 2.B",
-            "1100  B asks for votes for “add x 1” in slot 2",
-            "A wants to lead: it asks for promises for 3.A",
-            "C wants to lead: it asks for promises for 3.C",
+            "B times out waiting for a leader",
+            "B becomes leader in 2.B",
+            "1100  B proposes “add x 1” in slot 2",
+            "A tries to become leader: it asks for promises in 3.A",
+            "C tries to become leader: it asks for promises in 3.C",
             "A hears that C refuses 3.A: it has promised 3.C",
-            "A follows C, who leads in 3.C",
+            "A follows C, the leader of 3.C",
         ],
     ),
     (
@@ -606,9 +610,9 @@ const PROMISES: &[(&str, &[&str])] = &[
             "A tells Ann that “add x 1” is done",
             "“add x 5” is chosen for slot 2",
             "A crashes",
-            "Ann asks B for “add x 5” again, for the same command",
+            "Ann asks B to execute “add x 5” (retry)",
             "B tells Ann that “add x 5” is done",
-            "B passes “add x 2” on to A, who leads",
+            "B forwards “add x 2” to A, the leader",
             "Ben hears from A that “get x” is done",
         ],
     ),
@@ -624,8 +628,8 @@ const PROMISES: &[(&str, &[&str])] = &[
         "log-early-answer",
         &[
             "A tells the client that “set x 1” is done",
-            "B executes “set x 2”, slot 2",
-            "B executes “set x 1”, slot 3",
+            "B executes “set x 2” from slot 2",
+            "B executes “set x 1” from slot 3",
         ],
     ),
     (
@@ -636,16 +640,16 @@ const PROMISES: &[(&str, &[&str])] = &[
             "Suggest(World) from Q to Boss is lost: the receiver is down",
             "Boss restarts",
             "“Hello” is chosen: Boss, 1 of 1, voted for it",
-            "Boss does not vote for “World”: it has voted for “Hello”, and nobody votes twice",
+            "Boss does not vote for “World”: it has voted for “Hello” and votes only once",
         ],
     ),
     (
         "first-vote-wins",
         &[
-            "B votes for “Tuesday”: it is the first value that it gets",
-            "A votes for “Monday”: it is the first value that it gets",
-            "C votes for “Friday”: it is the first value that it gets",
-            "C does not vote for “Monday”: it has voted for “Friday”, and nobody votes twice",
+            "B votes for “Tuesday”: the first value it received",
+            "A votes for “Monday”: the first value it received",
+            "C votes for “Friday”: the first value it received",
+            "C does not vote for “Monday”: it has voted for “Friday” and votes only once",
         ],
     ),
 ];
@@ -670,7 +674,7 @@ fn every_scenario_keeps_its_promise() {
     let why = cluster.obstacle().unwrap().to_string();
     assert_eq!(
         why,
-        "the votes are split, no value can get more than 1, and it takes 2"
+        "the vote is split: no value can get more than 1 of the 2 votes needed"
     );
     let (_, mut decided) = perform(&built_in("one-boss").unwrap());
     for process in [ProcessId(0), ProcessId(1)] {

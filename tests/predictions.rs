@@ -201,8 +201,8 @@ fn the_first_two_lessons_ask_what_they_are_about() {
     assert_eq!(
         told("hello"),
         [(
-            "A is about to vote for “Hello”. Is it chosen then?",
-            "Yes, for good"
+            "A is about to vote for “Hello”. Will it then be chosen?",
+            "Yes, permanently"
         )]
         .map(own)
     );
@@ -210,10 +210,10 @@ fn the_first_two_lessons_ask_what_they_are_about() {
         told("late-proposer"),
         [
             (
-                "Q asks for promises. Whose promise will decide what Q asks for? Pick one.",
+                "Q asks for promises. Whose promise will decide what Q proposes? Pick one.",
                 "A or B"
             ),
-            ("What will Q ask for?", "“Hello”"),
+            ("What will Q propose?", "“Hello”"),
         ]
         .map(own)
     );
@@ -236,14 +236,14 @@ fn a_verdict_says_whether_it_was_so_and_why() {
     assert_eq!(right.right, Some(true));
     assert_eq!(
         right.why,
-        "B voted for “Hello” in 1.P, and Q must go by the highest vote that it hears of."
+        "B voted for “Hello” in 1.P, and Q must adopt the highest reported vote."
     );
     let wrong = question.verdict(place("“World”"));
     assert_eq!((wrong.right, &*wrong.answer), (Some(false), "“Hello”"));
     assert!(
         wrong
             .why
-            .starts_with("Q came for “World”, but a vote counts more. B voted")
+            .starts_with("Q wanted “World”, but a reported vote takes priority. B voted")
     );
     assert_eq!(question.verdict(None).right, None);
 }

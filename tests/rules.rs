@@ -341,8 +341,8 @@ fn reason(fact: &Fact) -> Option<&'static str> {
             ProposerStep::PromiseIgnored { why, .. }
             | ProposerStep::VoteIgnored { why, .. }
             | ProposerStep::NackIgnored { why, .. } => match why {
-                Ignored::OtherBallot { current: Some(_) } => ": its ballot is ",
-                Ignored::OtherBallot { current: None } => ": it has no ballot now",
+                Ignored::OtherBallot { current: Some(_) } => ": it has moved on to ",
+                Ignored::OtherBallot { current: None } => ": it has no active ballot",
                 Ignored::Repeated => ": it has already counted that acceptor",
                 Ignored::PhaseOver => ": ",
                 Ignored::NotAnAcceptor | Ignored::OtherValue | Ignored::PhaseToCome => {

@@ -151,30 +151,27 @@ impl fmt::Display for QuorumError {
                 weighed,
             } => {
                 let what = match weighed {
-                    true => "what the acceptors weigh together",
+                    true => "the total weight of the acceptors",
                     false => "the number of acceptors",
                 };
                 write!(
                     f,
-                    "quorum.phase{phase} is {size}, and must be from 1 to {what}, {most}"
+                    "quorum.phase{phase} is {size} but must be from 1 to {what}, {most}"
                 )
             }
-            Self::Empty { phase } => write!(
-                f,
-                "quorum.phase{phase} has a set without acceptors, which would be a quorum of nobody"
-            ),
+            Self::Empty { phase } => write!(f, "quorum.phase{phase} contains an empty set"),
             Self::TooMany { phase, sets } => {
-                write!(
-                    f,
-                    "quorum.phase{phase} has {sets} sets, and that is too many"
-                )
+                write!(f, "quorum.phase{phase} has too many sets ({sets})")
             }
             Self::Weight { .. } => write!(
                 f,
-                "quorum.weights has a weight that is none, or of a process that is no acceptor"
+                "quorum.weights has a weight out of range or names a process that is not an acceptor"
             ),
             Self::Stranger { phase, .. } => {
-                write!(f, "quorum.phase{phase} names a process that is no acceptor")
+                write!(
+                    f,
+                    "quorum.phase{phase} names a process that is not an acceptor"
+                )
             }
         }
     }
@@ -382,7 +379,7 @@ mod tests {
         let error = Quorums::sized(acceptors(3), 2, 4).unwrap_err();
         assert_eq!(
             error.to_string(),
-            "quorum.phase2 is 4, and must be from 1 to the number of acceptors, 3"
+            "quorum.phase2 is 4 but must be from 1 to the number of acceptors, 3"
         );
         assert!(Quorums::sized(acceptors(3), 0, 2).is_err());
         let new = |promises| Quorums::new(acceptors(3), promises, Quorum::Size(2)).unwrap_err();

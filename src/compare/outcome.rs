@@ -67,7 +67,7 @@ impl Outcome {
         };
         // Two values say themselves what is wrong.
         if let (Some((_, invariant)), 0..=1) = (broken, values.len()) {
-            says += &format!(" An invariant is broken: {}.", invariant.name());
+            says += &format!(" Invariant violated: {}.", invariant.name());
         }
         Standing {
             wrong: broken.is_some(),

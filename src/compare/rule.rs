@@ -19,11 +19,11 @@ pub fn titles(rule: Mutation) -> (&'static str, &'static str) {
         ),
         Mutation::AcceptIgnoresPromise => (
             "a promise rules out lower ballots",
-            "acceptors vote in spite of it",
+            "acceptors ignore their promises",
         ),
         Mutation::AcceptKeepsPromise => ("a vote raises the promise", "the promise stays low"),
         Mutation::OwnValueAlways => (
-            "proposers take over reported votes",
+            "proposers adopt reported votes",
             "proposers insist on their own value",
         ),
         Mutation::LowestVote => ("the highest reported vote counts", "the lowest one counts"),
@@ -31,23 +31,23 @@ pub fn titles(rule: Mutation) -> (&'static str, &'static str) {
         Mutation::PromiseHidesVote => ("promises report votes", "votes stay hidden"),
         Mutation::Amnesia => (
             "acceptors remember through a crash",
-            "a crash takes promise and vote",
+            "a crash erases promise and vote",
         ),
-        Mutation::AmnesiaPromise => ("a promise outlives a crash", "a crash takes the promise"),
-        Mutation::AmnesiaVote => ("a vote outlives a crash", "a crash takes the vote"),
+        Mutation::AmnesiaPromise => ("a promise survives a crash", "a crash erases the promise"),
+        Mutation::AmnesiaVote => ("a vote survives a crash", "a crash erases the vote"),
         Mutation::LearnerAddsBallots => (
-            "learners count each ballot by itself",
+            "learners count each ballot separately",
             "learners add up ballots",
         ),
         Mutation::StalePromise => (
-            "only promises of this ballot count",
+            "only promises for this ballot count",
             "older promises count too",
         ),
         Mutation::ForgetfulProposer => (
             "proposers remember their ballots",
-            "a crash has them use one again",
+            "they reuse one after a crash",
         ),
-        Mutation::CountsMessages => ("acceptors are counted", "promises are counted"),
+        Mutation::CountsMessages => ("acceptors are counted", "messages are counted"),
         Mutation::PromiseAsVoteBallot => (
             "votes are reported as they were cast",
             "votes are reported as newer than they are",
@@ -59,23 +59,20 @@ pub fn titles(rule: Mutation) -> (&'static str, &'static str) {
         Mutation::OneVoteLearns => ("learners wait for a quorum", "learners believe one vote"),
         Mutation::FirstVoteOnly => ("acceptors vote in later ballots", "acceptors vote once"),
         Mutation::StrictAccept => (
-            "acceptors vote unless they promised more",
-            "they vote only where they promised",
+            "acceptors vote at or above their promise",
+            "they vote only in the promised ballot",
         ),
         Mutation::KeepsHighestVote => (
             "a vote raises the promise",
             "the highest vote is kept instead",
         ),
-        Mutation::AnswersEqualPrepare => (
-            "a promise is given once",
-            "it is given again if asked again",
-        ),
+        Mutation::AnswersEqualPrepare => ("a promise is given once", "it is repeated on request"),
         Mutation::AnswersAnyPrepare => {
             ("lower Prepares are refused", "lower Prepares are answered")
         }
         Mutation::OneVotePerBallot => (
-            "acceptors trust a ballot to have one value",
-            "they vote for one value in each",
+            "acceptors assume one value per ballot",
+            "they enforce one value per ballot",
         ),
     }
 }

@@ -90,7 +90,7 @@ fn the_first_event_that_differs_is_said_for_both_sides() {
     let both = both.unwrap();
     let parting = both.parting.clone().unwrap();
     let [with, without] = parting.says.clone().map(Option::unwrap);
-    assert!(with.contains("and not “World”"), "{with}");
+    assert!(with.contains("instead of “World”"), "{with}");
     assert!(without.contains("Accept(1.Q, World)"), "{without}");
     let swapped = both.swapped().parting.unwrap();
     assert_eq!(swapped.says, [Some(without), Some(with)]);

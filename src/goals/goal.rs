@@ -68,7 +68,7 @@ impl Goal {
         // Under its own id the page would take this for the first lesson, and say at its end what
         // was seen.
         scenario.id = format!("goal-{}", self.id);
-        scenario.title = format!("Goal: {}", self.title);
+        scenario.title = format!("Challenge: {}", self.title);
         scenario.summary = self.task.into();
         // They tell of a run in which nobody interferes.
         scenario.notes.clear();
@@ -154,11 +154,11 @@ impl StartedGoal {
         // With another acceptor more or a smaller quorum it would be another task, and perhaps an
         // easier one.
         if joined || !self.is_about(attempt.setup) {
-            return Standing::Void("The cluster is another one now: begin the goal again.");
+            return Standing::Void("The cluster has changed. Restart the challenge.");
         }
         let broken = attempt.setup.mutations.iter().next().is_some();
         if !self.goal.lawless && (broken || attempt.commands.iter().filter(forgets).count() > 0) {
-            return Standing::Void("It only counts with every rule kept and nothing forgotten.");
+            return Standing::Void("This challenge allows no broken rules and no amnesia.");
         }
         match (self.goal.reached)(attempt) {
             Ok(how) => Standing::Reached(how),

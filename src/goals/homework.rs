@@ -8,19 +8,19 @@ pub(super) const HOMEWORK: [Goal; 3] = [OUTVOTED, DIVIDED, COMPLETED];
 /// An acceptor has voted, and the other value is chosen.
 const OUTVOTED: Goal = Goal {
     id: "outvoted",
-    title: "B voted X, and Y is chosen",
-    task: "B has voted for X in its last vote, and Y is chosen. You are the network: choose what arrives.",
-    hint: "One vote is no majority. Let B alone get P’s Accept, and then let Q ask the other two.",
+    title: "B votes for X, but Y wins",
+    task: "Get Y chosen while B’s latest vote is for X. You are the network: choose which messages arrive.",
+    hint: "One vote is not a majority. Deliver P’s Accept only to B, then let Q ask the other two.",
     duel: true,
     lawless: false,
     impossible: false,
     by_hand: true,
     reached: |attempt| match (attempt.vote_of("B"), attempt.chosen()) {
         (Some("X"), Some("Y")) => Ok("B voted for X, and Y is chosen.".into()),
-        (_, Some("X")) => Err("X is chosen for good: undo, or begin again.".into()),
+        (_, Some("X")) => Err("X is chosen, and that is final. Undo or retry.".into()),
         (Some("X"), None) => Err("B has voted for X. Now get Y chosen.".into()),
         (None, _) => Err("B has not voted yet.".into()),
-        (Some(vote), _) => Err(format!("B’s last vote is for {vote}, and not for X.")),
+        (Some(vote), _) => Err(format!("B’s latest vote is for {vote}, not X.")),
     },
 };
 
@@ -28,8 +28,8 @@ const OUTVOTED: Goal = Goal {
 const DIVIDED: Goal = Goal {
     id: "divided",
     title: "Two votes, two values",
-    task: "A’s last vote is for X, B’s is for Y, C has not voted, and nothing is chosen.",
-    hint: "Q may ask for Y only if nobody in its majority tells of X. Who has not voted for X?",
+    task: "Reach a state where A’s latest vote is for X, B’s is for Y, C has not voted, and nothing is chosen.",
+    hint: "Q can propose Y only if no acceptor in its majority reports X. Which have not voted for X?",
     duel: true,
     lawless: false,
     impossible: false,
@@ -40,10 +40,10 @@ const DIVIDED: Goal = Goal {
             ([Some("X"), Some("Y"), None], None) => {
                 Ok("A voted for X and B for Y, and both can still win.".into())
             }
-            (_, Some(value)) => Err(format!("{value} is chosen: undo, or begin again.")),
+            (_, Some(value)) => Err(format!("{value} is chosen. Undo or retry.")),
             (votes, None) => {
                 let [a, b, c] = votes.map(|vote| vote.unwrap_or("–"));
-                Err(format!("The last votes are now A {a}, B {b}, C {c}."))
+                Err(format!("Latest votes: A {a}, B {b}, C {c}."))
             }
         }
     },
@@ -53,8 +53,8 @@ const DIVIDED: Goal = Goal {
 const COMPLETED: Goal = Goal {
     id: "completed",
     title: "Q finishes what P began",
-    task: "A alone has voted in P’s ballot. Then get X chosen in a ballot of Q, although Q wants Y.",
-    hint: "Q has to hear of A’s vote before it asks for votes itself.",
+    task: "Let only A vote in P’s ballot. Then get X chosen in one of Q’s ballots, although Q wants Y.",
+    hint: "Q must see A’s vote before it sends its Accepts.",
     duel: true,
     lawless: false,
     impossible: false,
@@ -63,9 +63,9 @@ const COMPLETED: Goal = Goal {
         let chosen = attempt.cluster.chosen();
         let by = chosen.map(|vote| &*attempt.setup.spec(vote.ballot.proposer).name);
         match (attempt.chosen(), by) {
-            (Some("X"), Some("Q")) => Ok("X is chosen in a ballot of Q.".into()),
+            (Some("X"), Some("Q")) => Ok("X is chosen in Q’s ballot.".into()),
             (Some(value), by) => Err(format!(
-                "{value} is chosen in a ballot of {}: undo, or begin again.",
+                "{value} is chosen in {}’s ballot. Undo or retry.",
                 by.unwrap_or("nobody")
             )),
             (None, _) => Err("Nothing is chosen yet.".into()),
@@ -109,7 +109,7 @@ mod tests {
     #[test]
     fn each_exercise_takes_few_gestures_and_the_last_one_solves_it() {
         let first = [
-            "P will ask",
+            "P will propose",
             "Prepare|to A",
             "Prepare|to B",
             "from A to P",
@@ -120,7 +120,7 @@ mod tests {
                 &OUTVOTED,
                 &[
                     "Accept|P to B",
-                    "Q will ask",
+                    "Q will propose",
                     "Prepare|Q to A",
                     "Prepare|Q to C",
                     "Promise|A to Q",
@@ -133,7 +133,7 @@ mod tests {
                 &DIVIDED,
                 &[
                     "Accept|P to A",
-                    "Q will ask",
+                    "Q will propose",
                     "Prepare|Q to B",
                     "Prepare|Q to C",
                     "Promise|B to Q",
@@ -145,7 +145,7 @@ mod tests {
                 &COMPLETED,
                 &[
                     "Accept|P to A",
-                    "Q will ask",
+                    "Q will propose",
                     "Prepare|Q to A",
                     "Prepare|Q to C",
                     "Promise|A to Q",

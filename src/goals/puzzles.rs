@@ -10,9 +10,8 @@ pub(super) const PUZZLES: [Goal; 7] = [
     Goal {
         id: "overtake",
         title: "The later one wins",
-        task: "P proposes “Hello” first. Get “World” chosen all the same.",
-        hint: "A value that is only proposed binds nobody. Keep P’s Accepts from a majority, then \
-               let Q propose “World”.",
+        task: "P proposes “Hello” first. Get “World” chosen anyway.",
+        hint: "A proposal alone decides nothing. Keep P’s Accepts from reaching a majority, then let Q propose “World”.",
         duel: true,
         lawless: false,
         impossible: false,
@@ -20,7 +19,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
         reached: |attempt| match attempt.chosen() {
             Some("World") => Ok("“World” is chosen.".into()),
             Some(other) => Err(format!(
-                "“{other}” is chosen for good. Go back, or restart."
+                "“{other}” is chosen, and that is final. Go back or retry."
             )),
             None => Err("Nothing is chosen yet.".into()),
         },
@@ -28,8 +27,8 @@ pub(super) const PUZZLES: [Goal; 7] = [
     Goal {
         id: "one-crash",
         title: "One crash stops it all",
-        task: "With a single crash and nothing else, make sure that nothing can ever be chosen.",
-        hint: "The cluster can do without any one acceptor. Whom does it need?",
+        task: "Use a single crash, and nothing else, so that no value can ever be chosen.",
+        hint: "The cluster survives the loss of any one acceptor. Which process is essential?",
         duel: false,
         lawless: false,
         impossible: false,
@@ -40,11 +39,9 @@ pub(super) const PUZZLES: [Goal; 7] = [
                 .filter(|c| matches!(c, Command::Crash { .. }))
                 .count();
             match attempt.cluster.obstacle() {
-                _ if attempt.chosen().is_some() => Err("A value is chosen already.".into()),
+                _ if attempt.chosen().is_some() => Err("A value is already chosen.".into()),
                 // Whoever loses messages as well could stop it without knowing whom it needs.
-                _ if attempt.commands.len() > crashes => {
-                    Err("Something else than a crash was done.".into())
-                }
+                _ if attempt.commands.len() > crashes => Err("Only a crash is allowed.".into()),
                 Some(why) if crashes == 1 => Ok(format!("Nothing can be chosen: {why}.")),
                 Some(_) => Err(format!("{crashes} crashes are too many: one is allowed.")),
                 None => Err("A value can still be chosen.".into()),
@@ -53,9 +50,9 @@ pub(super) const PUZZLES: [Goal; 7] = [
     },
     Goal {
         id: "unheard",
-        title: "Chosen, and nobody knows",
-        task: "Get a value chosen that L never learns, and play until nothing is left to happen.",
-        hint: "The acceptors’ votes choose a value. L only hears of them through messages.",
+        title: "Chosen but never learned",
+        task: "Get a value chosen that L never learns, and play the run to its end.",
+        hint: "The acceptors’ votes choose a value, but L learns of them only through messages.",
         duel: false,
         lawless: false,
         impossible: false,
@@ -79,9 +76,8 @@ pub(super) const PUZZLES: [Goal; 7] = [
     Goal {
         id: "six-messages",
         title: "Six messages",
-        task: "Get a value chosen with no more than six messages delivered before that moment.",
-        hint: "A quorum of two takes two Prepares, two Promises and two Accepts. What else is \
-               delivered, and how can you prevent it?",
+        task: "Get a value chosen after delivering at most six messages.",
+        hint: "A quorum of two needs two Prepares, two Promises and two Accepts. How can you stop the other messages?",
         duel: false,
         lawless: false,
         impossible: false,
@@ -102,10 +98,9 @@ pub(super) const PUZZLES: [Goal; 7] = [
     },
     Goal {
         id: "five-rounds",
-        title: "Five rounds for nothing",
-        task: "Let two proposers outbid each other until an acceptor has promised a ballot of \
-               round 5 and nothing is chosen.",
-        hint: "Send a higher Prepare before the other’s Accepts arrive: fire their timers in turn.",
+        title: "Five wasted rounds",
+        task: "Let two proposers preempt each other until an acceptor promises a round 5 ballot, with nothing chosen.",
+        hint: "Send a higher Prepare before the rival’s Accepts arrive: press Retry now on each proposer in turn.",
         duel: true,
         lawless: false,
         impossible: false,
@@ -123,7 +118,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
                 None if round >= 5 => {
                     Ok(format!("Round {round} is promised, and nothing is chosen."))
                 }
-                None => Err(format!("Round {round} is the highest that is promised.")),
+                None => Err(format!("The highest promised round is {round}.")),
             }
         },
     },
@@ -140,7 +135,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
         // The cluster counts only the first value as chosen; its monitor knows of the second.
         reached: |attempt| match attempt.cluster.failure(Invariant::Agreement) {
             Some(failure) => Ok(format!(
-                "Agreement has been broken since {}.",
+                "Agreement was violated at {}.",
                 attempt.cluster.moment(failure.at)
             )),
             None => Err("At most one value is chosen.".into()),
@@ -149,8 +144,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
     Goal {
         id: "no-way",
         title: "Two values, by the rules",
-        task: "The same with every rule kept: get two different values chosen. Try it, then ask \
-               the checker.",
+        task: "Now get two different values chosen without breaking a rule. Try it, then run the model checker.",
         hint: "“Check every schedule” tries them all.",
         duel: true,
         lawless: false,

@@ -42,22 +42,22 @@ pub fn value(
         // Without one of its rules a run goes as it should not, and the log says how.
         _ if broken => why,
         Some(Reported { acceptor, vote }) => format!(
-            "{} voted for {} in {}, and {name} must go by the highest vote that it hears of.",
+            "{} voted for {} in {}, and {name} must adopt the highest reported vote.",
             names.name(acceptor),
             quoted(names, vote.value),
             names.ballot_text(vote.ballot)
         ),
-        None => format!("No promise reports a vote, so {name} may ask for its own value."),
+        None => format!("No promise reports a vote, so {name} may propose its own value."),
     };
     let wrong_why = |value: Value| {
         let value_text = quoted(names, value);
         match binding {
             _ if broken => String::new(),
-            None => format!("{name} hears of no vote for {value_text}."),
+            None => format!("No promise reports a vote for {value_text} to {name}."),
             Some(_) if own == Some(value) => {
-                format!("{name} came for {value_text}, but a vote counts more.")
+                format!("{name} wanted {value_text}, but a reported vote takes priority.")
             }
-            Some(_) => format!("The highest vote that {name} hears of is not for {value_text}."),
+            Some(_) => format!("The highest vote reported to {name} is not for {value_text}."),
         }
     };
     // Its own value first, and what was voted for: the others matter less.
@@ -76,10 +76,10 @@ pub fn value(
         })
         .collect();
     if answers.len() == 2 {
-        let why = format!("Enough acceptors have promised, so {name} goes on.");
+        let why = format!("Enough acceptors have promised, so {name} continues.");
         answers.push(Answer::new("Nothing", false, why));
     }
-    (format!("What will {name} ask for?"), answers)
+    (format!("What will {name} propose?"), answers)
 }
 
 /// Which acceptors remember a vote when a proposer asks for promises, of those that held this; `reported`:
@@ -91,7 +91,7 @@ pub fn memory(
     reported: &[Reported],
 ) -> Asked {
     let asks = format!(
-        "{0} asks for promises. Whose promise will decide what {0} asks for? Pick one.",
+        "{0} asks for promises. Whose promise will decide what {0} proposes? Pick one.",
         names.name(proposer)
     );
     let answers = held.iter().map(|&(acceptor, held)| {
@@ -101,7 +101,7 @@ pub fn memory(
         let vote = reported.map(|its| its.vote).or(held.vote());
         let why = match vote {
             Some(vote) => format!(
-                "{name} voted for {} in {}, and a promise reports the last vote.",
+                "{name} voted for {} in {}, and a promise reports the latest vote.",
                 quoted(names, vote.value),
                 names.ballot_text(vote.ballot)
             ),
@@ -188,12 +188,12 @@ pub fn choice(
         return Asked::default();
     }
     let asks = format!(
-        "{} is about to vote for {value}. Is it chosen then?",
+        "{} is about to vote for {value}. Will it then be chosen?",
         names.name(acceptor)
     );
     let enough = format!("{needed} of {all} acceptors are enough.");
     let mut answers = vec![Answer::new(
-        "Yes, for good",
+        "Yes, permanently",
         chosen.is_some(),
         chosen.clone().unwrap_or_default(),
     )];
@@ -209,7 +209,7 @@ pub fn choice(
         None => {
             let why = format!("It has {have} of {needed} votes.");
             answers.push(Answer::new(
-                format!("No, it takes {needed} votes"),
+                format!("No, it needs {needed} votes"),
                 true,
                 why,
             ));
@@ -220,8 +220,8 @@ pub fn choice(
         .filter(|(_, its)| its.node.learner().is_some());
     if let Some((learner, _)) = learners.next() {
         let name = names.name(learner);
-        let why = format!("A value is chosen by votes, whether {name} has heard of them or not.");
-        answers.push(Answer::new(format!("Not before {name} knows"), false, why));
+        let why = format!("Votes choose a value, whether or not {name} has received them.");
+        answers.push(Answer::new(format!("Not until {name} knows"), false, why));
     }
     (asks, answers)
 }

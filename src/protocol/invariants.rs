@@ -25,19 +25,19 @@ named_enum! {
         /// Nothing comes from nowhere.
         Validity = Row {
             name: "validity",
-            meaning: "Only a value that somebody was asked to propose is sent, chosen or learned.",
+            meaning: "Only a proposed value is sent, chosen or learned.",
             source: "PMS §2.1",
         },
         /// What [`Mutation::SharedBallots`](super::single::Mutation::SharedBallots) breaks first.
         OneValuePerBallot = Row {
             name: "one-value-per-ballot",
-            meaning: "All votes of one ballot are for the same value.",
+            meaning: "All votes in a ballot are for the same value.",
             source: "Voting, OneValuePerBallot",
         },
         /// Across crashes and restarts too.
         PromiseNeverFalls = Row {
             name: "promise-never-falls",
-            meaning: "An acceptor's promise never falls, not even in a crash.",
+            meaning: "An acceptor's promise never decreases, even in a crash.",
             source: "PMS §2.2 and §2.5; Voting, maxBal only increases",
         },
         /// What [`Mutation::AcceptKeepsPromise`](super::single::Mutation::AcceptKeepsPromise) breaks first.
@@ -49,8 +49,7 @@ named_enum! {
         /// A promise tells the truth, and all of it.
         ReportedVotesWereCast = Row {
             name: "reported-votes-were-cast",
-            meaning: "A promise reports a vote that was cast, and hides no later one below the \
-                      promised ballot.",
+            meaning: "A promise reports a real vote, and omits no later vote below the promised ballot.",
             source: "PMS §2.2, phase 1(b); Paxos, Inv of 1b messages",
         },
         /// The heart of the proof: whatever is proposed cannot contradict what is chosen below it,
@@ -72,8 +71,7 @@ named_enum! {
         /// are known from the start. It is judged when the `Accept` is sent, and not again.
         AcceptIsSafe = Row {
             name: "accept-is-safe",
-            meaning: "When an Accept is sent, no lower ballot has chosen another value or still \
-                      can.",
+            meaning: "When an Accept is sent, no lower ballot has chosen or can still choose a different value.",
             source: "PMS §2.2, P2c; Voting, SafeAt; Paxos, Inv of 2a messages",
         },
         /// Knowledge follows fact.
@@ -85,7 +83,7 @@ named_enum! {
         /// Of a log: replicas may lag, but never differ.
         PrefixConsistency = Row {
             name: "prefix-consistency",
-            meaning: "Of any two replicas, one has executed what the other has, and maybe more.",
+            meaning: "Of any two replicas, one's executed commands are a prefix of the other's.",
             source: "PMS §3",
         },
         /// Of a log, however often a client asks.
@@ -97,13 +95,13 @@ named_enum! {
         /// Of a log: nobody is told what may still change.
         AckedIsChosen = Row {
             name: "acked-is-chosen",
-            meaning: "A command that a client was answered is chosen.",
+            meaning: "A client gets a reply only for a chosen command.",
             source: "PMS §3",
         },
         /// Of a log: with exactly once and prefix consistency it makes the log's commands linearizable.
         RealTimeOrder = Row {
             name: "real-time-order",
-            meaning: "A command that is issued after the answer to another stands behind it in the log.",
+            meaning: "A command issued after the reply to another comes later in the log.",
             source: "PMS §3: no-ops let commands keep their order",
         },
     }

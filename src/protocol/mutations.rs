@@ -29,18 +29,15 @@ named_enum! {
         SharedBallots = Row {
             name: "shared-ballots",
             label: "Proposers share ballot numbers",
-            meaning: "Proposers share their ballot numbers, so two of them can propose two values \
-                      in one ballot, and each can get a quorum of votes.",
+            meaning: "Proposers share ballot numbers, so two of them can propose different values in one ballot and both get a quorum.",
             line: "P2",
             source: "PMS §2.5; Phase2a(b, v): no 2a message of ballot b was sent",
         },
         /// Breaks: an acceptor votes in no ballot below its promise.
         AcceptIgnoresPromise = Row {
             name: "accept-ignores-promise",
-            label: "Acceptors vote in spite of a promise",
-            meaning: "An acceptor votes in any ballot, even one below its promise, so a late \
-                      Accept can choose a value behind the back of a proposer that heard of no \
-                      vote.",
+            label: "Acceptors ignore their promises",
+            meaning: "An acceptor votes in any ballot, even below its promise, so a late Accept can choose a value after a newer proposer was told of no vote.",
             line: "A5",
             source: "PMS §2.2, P1a; Phase2b(a): m.bal ≥ maxBal[a]",
         },
@@ -48,8 +45,7 @@ named_enum! {
         AcceptKeepsPromise = Row {
             name: "accept-keeps-promise",
             label: "Acceptors vote without raising their promise",
-            meaning: "A vote does not raise the promise, so an acceptor that voted in a high \
-                      ballot may still vote in a lower one, which overwrites the higher vote.",
+            meaning: "A vote does not raise the promise, so an acceptor can later vote in a lower ballot and overwrite its higher vote.",
             line: "A6",
             source: "Phase2b(a): maxBal'[a] = m.bal",
         },
@@ -57,26 +53,23 @@ named_enum! {
         OwnValueAlways = Row {
             name: "own-value-always",
             label: "Proposers insist on their own value",
-            meaning: "A proposer sends its own value whatever votes are reported to it, so it can \
-                      replace a value that is already chosen.",
+            meaning: "A proposer ignores reported votes and sends its own value, so it can replace a value that is already chosen.",
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
         /// Breaks: it is bound by the vote of the highest ballot. Here by that of the lowest.
         LowestVote = Row {
             name: "lowest-vote",
-            label: "Proposers take the lowest vote reported",
-            meaning: "A proposer takes the reported vote of the lowest ballot, which a higher \
-                      ballot may have overruled; it takes three ballots to go wrong.",
+            label: "Proposers adopt the lowest reported vote",
+            meaning: "A proposer adopts the vote with the lowest ballot, which a higher ballot may have overruled. A counterexample needs three ballots.",
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
         /// Breaks the same. Here it is bound by the last vote that is reported.
         AnyVote = Row {
             name: "any-vote",
-            label: "Proposers take the latest vote reported",
-            meaning: "A proposer takes whichever vote was reported to it last, which a higher \
-                      ballot may have overruled; it takes three ballots to go wrong.",
+            label: "Proposers adopt the last reported vote",
+            meaning: "A proposer adopts whichever vote arrives last, which a higher ballot may have overruled. A counterexample needs three ballots.",
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
@@ -93,8 +86,7 @@ named_enum! {
         Amnesia = Row {
             name: "amnesia",
             label: "Acceptors forget everything in a crash",
-            meaning: "A crash loses an acceptor's promise and its vote, so a quorum that has \
-                      promised or voted may no longer be one.",
+            meaning: "A crash erases an acceptor's promise and vote, so a quorum that promised or voted may no longer hold.",
             line: "A1",
             source: "PMS §2.5, stable storage; no action lowers maxBal or forgets maxVBal and \
                      maxVal",
@@ -103,8 +95,7 @@ named_enum! {
         AmnesiaPromise = Row {
             name: "amnesia-promise",
             label: "Acceptors forget their promise in a crash",
-            meaning: "A crash loses an acceptor's promise, so it may vote in a ballot that it had \
-                      promised to ignore.",
+            meaning: "A crash erases an acceptor's promise, so it may vote in a ballot it promised to reject.",
             line: "A1",
             source: "PMS §2.5, stable storage; no action lowers maxBal or forgets maxVBal and \
                      maxVal",
@@ -113,8 +104,7 @@ named_enum! {
         AmnesiaVote = Row {
             name: "amnesia-vote",
             label: "Acceptors forget their vote in a crash",
-            meaning: "A crash loses an acceptor's vote, so its next promise hides that a value \
-                      may be chosen.",
+            meaning: "A crash erases an acceptor's vote, so its next promise omits a value that may be chosen.",
             line: "A1",
             source: "PMS §2.5, stable storage; no action lowers maxBal or forgets maxVBal and \
                      maxVal",
@@ -122,7 +112,7 @@ named_enum! {
         /// Breaks: a learner adds up only votes of one ballot.
         LearnerAddsBallots = Row {
             name: "learner-adds-ballots",
-            label: "Learners add up the votes of different ballots",
+            label: "Learners add up votes from different ballots",
             meaning: "A learner adds up the votes for a value over all ballots, so it can learn a \
                       value that no single ballot chose.",
             line: "L1",
@@ -131,51 +121,40 @@ named_enum! {
         /// Breaks: only promises of the present ballot count.
         StalePromise = Row {
             name: "stale-promise",
-            label: "Proposers count promises of their older ballots",
-            meaning: "A promise for an older ballot of the same proposer counts for its present \
-                      one, so the proposer does not hear of votes that were cast in between.",
+            label: "Proposers count promises for older ballots",
+            meaning: "A proposer counts a promise for one of its older ballots toward the current one, so it misses votes cast in between.",
             line: "P4",
-            source: "PMS §2.2, phase 2(a); Phase2a(b, v): promises of ballot b. Found in MyPaxos \
-                     (issue 18), and in notes of MIT 6.824 until 2015",
+            source: "PMS §2.2, phase 2(a); Phase2a(b, v): promises for ballot b. Found in MyPaxos (issue 18), and in MIT 6.824 notes until 2015",
         },
         /// Breaks: the highest round that a proposer has used is durable.
         ForgetfulProposer = Row {
             name: "forgetful-proposer",
             label: "Proposers forget their ballots in a crash",
-            meaning: "A crash loses the highest ballot that a proposer has used, so it uses one \
-                      again and can ask for two values in it.",
+            meaning: "A crash erases a proposer's highest ballot, so it can reuse a ballot and propose two values in it.",
             line: "P2",
-            source: "PMS §2.5, the highest number in stable storage; Phase2a(b, v): no 2a message \
-                     of ballot b was sent. Feared in phxpaxos (issue 145)",
+            source: "PMS §2.5, the highest number in stable storage; Phase2a(b, v): no 2a message of ballot b was sent. Suspected in phxpaxos (issue 145)",
         },
         /// Breaks: a quorum is a set of acceptors.
         CountsMessages = Row {
             name: "counts-messages",
-            label: "Proposers count promises, not who gave them",
-            meaning: "A proposer counts the promises that reach it and not the acceptors that gave \
-                      them, so one promise that the network has doubled passes for a quorum.",
+            label: "Proposers count messages, not acceptors",
+            meaning: "A proposer counts Promise messages instead of distinct acceptors, so one duplicated promise can pass for a quorum.",
             line: "P4",
-            source: "PMS §2.2, a majority of acceptors; Phase2a(b, v): a promise of each member \
-                     of Q. Kin of what booth (pull request 47) and hotstuff (issue 244) did with \
-                     votes",
+            source: "PMS §2.2, a majority of acceptors; Phase2a(b, v): a promise from each member of Q. Like the vote counting in booth (pull request 47) and hotstuff (issue 244)",
         },
         /// Breaks: a promise reports the ballot in which the vote was cast.
         PromiseAsVoteBallot = Row {
             name: "promise-as-vote-ballot",
-            label: "Acceptors report their vote as one of the ballot last promised",
-            meaning: "A promise reports the last vote as if it had been cast in the ballot that \
-                      the acceptor had promised last, so an old vote can outrank a newer one; it \
-                      takes three ballots to go wrong.",
+            label: "Acceptors report votes with the promised ballot",
+            meaning: "A promise reports the latest vote as if it were cast in the last promised ballot, so an old vote can outrank a newer one. A counterexample needs three ballots.",
             line: "A3",
-            source: "PMS §2.2, phase 1(b); Phase1b(a): mbal = maxVBal[a]. Found in EPaxos as it \
-                     was published (Sutra, arXiv 1906.10917)",
+            source: "PMS §2.2, phase 1(b); Phase1b(a): mbal = maxVBal[a]. Found in the published EPaxos (Sutra, arXiv 1906.10917)",
         },
         /// Breaks what [`Mutation::LowestVote`] does. Here the number of reports decides.
         MostVotes = Row {
             name: "most-votes",
-            label: "Proposers take the value reported most often",
-            meaning: "A proposer takes the value that most promises report, which a higher ballot \
-                      may have overruled; it takes three ballots to go wrong.",
+            label: "Proposers adopt the most reported value",
+            meaning: "A proposer adopts the value that most promises report, which a higher ballot may have overruled. A counterexample needs three ballots.",
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
@@ -183,8 +162,7 @@ named_enum! {
         OneVoteLearns = Row {
             name: "one-vote-learns",
             label: "Learners believe the first vote",
-            meaning: "A learner takes the first vote that it hears of for a choice, so it can learn \
-                      a value that is never chosen.",
+            meaning: "A learner treats the first vote it receives as a decision, so it can learn a value that is never chosen.",
             line: "L2",
             source: "PMS §2.3; ChosenAt(b, v) of Voting: a quorum has voted",
         },
@@ -192,8 +170,7 @@ named_enum! {
         FirstVoteOnly = Row {
             name: "first-vote-only",
             label: "Acceptors vote only once",
-            meaning: "An acceptor that has voted never votes for anything else. No two values are \
-                      chosen, but votes can be split so that none ever is.",
+            meaning: "An acceptor never changes its vote. Two values are never chosen, but a split vote can block progress forever.",
             line: "A5",
             source: "PMS §2.2, an acceptor must be allowed to accept more than one proposal; \
                      Phase2b(a)",
@@ -201,19 +178,16 @@ named_enum! {
         /// A variant: an acceptor votes in no ballot that it has not promised.
         StrictAccept = Row {
             name: "strict-accept",
-            label: "Acceptors vote only in exactly the ballot promised",
-            meaning: "An acceptor votes in a ballot only if that is the last one that it promised. \
-                      An acceptor may always keep silent, so this is as safe; it only needs more \
-                      promises.",
+            label: "Acceptors vote only in the promised ballot",
+            meaning: "An acceptor votes only in the ballot it last promised. Staying silent is always safe, so this only costs more promises.",
             line: "A5",
             source: "Lamport, The Part-Time Parliament (1998); Phase2b(a) with m.bal = maxBal[a]",
         },
         /// A variant: the vote is what is kept, not the promise.
         KeepsHighestVote = Row {
             name: "keeps-highest-vote",
-            label: "Acceptors keep their highest vote, and the promise as it is",
-            meaning: "A vote does not raise the promise, but an acceptor never forgets its highest \
-                      vote for a lower one. Its promises then report what matters all the same.",
+            label: "Acceptors keep their highest vote instead of raising the promise",
+            meaning: "A vote does not raise the promise, but a lower vote never overwrites a higher one, so promises still report the vote that matters.",
             line: "A6",
             source: "CASSANDRA-17162; Phase2b(a) with maxBal unchanged, and maxVBal never lowered",
         },
@@ -221,8 +195,7 @@ named_enum! {
         AnswersEqualPrepare = Row {
             name: "answers-equal-prepare",
             label: "Acceptors answer the same Prepare again",
-            meaning: "An acceptor that is asked again for its last promise gives it again, with \
-                      the vote that it has by then. So a promise that was lost needs no new ballot.",
+            meaning: "An acceptor answers a repeated Prepare with its promise and its current vote, so a lost promise needs no new ballot.",
             line: "A2",
             source: "phxpaxos (issue 34); Phase1b(a) with m.bal ≥ maxBal[a]",
         },
@@ -230,18 +203,15 @@ named_enum! {
         AnswersAnyPrepare = Row {
             name: "answers-any-prepare",
             label: "Acceptors answer lower Prepares too",
-            meaning: "An acceptor that is asked for a promise below its own reports its vote too, \
-                      and keeps the promise that it has given.",
+            meaning: "An acceptor answers a Prepare below its promise by reporting its vote, and keeps the higher promise.",
             line: "A2",
             source: "Phase1b(a) with m.bal ≠ maxBal[a], and maxBal never lowered",
         },
         /// A variant: an acceptor holds against a ballot with two values what it can.
         OneVotePerBallot = Row {
             name: "one-vote-per-ballot",
-            label: "Acceptors vote for one value in a ballot",
-            meaning: "An acceptor that has voted in a ballot votes for no other value in it. While \
-                      no two proposers use the same ballot this changes nothing; if they do, it is \
-                      enough for one ballot and not for two.",
+            label: "Acceptors vote for one value per ballot",
+            meaning: "An acceptor never votes for two values in one ballot. With unique ballots this changes nothing. With shared ballots it keeps one ballot safe, but not two.",
             line: "A7",
             source: "Voting, VoteFor(a, b, v): a has not voted in ballot b; Phase2b(a)",
         },

@@ -45,10 +45,10 @@ impl ProtocolName {
     pub fn meaning(self) -> &'static str {
         match self {
             ProtocolName::Paxos => "Single-decree Paxos.",
-            ProtocolName::FirstVote => {
-                "Each acceptor votes once, for the first value that it gets."
+            ProtocolName::FirstVote => "Each acceptor votes once, for the first value it receives.",
+            ProtocolName::MultiPaxos => {
+                "Multi-Paxos: a replicated log, with one phase 1 for all slots."
             }
-            ProtocolName::MultiPaxos => "A log, slot by slot, with one first phase for all slots.",
         }
     }
 
@@ -141,7 +141,7 @@ impl fmt::Display for NoSuchRule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(
             f,
-            "rules.break names {}, and the protocol {} has no such rule",
+            "rules.break names {}, but the protocol {} has no such rule",
             self.mutation.name(),
             self.protocol.name()
         )

@@ -60,12 +60,12 @@ impl fmt::Display for Obstacle {
             Obstacle::NoProposerUp => write!(f, "every proposer is down"),
             Obstacle::TooFewAcceptors { up, need, of } => write!(
                 f,
-                "{up} of {of} acceptors {} up, and a quorum needs {need}",
+                "{up} of {of} acceptors {} up, but a quorum needs {need}",
                 if up == 1 { "is" } else { "are" }
             ),
             Obstacle::SplitVote { most, need } => write!(
                 f,
-                "the votes are split, no value can get more than {most}, and it takes {need}"
+                "the vote is split: no value can get more than {most} of the {need} votes needed"
             ),
         }
     }

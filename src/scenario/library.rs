@@ -90,14 +90,14 @@ pub const FIRST: &str = BUILT_IN[0].0;
 /// The groups in which they are told, with how many belong to each.
 pub const GROUPS: &[(&str, usize)] = &[
     ("How Paxos agrees", 5),
-    ("Rivals, and messages that come late", 4),
+    ("Rival proposers and late messages", 4),
     ("Crashes", 4),
     ("Broken networks", 5),
     ("Without a rule", 7),
-    ("Bugs that real code had", 7),
-    ("The same rule, kept in another way", 5),
-    ("Famous questions, played", 16),
-    ("A log, slot by slot", 14),
+    ("Bugs from real code", 7),
+    ("Rule variants", 5),
+    ("Well-known questions", 16),
+    ("Replicated log (Multi-Paxos)", 14),
     ("Before Paxos", 2),
 ];
 
@@ -111,48 +111,48 @@ pub const LESSONS: [Lesson; 10] = [
     },
     Lesson {
         id: "late-proposer",
-        question: "What if somebody comes late?",
+        question: "What if a proposer arrives late?",
         seen: "Any two majorities share an acceptor, so a chosen value is always found again.",
     },
     Lesson {
         id: "proposer-dies",
-        question: "What if a proposer crashes half-way?",
+        question: "What if a proposer crashes halfway?",
         seen: "Any proposer can finish what another began.",
     },
     Lesson {
         id: "minority-partition",
         question: "What if the network splits?",
-        seen: "Only a side with a majority can choose, and the others catch up later.",
+        seen: "Only the side with a majority can choose a value. The other side catches up later.",
     },
     Lesson {
         id: "delayed-accept",
         question: "What if a message arrives far too late?",
-        seen: "A promise keeps acceptors out of old ballots, so late messages do no harm.",
+        seen: "Acceptors reject ballots below their promise, so late messages do no harm.",
     },
     Lesson {
         id: "highest-ballot-wins",
         question: "What if the votes disagree?",
-        seen: "Of the votes that are reported, the one of the highest ballot binds.",
+        seen: "A proposer adopts the reported vote with the highest ballot.",
     },
     Lesson {
         id: "duel",
         question: "Can two proposers block each other?",
-        seen: "Paxos never chooses two values, but it may take its time to choose one.",
+        seen: "Paxos never chooses two values, but dueling proposers can keep it from choosing one.",
     },
     Lesson {
         id: "own-value-always",
         question: "What if one rule is missing?",
-        seen: "Each rule is there for a reason: without this one, two values are chosen.",
+        seen: "If a proposer does not adopt the reported value, two values can be chosen.",
     },
     Lesson {
         id: "log-one-leader",
-        question: "How do they agree on a whole log?",
-        seen: "A leader asks for promises once, for all slots. Then a command takes two message delays.",
+        question: "How do servers agree on a log?",
+        seen: "A leader collects promises once, for all slots. After that, a command takes two message delays.",
     },
     Lesson {
         id: "log-gap",
         question: "What must a new leader do first?",
-        seen: "It asks what was voted for in every slot, keeps that, and closes gaps, before its own first command.",
+        seen: "It collects the votes in every slot, adopts them and fills the gaps before adding its own commands.",
     },
 ];
 

@@ -29,7 +29,7 @@ pub fn read_quorums(text: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
         }
         sets.extend(some);
         if sets.len() > SET_LIMIT {
-            return Err(format!("{text:?} are more than {SET_LIMIT} sets"));
+            return Err(format!("{text:?} gives more than {SET_LIMIT} sets"));
         }
     }
     Ok(sets)
@@ -47,8 +47,8 @@ fn part_of(part: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
     for name in names.split(',').map(str::trim) {
         let Some(id) = find(name) else {
             return Err(match name.is_empty() {
-                true => format!("{part:?} has a place without a name"),
-                false => format!("{name:?} is no acceptor"),
+                true => format!("{part:?} has an empty name"),
+                false => format!("{name:?} is not an acceptor"),
             });
         };
         if members.contains(&id) {
@@ -59,7 +59,7 @@ fn part_of(part: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
     let size = size.unwrap_or(members.len());
     if size == 0 || size > members.len() {
         let count = members.len();
-        return Err(format!("{part:?} takes {size} of {count} acceptors"));
+        return Err(format!("{part:?} asks for {size} of {count} acceptors"));
     }
     Ok(some_of(&members, size))
 }
@@ -105,7 +105,7 @@ pub fn read_shape(text: &str, find: Find) -> Result<[Vec<ProcessSet>; 2], String
             Ok([sets.clone(), sets])
         }
         _ => Err(format!(
-            "{text:?} is no shape: those are like “grid: A,B|C,D” and “2 of each: A,B,C|D,E,F”"
+            "{text:?} is not a quorum shape; try “grid: A,B|C,D” or “2 of each: A,B,C|D,E,F”"
         )),
     }
 }
@@ -224,14 +224,14 @@ mod tests {
     #[test]
     fn what_is_wrong_is_named() {
         let wrong = |text: &str| read_quorums(text, &find).unwrap_err();
-        assert_eq!(wrong("A,Z"), "\"Z\" is no acceptor");
-        assert_eq!(wrong("A,|B"), "\"A,\" has a place without a name");
+        assert_eq!(wrong("A,Z"), "\"Z\" is not an acceptor");
+        assert_eq!(wrong("A,|B"), "\"A,\" has an empty name");
         assert_eq!(wrong("A,A"), "\"A\" is named twice in \"A,A\"");
-        assert_eq!(wrong("4 of A,B"), "\"4 of A,B\" takes 4 of 2 acceptors");
+        assert_eq!(wrong("4 of A,B"), "\"4 of A,B\" asks for 4 of 2 acceptors");
         assert!(
             read_shape("star: A,B", &find)
                 .unwrap_err()
-                .contains("is no shape")
+                .contains("is not a quorum shape")
         );
     }
 }

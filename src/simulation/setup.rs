@@ -339,7 +339,8 @@ mod tests {
     fn errors_name_the_field() {
         assert_eq!(
             error(&setup(&["A", ""])),
-            "processes[1].id must have from 1 to 40 characters, one that is seen, and none that is a control, invisible or turns the direction of writing"
+            "processes[1].id must have 1 to 40 characters, at least one visible, and no control, \
+             invisible or bidirectional formatting characters"
         );
         for bad in [" ", "\u{200b}", "A\t", "\u{7}"] {
             assert_eq!(
@@ -349,7 +350,7 @@ mod tests {
         }
         assert_eq!(
             error(&setup(&["A", "B", "A"])),
-            "processes[2].id is \"A\", which is taken"
+            "processes[2].id is \"A\", which is already in use"
         );
         let mut none = setup(&["A"]);
         none.processes[0].roles = Roles::default();
@@ -361,7 +362,7 @@ mod tests {
         large.phase1 = Some(2);
         assert_eq!(
             error(&large),
-            "quorum.phase1 is 2, and must be from 1 to the number of acceptors, 1"
+            "quorum.phase1 is 2 but must be from 1 to the number of acceptors, 1"
         );
         let mut hasty = setup(&["A"]);
         hasty.retry.timeout = Millis(0);
@@ -369,25 +370,22 @@ mod tests {
         hasty.retry.backoff = Backoff::Fixed;
         assert_eq!(
             error(&hasty),
-            "retry.timeout is 0, and must be at least 1 ms"
+            "retry.timeout is 0 but must be at least 1 ms"
         );
         let mut beats = setup(&["A"]);
         beats.heartbeat = Some(Millis(100));
-        assert_eq!(
-            error(&beats),
-            "heartbeat is given, and only multi-paxos has leaders that send any"
-        );
+        assert_eq!(error(&beats), "heartbeat requires multi-paxos");
         beats.protocol = ProtocolName::MultiPaxos;
         assert_eq!(beats.validate(), Ok(()));
         beats.retry.timeout = Millis(100);
         assert_eq!(
             error(&beats),
-            "heartbeat is 100, and must be from 1 to less than retry.timeout, which is 100"
+            "heartbeat is 100 but must be at least 1 and less than retry.timeout (100)"
         );
         assert_eq!(Network::with_delay(8, 9).unwrap().delay(), (8, 9));
         assert_eq!(
             Network::with_delay(9, 8).unwrap_err().to_string(),
-            "network.delay is [9, 8], and must not begin higher than it ends"
+            "network.delay is [9, 8], but the minimum must not exceed the maximum"
         );
     }
 

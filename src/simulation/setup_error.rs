@@ -82,14 +82,17 @@ impl fmt::Display for SetupError {
         match self {
             SetupError::TooManyProcesses { count } => write!(
                 f,
-                "processes has {count} entries, and {PROCESS_LIMIT} is the limit"
+                "processes has {count} entries; the limit is {PROCESS_LIMIT}"
             ),
             SetupError::Name { index } => write!(
                 f,
-                "processes[{index}].id must have from 1 to {NAME_LIMIT} characters, one that is seen, and none that is a control, invisible or turns the direction of writing"
+                "processes[{index}].id must have 1 to {NAME_LIMIT} characters, at least one visible, and no control, invisible or bidirectional formatting characters"
             ),
             SetupError::DoubleName { index, name } => {
-                write!(f, "processes[{index}].id is \"{name}\", which is taken")
+                write!(
+                    f,
+                    "processes[{index}].id is \"{name}\", which is already in use"
+                )
             }
             SetupError::NoRole { index } => write!(
                 f,
@@ -97,32 +100,29 @@ impl fmt::Display for SetupError {
             ),
             SetupError::NoClients { index } => write!(
                 f,
-                "processes[{index}].roles names a client, which only multi-paxos has"
+                "processes[{index}].roles includes client, which requires multi-paxos"
             ),
             SetupError::ClientAndServer { index } => write!(
                 f,
-                "processes[{index}].roles names a client and another role, and a client is no server"
+                "processes[{index}].roles cannot combine client with another role"
             ),
             SetupError::LateAcceptor { index } => write!(
                 f,
-                "processes[{index}].late is true, and an acceptor cannot join later: the acceptors are the configuration of the run"
+                "processes[{index}].late is true, but an acceptor cannot join later: the set of acceptors is fixed"
             ),
             SetupError::NoSuchRule(why) => why.fmt(f),
             SetupError::Quorum(error) => error.fmt(f),
             SetupError::RetryTimeout => {
-                write!(f, "retry.timeout is 0, and must be at least 1 ms")
+                write!(f, "retry.timeout is 0 but must be at least 1 ms")
             }
-            SetupError::NoLeaders => write!(
-                f,
-                "heartbeat is given, and only multi-paxos has leaders that send any"
-            ),
+            SetupError::NoLeaders => write!(f, "heartbeat requires multi-paxos"),
             SetupError::Heartbeat { every, timeout } => write!(
                 f,
-                "heartbeat is {every}, and must be from 1 to less than retry.timeout, which is {timeout}"
+                "heartbeat is {every} but must be at least 1 and less than retry.timeout ({timeout})"
             ),
             SetupError::DelayRange { shortest, longest } => write!(
                 f,
-                "network.delay is [{shortest}, {longest}], and must not begin higher than it ends"
+                "network.delay is [{shortest}, {longest}], but the minimum must not exceed the maximum"
             ),
         }
     }

@@ -44,7 +44,7 @@ pub fn acts(run: &Run) -> Vec<Act> {
                     phrase![names.process(*process), " sends a heartbeat"]
                 }
                 (_, Command::Timeout { process }) => {
-                    phrase![names.process(*process), " loses patience"]
+                    phrase![names.process(*process), " times out"]
                 }
                 _ => names.plan(&command),
             },
@@ -164,7 +164,7 @@ mod tests {
     #[test]
     fn hello_goes_through_act_by_act_and_one_of_them_chooses() {
         let mut run = hello();
-        assert_eq!(acts(&run)[0].says.to_string(), "P will ask for “Hello”");
+        assert_eq!(acts(&run)[0].says.to_string(), "P will propose “Hello”");
         let mut chose = 0;
         while let Some(command) = next_act(run.cluster(), None) {
             let act = acts(&run).into_iter().find(|act| act.command == command);

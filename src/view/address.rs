@@ -121,7 +121,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
             "theme" => match THEMES.iter().find(|theme| **theme == value) {
                 Some(theme) => wanted.theme = Some(theme),
                 None => wanted.complaints.push(format!(
-                    "The address says theme=“{shown}”: theme is auto, light or dark."
+                    "Invalid theme=“{shown}” in the URL: use auto, light or dark."
                 )),
             },
             "scenario" => match built_in(&value) {
@@ -129,8 +129,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
                 None => {
                     wanted.missing = Some(format!("There is no scenario “{shown}”."));
                     wanted.complaints.push(format!(
-                        "The address asks for scenario=“{shown}”, and there is no such scenario. \
-                         This is “{}”.",
+                        "Unknown scenario=“{shown}” in the URL. Showing “{}” instead.",
                         wanted.scenario.title
                     ));
                 }
@@ -138,14 +137,14 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
             "goal" => match GOALS.iter().find(|goal| goal.id == value) {
                 Some(goal) => wanted.goal = Some(goal),
                 None => wanted.complaints.push(format!(
-                    "The address asks for goal=“{shown}”, and there is no such goal. These are there: {}.",
+                    "Unknown goal=“{shown}” in the URL. The challenges are: {}.",
                     GOALS.map(|goal| goal.id).join(", ")
                 )),
             },
             "compare" => match Mutation::named(&value) {
                 Some(rule) => wanted.compare = Some(rule),
                 None => wanted.complaints.push(format!(
-                    "The address says compare=“{shown}”: compare is one of {}.",
+                    "Invalid compare=“{shown}” in the URL: use one of {}.",
                     Mutation::ALL.map(Mutation::name).join(", ")
                 )),
             },
@@ -160,7 +159,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
             "controls" => match Controls::ALL.iter().find(|(_, word)| *word == value) {
                 Some(&(known, _)) => controls = known,
                 None => wanted.complaints.push(format!(
-                    "The address says controls=“{shown}”: controls is full, minimal or none."
+                    "Invalid controls=“{shown}” in the URL: use full, minimal or none."
                 )),
             },
             "autoplay" | "predict" | "present" => {
@@ -170,7 +169,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
                     "false" | "0" => false,
                     _ => {
                         wanted.complaints.push(format!(
-                            "The address says {name}=“{shown}”: {name} takes no value, true or false."
+                            "Invalid {name}=“{shown}” in the URL: use true, false or no value."
                         ));
                         continue;
                     }
@@ -184,7 +183,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
             "speed" => match decimal::parse(&value) {
                 Some(speed) if (SLOWEST..=FASTEST).contains(&speed) => wanted.speed = speed,
                 _ => wanted.complaints.push(format!(
-                    "The address says speed=“{shown}”: speed is a number from {} to {}.",
+                    "Invalid speed=“{shown}” in the URL: use a number from {} to {}.",
                     Decimal(SLOWEST),
                     Decimal(FASTEST)
                 )),

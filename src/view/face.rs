@@ -406,7 +406,7 @@ impl Writer<'_> {
         match (wanted, asked) {
             (Some(wanted), Some(asked)) if wanted != asked => self.gives_way(area, wanted, asked),
             (wanted, asked) => {
-                let label = if asked.is_some() { "asks for" } else { "wants" };
+                let label = if asked.is_some() { "proposes" } else { "wants" };
                 let value = asked.or(wanted).map(|value| self.value(value));
                 // What the script will only give it later has no colour yet: nothing has been
                 // proposed.

@@ -192,11 +192,11 @@ impl LogTable {
             None => begins,
             Some(column) if whole == 0 => {
                 let slot = column.slot;
-                format!("Slot {slot} is chosen, and has to wait: slot {open} is open.")
+                format!("Slot {slot} is chosen but must wait for slot {open}.")
             }
             Some(column) => {
                 let slot = column.slot;
-                format!("{begins} Slot {slot} is too, and has to wait: slot {open} is open.")
+                format!("{begins} Slot {slot} is chosen but must wait for slot {open}.")
             }
         }
     }
@@ -346,7 +346,7 @@ mod tests {
         assert_eq!(table.rows[1].waits_for, Some(2));
         let gaps: Vec<bool> = table.slots.iter().map(|slot| slot.is_gap).collect();
         assert_eq!(gaps, [false, true, false, false]);
-        let says = "Slot 1 is chosen. Slot 3 is too, and has to wait: slot 2 is open.";
+        let says = "Slot 1 is chosen. Slot 3 is chosen but must wait for slot 2.";
         assert_eq!(table.says(), says);
     }
 

@@ -41,7 +41,7 @@ pub fn narrate(run: &Run) -> String {
         text += &format!("{}. ", sentence(&names, run, event));
     }
     if loss.is_none() && outcome.is_none() && run.next_due().is_some() {
-        text += "Press Play to see what follows.";
+        text += "Press Play to continue.";
     }
     text.trim_end().into()
 }

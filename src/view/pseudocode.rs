@@ -55,26 +55,18 @@ pub fn of(protocol: ProtocolName) -> Vec<(&'static str, Vec<Line>)> {
 /// What a proposer of Paxos does.
 const PROPOSER: [Written; 9] = [
     ("P1", 0, "To propose v:"),
-    (
-        "P2",
-        1,
-        "n ← a ballot of its own, higher than all it knows of",
-    ),
+    ("P2", 1, "n ← own ballot, higher than any seen"),
     ("P3", 1, "send Prepare(n) to the acceptors"),
     ("P4", 0, "On Promise(n, vote): count its sender once"),
     (
         "P5",
         0,
-        "Once a quorum has promised n, if it reported votes: v ← the value of the highest",
+        "Once a quorum has promised n, if any reported a vote: v ← the highest vote’s value",
     ),
     ("P6", 1, "send Accept(n, v) to the acceptors"),
     ("P7", 0, "On Accepted(n, v): count its sender once"),
     ("P8", 0, "Once a quorum has voted in n: v is chosen"),
-    (
-        "P9",
-        0,
-        "If that takes too long: begin again, with a higher n",
-    ),
+    ("P9", 0, "On timeout: retry with a higher n"),
 ];
 
 /// What an acceptor of Paxos does.
@@ -82,7 +74,7 @@ const ACCEPTOR: [Written; 8] = [
     (
         "A1",
         0,
-        "Keep promised and vote on disk: a crash loses neither",
+        "Store promised and vote on disk: they survive a crash",
     ),
     ("A2", 0, "On Prepare(n), if n > promised:"),
     ("A3", 1, "promised ← n; answer Promise(n, vote)"),
@@ -108,7 +100,7 @@ const ASKER: [Written; 1] = [("P1", 0, "To propose v: send Suggest(v) to the acc
 
 /// What an acceptor does there.
 const VOTER: [Written; 3] = [
-    ("A1", 0, "Keep the vote on disk: a crash does not lose it"),
+    ("A1", 0, "Store the vote on disk: it survives a crash"),
     ("A2", 0, "On Suggest(v), if it has not voted: vote ← v"),
     ("A3", 1, "either way, tell the learners Voted(vote)"),
 ];

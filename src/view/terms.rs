@@ -7,8 +7,8 @@ const TERMS: [(&str, &str); 8] = [
     ("options.ballots", "Ballots"),
     ("options.values", "The number of different values"),
     ("options.own_values", "The number of proposals"),
-    ("options.phase1", "The quorum of promises"),
-    ("options.phase2", "The quorum of votes"),
+    ("options.phase1", "The promise quorum"),
+    ("options.phase2", "The vote quorum"),
     ("options.property", "The property"),
 ];
 
@@ -53,7 +53,7 @@ mod tests {
     fn what_is_wrong_is_called_as_the_page_calls_it() {
         let text = says(&Question::default(), "hello");
         assert!(
-            text.starts_with("This cluster: 103 acceptors, and from 1 to "),
+            text.starts_with("This cluster: 103 acceptors, but the model checker supports 1 to "),
             "{text}"
         );
         assert!(text.ends_with('.'));

@@ -36,7 +36,7 @@ mod tests {
             .unwrap();
         assert_eq!(
             title(&session),
-            "Two proposers in a duel, run 2 – Paxos Playground"
+            "Dueling proposers, run 2 – Paxos Playground"
         );
         session.show(hello);
         assert_eq!(title(&session), "Hello, run 1 – Paxos Playground");

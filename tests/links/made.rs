@@ -20,12 +20,16 @@ fn open(scenario: Scenario) -> Run {
 /// The same to look at, whichever branch is shown.
 pub fn same(one: &Run, other: &Run) {
     assert_eq!(one.scenario().notes, other.scenario().notes);
-    same_but_for_notes(one, other);
+    assert_eq!(one.scenario().title, other.scenario().title);
+    assert_eq!(one.scenario().summary, other.scenario().summary);
+    same_but_for_prose(one, other);
 }
 
 /// The same but for what there is to read.
-pub fn same_but_for_notes(one: &Run, other: &Run) {
+pub fn same_but_for_prose(one: &Run, other: &Run) {
     let untold = |run: &Run| Scenario {
+        title: Default::default(),
+        summary: Default::default(),
         notes: Vec::new(),
         ..Scenario::clone(run.scenario())
     };

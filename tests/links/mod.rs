@@ -120,7 +120,7 @@ fn a_hundred_deeds_on_any_scenario_of_the_library_make_a_link_of_2000_characters
 fn quorums_of_somebody_who_is_not_there_are_refused() {
     let link = "1BWhlbGxvAAAAAAAFAQIKCgQDAVABQQFMAAcAAChQCgE7BgQBAgABAwABAwABQgACBAI7AAoFSGVsbG8BAAAAAAEAAAAAAAAIyAEHxwEHxwEAAAAAnOE";
     let why = Run::from_link(link).unwrap_err().to_string();
-    let expected = "quorums name a process that is not there";
+    let expected = "quorums name an unknown process";
     assert!(why.ends_with(expected), "{why}");
     let run = made::uneven();
     made::same(&Run::from_link(&run.to_link()).unwrap(), &run);
@@ -133,16 +133,16 @@ fn what_is_wrong_with_a_link_is_said() {
     let error = |link: &str| Run::from_link(link).unwrap_err().to_string();
     assert_eq!(
         error(""),
-        "the link begins with “”, and the versions that are known are 1 and 2"
+        "the link begins with “”, but the known versions are 1 and 2"
     );
     assert_eq!(
         error("<img src=x onerror=alert(1)>"),
-        "the link begins with “<”, and the versions that are known are 1 and 2"
+        "the link begins with “<”, but the known versions are 1 and 2"
     );
     let newer = link.replacen('1', "3", 1);
     assert_eq!(
         error(&newer),
-        "the link begins with “3”, and the versions that are known are 1 and 2"
+        "the link begins with “3”, but the known versions are 1 and 2"
     );
     for cut in 1..link.len() {
         let said = error(&link[..cut]);
@@ -158,7 +158,7 @@ fn what_is_wrong_with_a_link_is_said() {
     let long = "1".repeat(LINK_LIMIT + 1);
     assert_eq!(
         error(&long),
-        "the link has 8001 characters, and 8000 is the limit"
+        "the link has 8001 characters, but the limit is 8000"
     );
 }
 
@@ -170,11 +170,11 @@ fn what_would_keep_a_page_busy_is_refused_and_said() {
     };
     assert_eq!(
         error(&made::crowd(301)),
-        "the link's cast has more than 300 processes"
+        "the link's cluster has more than 300 processes"
     );
     assert_eq!(
         error(&made::endless(60_000)),
-        "the link's branch 1 takes longer to play again than 50000 events do, which is the limit"
+        "the link's branch 1 exceeds the replay limit of 50000 events"
     );
 }
 
@@ -246,7 +246,7 @@ fn names_that_could_once_be_given_open_are_kept_and_turn_nothing_around() {
     ] {
         let error = run.rename(ProcessId(1), refused).unwrap_err().to_string();
         assert!(
-            error.starts_with("processes[1].id must have from 1 to 40"),
+            error.starts_with("processes[1].id must have 1 to 40"),
             "{error}"
         );
     }
@@ -264,7 +264,7 @@ fn names_that_could_once_be_given_open_are_kept_and_turn_nothing_around() {
         .unwrap_err()
         .to_string();
     assert!(
-        file.starts_with("processes[1].id must have a character that is seen"),
+        file.starts_with("processes[1].id must have a visible character"),
         "{file}"
     );
 }
@@ -309,7 +309,18 @@ fn a_session_that_was_kept_in_version_1_opens_and_is_kept_in_the_present_one() {
     let now = session.save();
     for session in [&session, &Session::restore(&now).unwrap()] {
         for (run, made) in session.runs().iter().zip(&made) {
-            made::same_but_for_notes(run, made);
+            made::same_but_for_prose(run, made);
+            // A saved run keeps the wording it was saved with, even if the library's has changed.
+            let (saved, now) = (run.scenario(), made.scenario());
+            let expected = match &*saved.id {
+                "duel" => (
+                    "Two proposers in a duel",
+                    "Each Prepare arrives just before the other’s Accept. With the same patience \
+                     on both sides this never ends.",
+                ),
+                _ => (&*now.title, &*now.summary),
+            };
+            assert_eq!((&*saved.title, &*saved.summary), expected);
         }
     }
 }

@@ -137,7 +137,7 @@ fn a_command_that_is_lost_on_the_way_to_the_leader_is_passed_on_again() {
         r#"{"at":1000,"do":"propose","process":"B","value":"add x 1"},
            {"at":1000,"do":"drop","message":{"kind":"request","from":"B","to":"A"}}"#,
     );
-    let passed_on = said.matches("B passes “add x 1” on to A").count();
+    let passed_on = said.matches("B forwards “add x 1” to A").count();
     assert!(passed_on > 1, "{said}");
     assert!(said.contains("B tells the client that “add x 1” is done"));
     assert!(!said.contains("2.A") && !said.contains(".B"), "A leads on");

@@ -71,7 +71,7 @@ impl Record {
                 "{voter}’s vote for {value} in ballot {ballot} reaches {who}: {have} of {need}"
             );
             return Some(match adds {
-                true => ("counted-in-any", said + " over all ballots"),
+                true => ("counted-in-any", said + " across all ballots"),
                 false => ("counted", said),
             });
         }
@@ -91,13 +91,15 @@ impl Record {
             Some(known) if known == vote.value => (
                 "confirmed",
                 format!(
-                    "{who} hears that ballot {ballot} has chosen {value} too, which it already knows"
+                    "{who} hears that ballot {ballot} also chose {value}, which it has already \
+                     learned"
                 ),
             ),
             Some(known) => (
                 "contradicted",
                 format!(
-                    "{who} has heard a quorum of votes for {value}: {evidence}. But it had learned {}",
+                    "{who} has a quorum of votes for {value}: {evidence}. But it had already \
+                     learned {}",
                     quoted(known, names)
                 ),
             ),
@@ -128,8 +130,5 @@ fn evidence(counted: &[(ProcessId, Ballot)], names: &Names) -> (bool, String) {
         let (who, ballot) = of(other);
         said += &format!(", {who} in {ballot}");
     }
-    (
-        true,
-        said + ", which are different ballots: that rule is broken",
-    )
+    (true, said + ", which are different ballots (broken rule)")
 }

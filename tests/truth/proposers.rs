@@ -90,7 +90,7 @@ impl Record {
         let kind = match message {
             Message::Promise { .. } => ("promise-ignored", "ignores a promise for"),
             Message::Accepted { .. } => ("vote-ignored", "ignores a vote in"),
-            _ => ("nack-ignored", "ignores a refusal of"),
+            _ => ("nack-ignored", "ignores a Nack for"),
         };
         let ignored = |why: &str| Some((kind.0, format!("{me} {} {ballot}: {why}", kind.1)));
         let stale = |current: Ballot| {
@@ -101,10 +101,10 @@ impl Record {
         };
         let forgets = self.mutations.has(Mutation::ForgetfulProposer);
         match attempt.ballot {
-            None => return ignored("it has no ballot now"),
+            None => return ignored("it has no active ballot"),
             Some(current) if current != of && !stale(current) => {
                 let current = names.ballot_text(current);
-                return ignored(&format!("its ballot is {current} now"));
+                return ignored(&format!("it has moved on to {current}"));
             }
             _ => {}
         }
@@ -121,13 +121,13 @@ impl Record {
             }
             Message::Promise { vote, .. } => self.promised(process, (from, of, vote), next, names),
             Message::Accepted { value, .. } => match attempt.value {
-                None if forgets => ignored("it does not remember that it asked for it"),
+                None if forgets => ignored("it does not remember sending that Accept"),
                 Some(own) if own != value && forgets => {
-                    ignored("it does not remember that it asked for it")
+                    ignored("it does not remember sending that Accept")
                 }
-                None => ignored("it has sent no Accept in that ballot, another proposer has"),
+                None => ignored("another proposer sent that Accept"),
                 Some(own) if own != value => {
-                    ignored("it is for the value of another proposer with the same ballot")
+                    ignored("it is for another proposer’s value in the same ballot")
                 }
                 _ if attempt.done => ignored("it already knows that its value is chosen"),
                 _ if attempt.votes.contains(&from) => ignored(repeated),
@@ -135,7 +135,7 @@ impl Record {
             },
             Message::Nack { .. } if attempt.done => {
                 assert!(self.chosen.iter().any(|chosen| chosen.ballot == of));
-                ignored("it knows that the value of that ballot is chosen")
+                ignored("it knows that ballot’s value is chosen")
             }
             Message::Nack { .. } if attempt.refusals.contains(&from) => ignored(repeated),
             Message::Nack { promised, .. } => self.refused(process, from, promised, names),
@@ -192,7 +192,7 @@ impl Record {
                 match given == of {
                     true => String::new(),
                     false => format!(
-                        ", although it was given for {}: that rule is broken",
+                        ", although it was given for {} (broken rule)",
                         names.ballot_text(given)
                     ),
                 },
@@ -228,15 +228,13 @@ impl Record {
                 );
                 if mutations.has(Mutation::OwnValueAlways) {
                     let but = match highest.value == own_value {
-                        true => ", which it also wants: it sends ",
-                        false => ", but that rule is broken: it sends ",
+                        true => ", which is also its own value: it sends ",
+                        false => ", but it sends ",
                     };
                     ("insisted", own_value, must + but)
                 } else if taken.ballot != highest.ballot {
                     let instead = cast(taken, names);
-                    let but = format!(
-                        ", but that rule is broken: it takes the vote for {instead} and sends "
-                    );
+                    let but = format!(", but it adopts {instead} and sends ");
                     ("misled", taken.value, must + &but)
                 } else {
                     let must = format!(". The highest vote reported is for {}", cast(taken, names));
@@ -262,24 +260,29 @@ impl Record {
             })
             .collect();
         let but = if who.len() < need {
-            ", although one was counted more than once: that rule is broken".into()
+            ", although one was counted more than once (broken rule)".into()
         } else if older.is_empty() {
             String::new()
         } else {
-            format!(", although {}: that rule is broken", older.join(", "))
+            format!(", although {} (broken rule)", older.join(", "))
         };
         attempt.value = Some(value);
         let accept = format!("Accept({ballot}, {})", names.value_text(value));
         let instead = match kind == "adopted" && value != own_value {
-            true => format!(" and not {}", quoted(own_value, names)),
+            true => format!(" instead of {}", quoted(own_value, names)),
             false => String::new(),
         };
         let who = list(&who, names);
         let sends = Vote { ballot: of, value };
         self.expect(Invariant::AcceptIsSafe, self.is_safe(sends), next);
         self.sent.push(sends);
+        let overruled = highest.is_some_and(|highest| highest.value != value);
+        let broken = match kind == "misled" || (kind == "insisted" && overruled) {
+            true => " (broken rule)",
+            false => "",
+        };
         let said = format!(
-            "{me} has promises from {who}, a quorum for {ballot}{but}{reason}{accept}{instead}"
+            "{me} has promises from {who}, a quorum for {ballot}{but}{reason}{accept}{instead}{broken}"
         );
         Some((kind, said))
     }
@@ -340,7 +343,7 @@ impl Record {
             true => ("nack-possible", "A quorum is still possible"),
             false => (
                 "nack-too-few",
-                "The others are too few for a quorum: most likely it takes a higher ballot",
+                "Too few acceptors remain for a quorum, so a higher ballot is probably needed",
             ),
         };
         let (me, from) = (names.name(process), names.name(from));

@@ -175,7 +175,7 @@ impl Record {
                     "{event:?}"
                 );
                 let said = match by_hand {
-                    true => format!("{who} gives up ballot {ballot} early and tries a higher one"),
+                    true => format!("{who} abandons ballot {ballot} early and tries a higher one"),
                     false => format!("Ballot {ballot} times out: {who} tries a higher one"),
                 };
                 Some(("timed-out", said))
@@ -188,8 +188,8 @@ impl Record {
                 Some((
                     "backs-off",
                     format!(
-                        "{who} expects no quorum for ballot {ballot} any more: unless it gets one \
-                         after all, it tries a higher ballot at {until} ms"
+                        "{who} no longer expects a quorum for ballot {ballot}: without one, it \
+                         tries a higher ballot at {until} ms"
                     ),
                 ))
             }
@@ -219,7 +219,7 @@ impl Record {
                 let again = match held.promised {
                     Some(same) if same == ballot => mutations
                         .has(Mutation::AnswersEqualPrepare)
-                        .then(|| ", which it has promised before".to_owned()),
+                        .then(|| ", which it has already promised".to_owned()),
                     Some(higher) if higher > ballot => mutations
                         .has(Mutation::AnswersAnyPrepare)
                         .then(|| format!(", and keeps its promise for {}", of(higher))),
@@ -227,7 +227,7 @@ impl Record {
                 };
                 if let Some(why) = again {
                     let report = self.report(held, names);
-                    let said = format!("{who} answers for {}{why}{report}", of(ballot));
+                    let said = format!("{who} answers the Prepare for {}{why}{report}", of(ballot));
                     return Some(("promised-again", said));
                 }
                 if held.promised == Some(ballot) {
@@ -272,26 +272,28 @@ impl Record {
                 };
                 self.held.insert(process, now);
                 if now == held && held.vote == Some(vote) {
-                    let said = format!("{who} says again that it voted for {}", cast(vote, names));
+                    let said = format!("{who} repeats its vote for {}", cast(vote, names));
                     return Some(("voted-again", said));
                 }
                 let reason = match held.promised {
-                    None => ": it has no promise to keep".into(),
+                    None => ": it has made no promise".into(),
                     Some(same) if same == ballot => ": it has promised no higher ballot".into(),
                     Some(lower) if lower < ballot => {
-                        format!(": higher than {}, which it had promised", of(lower))
+                        format!(": higher than {}, its last promise", of(lower))
                     }
                     Some(higher) => {
                         let high = of(higher);
-                        format!(" although it has promised {high}: that rule is broken")
+                        format!(" although it has promised {high} (broken rule)")
                     }
                 };
                 self.votes(process, vote, next);
                 let kept = match now.vote == Some(vote) {
-                    true if now.promised < Some(ballot) => ". It promises nothing by that".into(),
+                    true if now.promised < Some(ballot) => {
+                        ". The vote does not raise its promise".into()
+                    }
                     true => String::new(),
                     false => format!(
-                        ". What it keeps is its vote for {}",
+                        ". It keeps its vote for {}",
                         cast(now.vote.expect("it has a higher one"), names)
                     ),
                 };
@@ -310,7 +312,7 @@ impl Record {
             return String::new();
         };
         if self.mutations.has(Mutation::PromiseHidesVote) {
-            return ". It does not report its vote: that rule is broken".into();
+            return ". It does not report its vote (broken rule)".into();
         }
         let promised = held.promised.filter(|promised| {
             self.mutations.has(Mutation::PromiseAsVoteBallot) && *promised != vote.ballot
@@ -318,7 +320,7 @@ impl Record {
         match promised {
             None => format!(". It reports its vote for {}", cast(vote, names)),
             Some(ballot) => format!(
-                ". It reports a vote for {}, which it cast in {}: that rule is broken",
+                ". It reports a vote for {}, which it cast in {} (broken rule)",
                 cast(Vote { ballot, ..vote }, names),
                 names.ballot_text(vote.ballot)
             ),
@@ -362,7 +364,7 @@ impl Record {
         let (kind, begin) = match others {
             Some(other) => {
                 let other = quoted(other.value, names);
-                let begin = format!("Two values are chosen! {other} was, and now {value} is: ");
+                let begin = format!("Two values are chosen! {other} earlier, and now {value}: ");
                 ("two-chosen", begin)
             }
             None if again => {
@@ -408,12 +410,10 @@ impl Record {
         self.storage.insert(who, (before, after));
         let name = names.name(who);
         if !promise && !vote && forgets && proposes {
-            return format!(
-                "{name} crashes, and forgets which ballots it has used: that rule is broken"
-            );
+            return format!("{name} crashes and forgets which ballots it has used (broken rule)");
         }
         if !promise && !vote {
-            return format!("{name} crashes: only what it has stored survives");
+            return format!("{name} crashes: only its stored state survives");
         }
         if is_harmed(before, after) {
             return format!("{name} crashes and loses {}", harm(before, after, names));
@@ -430,7 +430,7 @@ impl Record {
         let (before, after) = self.storage[&who];
         let name = names.name(who);
         if !is_harmed(before, after) {
-            return format!("{name} restarts with what it had stored");
+            return format!("{name} restarts from its stored state");
         }
         format!("{name} restarts without {}", harm(before, after, names))
     }
@@ -452,9 +452,9 @@ fn harm(before: Held, after: Held, names: &Names) -> String {
         lost.push(format!("its vote for {}", cast(vote, names)));
     }
     let left = match (after.vote, after.promised) {
-        (Some(vote), _) => format!("its vote for {} is left", cast(vote, names)),
-        (None, Some(ballot)) => format!("its promise for {} is left", names.ballot_text(ballot)),
-        (None, None) => "nothing is left".into(),
+        (Some(vote), _) => format!("its vote for {} remains", cast(vote, names)),
+        (None, Some(ballot)) => format!("its promise for {} remains", names.ballot_text(ballot)),
+        (None, None) => "nothing remains".into(),
     };
     format!("{}; {left}", lost.join(" and "))
 }

@@ -62,7 +62,7 @@ fn faults_of_messages() {
             Fact::Released {
                 envelope: envelope(),
             },
-            "Prepare(2.P) from P to A is released, arrives in 10 ms",
+            "Prepare(2.P) from P to A is released and arrives in 10 ms",
         ),
         (
             Fact::Delayed {
@@ -97,7 +97,7 @@ fn faults_of_links_and_of_the_network() {
             Fact::Partitioned {
                 groups: vec![vec![P, A], vec![B]],
             },
-            "Split: P A / B",
+            "Partition: P A / B",
         ),
         (
             Fact::NetworkChanged { network },
@@ -109,7 +109,7 @@ fn faults_of_links_and_of_the_network() {
         ),
         (
             Fact::LinkChanged { link, delay: None },
-            "The link between P and A takes as long as any other again",
+            "The link between P and A has the default delay again",
         ),
     ]);
 }
@@ -135,50 +135,50 @@ fn crashes_and_what_is_left() {
         };
         [crashed, restarted]
     };
-    let unharmed = "A restarts with what it had stored";
+    let unharmed = "A restarts from its stored state";
     let both = (promise, voted);
     for (lost, before, [crashed, restarted]) in [
         (
             Amnesia::NONE,
             both,
-            ["A crashes: only what it has stored survives", unharmed],
+            ["A crashes: only its stored state survives", unharmed],
         ),
         (
             Amnesia::ALL,
             both,
             [
                 "A crashes and loses its promise for 2.P and its vote for “Hello” in ballot 1.P; \
-                 nothing is left",
+                 nothing remains",
                 "A restarts without its promise for 2.P and its vote for “Hello” in ballot 1.P; \
-                 nothing is left",
+                 nothing remains",
             ],
         ),
         (
             Amnesia::ALL,
             (promise, None),
             [
-                "A crashes and loses its promise for 2.P; nothing is left",
-                "A restarts without its promise for 2.P; nothing is left",
+                "A crashes and loses its promise for 2.P; nothing remains",
+                "A restarts without its promise for 2.P; nothing remains",
             ],
         ),
         (
             Amnesia::PROMISE,
             both,
             [
-                "A crashes and loses its promise for 2.P; its vote for “Hello” in ballot 1.P is \
-                 left",
-                "A restarts without its promise for 2.P; its vote for “Hello” in ballot 1.P is \
-                 left",
+                "A crashes and loses its promise for 2.P; its vote for “Hello” in ballot 1.P \
+                 remains",
+                "A restarts without its promise for 2.P; its vote for “Hello” in ballot 1.P \
+                 remains",
             ],
         ),
         (
             Amnesia::VOTE,
             both,
             [
-                "A crashes and loses its vote for “Hello” in ballot 1.P; its promise for 2.P is \
-                 left",
-                "A restarts without its vote for “Hello” in ballot 1.P; its promise for 2.P is \
-                 left",
+                "A crashes and loses its vote for “Hello” in ballot 1.P; its promise for 2.P \
+                 remains",
+                "A restarts without its vote for “Hello” in ballot 1.P; its promise for 2.P \
+                 remains",
             ],
         ),
         (
@@ -219,7 +219,7 @@ fn retries() {
         ),
         (
             timed_out(true),
-            "P gives up ballot 2.P early and tries a higher one",
+            "P abandons ballot 2.P early and tries a higher one",
         ),
         (
             Fact::BacksOff {
@@ -227,7 +227,7 @@ fn retries() {
                 ballot: n(2),
                 until: Millis(90),
             },
-            "P expects no quorum for ballot 2.P any more: unless it gets one after all, it tries \
+            "P no longer expects a quorum for ballot 2.P: without one, it tries \
              a higher ballot at 90 ms",
         ),
     ]);
@@ -251,14 +251,14 @@ fn broken_rules() {
                 highest: vote(2, HELLO),
             }),
             "P has promises from A and B, a quorum for 3.P. The highest vote reported is for \
-             “Hello” in ballot 2.P, but that rule is broken: it sends Accept(3.P, World)",
+             “Hello” in ballot 2.P, but it sends Accept(3.P, World) (broken rule)",
         ),
         (
             quorum(ValueSource::Insisted {
                 highest: vote(2, WORLD),
             }),
             "P has promises from A and B, a quorum for 3.P. The highest vote reported is for \
-             “World” in ballot 2.P, which it also wants: it sends Accept(3.P, World)",
+             “World” in ballot 2.P, which is also its own value: it sends Accept(3.P, World)",
         ),
         (
             quorum(ValueSource::Misled {
@@ -266,8 +266,8 @@ fn broken_rules() {
                 highest: vote(2, HELLO),
             }),
             "P has promises from A and B, a quorum for 3.P. The highest vote reported is for \
-             “Hello” in ballot 2.P, but that rule is broken: it takes the vote for “World” in \
-             ballot 1.P and sends Accept(3.P, World)",
+             “Hello” in ballot 2.P, but it adopts “World” in \
+             ballot 1.P and sends Accept(3.P, World) (broken rule)",
         ),
         (
             Fact::Step {
@@ -281,14 +281,13 @@ fn broken_rules() {
                     },
                 })),
             },
-            "A promises 2.P: it has no earlier promise. It does not report its vote: that rule is \
-             broken",
+            "A promises 2.P: it has no earlier promise. It does not report its vote (broken rule)",
         ),
         (
             Fact::Violated {
                 invariant: Invariant::Agreement,
             },
-            "An invariant is broken: agreement. At most one value is ever chosen.",
+            "Invariant violated: agreement. At most one value is ever chosen.",
         ),
     ]);
 }
@@ -303,11 +302,11 @@ fn what_waits_and_what_is_refused() {
             Fact::Waits {
                 command: Command::Drop { message: FIRST },
             },
-            "A command waits: accept number 1 from P to A has not been sent yet",
+            "A command is waiting: accept number 1 from P to A has not been sent yet",
         ),
         (
             refused(Command::Timeout { process: P }, Refusal::NothingToRetry),
-            "P cannot try again: it waits for nothing",
+            "P cannot retry: it has nothing to retry",
         ),
         (
             refused(Command::Cut { link }, Refusal::AlreadyCut),
@@ -323,7 +322,7 @@ fn what_waits_and_what_is_refused() {
         ),
         (
             refused(Command::Drop { message: FIRST }, Refusal::MessageGone),
-            "accept number 1 from P to A cannot be dropped: it has arrived or was lost",
+            "accept number 1 from P to A cannot be dropped: it is no longer in flight",
         ),
         (
             refused(
@@ -338,20 +337,20 @@ fn what_waits_and_what_is_refused() {
         ),
         (
             refused(Command::Duplicate { message: FIRST }, Refusal::OwnMessage),
-            "accept number 1 from P to A cannot be duplicated: a message to oneself arrives at \
+            "accept number 1 from P to A cannot be duplicated: a message to self arrives at \
              once and cannot fail",
         ),
         (
             refused(Command::Hold { message: None }, Refusal::AlreadyHeld),
-            "The messages cannot be held: already held",
+            "The messages cannot be held: already on hold",
         ),
         (
             refused(Command::Release { message: None }, Refusal::NotHeld),
-            "The messages cannot be released: not held",
+            "The messages cannot be released: not on hold",
         ),
         (
             refused(Command::Partition { groups: Vec::new() }, Refusal::NoChange),
-            "The cluster cannot be split like that: that would change nothing",
+            "The cluster cannot be partitioned that way: that would change nothing",
         ),
     ]);
 }

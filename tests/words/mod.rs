@@ -219,7 +219,7 @@ fn the_choice() {
         ),
         (
             chosen(Some(vote(1, WORLD))),
-            "Two values are chosen! “World” was, and now “Hello” is: A and B, 2 of 2, voted in \
+            "Two values are chosen! “World” earlier, and now “Hello”: A and B, 2 of 2, voted in \
              ballot 2.P",
         ),
     ]);
@@ -251,7 +251,7 @@ fn commands() {
         (Fact::Joined { process: L }, "L joins as learner"),
         (
             cancelled(propose("Hello")),
-            "P will not ask for “Hello”: removed from the script",
+            "P will not propose “Hello”: removed from the script",
         ),
         (
             cancelled(restart.clone()),
@@ -271,7 +271,7 @@ fn commands() {
         ),
         (
             refused(Command::Hold { message: None }, Refusal::InHand),
-            "The messages cannot be held: the network is in your hand, and nothing in it takes time",
+            "The messages cannot be held: messages have no delay under manual delivery",
         ),
         (
             refused(propose(" "), Refusal::EmptyValue),

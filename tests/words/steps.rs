@@ -76,7 +76,7 @@ fn proposers_prepare() {
         (
             adopted(WORLD),
             "P has promises from A and B, a quorum for 2.P. The highest vote reported is for \
-             “Hello” in ballot 1.P, so it must send Accept(2.P, Hello) and not “World”",
+             “Hello” in ballot 1.P, so it must send Accept(2.P, Hello) instead of “World”",
         ),
         (
             adopted(HELLO),
@@ -127,8 +127,8 @@ fn proposers_hear_of_refusals() {
         ),
         (
             noted(true),
-            "P hears that A refuses 2.P: it has promised 3.P. The others are too few for a \
-             quorum: most likely it takes a higher ballot",
+            "P hears that A refuses 2.P: it has promised 3.P. Too few acceptors remain for a \
+             quorum, so a higher ballot is probably needed",
         ),
     ]);
 }
@@ -143,11 +143,11 @@ fn what_proposers_do_not_count() {
     check(vec![
         (
             promise(Ignored::OtherBallot { current }),
-            "P ignores a promise for 1.P: its ballot is 2.P now",
+            "P ignores a promise for 1.P: it has moved on to 2.P",
         ),
         (
             promise(Ignored::OtherBallot { current: None }),
-            "P ignores a promise for 1.P: it has no ballot now",
+            "P ignores a promise for 1.P: it has no active ballot",
         ),
         (
             promise(Ignored::Repeated),
@@ -167,23 +167,23 @@ fn what_proposers_do_not_count() {
         ),
         (
             vote_ignored(Ignored::PhaseToCome),
-            "P ignores a vote in 1.P: it has sent no Accept in that ballot, another proposer has",
+            "P ignores a vote in 1.P: another proposer sent that Accept",
         ),
         (
             vote_ignored(Ignored::OtherBallot { current }),
-            "P ignores a vote in 1.P: its ballot is 2.P now",
+            "P ignores a vote in 1.P: it has moved on to 2.P",
         ),
         (
             vote_ignored(Ignored::OtherValue),
-            "P ignores a vote in 1.P: it is for the value of another proposer with the same ballot",
+            "P ignores a vote in 1.P: it is for another proposer’s value in the same ballot",
         ),
         (
             nack(Ignored::PhaseOver),
-            "P ignores a refusal of 1.P: it knows that the value of that ballot is chosen",
+            "P ignores a Nack for 1.P: it knows that ballot’s value is chosen",
         ),
         (
             nack(Ignored::OtherBallot { current }),
-            "P ignores a refusal of 1.P: its ballot is 2.P now",
+            "P ignores a Nack for 1.P: it has moved on to 2.P",
         ),
     ]);
 }
@@ -238,7 +238,7 @@ fn acceptors() {
         ),
         (
             voted(None),
-            "A votes for “Hello” in ballot 2.P: it has no promise to keep",
+            "A votes for “Hello” in ballot 2.P: it has made no promise",
         ),
         (
             voted(Some(n(2))),
@@ -246,13 +246,13 @@ fn acceptors() {
         ),
         (
             voted(Some(n(1))),
-            "A votes for “Hello” in ballot 2.P: higher than 1.P, which it had promised",
+            "A votes for “Hello” in ballot 2.P: higher than 1.P, its last promise",
         ),
         (
             did(AcceptorStep::VotedAgain {
                 vote: vote(2, HELLO),
             }),
-            "A says again that it voted for “Hello” in ballot 2.P",
+            "A repeats its vote for “Hello” in ballot 2.P",
         ),
         (
             did(AcceptorStep::AcceptRefused {
@@ -291,11 +291,11 @@ fn acceptors_that_answer_once_more() {
     check(vec![
         (
             answers(n(2), n(2)),
-            "A answers for 2.P, which it has promised before",
+            "A answers the Prepare for 2.P, which it has already promised",
         ),
         (
             answers(n(1), n(2)),
-            "A answers for 1.P, and keeps its promise for 2.P",
+            "A answers the Prepare for 1.P, and keeps its promise for 2.P",
         ),
     ]);
 }
@@ -335,7 +335,7 @@ fn learners() {
         ),
         (
             did(LearnerStep::Confirmed { vote }),
-            "L hears that ballot 2.P has chosen “Hello” too, which it already knows",
+            "L hears that ballot 2.P also chose “Hello”, which it has already learned",
         ),
         (
             did(LearnerStep::Contradicted {
@@ -344,8 +344,8 @@ fn learners() {
                 elsewhere: Vec::new(),
                 learned,
             }),
-            "L has heard a quorum of votes for “Hello”: A and B voted in ballot 2.P. But it had \
-             learned “World”",
+            "L has a quorum of votes for “Hello”: A and B voted in ballot 2.P. But it had \
+             already learned “World”",
         ),
         (
             unneeded(true),
@@ -387,7 +387,7 @@ fn learners_that_add_up_ballots() {
                 have: 2,
                 need: 3,
             }),
-            "B’s vote for “Hello” in ballot 2.P reaches L: 2 of 3 over all ballots",
+            "B’s vote for “Hello” in ballot 2.P reaches L: 2 of 3 across all ballots",
         ),
         (
             did(LearnerStep::Learned {
@@ -395,8 +395,8 @@ fn learners_that_add_up_ballots() {
                 voted_by: all.clone(),
                 elsewhere: vec![(A, n(1))],
             }),
-            "L learns “Hello”: A voted in 1.P, P and B in 2.P, which are different ballots: that \
-             rule is broken",
+            "L learns “Hello”: A voted in 1.P, P and B in 2.P, which are different ballots \
+             (broken rule)",
         ),
         (
             did(LearnerStep::Contradicted {
@@ -405,8 +405,8 @@ fn learners_that_add_up_ballots() {
                 elsewhere: vec![(A, n(3))],
                 learned,
             }),
-            "L has heard a quorum of votes for “Hello”: B voted in 2.P, A in 3.P, which are \
-             different ballots: that rule is broken. But it had learned “World”",
+            "L has a quorum of votes for “Hello”: B voted in 2.P, A in 3.P, which are \
+             different ballots (broken rule). But it had already learned “World”",
         ),
         (
             unneeded(true, Some(n(1))),

@@ -52,19 +52,18 @@ named_enum! {
         /// Each slot by itself.
         Free = Row {
             name: "free",
-            meaning: "a leader puts any command into any slot that no vote binds",
+            meaning: "a leader proposes any command in any slot with no reported vote",
         },
         /// *Paxos Made Simple*, section 3.
         Log = Row {
             name: "log",
-            meaning: "a leader puts commands one slot after the other, each once in its ballot, and no-ops into gaps",
+            meaning: "a leader proposes commands in slot order, each once per ballot, and fills gaps with no-ops",
         },
         /// What implementations do.
         #[default]
         View = Row {
             name: "view",
-            meaning: "a leader takes one quorum's promises for all slots, puts commands one slot after the other, and \
-                      no-ops into gaps",
+            meaning: "a leader uses one quorum's promises for all slots, proposes commands in slot order, and fills gaps with no-ops",
         },
     }
 }

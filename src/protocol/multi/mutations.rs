@@ -28,66 +28,65 @@ named_enum! {
         /// Breaks: reported votes bind a leader.
         OwnValueAlways = Row {
             name: "own-value-always",
-            meaning: "A leader puts its own commands where votes were reported to it.",
+            meaning: "A leader proposes its own commands in slots with reported votes.",
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.2, P2c",
         },
         /// Breaks: in every slot.
         LeaderReadsOneSlot = Row {
             name: "leader-reads-one-slot",
-            meaning: "A leader obeys the reported votes of the first slot only.",
+            meaning: "A leader adopts reported votes only in the first slot.",
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
         },
         /// Breaks: a promise reports every slot.
         PromiseReportsLastSlot = Row {
             name: "promise-reports-last-slot",
-            meaning: "A promise reports only the vote of the highest slot.",
+            meaning: "A promise reports only the vote in the highest slot.",
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
         },
         /// Breaks: the highest vote is taken for each slot by itself. Right in Raft, whose logs have no gaps.
         TakesOneWholeLog = Row {
             name: "takes-one-whole-log",
-            meaning: "A leader takes over the whole log of the promise that reports the highest vote, gaps and \
-                      all, as a leader of Raft may.",
+            meaning: "A leader copies the whole log, gaps included, from the promise with the highest vote, much as Raft relies on one log.",
             breaks: Some((Agreement, 2, 2)),
-            source: "PMS §3, against Raft §5.4.1",
+            source: "PMS §3; compare Raft §5.4.1",
         },
         /// Breaks: one quorum of promises speaks for all slots.
         LeaderMixesViews = Row {
             name: "leader-mixes-views",
-            meaning: "A leader reads each slot from the promises of another quorum.",
+            meaning: "A leader uses a different quorum of promises for each slot.",
             breaks: Some((CommandsOnce, 2, 2)),
             source: "PMS §3: one phase 1 for all instances",
         },
         /// Breaks: the highest vote binds.
         LowestVote = Row {
             name: "lowest-vote",
-            meaning: "A leader takes the reported vote of the lowest ballot in a slot.",
+            meaning: "A leader adopts the lowest reported vote in each slot.",
             breaks: Some((Agreement, 3, 1)),
             source: "PMS §2.2, P2c",
         },
         /// Breaks the same.
         AnyVote = Row {
             name: "any-vote",
-            meaning: "A leader takes any of the votes that are reported in a slot.",
+            meaning: "A leader adopts an arbitrary reported vote in each slot.",
             breaks: Some((Agreement, 3, 1)),
             source: "PMS §2.2, P2c",
         },
         /// Breaks: a vote keeps the ballot in which it was cast.
         PromiseAsVoteBallot = Row {
             name: "promise-as-vote-ballot",
-            meaning: "An acceptor keeps one ballot for its promise and its votes, and reports a vote with it.",
+            meaning: "An acceptor stores one ballot for both its promise and its votes, and reports votes with it.",
             breaks: Some((Agreement, 3, 1)),
             source: "Sutra, On the correctness of Egalitarian Paxos, 2020",
         },
         /// Breaks the same: here it is one for the votes of all slots.
         OneVoteBallotForAll = Row {
             name: "one-vote-ballot-for-all",
-            meaning: "An acceptor keeps one ballot for its votes in all slots: that of the last one.",
+            meaning: "An acceptor stores only its latest vote's ballot and uses it for all slots.",
             breaks: Some((Agreement, 3, 2)),
-            source: "PMS §3: each instance has a vote of its own",
+            source: "PMS §3: each instance has its own vote",
         },
         /// Breaks: an acceptor votes in no ballot below its promise.
         AcceptIgnoresPromise = Row {
@@ -99,22 +98,21 @@ named_enum! {
         /// Breaks: a promise holds for every slot.
         PromiseForFirstSlotOnly = Row {
             name: "promise-for-first-slot-only",
-            meaning: "An acceptor keeps its promise in the first slot only.",
+            meaning: "An acceptor honors its promise only in the first slot.",
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
         },
         /// Breaks: a slot is executed after the one below it.
         ExecutesOutOfOrder = Row {
             name: "executes-out-of-order",
-            meaning: "A replica executes a command as soon as it is chosen, whatever is missing below it.",
+            meaning: "A replica executes a command as soon as it is chosen, even if earlier slots are missing.",
             breaks: Some((PrefixConsistency, 1, 2)),
-            source: "PMS §3: a server executes command i when it has executed all below",
+            source: "PMS §3: a server executes command i after all earlier ones",
         },
         /// Breaks: a command that was executed before is skipped.
         NoSessions = Row {
             name: "no-sessions",
-            meaning: "Nobody remembers which commands of a client were executed, so one that it repeats is put \
-                      into the log and executed again.",
+            meaning: "Servers do not track executed commands, so a retried command is logged and executed again.",
             breaks: Some((ExactlyOnce, 1, 2)),
             source: "Paxos Made Moderately Complex, perform",
         },
@@ -128,23 +126,21 @@ named_enum! {
         /// Breaks: a new leader closes gaps.
         GapLeftOpen = Row {
             name: "gap-left-open",
-            meaning: "A new leader leaves slots open of which nobody has said anything, below others that were \
-                      voted for.",
+            meaning: "A new leader does not fill empty slots below slots with reported votes.",
             breaks: Some((Decides, 2, 2)),
             source: "PMS §3: no-ops fill the gap",
         },
         /// Breaks: it closes them with no-ops.
         GapGetsCommand = Row {
             name: "gap-gets-command",
-            meaning: "A new leader closes a gap with the next command instead of a no-op. Alone that does no harm.",
+            meaning: "A new leader fills a gap with the next command instead of a no-op. On its own, this is safe.",
             breaks: None,
             source: "PMS §3: it could, but no-ops let commands keep their order",
         },
         /// Breaks: an answer comes after the command was executed.
         AckWhenChosen = Row {
             name: "ack-when-chosen",
-            meaning: "A leader answers the client when the command is chosen, though slots below it may be open. \
-                      That can reorder commands.",
+            meaning: "A leader replies once a command is chosen, even if earlier slots are open. This can reorder commands.",
             breaks: None,
             source: "Paxos Made Moderately Complex, perform",
         },

@@ -20,7 +20,7 @@ named_enum! {
         /// Replicas may lag, but never differ.
         PrefixConsistency = Row {
             name: "prefix-consistency",
-            meaning: "Of any two replicas, one has executed what the other has, and maybe more.",
+            meaning: "Of any two replicas, one's executed commands are a prefix of the other's.",
         },
         /// However often a client asks.
         ExactlyOnce = Row {
@@ -30,12 +30,12 @@ named_enum! {
         /// Nobody is told what may still change.
         AckedIsChosen = Row {
             name: "acked-is-chosen",
-            meaning: "A command that a client was answered is chosen.",
+            meaning: "A client gets a reply only for a chosen command.",
         },
         /// Half of what makes a store linearizable.
         RealTimeOrder = Row {
             name: "real-time-order",
-            meaning: "A command that is issued after the answer to another stands behind it in the log.",
+            meaning: "A command issued after the reply to another comes later in the log.",
         },
         /// What a session table would not be needed for, if it always held.
         CommandsOnce = Row {
@@ -45,8 +45,7 @@ named_enum! {
         /// Liveness, told from where runs come to rest.
         Decides = Row {
             name: "decides",
-            meaning: "The log begins in the end, and has no gap that nobody closes, if the last ballot's leader \
-                      and a quorum go on.",
+            meaning: "Eventually slot 1 is chosen and every gap is filled, if the last ballot's leader and a quorum keep running.",
         },
     }
 }

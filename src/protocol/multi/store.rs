@@ -33,8 +33,7 @@ impl fmt::Display for NoCommand {
         let NoCommand { column, wanted } = self;
         write!(
             f,
-            "is no command: at character {column} there must be {wanted}; commands are like “set x 1”, “get x”, \
-             “add x 1” and “cas x 1 2”"
+            "is not a command: expected {wanted} at character {column}; try “set x 1”, “get x”, “add x 1” or “cas x 1 2”"
         )
     }
 }
@@ -118,7 +117,7 @@ impl Request {
         let (rest, column) = words.next();
         let again = rest.strip_prefix('#').map(str::parse::<u32>);
         if !rest.is_empty() && !matches!(again, Some(Ok(_))) || !words.next().0.is_empty() {
-            let wanted = "nothing more, or a number such as #2";
+            let wanted = "the end or a number such as #2";
             return Err(NoCommand { column, wanted });
         }
         Ok(request)
@@ -205,9 +204,9 @@ mod tests {
                 7,
                 "a number that fits in a signed 64-bit integer",
             ),
-            ("get x y", 7, "nothing more, or a number such as #2"),
-            ("get x #y", 7, "nothing more, or a number such as #2"),
-            ("get x #2 z", 7, "nothing more, or a number such as #2"),
+            ("get x y", 7, "the end or a number such as #2"),
+            ("get x #y", 7, "the end or a number such as #2"),
+            ("get x #2 z", 7, "the end or a number such as #2"),
         ] {
             assert_eq!(
                 Request::parse(text),

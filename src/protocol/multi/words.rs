@@ -78,7 +78,7 @@ impl Words<'_> {
                 me,
                 " will put ",
                 self.0.value(*command),
-                " into the log once it has a quorum for ",
+                " in the log once it has a quorum for ",
                 self.ballot(*ballot)
             ],
             LeaderStep::PromiseCounted {
@@ -101,19 +101,19 @@ impl Words<'_> {
                 promised_by,
                 reported,
                 from,
-            } => phrase![me, " leads in ", self.ballot(*ballot), ": "]
+            } => phrase![me, " becomes leader in ", self.ballot(*ballot), ": "]
                 .and(self.0.list(promised_by))
                 .and(phrase![match *reported >= *from {
                     true => format!(
-                        " have promised, once for all slots, and report votes up to slot {reported}"
+                        " promised for all slots, with votes reported up to slot {reported}"
                     ),
-                    false => " have promised, once for all slots, and report no vote".into(),
+                    false => " promised for all slots, with no votes reported".into(),
                 }]),
             LeaderStep::Ignored { ballot } => phrase![
                 me,
-                " does not need an answer about ",
+                " ignores a reply for ",
                 self.ballot(*ballot),
-                " any more"
+                ": it is no longer needed"
             ],
             LeaderStep::Asked {
                 ballot,
@@ -123,7 +123,7 @@ impl Words<'_> {
                 ..
             } => phrase![
                 me,
-                " asks for votes for ",
+                " proposes ",
                 self.0.value(*value),
                 format!(" in slot {slot}, ballot "),
                 self.ballot(*ballot)
@@ -143,13 +143,13 @@ impl Words<'_> {
                 ": it has promised ",
                 self.ballot(*promised),
                 match hopeless {
-                    true => ". The others are too few for a quorum",
+                    true => ". Too few acceptors remain for a quorum",
                     false => "",
                 }
             ],
             LeaderStep::PassedOn { command, to, .. } => {
                 let (command, to) = (self.0.value(*command), self.0.process(*to));
-                phrase![me, " passes ", command, " on to ", to, ", who leads"]
+                phrase![me, " forwards ", command, " to ", to, ", the leader"]
             }
             LeaderStep::Answered { command, to, .. } => phrase![
                 me,
@@ -163,24 +163,20 @@ impl Words<'_> {
                 " is done"
             ],
             LeaderStep::Beat { ballot, .. } => {
-                phrase![
-                    me,
-                    " lets the others know that it leads in ",
-                    self.ballot(*ballot)
-                ]
+                phrase![me, " sends a heartbeat as leader of ", self.ballot(*ballot)]
             }
             LeaderStep::Heard { ballot, is_new } => {
                 let does = if *is_new { " follows " } else { " hears from " };
                 let leader = self.0.process(ballot.proposer);
-                phrase![me, does, leader, ", who leads in ", self.ballot(*ballot)]
+                phrase![me, does, leader, ", the leader of ", self.ballot(*ballot)]
             }
             LeaderStep::Unheeded { ballot, higher } => phrase![
                 me,
                 " does not follow ",
                 self.0.process(ballot.proposer),
-                ", who leads in ",
+                ", the leader of ",
                 self.ballot(*ballot),
-                ": it knows of ",
+                ": it has seen ",
                 self.ballot(*higher)
             ],
         }
@@ -195,22 +191,22 @@ impl Words<'_> {
         abandoned: Option<Ballot>,
     ) -> Phrase {
         let left = abandoned.map_or_else(Phrase::default, |abandoned| {
-            phrase![", and leaves ", self.ballot(abandoned), " behind"]
+            phrase![", and abandons ", self.ballot(abandoned), " behind"]
         });
         let wants = match command {
             Some(command) => phrase![
                 me,
-                " wants to lead, to put ",
+                " tries to become leader to put ",
                 self.0.value(command),
-                " into the log"
+                " in the log"
             ],
-            None => phrase![me, " wants to lead"],
+            None => phrase![me, " tries to become leader"],
         };
         wants
             .and(phrase![
-                ": it asks for promises for ",
+                ": it asks for promises in ",
                 self.ballot(ballot),
-                format!(", and for all votes from slot {from} on")
+                format!(" and all votes from slot {from} on")
             ])
             .and(left)
     }
@@ -220,16 +216,16 @@ impl Words<'_> {
         match source {
             Source::Own => Phrase::default(),
             Source::Reported(vote) => phrase![
-                ": somebody has voted for that in ",
+                ": that value has a vote in ",
                 self.ballot(vote.ballot),
-                ", so it may be chosen there"
+                ", so it may already be chosen"
             ],
-            Source::Gap => phrase![
-                ": nobody has reported a vote there, and slots behind it have some, so the gap is closed"
-            ],
+            Source::Gap => {
+                phrase![": votes were reported only in later slots, so it fills the gap"]
+            }
             Source::InsteadOf(vote) => phrase![", although a vote for "]
                 .and(self.0.vote(vote))
-                .and(phrase![" was reported: that rule is broken"]),
+                .and(phrase![" was reported (broken rule)"]),
         }
     }
 
@@ -239,16 +235,12 @@ impl Words<'_> {
                 command, of, again, ..
             } => {
                 let (command, of) = (self.0.value(command), self.0.process(of));
-                let again = if again {
-                    " again, for the same command"
-                } else {
-                    ""
-                };
-                phrase![me, " asks ", of, " for ", command, again]
+                let again = if again { " (retry)" } else { "" };
+                phrase![me, " asks ", of, " to execute ", command, again]
             }
             ClientStep::Queued { command } => {
                 let command = self.0.value(command);
-                phrase![me, " will ask for ", command, " once it has an answer"]
+                phrase![me, " will submit ", command, " after its current command"]
             }
             ClientStep::Told { command, by, .. } => {
                 let (command, by) = (self.0.value(command), self.0.process(by));
@@ -257,7 +249,7 @@ impl Words<'_> {
             ClientStep::Ignored { command } => {
                 phrase![
                     me,
-                    " knows already that ",
+                    " already knows that ",
                     self.0.value(command),
                     " is done"
                 ]
@@ -271,12 +263,12 @@ impl Words<'_> {
                 ballot, ref votes, ..
             } => {
                 let reports = match votes.len() {
-                    0 => ". In the slots that it is asked about it has no vote".into(),
+                    0 => ". It has no votes in the requested slots".into(),
                     1 => format!(". It reports its vote in slot {}", votes[0].slot),
                     more => format!(". It reports its votes in {more} slots"),
                 };
                 let ballot = self.ballot(ballot);
-                phrase![me, " promises ", ballot, ", for all slots at once", reports]
+                phrase![me, " promises ", ballot, " for all slots", reports]
             }
             AcceptorStep::AlreadyPromised { ballot } => {
                 phrase![me, " has promised ", self.ballot(ballot), " already"]
@@ -294,12 +286,12 @@ impl Words<'_> {
                     Some(before) if before > vote.ballot => phrase![
                         ", although it has promised ",
                         self.ballot(before),
-                        ": that rule is broken"
+                        " (broken rule)"
                     ],
                     _ => Phrase::default(),
                 }),
             AcceptorStep::VotedAgain { slot, vote } => {
-                phrase![me, " says again that it voted for "].and(self.vote(slot, vote))
+                phrase![me, " repeats its vote for "].and(self.vote(slot, vote))
             }
             AcceptorStep::AcceptRefused {
                 slot,
@@ -331,39 +323,36 @@ impl Words<'_> {
                 voted_by,
             } => phrase![
                 me,
-                format!(" learns that slot {slot} is "),
+                format!(" learns that slot {slot} holds "),
                 self.0.value(vote.value),
                 ": "
             ]
             .and(self.0.list(voted_by))
             .and(phrase![" voted for it in ", self.ballot(vote.ballot)]),
             ReplicaStep::Unneeded { slot, .. } => {
-                phrase![me, format!(" knows already what is in slot {slot}")]
+                phrase![me, format!(" already knows what slot {slot} holds")]
             }
             ReplicaStep::Executed { slot, command } => {
                 phrase![
                     me,
                     " executes ",
                     self.0.value(*command),
-                    format!(", slot {slot}")
+                    format!(" from slot {slot}")
                 ]
             }
             ReplicaStep::Skipped { slot, command } => phrase![
                 me,
                 " skips ",
                 self.0.value(*command),
-                format!(" in slot {slot}: it was executed before")
+                format!(" in slot {slot}: already executed")
             ],
             ReplicaStep::Passed { slot } => {
-                phrase![
-                    me,
-                    format!(" passes slot {slot}: there is nothing to do in a no-op")
-                ]
+                phrase![me, format!(" skips the no-op in slot {slot}")]
             }
             ReplicaStep::Asked { of, from } => {
                 phrase![
                     me,
-                    format!(" lacks slot {from} and asks "),
+                    format!(" is missing slot {from} and asks "),
                     self.0.process(*of)
                 ]
             }
@@ -371,13 +360,13 @@ impl Words<'_> {
                 me,
                 " tells ",
                 self.0.process(*to),
-                format!(" that slot {slot} is "),
+                format!(" that slot {slot} holds "),
                 self.0.value(vote.value)
             ],
             ReplicaStep::Heard { slot, vote } => {
                 phrase![
                     me,
-                    format!(" hears that slot {slot} is "),
+                    format!(" hears that slot {slot} holds "),
                     self.0.value(vote.value)
                 ]
             }

@@ -26,11 +26,11 @@ pub(super) fn step(
             me,
             " votes for ",
             named(value),
-            ": it is the first value that it gets"
+            ": the first value it received"
         ],
         // Asked twice for the same value, it has nothing to refuse.
         Step::VotedBefore { value, suggested } if value == suggested => {
-            phrase![me, " says again that it voted for ", named(value)]
+            phrase![me, " repeats its vote for ", named(value)]
         }
         Step::VotedBefore { value, suggested } => phrase![
             me,
@@ -38,7 +38,7 @@ pub(super) fn step(
             named(suggested),
             ": it has voted for ",
             named(value),
-            ", and nobody votes twice"
+            " and votes only once"
         ],
         Step::Counted {
             value,
@@ -60,10 +60,10 @@ pub(super) fn step(
             value,
             voted_by,
             learned,
-        } => phrase![me, " has heard a quorum of votes for ", named(value), ": "]
+        } => phrase![me, " has a quorum of votes for ", named(value), ": "]
             .and(names.list(voted_by))
             .and(phrase![
-                " voted for it. But it had learned ",
+                " voted for it. But it had already learned ",
                 named(learned)
             ]),
         Step::Unneeded { value, from } => phrase![

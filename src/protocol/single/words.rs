@@ -113,8 +113,8 @@ impl Words<'_> {
                 hopeless,
             } => self.refused(me, *ballot, *from, *promised, *hopeless),
             ProposerStep::NackIgnored { ballot, why } => {
-                let does = " ignores a refusal of ";
-                let over = "it knows that the value of that ballot is chosen";
+                let does = " ignores a Nack for ";
+                let over = "it knows that ballot’s value is chosen";
                 self.ignores(me, does, *ballot, *why, over)
             }
         }
@@ -145,7 +145,7 @@ impl Words<'_> {
             false => phrase![
                 ", although it was given for ",
                 self.names.ballot(promise.ballot),
-                ": that rule is broken"
+                " (broken rule)"
             ],
         }
     }
@@ -153,7 +153,7 @@ impl Words<'_> {
     /// Why these promises are none: some are of `older` ballots, or one was counted several times.
     fn no_quorum(&self, promised_by: &ProcessSet, older: &[(ProcessId, Ballot)]) -> Phrase {
         if !self.config.quorums.promises().is_filled_by(promised_by) {
-            return phrase![", although one was counted more than once: that rule is broken"];
+            return phrase![", although one was counted more than once (broken rule)"];
         }
         let mut phrase = Phrase::default();
         for (place, (who, ballot)) in older.iter().enumerate() {
@@ -163,7 +163,7 @@ impl Words<'_> {
         }
         match older.is_empty() {
             true => phrase,
-            false => phrase.and(phrase![": that rule is broken"]),
+            false => phrase.and(phrase![" (broken rule)"]),
         }
     }
 
@@ -193,7 +193,7 @@ impl Words<'_> {
             // Not for certain: promises and votes that were sent before the refusals may still
             // arrive.
             if hopeless {
-                ". The others are too few for a quorum: most likely it takes a higher ballot"
+                ". Too few acceptors remain for a quorum, so a higher ballot is probably needed"
             } else {
                 ". A quorum is still possible"
             }
@@ -240,20 +240,20 @@ impl Words<'_> {
                 if instead_of == value {
                     must
                 } else {
-                    must.and(phrase![" and not ", self.names.value(instead_of)])
+                    must.and(phrase![" instead of ", self.names.value(instead_of)])
                 }
             }
             // It would have to send this value anyway.
             ValueSource::Insisted { highest } if highest.value == value => {
-                highest_is(highest).and(phrase![", which it also wants: it sends ", sends])
+                highest_is(highest).and(phrase![", which is also its own value: it sends ", sends])
             }
             ValueSource::Insisted { highest } => {
-                highest_is(highest).and(phrase![", but that rule is broken: it sends ", sends])
+                highest_is(highest).and(phrase![", but it sends ", sends, " (broken rule)"])
             }
             ValueSource::Misled { vote, highest } => highest_is(highest)
-                .and(phrase![", but that rule is broken: it takes the vote for "])
+                .and(phrase![", but it adopts "])
                 .and(self.names.vote(vote))
-                .and(phrase![" and sends ", sends]),
+                .and(phrase![" and sends ", sends, " (broken rule)"]),
         }
     }
 
@@ -274,22 +274,22 @@ impl Words<'_> {
         ignores.and(match why {
             Ignored::OtherBallot {
                 current: Some(current),
-            } => phrase!["its ballot is ", self.names.ballot(current), " now"],
+            } => phrase!["it has moved on to ", self.names.ballot(current)],
             Ignored::OtherBallot { current: None } => {
-                phrase!["it has no ballot now"]
+                phrase!["it has no active ballot"]
             }
             Ignored::Repeated => phrase!["it has already counted that acceptor"],
             // Its own, from before it forgot the ballot.
             Ignored::PhaseToCome | Ignored::OtherValue if self.forgets() => {
-                phrase!["it does not remember that it asked for it"]
+                phrase!["it does not remember sending that Accept"]
             }
             Ignored::PhaseToCome => {
-                phrase!["it has sent no Accept in that ballot, another proposer has"]
+                phrase!["another proposer sent that Accept"]
             }
             Ignored::PhaseOver => phrase![over],
             Ignored::NotAnAcceptor => phrase!["the sender is not an acceptor"],
             Ignored::OtherValue => {
-                phrase!["it is for the value of another proposer with the same ballot"]
+                phrase!["it is for another proposer’s value in the same ballot"]
             }
         })
     }
@@ -314,9 +314,9 @@ impl Words<'_> {
                 promised,
                 report,
             } => {
-                let answers = phrase![me, " answers for ", self.names.ballot(*ballot)];
+                let answers = phrase![me, " answers the Prepare for ", self.names.ballot(*ballot)];
                 let why = match ballot == promised {
-                    true => phrase![", which it has promised before"],
+                    true => phrase![", which it has already promised"],
                     false => phrase![", and keeps its promise for ", self.names.ballot(*promised)],
                 };
                 answers.and(why).and(self.report(*report))
@@ -343,16 +343,16 @@ impl Words<'_> {
                 let votes = votes.and(self.why_it_may_vote(vote.ballot, *before));
                 match kept {
                     None if *promised < Some(vote.ballot) => {
-                        votes.and(phrase![". It promises nothing by that"])
+                        votes.and(phrase![". The vote does not raise its promise"])
                     }
                     None => votes,
                     Some(kept) => votes
-                        .and(phrase![". What it keeps is its vote for "])
+                        .and(phrase![". It keeps its vote for "])
                         .and(self.names.vote(*kept)),
                 }
             }
             AcceptorStep::VotedAgain { vote } => {
-                phrase![me, " says again that it voted for "].and(self.names.vote(*vote))
+                phrase![me, " repeats its vote for "].and(self.names.vote(*vote))
             }
             AcceptorStep::AcceptRefused { ballot, promised } => phrase![
                 me,
@@ -381,14 +381,14 @@ impl Words<'_> {
     fn report(&self, Report { vote, instead_of }: Report) -> Phrase {
         match (vote, instead_of) {
             (None, None) => Phrase::default(),
-            (None, Some(_)) => phrase![". It does not report its vote: that rule is broken"],
+            (None, Some(_)) => phrase![". It does not report its vote (broken rule)"],
             (Some(vote), None) => phrase![". It reports its vote for "].and(self.names.vote(vote)),
             (Some(vote), Some(cast)) => phrase![". It reports a vote for "]
                 .and(self.names.vote(vote))
                 .and(phrase![
                     ", which it cast in ",
                     self.names.ballot(cast.ballot),
-                    ": that rule is broken"
+                    " (broken rule)"
                 ]),
         }
     }
@@ -396,17 +396,13 @@ impl Words<'_> {
     /// Why an acceptor that had promised this `before` votes in a ballot.
     fn why_it_may_vote(&self, ballot: Ballot, before: Option<Ballot>) -> Phrase {
         let Some(before) = before else {
-            return phrase![": it has no promise to keep"];
+            return phrase![": it has made no promise"];
         };
         let promised = self.names.ballot(before);
         match before.cmp(&ballot) {
             Ordering::Equal => phrase![": it has promised no higher ballot"],
-            Ordering::Less => phrase![": higher than ", promised, ", which it had promised"],
-            Ordering::Greater => phrase![
-                " although it has promised ",
-                promised,
-                ": that rule is broken"
-            ],
+            Ordering::Less => phrase![": higher than ", promised, ", its last promise"],
+            Ordering::Greater => phrase![" although it has promised ", promised, " (broken rule)"],
         }
     }
 
@@ -429,9 +425,9 @@ impl Words<'_> {
                 me,
                 " hears that ballot ",
                 self.names.ballot(vote.ballot),
-                " has chosen ",
+                " also chose ",
                 self.names.value(vote.value),
-                " too, which it already knows"
+                ", which it has already learned"
             ],
             LearnerStep::Contradicted {
                 vote,
@@ -441,9 +437,9 @@ impl Words<'_> {
             } => {
                 let value = self.names.value(vote.value);
                 let learned = self.names.value(learned.value);
-                phrase![me, " has heard a quorum of votes for ", value, ": "]
+                phrase![me, " has a quorum of votes for ", value, ": "]
                     .and(self.voters(*vote, voted_by, elsewhere))
-                    .and(phrase![". But it had learned ", learned])
+                    .and(phrase![". But it had already learned ", learned])
             }
             LearnerStep::Unneeded {
                 vote,
@@ -473,7 +469,7 @@ impl Words<'_> {
             .and(self.names.vote(vote))
             .and(phrase![" reaches ", me, format!(": {have} of {need}")]);
         match self.adds_ballots() {
-            true => reaches.and(phrase![" over all ballots"]),
+            true => reaches.and(phrase![" across all ballots"]),
             false => reaches,
         }
     }
@@ -526,7 +522,7 @@ impl Words<'_> {
             phrase.0.extend([cast.into(), self.names.ballot(next)]);
             (cast, last) = (" in ", Some(next));
         }
-        let broken = ", which are different ballots: that rule is broken";
+        let broken = ", which are different ballots (broken rule)";
         phrase.0.push(broken.into());
         phrase
     }

@@ -69,7 +69,7 @@ fn amnesia_loses_what_it_says_and_an_invariant_with_it() {
         (
             Amnesia::ALL,
             "500 A crashes and loses its promise for 1.P and its vote for “Hello” in ballot 1.P; \
-             nothing is left",
+             nothing remains",
             vec!["promise-never-falls"],
         ),
         (
@@ -79,8 +79,8 @@ fn amnesia_loses_what_it_says_and_an_invariant_with_it() {
         ),
         (
             Amnesia::VOTE,
-            "500 A crashes and loses its vote for “Hello” in ballot 1.P; its promise for 1.P is \
-             left",
+            "500 A crashes and loses its vote for “Hello” in ballot 1.P; its promise for 1.P \
+             remains",
             vec!["reported-votes-were-cast"],
         ),
     ] {
@@ -176,7 +176,7 @@ fn a_minority_partition_chooses_nothing_and_healing_mends_it() {
     play.until(1_000);
     assert_eq!(play.chosen(), Some("World"));
     assert_eq!(play.learned('L'), None, "in no group, it reaches nobody");
-    assert_eq!(play.said_of("Split"), ["0 Split: P A B / Q C D E"]);
+    assert_eq!(play.said_of("Partition"), ["0 Partition: P A B / Q C D E"]);
     play.apply(Command::Heal { link: None });
     play.propose('P', "Hello");
     play.until(2_000);

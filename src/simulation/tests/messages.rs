@@ -12,7 +12,7 @@ fn a_message_that_is_named_before_it_is_sent_is_waited_for() {
     play.propose('P', "Hello");
     assert_eq!(
         play.said()[0],
-        "0 A command waits: accept number 1 from P to C has not been sent yet"
+        "0 A command is waiting: accept number 1 from P to C has not been sent yet"
     );
     assert_eq!(play.cluster.waiting().len(), 1);
     play.until(500);
@@ -29,7 +29,7 @@ fn a_message_that_is_named_before_it_is_sent_is_waited_for() {
     play.until(549);
     assert_eq!(
         play.said_of("released"),
-        ["500 Accept(1.P, Hello) from P to C is released, arrives in 50 ms"]
+        ["500 Accept(1.P, Hello) from P to C is released and arrives in 50 ms"]
     );
     play.until(550);
     assert_eq!(play.said_of("reaches C").len(), 1);

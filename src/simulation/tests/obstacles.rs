@@ -42,7 +42,7 @@ fn a_quorum_has_to_be_up_and_a_proposer() {
     play.crash('B');
     let few = play.cluster.obstacle();
     assert_eq!(few, too_few(1, 2, 3));
-    let words = "1 of 3 acceptors is up, and a quorum needs 2";
+    let words = "1 of 3 acceptors is up, but a quorum needs 2";
     assert_eq!(few.unwrap().to_string(), words);
     play.restart('A');
     assert_eq!(play.cluster.obstacle(), None);
@@ -56,7 +56,7 @@ fn the_phase_that_needs_more_decides() {
     play.crash('B');
     let few = play.cluster.obstacle();
     assert_eq!(few, too_few(2, 3, 4));
-    let words = "2 of 4 acceptors are up, and a quorum needs 3";
+    let words = "2 of 4 acceptors are up, but a quorum needs 3";
     assert_eq!(few.unwrap().to_string(), words);
 }
 

@@ -54,7 +54,7 @@ fn without_a_retry_a_lost_ballot_stays_lost() {
     play.apply(Command::Timeout { process });
     assert_eq!(
         play.said()[0],
-        "60000 P gives up ballot 1.P early and tries a higher one"
+        "60000 P abandons ballot 1.P early and tries a higher one"
     );
     play.until(61_000);
     let proposer = play.cluster.process(process).unwrap().node.proposer();
@@ -123,7 +123,7 @@ fn a_hopeless_ballot_is_given_up_early_only_with_random_back_off() {
         play.until(300);
         play.propose('P', "Hello");
         play.until(30_000);
-        play.said_of("expects no quorum for ballot 1.P any more")
+        play.said_of("no longer expects a quorum for ballot 1.P:")
             .len()
     };
     assert_eq!(gives_up(Backoff::None), 0);
@@ -145,7 +145,7 @@ fn who_asked_just_enough_gives_up_at_the_first_refusal() {
     play.until(25);
     let said = play.said();
     let count = |text| said.iter().filter(|said| said.contains(text)).count();
-    let gave_up = count("expects no quorum for ballot 1.P");
+    let gave_up = count("no longer expects a quorum for ballot 1.P");
     let why = "A and B were asked, and one is too few";
     assert_eq!((count("is still possible"), gave_up), (0, 1), "{why}");
     // In phase 2 everybody is asked.
@@ -202,11 +202,9 @@ fn a_quorum_can_come_after_refusals_and_nothing_said_denies_it() {
     let said = play.said();
     let says = |text: &str| said.iter().any(|said| said.contains(text));
     assert!(says(
-        "refuses 1.P: it has promised 1.Q. The others are too few"
+        "refuses 1.P: it has promised 1.Q. Too few acceptors remain"
     ));
-    assert!(says(
-        "unless it gets one after all, it tries a higher ballot"
-    ));
+    assert!(says("without one, it tries a higher ballot"));
     assert!(!says("No quorum is left"));
     for from in ['A', 'B'] {
         let message = play.nth(Kind::Promise, from, 'P', 1);
@@ -228,7 +226,7 @@ fn a_vote_in_a_shared_ballot_comes_to_who_is_in_phase_1() {
     let said = play.said_of("Q ignores a vote in 1.P");
     assert_eq!(said.len(), 3, "{said:?}");
     assert!(
-        said[0].ends_with("it has sent no Accept in that ballot, another proposer has"),
+        said[0].ends_with("another proposer sent that Accept"),
         "{said:?}"
     );
 }

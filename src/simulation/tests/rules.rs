@@ -90,7 +90,7 @@ fn a_vote_against_a_promise_says_so() {
     let said = play.said_of("A votes");
     assert_eq!(said.len(), 1, "{said:?}");
     assert!(
-        said[0].ends_with("although it has promised 1.Q: that rule is broken"),
+        said[0].ends_with("although it has promised 1.Q (broken rule)"),
         "{said:?}"
     );
 }
@@ -139,8 +139,7 @@ fn a_hidden_vote_lets_a_chosen_value_be_replaced() {
 impl Play {
     /// Whether every sentence of a broken rule says so, if there is one.
     fn rules_said(&mut self) -> bool {
-        self.cluster.mutations() == Mutations::NONE
-            || !self.said_of("that rule is broken").is_empty()
+        self.cluster.mutations() == Mutations::NONE || !self.said_of("(broken rule)").is_empty()
     }
 }
 
@@ -292,7 +291,7 @@ fn a_failure_has_its_instant_and_its_event_and_is_said_once() {
     assert_eq!(play.cluster.recorded(), play.events.len() as u64);
     assert_eq!(
         play.said_of("agreement"),
-        ["650 An invariant is broken: agreement. At most one value is ever chosen."]
+        ["650 Invariant violated: agreement. At most one value is ever chosen."]
     );
 }
 

@@ -30,9 +30,9 @@ impl Names<'_> {
     pub(super) fn partitioned(&self, groups: &[Vec<ProcessId>]) -> Phrase {
         // With nobody in a group there would be nothing to list.
         if groups.iter().all(Vec::is_empty) {
-            return phrase!["Split: no process reaches another"];
+            return phrase!["Partition: every process is isolated"];
         }
-        let mut phrase = phrase!["Split:"];
+        let mut phrase = phrase!["Partition:"];
         for (index, group) in groups.iter().enumerate() {
             if index > 0 {
                 phrase.0.push(" /".into());
@@ -98,13 +98,13 @@ impl Names<'_> {
     pub fn doing(&self, command: &Command) -> Phrase {
         match command {
             Command::Propose { value, .. } => phrase![
-                "ask for ",
+                "propose ",
                 Token::Value(format!("“{}”", shorten(value, self.shown)))
             ],
             Command::Crash { amnesia, .. } if !amnesia.is_none() => phrase!["crash and forget"],
             Command::Crash { .. } => phrase!["crash"],
             Command::Restart { .. } => phrase!["restart"],
-            Command::Timeout { .. } => phrase!["give up its ballot"],
+            Command::Timeout { .. } => phrase!["abandon its ballot"],
             Command::Join { .. } => phrase!["join"],
             _ => self.command(command),
         }
@@ -129,13 +129,13 @@ impl Names<'_> {
             ],
             Command::Crash { process, .. } => of_process(process, " cannot crash"),
             Command::Restart { process } => of_process(process, " cannot restart"),
-            Command::Timeout { process } => of_process(process, " cannot try again"),
+            Command::Timeout { process } => of_process(process, " cannot retry"),
             Command::Join { process } => of_process(process, " cannot join"),
             Command::Cancel { .. } => phrase!["Nothing can be removed from the script"],
             Command::Cut { link } => self.of_link(link, " cannot be cut"),
             Command::Heal { link: Some(link) } => self.of_link(link, " cannot be healed"),
             Command::Heal { link: None } => phrase!["No link can be healed"],
-            Command::Partition { .. } => phrase!["The cluster cannot be split like that"],
+            Command::Partition { .. } => phrase!["The cluster cannot be partitioned that way"],
             Command::Drop { message } => of_message(message, " cannot be dropped"),
             Command::Duplicate { message } => of_message(message, " cannot be duplicated"),
             Command::Hold {
@@ -166,9 +166,9 @@ impl Names<'_> {
             return match forgets && proposes {
                 true => phrase![
                     me,
-                    " crashes, and forgets which ballots it has used: that rule is broken"
+                    " crashes and forgets which ballots it has used (broken rule)"
                 ],
-                false => phrase![me, " crashes: only what it has stored survives"],
+                false => phrase![me, " crashes: only its stored state survives"],
             };
         }
         if stored.is_unharmed() {
@@ -187,7 +187,7 @@ impl Names<'_> {
 
     pub(super) fn restarted(&self, process: ProcessId, stored: &Stored) -> Phrase {
         if stored.is_unharmed() {
-            return phrase![self.process(process), " restarts with what it had stored"];
+            return phrase![self.process(process), " restarts from its stored state"];
         }
         self.harm(process, " restarts without ", stored)
     }
@@ -212,7 +212,7 @@ impl Names<'_> {
             (None, Some(ballot)) => phrase!["; its promise for ", self.ballot(ballot)],
             (None, None) => phrase!["; nothing"],
         };
-        harm.and(left).and(phrase![" is left"])
+        harm.and(left).and(phrase![" remains"])
     }
 }
 
@@ -227,20 +227,20 @@ pub fn refusal(why: Refusal) -> &'static str {
         Refusal::Up => "it is running",
         Refusal::EmptyValue => "the value is empty",
         Refusal::OutOfRounds => "it has no higher ballot left",
-        Refusal::NothingToRetry => "it waits for nothing",
+        Refusal::NothingToRetry => "it has nothing to retry",
         Refusal::SameProcess => "a process always reaches itself",
         Refusal::AlreadyCut => "it is already cut",
         Refusal::NotCut => "nothing is cut",
-        Refusal::MessageGone => "it has arrived or was lost",
+        Refusal::MessageGone => "it is no longer in flight",
         Refusal::NoSuchMessage => "there is no such message",
         Refusal::MessageNotSent => "it has not been sent yet",
-        Refusal::OwnMessage => "a message to oneself arrives at once and cannot fail",
-        Refusal::AlreadyHeld => "already held",
-        Refusal::NotHeld => "not held",
+        Refusal::OwnMessage => "a message to self arrives at once and cannot fail",
+        Refusal::AlreadyHeld => "already on hold",
+        Refusal::NotHeld => "not on hold",
         Refusal::NoChange => "that would change nothing",
         Refusal::AlreadyThere => "it has already joined",
         Refusal::NotPlanned => "the script has no such command",
-        Refusal::InHand => "the network is in your hand, and nothing in it takes time",
+        Refusal::InHand => "messages have no delay under manual delivery",
     }
 }
 
@@ -274,7 +274,7 @@ pub(super) fn network_changed(network: &Network) -> Phrase {
 pub(super) fn delay_changed(delay: Option<DelayRange>) -> String {
     match delay {
         Some(delay) => format!(" takes {} from now on", range(delay)),
-        None => " takes as long as any other again".into(),
+        None => " has the default delay again".into(),
     }
 }
 

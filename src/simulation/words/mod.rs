@@ -108,13 +108,13 @@ impl Names<'_> {
 
     fn released(&self, envelope: &Envelope) -> Phrase {
         self.travels(envelope).and(phrase![format!(
-            " is released, arrives in {} ms",
+            " is released and arrives in {} ms",
             envelope.arrives.since(envelope.since)
         )])
     }
 
     fn waits(&self, command: &Command) -> Phrase {
-        phrase!["A command waits: "]
+        phrase!["A command is waiting: "]
             .and(self.wanted(command))
             .and(phrase![" has not been sent yet"])
     }
@@ -127,27 +127,22 @@ impl Names<'_> {
         let ballot = match left {
             Unfinished::Ballot(ballot) => ballot,
             Unfinished::Leader if by_hand => {
-                return phrase![me, " waits no longer to hear from a leader"];
+                return phrase![me, " stops waiting for a leader"];
             }
-            Unfinished::Leader => return phrase![me, " has not heard from a leader for too long"],
-            Unfinished::Heartbeat => return phrase![me, " leads, and says so"],
+            Unfinished::Leader => return phrase![me, " times out waiting for a leader"],
+            Unfinished::Heartbeat => return phrase![me, " is due to send a heartbeat"],
             Unfinished::Command(command) => {
                 let gives_up = match by_hand {
-                    true => " waits no longer for an answer about ",
-                    false => " has waited too long for an answer about ",
+                    true => " stops waiting for a reply to ",
+                    false => " times out waiting for a reply to ",
                 };
-                return phrase![
-                    me,
-                    gives_up,
-                    self.value(command),
-                    ", and asks somebody else"
-                ];
+                return phrase![me, gives_up, self.value(command), " and retries"];
             }
         };
         match by_hand {
             true => phrase![
                 me,
-                " gives up ballot ",
+                " abandons ballot ",
                 self.ballot(ballot),
                 " early and tries a higher one"
             ],
@@ -164,11 +159,9 @@ impl Names<'_> {
     fn backs_off(&self, process: ProcessId, ballot: Ballot, until: Millis) -> Phrase {
         phrase![
             self.process(process),
-            " expects no quorum for ballot ",
+            " no longer expects a quorum for ballot ",
             self.ballot(ballot),
-            format!(
-                " any more: unless it gets one after all, it tries a higher ballot at {until} ms"
-            )
+            format!(": without one, it tries a higher ballot at {until} ms")
         ]
     }
 
@@ -199,9 +192,9 @@ impl Names<'_> {
                 slot,
                 "! ",
                 self.value(before.value),
-                " was, and now ",
+                " earlier, and now ",
                 value,
-                " is: "
+                ": "
             ]
             .and(evidence),
         }
@@ -210,7 +203,7 @@ impl Names<'_> {
 
 fn violated(invariant: Invariant) -> Phrase {
     phrase![
-        "An invariant is broken: ",
+        "Invariant violated: ",
         invariant.name(),
         ". ",
         invariant.meaning()

@@ -7,16 +7,8 @@ type Written = (&'static str, u8, &'static str);
 
 /// What a leader does.
 pub(super) const LEADER: [Written; 12] = [
-    (
-        "P1",
-        0,
-        "On a command: if it leads, put it into the next slot",
-    ),
-    (
-        "P2",
-        1,
-        "otherwise, n ← a ballot of its own, higher than all it knows of",
-    ),
+    ("P1", 0, "On a command, if leader: put it in the next slot"),
+    ("P2", 1, "otherwise, n ← own ballot, higher than any seen"),
     (
         "P3",
         1,
@@ -26,34 +18,30 @@ pub(super) const LEADER: [Written; 12] = [
     (
         "P5",
         0,
-        "Once a quorum has promised n: in each slot with votes, ask for the value of the highest",
+        "Once a quorum has promised n: in each slot with votes, propose the highest vote’s value",
     ),
-    ("P6", 1, "in each gap between them, ask for a no-op"),
+    ("P6", 1, "in each gap between them, propose a no-op"),
     (
         "P7",
         1,
-        "behind them, put commands: send Accept(n, slot, v), and wait for no slot",
+        "after them, send Accept(n, slot, v) for new commands, without waiting",
     ),
     ("P8", 0, "When a command is executed: answer its client"),
-    (
-        "P9",
-        0,
-        "If that takes too long: begin again, with a higher n",
-    ),
+    ("P9", 0, "On timeout: retry with a higher n"),
     (
         "P10",
         0,
-        "On a client’s command, if somebody else leads: pass it on; if the client asks again, lead",
+        "On a client’s command, if not leader: forward it; if the client retries, take over",
     ),
     (
         "P11",
         0,
-        "With heartbeats, while it leads: tell all servers so, and how far the log is chosen",
+        "With heartbeats, while leader: tell all servers how much of the log is chosen",
     ),
     (
         "P12",
         0,
-        "With heartbeats, if it hears from no leader for too long: begin, with a higher n",
+        "With heartbeats, if no leader is heard in time: start a higher n",
     ),
 ];
 
@@ -67,12 +55,12 @@ pub(super) const CLIENT: [Written; 3] = [
     (
         "C2",
         0,
-        "On its answer: the command is done, and the next one’s turn comes",
+        "On its reply: the command is done; send the next one",
     ),
     (
         "C3",
         0,
-        "If that takes too long: ask the next server for the same command",
+        "On timeout: send the same command to the next server",
     ),
 ];
 
@@ -81,7 +69,7 @@ pub(super) const ACCEPTOR: [Written; 7] = [
     (
         "A1",
         0,
-        "Keep promised and the vote of each slot on disk: a crash loses none",
+        "Store promised and each slot’s vote on disk: they survive a crash",
     ),
     ("A2", 0, "On Prepare(n), if n > promised:"),
     (
@@ -114,9 +102,9 @@ pub(super) const REPLICA: [Written; 4] = [
     (
         "L3",
         0,
-        "Execute chosen slots in their order; skip what was executed before",
+        "Execute chosen slots in order; skip commands already executed",
     ),
-    ("L4", 0, "Ask others for slots that are missing"),
+    ("L4", 0, "Ask other servers for missing slots"),
 ];
 
 /// The lines that a step ran.
