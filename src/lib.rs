@@ -1,4 +1,4 @@
-//! Paxos Playground: single-decree Paxos as state machines, in a simulated network, on a timeline that
+//! Paxos Playground: Paxos and Multi-Paxos as state machines, in a simulated network, on a timeline that
 //! can be sought and branched, checked in every schedule, and drawn in a browser.
 //!
 //! Begin with [`protocol::single`]: proposer, acceptor and learner, rule by rule, counting with what

@@ -5,16 +5,16 @@ import './embed.js';
 import { address, choices, snippet, USUAL, which } from './snippet.js';
 
 const CHOICES = [
-  ['as', 'As', ['element', 'frame']],
+  ['as', 'Format', ['element', 'frame']],
   ['controls', 'Controls', ['minimal', 'full', 'none']],
   ['theme', 'Theme', ['auto', 'light', 'dark']],
   ['speed', 'Speed', ['0.25', '0.5', '1', '2', '5', '10']],
 ];
 const ADVICE = {
-  element: 'Paste this where you want it. The page needs nothing else.',
-  frame: 'For pages that allow no scripts. Paste this where you want it, and change its height as you like.',
-  json: 'Paste this where you want it, as HTML: this cluster is too large for a link, so the snippet contains it. MDX does not accept that.',
-  none: 'This cluster is too large for a link, and a frame shows only what its link says. Choose the element.',
+  element: 'Paste this into your page. It needs nothing else.',
+  frame: 'For pages that do not allow scripts. Paste this into your page and adjust its height.',
+  json: 'Paste this into your page as HTML. The cluster is too large for a link, so the snippet contains it, which MDX does not accept.',
+  none: 'This cluster is too large for a link, and a frame needs one. Choose the element instead.',
 };
 
 const make = (name, attributes = {}, ...children) => {
@@ -48,7 +48,7 @@ customElements.define('paxos-author', class extends HTMLElement {
     const what = shown();
     const chosen = { ...USUAL, as: 'element' };
     const advice = make('p');
-    const field = make('textarea', { readonly: '', rows: what.id ? '4' : '8', spellcheck: 'false', 'aria-label': 'What to paste' });
+    const field = make('textarea', { readonly: '', rows: what.id ? '4' : '8', spellcheck: 'false', 'aria-label': 'Snippet' });
     const said = make('span', { role: 'status' });
     const place = make('div', { class: 'preview' });
 
@@ -88,13 +88,13 @@ customElements.define('paxos-author', class extends HTMLElement {
       } catch {
         // Not every browser lets a page copy, and none where the address is not secure.
         field.select();
-        said.textContent = 'The browser did not allow copying: the text is selected, copy it yourself.';
+        said.textContent = 'The browser blocked copying. The text is selected, so you can copy it yourself.';
       }
     });
 
     this.replaceChildren(
       advice,
-      make('div', { class: 'fields' }, ...CHOICES.map(choice), ...[['autoplay', 'Autoplay'], ['predict', 'Ask first']].map(box)),
+      make('div', { class: 'fields' }, ...CHOICES.map(choice), ...[['autoplay', 'Autoplay'], ['predict', 'Quiz mode']].map(box)),
       field,
       make('div', { class: 'actions' }, copy, said),
       make('h3', {}, 'Preview'),

@@ -169,12 +169,12 @@
     /** Anything that a script can do, now: `{ do: 'crash', process: 'A' }`. */
     do(command) {
       const { do: name, ...needs } = Object(command);
-      if (typeof name !== 'string') return Promise.reject(new TypeError('do: the command is an object that says in `do` what it is.'));
+      if (typeof name !== 'string') return Promise.reject(new TypeError('do: a command must be an object with a `do` field.'));
       let text;
       try {
         text = JSON.stringify(needs);
       } catch (error) {
-        return Promise.reject(new TypeError(`do: this is not a command: ${error.message}`));
+        return Promise.reject(new TypeError(`do: invalid command: ${error.message}`));
       }
       return this.#call('command', { name, needs: text });
     }
@@ -184,9 +184,9 @@
       try {
         text = typeof scenario === 'string' ? scenario : JSON.stringify(scenario);
       } catch (error) {
-        return Promise.reject(new TypeError(`load: this is not a scenario: ${error.message}`));
+        return Promise.reject(new TypeError(`load: invalid scenario: ${error.message}`));
       }
-      if (!text) return Promise.reject(new TypeError('load: there is no scenario.'));
+      if (!text) return Promise.reject(new TypeError('load: the scenario is missing.'));
       return this.#call('load', { scenario: text });
     }
 
@@ -209,7 +209,7 @@
       link.textContent = 'The playground did not load here.';
       if (leads) {
         Object.assign(link, { target: '_blank', rel: 'noopener', href: this.#address(false) });
-        link.append(' Open it in a page of its own ↗');
+        link.append(' Open it in its own page ↗');
       }
       // What the author wrote inside for this case goes before our own link.
       link.hidden = this.querySelector(':scope > :not(script)') !== null;
@@ -224,7 +224,7 @@
       this.#theme = '';
       this.#size();
       if (!this.#base) {
-        this.#fail('The address of the playground is not known: load embed.js by its own name, from beside it, or give the element its address as base.');
+        this.#fail('Cannot locate the playground. Load embed.js from the playground’s folder under its original name, or set the base attribute.');
         return;
       }
       // Not within the callback: the new height is one more change of size.
@@ -334,7 +334,7 @@
       if (this.#greeted) return;
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => {
-        this.#fail(`The playground at ${this.#base.href} does not answer. Is the address right, and does this page’s policy allow its frame?`);
+        this.#fail(`The playground at ${this.#base.href} is not responding. Check the URL, and that this page’s content security policy allows the frame.`);
       }, patience);
     }
 

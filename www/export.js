@@ -91,7 +91,7 @@ customElements.define('paxos-export', class extends HTMLElement {
       button.type = 'button';
       button.textContent = label;
       button.addEventListener('click', async () => {
-        said.textContent = 'Writing…';
+        said.textContent = 'Exporting…';
         try {
           said.textContent = await take(format);
         } catch (error) {

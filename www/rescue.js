@@ -31,7 +31,7 @@
 
   function text(message, stack) {
     const lines = [
-      "Paxos Playground: report of a failure", new Date().toISOString(), location.href,
+      "Paxos Playground: crash report", new Date().toISOString(), location.href,
       navigator.userAgent, "", message, stack || "",
     ];
     if (own()) lines.push("", "The last session:", store((s) => s.getItem(KEPT)) || "none");
@@ -88,7 +88,7 @@
     const copy = async () => {
       try {
         await navigator.clipboard.writeText(report);
-        said.textContent = "The report is copied.";
+        said.textContent = "Report copied.";
       } catch {
         area.hidden = false;
         area.focus();
@@ -100,15 +100,15 @@
     const plain = () => location.assign(location.pathname);
     const first = button(kept ? "Reload with the last session" : "Reload",
       mine ? plain : () => location.reload(), { class: "primary" });
-    const afresh = mine ? [button("Start afresh", () => { aside(); plain(); })] : [];
+    const afresh = mine ? [button("Start fresh", () => { aside(); plain(); })] : [];
     const box = element("div", { class: "rescue", role: "alertdialog", "aria-modal": "true", "aria-labelledby": "rescue-title", "aria-describedby": "rescue-text" },
       element("div", {},
         element("h2", { id: "rescue-title" }, "Something went wrong inside the playground"),
         element("p", { id: "rescue-text" }, lost
-          ? "The saved session fails as soon as it opens. It was put aside, and the page will open without it; you find it as a file under Scenarios."
-          : "This is a fault of the playground and not of Paxos. " + (kept
-            ? "What you built until a moment ago is saved."
-            : mine ? "This browser has saved nothing of what you built." : "After a reload it begins again.")),
+          ? "The saved session crashes the page as soon as it opens. The page will open without it, and you can save it from Recovered sessions under Scenarios."
+          : "This is a bug in the playground, not in Paxos. " + (kept
+            ? "Your work up to a moment ago is saved."
+            : mine ? "This browser did not save your work." : "Reload to start again.")),
         element("p", { class: "what" }, message),
         element("div", { class: "actions" }, first, ...afresh, button("Copy the report", copy)),
         said, area));

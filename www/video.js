@@ -10,7 +10,7 @@ const BITRATE = 2_500_000;
 /** What players of WebM know, from the smaller file to the larger. */
 const CODECS = [['vp9', 'vp09.00.31.08'], ['vp8', 'vp8']];
 /** What is there to choose from, and whether it is the whole run. */
-const PARTS = [['up to this moment', false], ['all that was played', true]];
+const PARTS = [['up to this moment', false], ['the whole run', true]];
 
 /** WebKit on Linux takes the whole page down when it is asked what it can encode. */
 const FALLS_OVER = /Linux.* AppleWebKit(?!.*Chrome)/.test(navigator.userAgent);
@@ -63,7 +63,7 @@ export function videoControls(session, say) {
     if (!codec) {
       start.setAttribute('aria-disabled', 'true');
       start.setAttribute('aria-describedby', 'no-video');
-      controls.replaceChildren(start, make('span', { id: 'no-video' }, 'This browser cannot write videos.'));
+      controls.replaceChildren(start, make('span', { id: 'no-video' }, 'This browser cannot encode video.'));
     }
     return codec;
   });
@@ -74,12 +74,12 @@ export function videoControls(session, say) {
     done.value = 0;
     controls.replaceChildren(done, cancel);
     cancel.focus();
-    say('Making the video…');
+    say('Encoding the video…');
     try {
       const whole = PARTS[part.selectedIndex][1];
       say(await film(session(), whole, known, recording.signal, share => { done.value = share; }));
     } catch (error) {
-      say(recording.signal.aborted ? 'The video was cancelled.' : `There is no video: ${error.message}.`);
+      say(recording.signal.aborted ? 'The video was canceled.' : `The video export failed: ${error.message}.`);
     }
     recording = undefined;
     const had = controls.contains(document.activeElement);

@@ -22,8 +22,8 @@ pub fn asked_note(page: &Page) -> Option<(String, String)> {
     }
     let verdict = question.verdict(*said);
     let title = match verdict.right {
-        Some(true) => "Right".into(),
-        Some(false) => format!("Not so. The answer: {}", verdict.answer),
+        Some(true) => "Correct".into(),
+        Some(false) => format!("Not quite. The answer: {}", verdict.answer),
         None => format!("The answer: {}", verdict.answer),
     };
     Some((visible(&title), visible(&verdict.why)))
@@ -35,8 +35,8 @@ pub fn answers(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     let decided = asked.progress == Progress::Decided;
     let off = match asked.progress {
         Progress::Open => None,
-        Progress::Awaited => Some("time goes on to what decides it"),
-        Progress::Decided => Some("it has happened"),
+        Progress::Awaited => Some("the run is playing up to the answer"),
+        Progress::Decided => Some("the answer is already shown"),
     };
     let answer = |(index, answer): (usize, &crate::prediction::Answer)| {
         let said = asked.said == Some(index);
@@ -69,8 +69,8 @@ pub fn spoken_answers(page: &Page) -> Option<Html> {
 pub fn onward(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     let asked = page.teaching.asked.as_ref()?;
     let (word, title) = match asked.progress {
-        Progress::Open => ("Show me", "See what happens without a guess (N)"),
-        _ => ("Next", "Go on (N)"),
+        Progress::Open => ("Show me", "Skip the question and see what happens (N)"),
+        _ => ("Next", "Continue (N)"),
     };
     let onclick = press(dispatch, Action::Story(StoryAction::Next), None);
     Some(html! { <button type="button" class="next" {title} {onclick}>{ word }</button> })
@@ -95,7 +95,7 @@ pub fn ask_first(page: &Page, dispatch: &Dispatch) -> Html {
     let onclick = press(dispatch, Action::Teach(TeachAction::AskFirst(!asks)), None);
     html! {
         <button type="button" class="through asks" aria-pressed={asks.to_string()}
-            title="Before something important happens, ask me what" {onclick}>{ "Ask me first" }</button>
+            title="Pause before each key event and ask me to predict it" {onclick}>{ "Quiz me" }</button>
     }
 }
 

@@ -52,7 +52,7 @@ pub fn open(brought: Brought, dispatch: &Dispatch) {
             reading.go_on();
         }
         Brought::Text(text) => {
-            let name = "What you pasted";
+            let name = "Pasted text";
             if is_log(&text) {
                 let (name, log) = (name.into(), text.into());
                 return judge(Source { name, log }, &dispatch);

@@ -83,17 +83,17 @@ pub fn amnesia_actions(
 pub fn meaning(kind: Kind) -> &'static str {
     match kind {
         Kind::Prepare => "Phase 1a: will you promise to ignore every lower ballot?",
-        Kind::Promise => "Phase 1b: I promise. This was my last vote, if any.",
+        Kind::Promise => "Phase 1b: I promise. Here is my last vote, if I have one.",
         Kind::Accept => "Phase 2a: vote for this value.",
         Kind::Accepted => "Phase 2b: I voted.",
         Kind::Nack => "No: I have promised a higher ballot.",
         Kind::Suggest => "Vote for this value.",
         Kind::Voted => "I voted for this value and will not vote again.",
-        Kind::Ask => "I lack slots from this one on: what is in them?",
-        Kind::Tell => "This is chosen for the slot.",
-        Kind::Request => "Please have this command done.",
+        Kind::Ask => "I am missing the log from this slot on. What was chosen?",
+        Kind::Tell => "This command is chosen for this slot.",
+        Kind::Request => "Please execute this command.",
         Kind::Reply => "Your command is done.",
-        Kind::Heartbeat => "I lead, and the log is chosen so far.",
+        Kind::Heartbeat => "I am the leader, and the log is chosen up to here.",
     }
 }
 
@@ -156,7 +156,7 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
         // Who steps back past its sending has its card still open.
         let message = Selector::Id(id);
         let says = match cluster.check(&Command::Drop { message }) {
-            Err(Refusal::NoSuchMessage) => "At this moment it has not been sent yet.",
+            Err(Refusal::NoSuchMessage) => "This message has not been sent yet.",
             _ => "This message is no longer in flight.",
         };
         let gone = html! { <p class="nothing">{ says }</p> };
@@ -169,7 +169,7 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
         " → ".into(),
         name(envelope.to),
         match envelope.held {
-            true if cluster.is_in_hand() => ", in your hand".into(),
+            true if cluster.is_in_hand() => ", waiting for you to deliver it".into(),
             true => ", held".into(),
             false => format!(", arrives at {}", envelope.arrives).into(),
         },
@@ -216,7 +216,7 @@ fn holds_only(names: &Names, dispatch: &Dispatch, envelope: &Envelope) -> Html {
     };
     html! {
         <>
-            <p class="nothing">{ "Hold only these, and let all others arrive:" }</p>
+            <p class="nothing">{ "Hold these messages and deliver all others:" }</p>
             <div class="actions">{ only(alike) }{ only(way) }</div>
         </>
     }
@@ -264,17 +264,17 @@ pub fn link_card(page: &Page, dispatch: &Dispatch, one: ProcessId, other: Proces
         name(other),
     ]);
     let state = match (cluster.is_cut(one, other), cluster.is_cut(other, one)) {
-        (false, false) => Phrase(vec!["It works.".into()]),
-        (true, true) => Phrase(vec!["Nothing gets through.".into()]),
+        (false, false) => Phrase(vec!["The link is up.".into()]),
+        (true, true) => Phrase(vec!["The link is cut in both directions.".into()]),
         (true, false) => Phrase(vec![
             name(other),
-            " does not hear ".into(),
+            " receives nothing from ".into(),
             name(one),
             ".".into(),
         ]),
         (false, true) => Phrase(vec![
             name(one),
-            " does not hear ".into(),
+            " receives nothing from ".into(),
             name(other),
             ".".into(),
         ]),

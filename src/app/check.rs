@@ -85,7 +85,7 @@ pub fn Check(props: &CheckProps) -> Html {
         <section class="checker" aria-labelledby="check-title" data-check={status}>
             <header>
                 <h2 id="check-title" ref={title} tabindex="-1">{ "Check every schedule" }</h2>
-                <button type="button" class="icon" aria-label="Close the check" onclick={onclose}>{ "×" }</button>
+                <button type="button" class="icon" aria-label="Close the model checker" onclick={onclose}>{ "×" }</button>
             </header>
             <p>{ about(&page.scenario(), &bounds) }</p>
             <div class="fields">

@@ -32,7 +32,7 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         <div class="controls" role="group" aria-label="Time">
             <button type="button" class="icon" aria-label="Restart" title={fresh.unwrap_or("Start over with the same proposals")}
                 aria-disabled={fresh.is_some().to_string()} onclick={send(Action::Time(TimeAction::Restart), fresh)}><svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9" /></svg></button>
-            <button type="button" class="icon" aria-label="Step back" title={start.unwrap_or("Back to before the last thing that happened")}
+            <button type="button" class="icon" aria-label="Step back" title={start.unwrap_or("Go back one event")}
                 aria-disabled={start.is_some().to_string()} onclick={send(Action::Time(TimeAction::StepBack), start)}>{ icon("M15 4L7 10l8 6zM4 4v12") }</button>
             if playing {
                 <button type="button" class="primary" aria-label="Pause" onclick={send(Action::Time(TimeAction::Pause), None)}>
@@ -44,7 +44,7 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
                     { icon("M6 4l10 6-10 6z") }<span>{ "Play" }</span>
                 </button>
             }
-            <button type="button" aria-label="Step" title={over.unwrap_or("To the next thing that happens")}
+            <button type="button" aria-label="Step" title={over.unwrap_or("Go to the next event")}
                 aria-disabled={over.is_some().to_string()} onclick={send(Action::Time(TimeAction::Step), over)}><span class="wide">{ "Step" }</span>{ icon("M5 4l8 6-8 6zM16 4v12") }</button>
             { scrubber(page, dispatch, painter) }
             // Read when somebody comes to it: a clock that tells every change would never be silent.

@@ -13,7 +13,7 @@ impl Dialog {
     fn name(self) -> &'static str {
         match self {
             Self::Scenarios => "Scenarios",
-            Self::Goals => "Goals",
+            Self::Goals => "Challenges",
             Self::Share => "Share",
             Self::Embed => "Embed",
             Self::Log => "Your trace",
@@ -102,7 +102,10 @@ struct WithButtonProps {
 fn WithButton(props: &WithButtonProps) -> Html {
     let dialog = props.dialog;
     let name = dialog.name().to_lowercase();
-    let class = name.replace(' ', "-");
+    let class = match dialog {
+        Dialog::Goals => "goals".into(),
+        _ => name.replace(' ', "-"),
+    };
     let full = props
         .label
         .as_ref()

@@ -89,7 +89,7 @@ pub fn goal_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent
     };
     let (goal, standing) = (started.goal, standing(page, started));
     let (class, text) = match &standing {
-        Standing::Reached(how) => ("fine", format!("✓ Reached: {how}")),
+        Standing::Reached(how) => ("fine", format!("✓ Solved: {how}")),
         Standing::Open(how) => ("open", how.clone()),
         Standing::Void(why) => ("wrong", (*why).to_owned()),
     };
@@ -98,18 +98,18 @@ pub fn goal_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent
         <section class="story goal" aria-labelledby="goal-title" data-goal={goal.id} data-standing={class}>
             <div class="notes">
                 <div class="note shown">
-                    <h2 id="goal-title">{ format!("Goal: {}", goal.title) }</h2>
+                    <h2 id="goal-title">{ format!("Challenge: {}", goal.title) }</h2>
                     <p>{ goal.task }</p>
                     <p class={classes!("standing", class)} role="status">{ text }</p>
                     <details><summary>{ "Hint" }</summary><p>{ goal.hint }</p></details>
                 </div>
             </div>
             <div class="walk">
-                { button(dispatch, Action::Goal(GoalAction::Pursue(None)), None, "Leave the goal".into(), None) }
+                { button(dispatch, Action::Goal(GoalAction::Pursue(None)), None, "Leave the challenge".into(), None) }
                 if goal.impossible {
-                    <button type="button" onclick={oncheck.clone()}>{ "Ask the checker" }</button>
+                    <button type="button" onclick={oncheck.clone()}>{ "Ask the model checker" }</button>
                 }
-                { button(dispatch, again, None, "Begin again".into(), None) }
+                { button(dispatch, again, None, "Retry".into(), None) }
             </div>
             if goal.by_hand && matches!(standing, Standing::Reached(_)) { { hand_in(goal, dispatch) } }
             if matches!(standing, Standing::Reached(_)) {
@@ -125,12 +125,12 @@ fn hand_in(goal: &'static Goal, dispatch: &Dispatch) -> Html {
     let mut rest = GOALS.iter().skip_while(|its| *its != goal).skip(1);
     let next = rest.next().map(|next| {
         let pursue = Action::Goal(GoalAction::Pursue(Some(next)));
-        button(dispatch, pursue, None, "Next exercise".into(), None)
+        button(dispatch, pursue, None, "Next challenge".into(), None)
     });
     html! {
         <div class="hand-in">
-            <p class="nothing">{ "Whoever opens the address sees your run, and that it is right." }</p>
-            { button(dispatch, share, None, "Hand in".into(), None) }
+            <p class="nothing">{ "Anyone who opens the link sees your run and that it solves the challenge." }</p>
+            { button(dispatch, share, None, "Share solution".into(), None) }
             { next }
         </div>
     }
@@ -159,10 +159,10 @@ pub fn goal_list(page: &Page, dispatch: &Dispatch) -> Html {
                     <strong>{ goal.title }</strong>
                     <span>{ goal.task }</span>
                     <span class="state">{ match fewest {
-                        None => html! { "Not reached yet" },
-                        Some(0) => html! { <b>{ "✓ Reached" }</b> },
-                        Some(1) => html! { <><b>{ "✓ Reached" }</b>{ " in 1 move" }</> },
-                        Some(moves) => html! { <><b>{ "✓ Reached" }</b>{ format!(" in {moves} moves") }</> },
+                        None => html! { "Not solved yet" },
+                        Some(0) => html! { <b>{ "✓ Solved" }</b> },
+                        Some(1) => html! { <><b>{ "✓ Solved" }</b>{ " in 1 move" }</> },
+                        Some(moves) => html! { <><b>{ "✓ Solved" }</b>{ format!(" in {moves} moves") }</> },
                     } }</span>
                 </button>
             </li>
@@ -170,10 +170,10 @@ pub fn goal_list(page: &Page, dispatch: &Dispatch) -> Html {
     };
     html! {
         <>
-            <p>{ "Reach these on the stage in as few moves as you can. A move is anything that you do to the cluster." }</p>
+            <p>{ "Solve each challenge in as few moves as you can. A move is anything you do to the cluster." }</p>
             <div class="shelf">
                 <ol>{ for GOALS.iter().filter(|goal| !goal.by_hand).map(entry) }</ol>
-                <h3>{ "Homework: you are the network" }</h3>
+                <h3>{ "Manual delivery: you are the network" }</h3>
                 <ol>{ for GOALS.iter().filter(|goal| goal.by_hand).map(entry) }</ol>
             </div>
         </>

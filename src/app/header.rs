@@ -51,7 +51,7 @@ pub fn header(
         })
     };
     let brand = html! {
-        <h1><button type="button" title="To the first screen" onclick={to(Screen::Front)}>{ "Paxos Playground" }</button></h1>
+        <h1><button type="button" title="Go to the front page" onclick={to(Screen::Front)}>{ "Paxos Playground" }</button></h1>
     };
     let shows = |name: &'static str, open: bool, action: ViewAction| {
         html! { <button type="button" aria-expanded={open.to_string()} onclick={press(dispatch, Action::View(action), None)}>{ name }</button> }
@@ -68,7 +68,7 @@ pub fn header(
                 <p class="crumb">{ for place(scenario) }<span>{ shown_title(page, scenario) }</span></p>
                 <Menu label="More" sign="⋯">
                     { lessons_button(page, dispatch) }
-                    { opens(Panel::Log, "Log") }
+                    { opens(Panel::Log, "Events") }
                     // A phone has room for the diagram only at the stage's expense.
                     <div class="on-phone">{ diagram }</div>
                     { opens(Panel::Check, "Check") }
@@ -79,7 +79,7 @@ pub fn header(
                     { goals(page, dispatch) }
                     <Theme wanted={theme} />
                     { help(page, dispatch) }
-                    <button type="button" class="leave" onclick={leave}>{ "Leave the lesson, keep the cluster" }</button>
+                    <button type="button" class="leave" onclick={leave}>{ "Open in sandbox" }</button>
                 </Menu>
             </header>
         };
@@ -113,7 +113,7 @@ pub fn header(
                 { tab("Rules", Tab::Mutations) }
                 { badge(page, dispatch) }
                 <button type="button" aria-pressed={page.is_in_hand().to_string()} onclick={press(dispatch, take_or_give_back(page), None)}
-                    title="Be the network: nothing arrives until you let it (H)">{ "By hand" }</button>
+                    title="Be the network: no message arrives until you deliver it (H)">{ "Manual delivery" }</button>
                 { opens(Panel::Network, "Network") }
                 { any_rule(dispatch) }
                 { speed(page, dispatch) }

@@ -51,7 +51,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
                 if spec.roles.acceptor {
                     <details>
                         <summary>{ "Crash with amnesia" }</summary>
-                        <p class="nothing">{ "It forgets what it has stored." }</p>
+                        <p class="nothing">{ "It loses its stored state." }</p>
                         <div class="actions">{ amnesia_actions(setup, cluster, dispatch, id) }</div>
                     </details>
                 }
@@ -140,7 +140,7 @@ fn Rename(props: &RenameProps) -> Html {
         <details>
             <summary>{ "Rename" }</summary>
             <form class="actions" {onsubmit}>
-                <input ref={field} type="text" aria-label={format!("New name of {}", props.name)}
+                <input ref={field} type="text" aria-label={format!("New name for {}", props.name)}
                     autocomplete="off" spellcheck="false" value={props.name.clone()} />
                 <button type="submit">{ "Rename" }</button>
             </form>

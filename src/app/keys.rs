@@ -22,36 +22,33 @@ use crate::view::address::Controls;
 
 /// The keys with what they do, for the help.
 pub const KEYS: [(&str, &str); 19] = [
-    ("Space", "play or pause, or go on from a note or lesson"),
+    ("Space", "play, pause, or continue a lesson"),
     (". and ,", "one step forward, one step back"),
-    (
-        "Home, End",
-        "to the beginning, to the end of what has happened",
-    ),
+    ("Home, End", "jump to the start or the end"),
     ("< and >", "slower, faster"),
-    ("n, p", "the next note of the story, the one before"),
+    ("n, p", "next note, previous note"),
     ("u, r", "undo, redo"),
     ("o, a, l", "add a proposer, an acceptor, a learner"),
-    ("x", "draw a partition, or stop drawing"),
+    ("x", "start or cancel a partition"),
     ("m", "heal all links"),
-    ("h", "take the network in your hand, or give it back"),
+    ("h", "turn manual delivery on or off"),
     (
         "[ and ]",
-        "with the network in hand: what may happen next. Enter does it, Delete drops",
+        "in manual delivery: select an action; Enter does it, Delete drops the message",
     ),
-    ("+, −, 0", "zoom in, zoom out, show everything"),
+    ("+, −, 0", "zoom in, zoom out, fit everything"),
     ("1 to 4", "events, rules, messages, state"),
     (
         "f",
-        "show it to a hall: a clicker leads on and back, 1 to 8 open a lesson",
+        "presentation mode: a clicker goes forward and back, 1 to 9 open a lesson",
     ),
     ("?", "this help"),
     (
         "Tab",
-        "go to a process, or to a message while paused, and then:",
+        "focus a process, or a message while paused, and then:",
     ),
     ("Enter", "open its card; Escape closes it"),
-    ("Arrows", "move it; with Shift, further"),
+    ("Arrows", "move it; hold Shift for larger steps"),
     (
         "c, t, Delete",
         "crash or restart it, make it retry now, remove it",

@@ -17,7 +17,7 @@ pub fn legend(protocol: ProtocolName) -> Html {
         html! { <><path class="answers" d="M12 3.5L18 7L12 10.5Z" /><rect {class} x="1" y="1" width="12" height="12" rx={round} /></> }
     };
     html! {
-        <ul class="legend" aria-label="Signs">
+        <ul class="legend" aria-label="Legend">
             { sign(html! { <circle class="asks" cx="12" cy="7" r="4" /> }, "promised") }
             { sign(html! { <circle class="answers" cx="12" cy="7" r="4" /> }, "voted") }
             { sign(message("6", "asks"), "Prepare") }

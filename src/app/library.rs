@@ -110,13 +110,13 @@ pub fn Library(props: &LibraryProps) -> Html {
         .collect();
     html! {
         <>
-            <p>{ "Each lesson builds on the one before. Would you rather read? " }<a href="./paxos-explained.html">{ "Paxos, explained by breaking it" }</a>{ ", and " }<a href="./paxos-log.html">{ "From one value to a log" }</a></p>
+            <p>{ "Each lesson builds on the previous one. Prefer to read? " }<a href="./paxos-explained.html">{ "Paxos, explained by breaking it" }</a>{ " and " }<a href="./paxos-log.html">{ "From one value to a log" }</a></p>
             <input type="search" aria-label="Search scenarios" placeholder="search: crash, duel, quorum" value={(*word).clone()} {oninput} />
             <p class="unseen" role="status">
                 { if wanted.is_empty() { String::new() } else { format!("{} scenarios", found.len()) } }
             </p>
             if found.is_empty() {
-                <p class="nothing">{ "Nothing found." }</p>
+                <p class="nothing">{ "No scenario matches." }</p>
             }
             <Path {found} open={open} {onopen} />
             <Own page={page.clone()} dispatch={dispatch.clone()} />
@@ -142,12 +142,12 @@ fn Own(props: &LibraryProps) -> Html {
         Callback::from(move |_: MouseEvent| dispatch.dispatch(dialog::open(dialog)))
     };
     html! {
-        <section class="own" aria-label="Your own">
-            <h3>{ "Your own" }</h3>
+        <section class="own" aria-label="Your files">
+            <h3>{ "Your files" }</h3>
             <div class="actions">
                 <OpenFiles label="Open a file" dispatch={dispatch.clone()} />
-                <button type="button" onclick={onsave}>{ "Save this one" }</button>
-                <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ "Edit this one" }</button>
+                <button type="button" onclick={onsave}>{ "Save scenario" }</button>
+                <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ "Edit scenario" }</button>
                 // It is where one shares.
                 <button type="button" onclick={opens(Dialog::Share)}>{ "Export this run" }</button>
                 <button type="button" onclick={opens(Dialog::Log)}>{ "Check your implementation" }</button>
@@ -155,7 +155,7 @@ fn Own(props: &LibraryProps) -> Html {
             if *editing {
                 <Editor page={page.clone()} dispatch={dispatch.clone()} />
             } else {
-                <p>{ "A scenario is a JSON file: the processes, what happens when, and the notes. You can also drop files on the page, or paste them: scenarios, sessions, and logs of your own Paxos." }</p>
+                <p>{ "A scenario is a JSON file with the processes, a script and notes. You can also drop or paste scenarios, saved sessions and traces of your implementation anywhere on the page." }</p>
             }
             <PutAside />
         </section>
@@ -173,8 +173,8 @@ fn save_scenario(page: &Page, dispatch: &Dispatch) {
     let (file, text) = of_run(&name, Some(scenario), run);
     let saved = save(&file, "application/json", &text);
     dispatch.dispatch(Action::Notice(match saved {
-        true => NoticeAction::Announce(format!("{file} is saved.")),
-        false => NoticeAction::Warn(format!("This browser does not save {file}.")),
+        true => NoticeAction::Announce(format!("Saved {file}.")),
+        false => NoticeAction::Warn(format!("This browser could not save {file}.")),
     }));
 }
 
@@ -205,7 +205,7 @@ fn Editor(props: &LibraryProps) -> Html {
             <textarea aria-label="Scenario as JSON" aria-invalid={(!wrong.is_empty()).to_string()} aria-describedby="scenario-wrong"
                 rows="14" spellcheck="false" autocomplete="off" value={(*text).clone()} {oninput} />
             <p id="scenario-wrong" class="wrong" role="alert">{ &*wrong }</p>
-            <div class="actions"><button type="button" class="primary" onclick={take}>{ "Open as edited" }</button></div>
+            <div class="actions"><button type="button" class="primary" onclick={take}>{ "Apply changes" }</button></div>
         </>
     }
 }
@@ -241,8 +241,8 @@ fn PutAside() -> Html {
     }
     html! {
         <>
-            <h3>{ "Put aside" }</h3>
-            <p>{ "Sessions that this page could not read, or that another tab replaced. You can save them as files, and open those of another tab again." }</p>
+            <h3>{ "Recovered sessions" }</h3>
+            <p>{ "This page could not read these sessions, or another tab replaced them. You can save each one as a file. A session from another tab can then be opened again." }</p>
             { for names.iter().map(entry) }
         </>
     }

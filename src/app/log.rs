@@ -172,7 +172,7 @@ fn rows_back(mode: Mode, height: i32) -> usize {
 /// Why there is no row, of so many that there are without a filter.
 fn why_empty(run: &Run, of: usize) -> &'static str {
     if of > 0 {
-        return "Nothing found.";
+        return "No event matches.";
     }
     match run.next_due() {
         Some(_) => "Nothing has happened yet. Press Play or Step.",
@@ -238,7 +238,7 @@ impl Rows<'_> {
         });
         html! {
             <li key={format!("fold-{begin}")} class="fold">
-                <button type="button" {onclick} aria-expanded={opened.to_string()}>{ format!("{count} messages changed nothing") }</button>
+                <button type="button" {onclick} aria-expanded={opened.to_string()}>{ format!("{count} messages had no effect") }</button>
             </li>
         }
     }
@@ -267,7 +267,7 @@ impl Rows<'_> {
                     <span class="what">{ self.look.phrase(&sentence(&self.look.names, self.run, event)) }
                         if let Some(wrong) = wrong { { format!(" ✗ {}", wrong.title) } }
                     </span>
-                    if ahead { <span class="unseen">{ ", later than this moment" }</span> }
+                    if ahead { <span class="unseen">{ ", in the future" }</span> }
                 </button>
             </li>
         }

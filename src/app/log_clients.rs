@@ -85,7 +85,7 @@ pub fn verdict(checked: &Checked, name: impl Fn(ProcessId) -> String) -> Option<
         }
         (_, Linearizability::Holds) => (
             Some("true"),
-            "✓ Linearizable: clients were told what one server would have told them.".into(),
+            "✓ Linearizable: a single server could have given the same answers.".into(),
         ),
         (_, Linearizability::Unknown) => (
             Some("unknown"),

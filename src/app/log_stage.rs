@@ -103,17 +103,17 @@ pub fn LogStage(props: &LogStageProps) -> Html {
                     <tr>
                         <th scope="col"><span class="unseen">{ "Server" }</span></th>
                         { for table.slots.iter().map(|column| drawn.head(column)) }
-                        <th scope="col" class="numbers">{ "What it comes to" }</th>
+                        <th scope="col" class="numbers">{ "State" }</th>
                     </tr>
                 </thead>
                 <tbody>{ for table.rows.iter().map(|row| drawn.row(row, &table.slots)) }</tbody>
             </table>
             { for verdict(&history, |id| run.scenario().setup.spec(id).shown()) }
-            <ul class="legend" aria-label="Signs">
+            <ul class="legend" aria-label="Legend">
                 { for [State::Voted, State::Chosen, State::Executed].map(|state| html! {
                     <li><i class={state.name()}>{ sign(state) }</i>{ state.name() }</li>
                 }) }
-                <li><i class="chip asks" />{ "asks for a vote" }</li>
+                <li><i class="chip asks" />{ "requests a vote" }</li>
                 <li><i class="chip answers" />{ "has voted" }</li>
             </ul>
         </div>
@@ -146,7 +146,7 @@ impl Drawn<'_> {
     fn head(&self, column: &Column) -> Html {
         let (class, says) = match (column.chosen, column.is_gap) {
             (Some(value), _) => ("chosen", format!("{} is chosen", self.text(value))),
-            (None, true) => ("gap", "a gap: something is chosen behind it".into()),
+            (None, true) => ("gap", "a gap: a later slot is chosen".into()),
             (None, false) => ("open", "nothing is chosen yet".into()),
         };
         html! {
@@ -186,8 +186,8 @@ impl Drawn<'_> {
         let thing = Thing::Process(row.id);
         let (state, does) = match (row.up, row.leads) {
             (false, _) => ("down", "down".to_owned()),
-            (true, Some((ballot, true))) => ("up", format!("leads {}", self.ballot(ballot))),
-            (true, Some((ballot, false))) => ("up", format!("prepares {}", self.ballot(ballot))),
+            (true, Some((ballot, true))) => ("up", format!("leader in {}", self.ballot(ballot))),
+            (true, Some((ballot, false))) => ("up", format!("preparing {}", self.ballot(ballot))),
             (true, None) => ("up", String::new()),
         };
         let promised = row.promised.map(|ballot| {
@@ -196,7 +196,9 @@ impl Drawn<'_> {
         let leads = row.up && row.leads.is_some_and(|(_, leads)| leads);
         let dim = self.is_dim(row.id);
         let roles: Vec<&str> = spec.roles.names().collect();
-        let waits = row.waits_for.map(|slot| format!(", waits for {slot}"));
+        let waits = row
+            .waits_for
+            .map(|slot| format!(", waiting for slot {slot}"));
         html! {
             <tr key={row.id.0} class={classes!(state, leads.then_some("leads"), dim.then_some("dim"))}>
                 <th scope="row">
@@ -216,7 +218,7 @@ impl Drawn<'_> {
                 <td class="numbers">
                     { for row.numbers.iter().map(|(key, number)| html! { <span>{ key }<b>{ *number }</b></span> }) }
                     if let Some(executed) = row.executed {
-                        <small>{ format!("has run {executed}") }{ waits }</small>
+                        <small>{ format!("executed {executed}") }{ waits }</small>
                     }
                 </td>
             </tr>

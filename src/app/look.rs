@@ -132,7 +132,7 @@ impl<'a> Look<'a> {
             }
         }
         if let Some(value) = process.node.naive().and_then(|node| node.own_value) {
-            lines.push(Phrase(vec!["asks for ".into(), self.names.value(value)]));
+            lines.push(Phrase(vec!["proposes ".into(), self.names.value(value)]));
         }
         if let Some(acceptor) = process.node.acceptor() {
             if let Some(ballot) = acceptor.promised() {
@@ -149,7 +149,7 @@ impl<'a> Look<'a> {
         }
         if let Some(node) = process.node.multi() {
             let waits = node.client.iter().flat_map(|client| client.wanted());
-            lines.extend(waits.map(|it| Phrase(vec!["waits for ".into(), self.names.value(it)])));
+            lines.extend(waits.map(|it| Phrase(vec!["waiting for ".into(), self.names.value(it)])));
             let executed = node
                 .replica
                 .as_ref()

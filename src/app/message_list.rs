@@ -28,7 +28,7 @@ pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
             if count == 0 {
                 <p class="nothing">{ "No message is in flight." }</p>
             } else if count > MOST {
-                <p class="nothing">{ format!("These are the {MOST} that arrive next.") }</p>
+                <p class="nothing">{ format!("Showing the next {MOST} to arrive.") }</p>
             }
             // With the focus, a list that scrolls can be scrolled by keys.
             <ul aria-label="Messages in flight" tabindex="0">
@@ -121,7 +121,7 @@ fn more(
     };
     html! {
         <>
-            <button type="button" aria-label={format!("Act on {}", called(look, envelope))} aria-expanded={open.to_string()} {onclick}>{ "Act" }</button>
+            <button type="button" aria-label={format!("Actions for {}", called(look, envelope))} aria-expanded={open.to_string()} {onclick}>{ "Actions" }</button>
             if open {
                 { message_actions(cluster, dispatch, envelope) }
             }

@@ -34,12 +34,12 @@ pub fn Network(props: &NetworkProps) -> Html {
         <section class="card inspector network" aria-labelledby="network-title">
             <header>
                 <h2 id="network-title">{ "Network" }</h2>
-                <button type="button" class="icon" aria-label="Close the network" onclick={onclose}>{ "×" }</button>
+                <button type="button" class="icon" aria-label="Close the network settings" onclick={onclose}>{ "×" }</button>
             </header>
             if page.is_in_hand() {
-                <p>{ "It is in your hand: nothing arrives until you let it, and nothing takes time." }</p>
+                <p>{ "Manual delivery is on: no message arrives until you deliver it, and no time passes." }</p>
             } else {
-                <p class="nothing">{ "For messages sent from now on." }</p>
+                <p class="nothing">{ "These settings apply to messages sent from now on." }</p>
                 { sliders(cluster, dispatch) }
                 <div class="actions">
                     { command_button(cluster, dispatch, Command::Hold { message: None }, "Hold all messages") }
@@ -75,8 +75,8 @@ fn sliders(cluster: &Cluster, dispatch: &Dispatch) -> Html {
     let most = set(|most, (shortest, _)| delay(shortest.min(most), most));
     html! {
         <div class="sliders">
-            <Slider label="Lost" unit="%" most={100} value={percent(network.loss)} onset={loss} />
-            <Slider label="Duplicated" unit="%" most={100} value={percent(network.duplicate)} onset={duplicate} />
+            <Slider label="Loss" unit="%" most={100} value={percent(network.loss)} onset={loss} />
+            <Slider label="Duplication" unit="%" most={100} value={percent(network.duplicate)} onset={duplicate} />
             <Slider label="Shortest delay" unit="ms" most={LONGEST} value={shortest} onset={least} />
             <Slider label="Longest delay" unit="ms" most={LONGEST} value={longest} onset={most} />
         </div>

@@ -18,8 +18,7 @@ use super::state::{Action, ClusterAction, Dispatch, HandAction, NoticeAction, Pa
 const MOST: usize = 60;
 
 /// What is said before anything has happened.
-const HINT: &str =
-    "Click one, here or on the stage, and it happens. Flick a message off its link to drop it.";
+const HINT: &str = "Click an action here or on the stage. Flick a message off its link to drop it.";
 
 /// What the strip needs.
 #[derive(Properties, PartialEq)]
@@ -125,11 +124,11 @@ pub fn NextActs(props: &NextActsProps) -> Html {
         .clone()
         .filter(|its| run.cluster().check(its).is_ok());
     let (when, says) = match future {
-        Some(command) => ("If this is next: ", foreseen(run, &command)),
+        Some(command) => ("If you pick this: ", foreseen(run, &command)),
         None if run.events().is_empty() => ("", HINT.into()),
         None => ("Just now: ", just_done(run)),
     };
-    let off = all.is_empty().then_some("nothing can happen by itself");
+    let off = all.is_empty().then_some("no action is possible");
     let surprise = {
         let (dispatch, all) = (dispatch.clone(), all.clone());
         Callback::from(move |_: MouseEvent| {
@@ -142,7 +141,7 @@ pub fn NextActs(props: &NextActsProps) -> Html {
     };
     let held = page.held_back().map(|its| {
         let says = format!("Held: {} ×", its.says(&look.names));
-        let name = format!("Hold {} no longer", its.says(&look.names));
+        let name = format!("Stop holding {}", its.says(&look.names));
         button(
             dispatch,
             Action::Hand(HandAction::HoldOnly(None)),
@@ -154,16 +153,16 @@ pub fn NextActs(props: &NextActsProps) -> Html {
     html! {
         <section class="acts" aria-labelledby="acts-title">
             <header>
-                <h2 id="acts-title">{ "May happen next" }</h2>
+                <h2 id="acts-title">{ "Next actions" }</h2>
                 <p>{ match all.len() {
-                    1 => "1 thing: you decide".to_owned(),
-                    count => format!("{count} things: you decide"),
+                    1 => "1 option".to_owned(),
+                    count => format!("{count} options"),
                 } }</p>
             </header>
             <ul ref={list}>{ for all.iter().take(MOST).enumerate().map(chip) }</ul>
             <div class="ways">
                 { held }
-                <button type="button" onclick={surprise} aria-disabled={off.is_some().to_string()} title="One of these, by chance">{ "Surprise me" }</button>
+                <button type="button" onclick={surprise} aria-disabled={off.is_some().to_string()} title="Pick one at random">{ "Surprise me" }</button>
             </div>
             <p class="future"><b>{ when }</b>{ says }</p>
         </section>

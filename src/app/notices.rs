@@ -51,12 +51,12 @@ fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
         Offer::Nothing => Html::default(),
         Offer::Afresh => does(
             dispatch,
-            "Start afresh",
+            "Start fresh",
             Action::Open(OpenAction::BuiltIn(FIRST)),
         ),
         Offer::Replay(run) => does(
             dispatch,
-            "Replay what was done",
+            "Replay my actions",
             Action::History(HistoryAction::Replay(run)),
         ),
         Offer::SaveUnreadable => {
@@ -74,14 +74,14 @@ fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
                 focus_stage();
                 dispatch.dispatch(Action::Notice(NoticeAction::Dismiss(id)));
                 if let Some(text) = session_of_other_page() {
-                    let name = "What was kept".into();
+                    let name = "The saved session".into();
                     dispatch.dispatch(Action::Open(OpenAction::Files {
                         files: vec![(name, Ok(text))],
                         left: 0,
                     }));
                 }
             });
-            html! { <button type="button" {onclick}>{ "Open that one here, too" }</button> }
+            html! { <button type="button" {onclick}>{ "Open it here too" }</button> }
         }
     }
 }

@@ -33,7 +33,7 @@ pub fn process_states(page: &Page) -> Html {
             }
         };
         let gone = old.iter().filter(|text| !texts.contains(text));
-        let gone = gone.map(|text| html! { <li class="gone"><span class="unseen">{ "no longer: " }</span><s>{ text }</s></li> });
+        let gone = gone.map(|text| html! { <li class="gone"><span class="unseen">{ "removed: " }</span><s>{ text }</s></li> });
         let roles: Vec<&str> = setup.spec(id).roles.names().collect();
         html! {
             <tr key={id.0} data-holds={setup.spec(id).name.to_string()}>
@@ -60,21 +60,21 @@ pub fn process_states(page: &Page) -> Html {
     html! {
         <section class="holdings" aria-label="State" tabindex="0">
             <table>
-                <caption class="unseen">{ "What every process holds" }</caption>
-                <thead class="unseen"><tr><th scope="col">{ "Process" }</th><th scope="col">{ "Holds" }</th></tr></thead>
+                <caption class="unseen">{ "The state of every process" }</caption>
+                <thead class="unseen"><tr><th scope="col">{ "Process" }</th><th scope="col">{ "State" }</th></tr></thead>
                 <tbody>{ for cluster.processes().map(row) }</tbody>
             </table>
-            <h3>{ "Counts" }</h3>
+            <h3>{ "Statistics" }</h3>
             <dl class="counts">
                 { for kinds }
                 { count("delivered".into(), counts.delivered.to_string()) }
                 { count("lost".into(), counts.lost.to_string()) }
                 { count("doubled".into(), counts.doubled.to_string()) }
                 { count("bytes sent".into(), counts.bytes.to_string()) }
-                { count("message delays to the choice".into(), chain(counts.to_choice)) }
+                { count("message delays until chosen".into(), chain(counts.to_choice)) }
                 { count("message delays until learned".into(), chain(counts.to_knowledge)) }
             </dl>
-            <p class="roles">{ "A message delay is one message that had to arrive before the next could be sent. Bytes: 1 for the kind, 10 for each ballot, 4 and its text for each value." }</p>
+            <p class="roles">{ "Message delays count the longest chain of messages in which each one caused the next. A message counts as 1 byte for its kind, 10 per ballot, and 4 plus the text per value." }</p>
         </section>
     }
 }

@@ -45,7 +45,7 @@ fn size(
 ) -> Html {
     let count = quorums.acceptors().len();
     let more = (now >= count).then_some("there are no more acceptors");
-    let less = (now <= 1).then_some("a quorum has a member");
+    let less = (now <= 1).then_some("a quorum needs at least one member");
     let change = |to: u16| {
         let (one, two) = sizes(to);
         Action::Cluster(ClusterAction::SetQuorums(one, two))
@@ -73,20 +73,19 @@ fn meets(quorums: &Quorums, setup: &Setup) -> (bool, String) {
             true => (true, "✓ Any two quorums have an acceptor in common.".into()),
             false => (
                 false,
-                "✗ Two quorums may have no acceptor in common, and choose two values.".into(),
+                "✗ Two quorums can have no acceptor in common, so two values can be chosen.".into(),
             ),
         };
     }
     match quorums.apart() {
         None => (
             true,
-            "✓ Each quorum of promises meets each quorum of votes.".into(),
+            "✓ Every phase 1 quorum intersects every phase 2 quorum.".into(),
         ),
         Some((promise, vote)) => (
             false,
             format!(
-                "✗ Two quorums may have no acceptor in common: then a proposer may not hear of a \
-                 choice. {} may promise while {} have voted.",
+                "✗ Two quorums can have no acceptor in common, so a proposer can miss a chosen value: {} can promise after {} voted.",
                 list(&promise),
                 list(&vote)
             ),
@@ -180,9 +179,9 @@ fn Others(props: &OthersProps) -> Html {
         <details class="others">
             <summary>{ "Weights, sets and shapes" }</summary>
             <form {onsubmit}>
-                <p>{ "A number, or who: “A,B | C,D” is either pair, “2 of A,B,C + 1 of D,E” any two and any one." }</p>
-                { field(0, "Quorums of promises", "2, or A,B | C,D") }
-                { field(1, "Quorums of votes", "2, or A,B | C,D") }
+                <p>{ "Enter a size or sets. “A,B | C,D” means either pair; “2 of A,B,C + 1 of D,E” means two from the first group and one from the second." }</p>
+                { field(0, "Phase 1 quorums", "2, or A,B | C,D") }
+                { field(1, "Phase 2 quorums", "2, or A,B | C,D") }
                 { field(2, "Weights", "A=2") }
                 if !wrong.is_empty() {
                     <p class="wrong" role="alert">{ &*wrong }</p>
@@ -228,8 +227,8 @@ fn read(setup: &Setup, texts: &[String; 3]) -> Result<ClusterAction, String> {
             Err(why) => Err(format!("{what}: {why}.")),
         },
     };
-    let (phase1, promises) = phase(&texts[0], "Quorums of promises")?;
-    let (phase2, votes) = phase(&texts[1], "Quorums of votes")?;
+    let (phase1, promises) = phase(&texts[0], "Phase 1 quorums")?;
+    let (phase2, votes) = phase(&texts[1], "Phase 2 quorums")?;
     let mut weights = Vec::new();
     for part in texts[2]
         .split(',')

@@ -91,9 +91,7 @@ fn report_panics() {
     }));
     let search = web_sys::window().and_then(|window| window.location().search().ok());
     if search.as_deref() == Some("?crash-test") {
-        on_window("paxos:crash-test", |_| {
-            panic!("the crash that was asked for")
-        });
+        on_window("paxos:crash-test", |_| panic!("test crash"));
     }
 }
 

@@ -32,7 +32,7 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
         html! {
             <>
                 <h3>{ name }</h3>
-                <ol class="code" aria-label={format!("Pseudocode of the {}", name.to_lowercase())}>
+                <ol class="code" aria-label={format!("Pseudocode for the {}", name.to_lowercase())}>
                     { for lines.iter().map(|line| code(run, dispatch, &now, line, wrong(line))) }
                 </ol>
             </>
@@ -42,7 +42,7 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
         <section class="rules" aria-label="Rules">
             { for pseudocode::of(protocol).into_iter().map(|(role, lines)| part(role, &lines)) }
             if protocol == ProtocolName::MultiPaxos {
-                <h3>{ "Leave out a rule" }</h3>
+                <h3>{ "Break a rule" }</h3>
                 { for multi::Mutation::ALL.map(|rule| log_rule(run, dispatch, rule)) }
             }
             { quorums(run.cluster(), &run.scenario().setup, dispatch) }
@@ -106,7 +106,7 @@ fn code(
                 <details>
                     <summary aria-label={format!("Why: {}", rule.label())}>{ "Why" }</summary>
                     if rule.is_variant() {
-                        <p class="variant">{ "Another way to keep this rule, and a safe one: ask the checker." }</p>
+                        <p class="variant">{ "A safe variant of this rule. You can confirm that with the model checker." }</p>
                     }
                     <p>{ rule.meaning() }</p>
                     <p class="source">{ rule.source() }</p>
@@ -122,13 +122,13 @@ fn code(
                 <span class="by">{ format!("◂ {name}") }</span>
             }
             if let Some(place) = wrong {
-                <span class="by broken">{ format!("not kept in {place}") }</span>
+                <span class="by broken">{ format!("violated at {place}") }</span>
             }
             if off {
                 <span class="by broken">{ "broken" }</span>
             }
             if varies {
-                <span class="by variant">{ "another way" }</span>
+                <span class="by variant">{ "variant" }</span>
             }
             { for line.mutations.iter().map(switch) }
         </li>
@@ -159,7 +159,7 @@ fn invariants(run: &Run, dispatch: &Dispatch) -> Html {
                 data-holds={failure.is_none().to_string()}>
                 <span>{ if failure.is_some() { "✗ " } else { "✓ " } }<strong>{ invariant.name() }</strong></span>
                 if let Some(failure) = failure {
-                    { button(dispatch, Action::Time(TimeAction::Seek(failure.at)), None, format!("broken since {}", run.cluster().moment(failure.at)).into(), None) }
+                    { button(dispatch, Action::Time(TimeAction::Seek(failure.at)), None, format!("violated at {}", run.cluster().moment(failure.at)).into(), None) }
                 }
                 <span class="meaning">{ invariant.meaning() }</span>
             </li>
@@ -178,7 +178,7 @@ pub fn badge(page: &Page, dispatch: &Dispatch) -> Html {
         .filter(|(_, failure)| failure.is_some());
     let (class, sign, text) = match broken.next() {
         None => ("fine", "✓", format!("{all} of {all} invariants hold")),
-        Some((invariant, _)) => ("wrong", "✗", format!("{} is broken", invariant.name())),
+        Some((invariant, _)) => ("wrong", "✗", format!("{} is violated", invariant.name())),
     };
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

@@ -29,7 +29,7 @@ pub fn save_session(page: &Page, dispatch: &Dispatch) {
     }
     // Said once, until it works again.
     if !WARNED.replace(!is_saved) && !is_saved {
-        let why = "This browser stores nothing: a reload will lose the session.";
+        let why = "Browser storage is unavailable, so a reload will lose this session.";
         dispatch.dispatch(Action::Notice(NoticeAction::Warn(why.into())));
     }
 }
@@ -41,7 +41,7 @@ pub fn watch_other_tabs(dispatch: Dispatch) {
         // Where a session is only put aside, nothing is in its place.
         let over = key.as_deref() == Some(SESSION) && text(event, "newValue").is_some();
         if over && OURS.take() {
-            let why = "Another tab has saved its session over this one: a reload shows the one that was changed last. Share gives you an address for this run.";
+            let why = "Another tab has overwritten the saved session. A reload opens the one that changed last. Use Share to get a link to this run.";
             dispatch.dispatch(Action::Notice(NoticeAction::Warn(why.into())));
         }
     });

@@ -45,7 +45,7 @@ pub fn see_as(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
         <fieldset class="see-as">
             <legend>{ "See as" }</legend>
-            { choice(None, "all there is".into()) }
+            { choice(None, "observer".into()) }
             { for offered.into_iter().map(one) }
         </fieldset>
     }
@@ -58,7 +58,7 @@ pub fn see_as_button(page: &Page, run: &Run, dispatch: &Dispatch, id: ProcessId)
     }
     let is_seen = page.seen_as(run) == Some(id);
     let (label, next) = match is_seen {
-        true => ("See all there is".into(), None),
+        true => ("See everything".into(), None),
         false => {
             let name = card_name(&run.scenario().setup, id);
             (format!("See what {name} knows"), Some(id))

@@ -149,31 +149,31 @@ pub fn Share(props: &ShareProps) -> Html {
             let length = address.len();
             let said = match *copied {
                 None => "",
-                Some(true) => "The address is copied.",
+                Some(true) => "Link copied.",
                 Some(false) => {
-                    "The browser did not allow copying: the address is selected, copy it yourself."
+                    "The browser blocked copying. The link is selected, so you can copy it yourself."
                 }
             };
             html! {
                 <>
                     <p>{ match compares {
-                        true => "Anyone who opens this address sees these two runs side by side.",
-                        false => "Anyone who opens this address sees this run at this moment, with all its branches, and can continue from there.",
+                        true => "Anyone who opens this link sees these two runs side by side.",
+                        false => "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there.",
                     } }</p>
                     <p class="address">
-                        <input ref={field} type="text" readonly=true aria-label="Address" value={address.clone()} />
+                        <input ref={field} type="text" readonly=true aria-label="Link" value={address.clone()} />
                         <button type="button" onclick={again.reform(|_: MouseEvent| ())}>{ "Copy" }</button>
                     </p>
                     <p role="status">{ said }</p>
                     if length > COMFORTABLE {
-                        <p>{ format!("It has {length} characters. Some mail and chat programs cut off anything longer than {COMFORTABLE}: check that it arrives whole.") }</p>
+                        <p>{ format!("The link has {length} characters. Some email and chat apps cut off links longer than {COMFORTABLE}, so check that it arrives intact.") }</p>
                     }
                 </>
             }
         }
         Shared::File { why, name, url } => html! {
             <>
-                <p role="status">{ format!("This run does not fit into an address: {why}.") }</p>
+                <p role="status">{ format!("This run does not fit in a link: {why}.") }</p>
                 <p><a href={url.clone()} download={name.clone()}>{ format!("Save {name}") }</a></p>
             </>
         },
@@ -186,7 +186,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 <p>{ button(&props.dispatch, open(Dialog::Embed), None, "Embed in your page".into(), None) }</p>
                 <section aria-labelledby="take-along">
                     <h3 id="take-along">{ "Export" }</h3>
-                    <p>{ "The run as played so far, for pages, slides and other tools." }</p>
+                    <p>{ "Export the run so far for web pages, slides and other tools." }</p>
                     <@{"paxos-export"}>{ coming() }</@>
                     <script type="module" src="./export.js"></script>
                 </section>

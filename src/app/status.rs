@@ -93,7 +93,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         None => cluster.invariants().find_map(|(invariant, failure)| {
             let at = failure?.at;
             let says = format!(
-                "{} has been broken since {}.",
+                "{} was violated at {}.",
                 invariant.name(),
                 cluster.moment(at)
             );
@@ -122,11 +122,11 @@ fn knowledge_of(run: &Run, id: ProcessId) -> Html {
     let mut says = vec![look.names.process(id)];
     match known.chosen() {
         Some(vote) => says.extend([
-            " can tell that ".into(),
+            " knows that ".into(),
             look.names.value(vote.value),
             " is chosen.".into(),
         ]),
-        None => says.push(" has not heard enough to tell whether a value is chosen.".into()),
+        None => says.push(" does not know yet whether a value is chosen.".into()),
     }
     html! { <div class="status" role="status"><p class="open">{ look.phrase(&Phrase(says)) }</p></div> }
 }
@@ -172,10 +172,10 @@ fn knowledge(cluster: &Cluster, look: &Look, value: Value) -> Html {
         .map(|(id, _)| id)
         .collect();
     if learners().next().is_none() {
-        return html! { { "There is no learner to hear of it." } };
+        return html! { { "This cluster has no learner." } };
     }
     if knowing.is_empty() {
-        return html! { { "No learner knows it." } };
+        return html! { { "No learner knows it yet." } };
     }
     let verb = if knowing.len() == 1 {
         " has learned it."

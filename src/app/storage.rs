@@ -63,8 +63,8 @@ pub fn load_session() -> Option<Result<Session, String>> {
     }
     Some(restored.map_err(|error| {
         let now = match quarantine(&text) {
-            true => "It was put aside",
-            false => "There is no room to put it aside, so nothing that you do now is saved",
+            true => "It was moved to Recovered sessions",
+            false => "There is no room for a backup, so your new changes will not be saved",
         };
         format!("The saved session cannot be read: {error}. {now}.")
     }))

@@ -30,7 +30,7 @@ pub fn story(page: &Page, dispatch: &Dispatch) -> Html {
     };
     let titles: Vec<String> = run.beats().iter().map(title).collect();
     html! {
-        <section class="story" aria-label="Story">
+        <section class="story" aria-label="Lesson">
             if !page.tells() { { note_in_place(page, run, dispatch) } }
             <div class="walk">
                 { back(page, run, dispatch) }
@@ -50,7 +50,7 @@ fn back(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let first = first.then_some("this is the beginning");
     let onclick = press(dispatch, Action::Story(StoryAction::Back), first);
     html! {
-        <button type="button" class="icon round" aria-label="Back" title={first.unwrap_or("To the note before (P)")}
+        <button type="button" class="icon round" aria-label="Back" title={first.unwrap_or("Previous note (P)")}
             aria-disabled={first.is_some().to_string()} {onclick}>
             <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M12 4l-6 6 6 6" /></svg>
         </button>
@@ -89,7 +89,7 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         let onclick = send(Action::Story(StoryAction::Begin));
         return html! {
             if !page.tells() && !page.mode.is_playing() && page.note_after(run).is_some() {
-                <button type="button" class="through" {onclick}>{ "Tell the story" }</button>
+                <button type="button" class="through" {onclick}>{ "Play with notes" }</button>
                 { ask_first(page, dispatch) }
             }
         };
@@ -106,12 +106,12 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             dispatch.dispatch(Action::Time(TimeAction::Restart));
             dispatch.dispatch(Action::Story(StoryAction::Begin));
         });
-        ("Again", "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9", again)
+        ("Replay", "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9", again)
     } else {
         let play = send(Action::Time(TimeAction::Play));
         ("Play", "M6 4l10 6-10 6z", play)
     };
-    let line = (name == "Again").then_some("line");
+    let line = (name == "Replay").then_some("line");
     html! {
         <>
             <button type="button" class="icon round" aria-label={name} title={name} {onclick}>
@@ -120,7 +120,7 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             if ends(page, run) {
                 <button type="button" class="tries" onclick={open_sandbox(run, dispatch)}>{ "Open sandbox" }</button>
             } else if !over {
-                <button type="button" class="through" title="Without the notes"
+                <button type="button" class="through" title="Play without stopping at notes"
                     onclick={send(Action::Time(TimeAction::PlayThrough))}>{ "Play through" }</button>
                 { ask_first(page, dispatch) }
             }
@@ -155,7 +155,7 @@ fn onward(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
     if run.is_changed() {
         let onclick = press(dispatch, Action::Story(StoryAction::Back), None);
-        return html! { <button type="button" class="next returns" {onclick}>{ "Back to the story" }</button> };
+        return html! { <button type="button" class="next returns" {onclick}>{ "Back to the lesson" }</button> };
     }
     if ends(page, run) {
         let Some(next) = Onward::after(&run.scenario().id).filter(|_| page.embed.is_none()) else {
@@ -170,7 +170,7 @@ fn onward(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
     let onclick = press(dispatch, Action::Story(StoryAction::Next), None);
     html! {
-        <button type="button" class="next" title="To the next note (N)" {onclick}>
+        <button type="button" class="next" title="Next note (N)" {onclick}>
             { "Next" }
             if let Some(time) = page.reading_time() {
                 <Ring key={page.latest_note(run).unwrap_or_default()} {time} />

@@ -60,7 +60,7 @@ pub fn view_tools(page: &Page, dispatch: &Dispatch) -> Html {
     }
     let reached = |scale: f64, why: &'static str| (page.view.scale == scale).then_some(why);
     let whole = reached(1.0, "everything is shown");
-    let close = reached(crate::view::frame::CLOSEST, "this is as close as it gets");
+    let close = reached(crate::view::frame::CLOSEST, "this is the maximum zoom");
     html! {
         <div class="zoom" role="group" aria-label="View">
             { button(dispatch, Action::Cluster(ClusterAction::Tidy), None, "Tidy".into(), Some("Tidy up: arrange all processes".into())) }

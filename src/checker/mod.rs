@@ -27,6 +27,18 @@
 //!
 //! The search walks any `Space`. The naive ways have one of their own, `votes`; what is a ballot for
 //! Paxos is a proposal there: a value, and who asks for it.
+//!
+//! `log` is the space of Multi-Paxos, and `duel` that of two proposers without a last ballot.
+//!
+//! # Speed
+//!
+//! The search is limited by memory latency, so it expands 64 states at a time and reads all their hash table slots before
+//! it inserts any key. In the `messages` packing, each step sets a bit and none clears one. Only states of the same level
+//! can then be equal, so the table is emptied after each level and stays small. A state costs its key, its parent's
+//! number, and a share of the table.
+//!
+//! Native threads (`threads`, `share`) and browser workers (`part`, `wire`, `lead`) divide the states by hash. Workers
+//! exchange them as bytes after each level, and `lead` joins their counts and traces.
 
 mod action;
 mod begin;

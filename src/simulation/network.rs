@@ -106,7 +106,7 @@ impl Network {
     /// A moment of a run in this network, in words: "120 ms", or "act 3" if the network is in hand.
     pub fn moment(&self, at: Millis) -> String {
         match self.hand {
-            true => format!("act {at}"),
+            true => format!("action {at}"),
             false => format!("{at} ms"),
         }
     }

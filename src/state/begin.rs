@@ -33,7 +33,7 @@ impl Change {
 
     /// Of the rules and the quorums: the same is done in the same cluster.
     pub(super) fn terms(why: String, because: &'static str) -> Self {
-        let summary = "The same with other rules.";
+        let summary = "The same cluster with different rules.";
         Self {
             why,
             because,
@@ -108,7 +108,7 @@ impl Page {
             // A notice is announced by itself.
             self.live_region = "".into();
             self.notify(
-                format!("{why} {because}, so run {new} begins; run {old} is kept."),
+                format!("{why} {because}, so this is run {new}. Run {old} is saved."),
                 false,
             );
         }
@@ -127,7 +127,7 @@ impl Page {
         let anew = before.setup == scenario.setup;
         let begun = self.session.borrow_mut().begin(Arc::new(scenario), keep);
         if let Err(error) = begun {
-            self.notify(format!("That cannot be done: {error}."), true);
+            self.notify(format!("Cannot do that: {error}."), true);
             return false;
         }
         self.live_region = edit.as_deref().unwrap_or_default().into();
@@ -198,11 +198,11 @@ impl Page {
     }
 
     fn begin_by_rules(&mut self, scenario: Scenario, rule: &str, broken: bool) {
-        let word = if broken { "broken" } else { "kept" };
+        let word = if broken { "broken" } else { "restored" };
         let why = format!("{rule} is {word}.");
         self.begin(
             scenario,
-            Some(Change::terms(why, "Rules hold for a whole run")),
+            Some(Change::terms(why, "Rules are fixed within a run")),
         );
     }
 
@@ -216,7 +216,7 @@ impl Page {
         let mut scenario = self.repeated();
         let setup = &mut scenario.setup;
         (setup.phase1, setup.phase2, setup.uneven) = (phase1, phase2, uneven);
-        let because = "The quorums of a run never change";
+        let because = "Quorums are fixed within a run";
         self.begin(scenario, Some(Change::terms(why, because)));
     }
 
@@ -273,9 +273,9 @@ impl Page {
             }
         }
         let change = Change {
-            why: "That is removed from the script.".into(),
+            why: "Removed from the script.".into(),
             because: "Nothing has happened yet",
-            summary: "With a script of your own.",
+            summary: "With your own script.",
         };
         self.begin(scenario, Some(change));
         true
@@ -292,7 +292,7 @@ impl Page {
             return false;
         }
         let goes_on = scenario.propose_instead(*process, value);
-        scenario.summary = String::from("With a value of your own.");
+        scenario.summary = String::from("With your own value.");
         // A story that is left out is to be found again, unless it is in the library.
         let keep = !goes_on && self.is_own();
         let what = {

@@ -63,10 +63,10 @@ impl Page {
             )
         };
         let Some(hand) = hand else {
-            let text = "This run is too long to be taken in hand: restart it first.";
+            let text = "This run is too long to switch to manual delivery. Restart it first.";
             return self.notify(text.into(), true);
         };
-        let what = "The network is in your hand";
+        let what = "Manual delivery is on";
         if fresh {
             let change = Change {
                 why: what.into(),
@@ -80,7 +80,8 @@ impl Page {
             self.on_run_switched();
         }
         self.held_back = None;
-        self.live_region = "You are the network now: nothing arrives until you let it.".into();
+        self.live_region =
+            "You are the network now: no message arrives until you deliver it.".into();
     }
 
     /// The same cluster from the beginning, with a network that works by itself.
@@ -103,8 +104,8 @@ impl Page {
         scenario.asked.clear();
         scenario.setup.network = Network::default();
         let change = Change {
-            why: "The network works by itself again.".into(),
-            because: "Time is counted in acts where it is in your hand",
+            why: "Manual delivery is off.".into(),
+            because: "A manual run has no real timing",
             summary: "From the beginning, with the same proposals.",
         };
         self.begin(scenario, Some(change));

@@ -31,7 +31,7 @@ impl Page {
                 self.set_quorums(Some(phase1), Some(phase2), Uneven::default(), why);
             }
             ClusterAction::SetUneven(phase1, phase2, uneven) => {
-                self.set_quorums(phase1, phase2, uneven, "Other quorums.".into());
+                self.set_quorums(phase1, phase2, uneven, "Custom quorums.".into());
             }
             ClusterAction::Tidy => {
                 self.rearrange("tidy up", &Run::tidy);

@@ -177,7 +177,7 @@ impl Page {
                 }
             }
             Ok(comparison) => self.put_beside(comparison, None),
-            Err(error) => self.notify(format!("That cannot be compared: {error}."), true),
+            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
         }
     }
 
@@ -209,7 +209,7 @@ impl Page {
                 }
                 self.put_beside(comparison, None);
             }
-            Err(error) => self.notify(format!("That cannot be compared: {error}."), true),
+            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
         }
     }
 
@@ -239,7 +239,7 @@ impl Page {
         let other = match Run::from_link(other) {
             Ok(other) => other,
             Err(error) => {
-                self.notify(format!("The address cannot be opened: {error}."), true);
+                self.notify(format!("Cannot open the link: {error}."), true);
                 return false;
             }
         };

@@ -14,8 +14,7 @@ impl Page {
         };
         if full {
             let text = format!(
-                "Paused: the session has {} events, as many as can be opened again later. Delete \
-                 a branch to go on, or begin again.",
+                "Paused: the session has {} events, the most that can be saved. Delete a branch or restart to continue.",
                 limits::KEPT_EVENTS
             );
             self.notify(text, true);

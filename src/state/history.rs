@@ -29,7 +29,7 @@ impl Page {
                 let deleted = self.session.borrow_mut().run_mut().delete(id);
                 match deleted {
                     Ok(()) => self.pause(),
-                    Err(error) => self.notify(format!("That cannot be done: {error}."), true),
+                    Err(error) => self.notify(format!("Cannot do that: {error}."), true),
                 }
             }
             HistoryAction::ShowRun(run) => {
@@ -221,7 +221,7 @@ impl Page {
     pub(super) fn rename(&mut self, id: ProcessId, name: &str) {
         if let Some(old) = self.set_name(id, name) {
             let show = |name| shorten(name, usize::MAX);
-            let what = format!("{} is called {}", show(&old), show(name));
+            let what = format!("{} is renamed to {}", show(&old), show(name));
             let (is, was) = (name.into(), old);
             let run = self.session.borrow().run().id();
             let target = Target::Renamed(run, Renaming { id, is, was });
@@ -252,11 +252,11 @@ impl Page {
             }
             Err(_) if taken.is_some() => {
                 let name = shorten(name, NAME_LIMIT);
-                self.notify(format!("Another process is called “{name}” already."), true);
+                self.notify(format!("Another process is already named “{name}”."), true);
                 None
             }
             Err(error) => {
-                self.notify(format!("That cannot be a name: {error}."), true);
+                self.notify(format!("Invalid name: {error}."), true);
                 None
             }
         }

@@ -51,15 +51,14 @@ impl Page {
         match offered {
             // It was offered before, and nothing has happened since.
             Some(offer) if !kept => {
-                let text = "What you did in the run before can be replayed here.";
+                let text = "You can replay your actions from the previous run here.";
                 self.notify(text.into(), false);
                 self.offer(offer);
             }
             _ if kept && done => self.offer(Offer::Replay(old)),
             // Of a run that is kept, the script is still there.
             _ if !kept && planned => {
-                let text = "This is your own cluster now: the rest of the script is removed. Undo \
-                            brings it back.";
+                let text = "This is your own cluster now, so the rest of the script was removed. Undo brings it back.";
                 self.notify(text.into(), false);
             }
             _ => {}
@@ -125,7 +124,7 @@ impl Page {
         }
         drop(run);
         if let Err(error) = joined {
-            self.notify(format!("That cannot be done: {error}."), true);
+            self.notify(format!("Cannot do that: {error}."), true);
         }
     }
 
@@ -163,10 +162,10 @@ impl Page {
         };
         let because = match scenario.setup.spec(id).roles.acceptor != roles.acceptor {
             true => ACCEPTORS,
-            false => "Roles never change within a run",
+            false => "Roles are fixed within a run",
         };
         scenario.set_roles(id, roles);
-        self.begin_own(scenario, format!("{name} changes its roles."), because);
+        self.begin_own(scenario, format!("{name} changes roles."), because);
         self.selected = Some(Thing::Process(id));
     }
 
@@ -189,15 +188,15 @@ impl Page {
             let undone = self.run_to_command().repeat(&other);
             let names = Names::new(&other.scenario().setup, other.cluster());
             let mut said = match undone.len() {
-                0 => format!("What was done in run {number} is replayed"),
-                count => format!("{count} of {all} could not be replayed"),
+                0 => format!("Replayed your actions from run {number}"),
+                count => format!("{count} of {all} actions could not be replayed"),
             };
             for (index, (given, why)) in undone.iter().enumerate() {
                 if index == SAID {
                     said += "; and more";
                     break;
                 }
-                let why = why.map_or("the run is too long by then", refusal);
+                let why = why.map_or("the run would be too long", refusal);
                 let what = names.command(&given.command);
                 said += &format!("{} {what} ({why})", if index == 0 { ":" } else { ";" });
             }
@@ -211,4 +210,4 @@ impl Page {
 }
 
 /// Why another run begins where the acceptors change.
-const ACCEPTORS: &str = "The acceptors of a run never change";
+const ACCEPTORS: &str = "Acceptors are fixed within a run";

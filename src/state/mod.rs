@@ -2,6 +2,11 @@
 //!
 //! A component draws a [`Page`] and sends an [`Action`]; each group of actions has a reducer of its own.
 //! Nothing here needs a browser, so `tests/page` drives it natively.
+//!
+//! `Page::instant` is the time on screen. Every change increments `Page::revision`, which is all that components compare.
+//! Time stands still behind a dialog, so a shared link holds the moment that the user saw. In a lesson, playback stops at
+//! each note (`story`), and in quiz mode before each prediction (`asking`). Compare (`compare`) makes a `Page` for each
+//! side, and allows only actions that do not change a cluster.
 
 mod action;
 mod announce;

@@ -143,7 +143,7 @@ impl Page {
                 format!("Retry {who} now"),
                 Command::Timeout { process },
             );
-            return format!("{who} did not hear from a quorum, and has no retry timer.");
+            return format!("{who} did not hear from a quorum and has no retry timer.");
         }
         let Some(value) = cluster.values().last() else {
             return match self.is_log() {
@@ -160,6 +160,6 @@ impl Page {
             let label = format!("Have {} propose again", names.name(process));
             advice.offer(cluster, label, Command::Propose { process, value });
         }
-        "No proposal is in progress any more.".into()
+        "No proposal is in progress.".into()
     }
 }

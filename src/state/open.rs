@@ -33,8 +33,7 @@ impl Page {
             page.screen = Screen::Build;
         }
         if wanted.framed {
-            let text = "Inside another page nothing is saved, and your own session is not opened: \
-                        open the playground in a tab of its own for that.";
+            let text = "The playground saves and restores nothing inside another page. Open it in its own tab to use your session.";
             page.notify(text.into(), false);
         }
         let opened = wanted.link.as_ref().map(|link| {
@@ -78,7 +77,7 @@ impl Page {
             Ok(session) => {
                 self.session = Rc::new(RefCell::new(session));
                 self.on_run_switched();
-                self.notify("Your last session is back.".into(), false);
+                self.notify("Restored your last session.".into(), false);
                 self.offer(Offer::Afresh);
             }
             Err(why) => {
@@ -123,7 +122,7 @@ impl Page {
                 let old = self.session.borrow().number();
                 self.selected = None;
                 self.begin_and_keep(Scenario::clone(&scenario), None, true);
-                let text = format!("The shortest way there; run {old} is kept.");
+                let text = format!("This is the shortest run that gets there. Run {old} is saved.");
                 self.notify(text, false);
                 self.reduce_story(StoryAction::Begin, None);
             }
@@ -181,7 +180,7 @@ impl Page {
         let run = match Run::from_link(link) {
             Ok(run) => run,
             Err(error) => {
-                self.notify(format!("The address cannot be opened: {error}."), true);
+                self.notify(format!("Cannot open the link: {error}."), true);
                 return false;
             }
         };
@@ -218,7 +217,7 @@ impl Page {
         self.notices.clear();
         if new != old {
             self.notify(
-                format!("This is run {new}, from the address; run {old} is kept."),
+                format!("The link opened as run {new}. Run {old} is saved."),
                 false,
             );
         }
@@ -235,7 +234,7 @@ impl Page {
                 Err(Unread::Refused) => Err("it cannot be read".into()),
                 Err(Unread::TooLarge) => {
                     let most = limits::KEPT / 1_000_000;
-                    Err(format!("it has more than {most} MB"))
+                    Err(format!("it is larger than {most} MB"))
                 }
             };
             if let Err(why) = opened {
@@ -248,7 +247,7 @@ impl Page {
             let opened = count - wrong.len();
             self.notify(
                 format!(
-                    "{opened} of {count} files are opened. Run {runs} is shown; the others are under Run in the diagram."
+                    "Opened {opened} of {count} files. This is run {runs}; the Run menu in the diagram has the others."
                 ),
                 false,
             );

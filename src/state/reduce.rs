@@ -202,7 +202,7 @@ impl Page {
         match action {
             NoticeAction::Warn(text) => self.notify(text, true),
             NoticeAction::SessionPutAside => {
-                let why = "Another page had saved its session in this browser. It was put aside for this one.";
+                let why = "Another tab had saved a session in this browser. It was moved to Recovered sessions.";
                 self.notify(why.into(), true);
                 self.offer(Offer::OpenOther);
             }

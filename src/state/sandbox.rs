@@ -123,10 +123,13 @@ impl Page {
         let (setup, cluster) = (&session.run().scenario().setup, session.run().cluster());
         let value = self.draft(process);
         if cluster.process(process).is_none() {
-            return Err("That process is gone.".into());
+            return Err("That process no longer exists.".into());
         }
         if value.chars().count() > limits::VALUE {
-            return Err(format!("A value has at most {} characters.", limits::VALUE));
+            return Err(format!(
+                "A value can have at most {} characters.",
+                limits::VALUE
+            ));
         }
         let is_log = self.is_log();
         if is_log

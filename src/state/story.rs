@@ -248,7 +248,7 @@ impl Page {
         if found {
             self.arrive_at_note(index);
         } else {
-            let text = "What that note is about does not happen in this run.";
+            let text = "The event that this note describes does not happen in this run.";
             self.notify(text.into(), false);
         }
     }

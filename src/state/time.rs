@@ -188,7 +188,7 @@ impl Page {
         };
         if let Some(events) = events {
             let text = format!(
-                "Paused: this run has {events} events, and each takes a little memory. Play continues."
+                "Paused: this run has {events} events, and each one uses memory. Press Play to continue."
             );
             self.notify(text, false);
         }
@@ -224,7 +224,7 @@ impl Page {
             self.past_end = true;
             self.pause();
             let until = self.session.borrow().run().scenario().until;
-            let text = format!("The scenario ends here, at {until} ms. Play continues.");
+            let text = format!("The scenario ends here, at {until} ms. Press Play to continue.");
             self.notify(text, false);
         }
     }

@@ -1,4 +1,17 @@
 //! What a picture shows, worked out without a browser and tested natively.
+//!
+//! | module | what it decides |
+//! |---|---|
+//! | [`frame`], [`cards`], [`face`] | the visible part of the plane; the size of the cards and the text on them |
+//! | [`arrange`], [`free_place`] | where processes go that nobody has placed, or that are dropped on another |
+//! | [`wall`] | the wall of a partition: straight if it fits, and otherwise along Voronoi edges |
+//! | [`partial_quorums`], [`outlines`], [`thread`] | quorums that are forming, and the vote that a proposer adopts |
+//! | [`flights`], [`pose`], [`traffic`] | message labels, where paused messages rest, and which moving ones have room for a label |
+//! | [`diagram`], [`rails`] | the space-time diagram of one run, and of two |
+//! | [`note_place`], [`narration`], [`pace`] | where a note stands, what it says about the user's changes, and playback speed |
+//! | [`log_table`] | Multi-Paxos as a table |
+//!
+//! A message is always on its link. `pose` and `traffic` work on rectangles and know no protocol.
 
 pub mod acts;
 pub mod address;

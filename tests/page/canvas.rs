@@ -272,7 +272,7 @@ fn a_changed_lesson_tells_what_followed() {
     user.crash("A");
     assert_eq!(
         narrate(&user.run()),
-        "You crashed A. Press Play to see what follows."
+        "You crashed A. Press Play to continue."
     );
     user.play();
     let told = narrate(&user.run());

@@ -66,7 +66,7 @@ fn a_question_waits_until_quiz_mode_is_switched_off() {
     assert!(
         open_question(&user)
             .unwrap()
-            .contains("Whose promise will decide what Q asks for?")
+            .contains("Whose promise will decide what Q proposes?")
     );
     user.act(Action::Teach(TeachAction::AskFirst(false)));
     assert_eq!(open_question(&user), None);

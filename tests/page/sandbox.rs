@@ -87,7 +87,7 @@ fn a_late_proposal_adopts_the_chosen_value() {
     let mut user = after_hello();
     user.propose("P", "World");
     user.settle();
-    assert!(user.sees("so it must send Accept(2.P, Hello) and not “World”"));
+    assert!(user.sees("so it must send Accept(2.P, Hello) instead of “World”"));
     assert!(user.sees("“Hello” is chosen again"));
     assert_eq!(
         [user.chosen().unwrap(), user.learned().unwrap()],
@@ -141,7 +141,7 @@ fn a_learner_and_a_proposer_join_a_running_cluster() {
     user.propose("Q", "World");
     user.settle();
     assert!(user.sees("M learns “Hello”"));
-    assert!(user.sees("so it must send Accept(1.Q, Hello) and not “World”"));
+    assert!(user.sees("so it must send Accept(1.Q, Hello) instead of “World”"));
 
     (0..3).for_each(|_| user.undo());
     assert_eq!(user.processes(), ["A", "B", "C", "L", "P"]);

@@ -18,14 +18,13 @@ pub(super) fn about(scenario: &Scenario, bounds: &Bounds) -> String {
             [Quorum::Size(promises), Quorum::Size(votes)] => {
                 format!("{promises} promises, {votes} votes")
             }
-            _ => String::from("its own making"),
+            _ => String::from("custom sets or weights"),
         },
         Err(_) => String::from("majorities"),
     };
     let acceptors = if count == 1 { "acceptor" } else { "acceptors" };
     format!(
-        "Every order, delay, loss and duplication of messages in this cluster: {count} \
-         {acceptors}, quorums of {quorums}.{}{}",
+        "Explores every order, delay, loss and duplication of messages in this cluster: {count} {acceptors}, quorums of {quorums}.{}{}",
         rules(scenario),
         tries(scenario, bounds, count)
     )
@@ -46,7 +45,7 @@ fn rules(scenario: &Scenario) -> String {
         true => String::new(),
         false => format!(" {what}: {}.", names.join(", ")),
     };
-    say("Broken", broken.collect()) + &say("Kept in another way", names(true))
+    say("Broken rules", broken.collect()) + &say("Variants", names(true))
 }
 
 /// How many ballots are tried, and of a log how many slots.
@@ -75,7 +74,7 @@ fn tries(scenario: &Scenario, bounds: &Bounds, acceptors: usize) -> String {
         (true, Some(1), _) => String::from(" Tries 1 ballot."),
         (true, Some(most), _) | (true, None, most @ 2) => format!(" Tries up to {most} ballots."),
         (true, None, most) => {
-            format!(" Tries a ballot for each proposal: at least 2, at most {most}.")
+            format!(" Tries one ballot per proposal: at least 2, at most {most}.")
         }
     }
 }

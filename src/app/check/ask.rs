@@ -47,8 +47,8 @@ pub fn Questions(props: &QuestionsProps) -> Html {
     };
     let duel = |&(name, patience): &(&'static str, Patience)| {
         let label = match patience {
-            Patience::None => "both try again at once",
-            Patience::OneLeader => "only one tries again",
+            Patience::None => "both retry immediately",
+            Patience::OneLeader => "only one retries",
             Patience::WaitsForTheOther => "each waits for the other",
         };
         let onclick = ask(Asks::Duel(name));
@@ -71,13 +71,13 @@ pub fn Questions(props: &QuestionsProps) -> Html {
                 <Sketch {acceptors} {values} {ballots} begin={begin.clone()} />
             </details>
             <details class="asks">
-                <summary>{ "Show me a run in which …" }</summary>
+                <summary>{ "Find a run in which …" }</summary>
                 <ul>{ for EVENTS.iter().map(event) }</ul>
             </details>
             if model.acceptors <= DUEL_ACCEPTORS {
                 <details class="asks">
-                    <summary>{ "Will it ever end?" }</summary>
-                    <p>{ "Two proposers want different values, and try again whenever they are refused:" }</p>
+                    <summary>{ "Does it always terminate?" }</summary>
+                    <p>{ "Two proposers propose different values and retry whenever they are rejected:" }</p>
                     <ul>{ for Patience::MODELS.iter().map(duel) }</ul>
                 </details>
             }
@@ -165,7 +165,7 @@ fn Sketch(props: &SketchProps) -> Html {
         })
     };
     let card = |(place, name): (usize, &AttrValue)| {
-        let label = AttrValue::from(format!("{name} has voted"));
+        let label = AttrValue::from(format!("{name} voted for"));
         html! {
             <div class="sketch" key={place}>
                 <Choice {label} class="above" options={held.clone()} value={get(place)} onchoose={set(place)} />
@@ -177,7 +177,7 @@ fn Sketch(props: &SketchProps) -> Html {
             <div class="sketches">
                 { for acceptors.iter().enumerate().map(card) }
                 <div class="sketch chosen" key="chosen">
-                    <Choice label="Chosen is" class="above" options={chosen} value={get(last)} onchoose={set(last)} />
+                    <Choice label="Chosen value" class="above" options={chosen} value={get(last)} onchoose={set(last)} />
                 </div>
             </div>
             <p>

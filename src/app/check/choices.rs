@@ -73,7 +73,7 @@ fn properties(scenario: &Scenario, is_log: bool) -> Vec<(&'static str, &'static 
     }
     properties.extend([
         ("all", "all invariants"),
-        ("decides", "a value is chosen in the end"),
+        ("decides", "a value is eventually chosen"),
     ]);
     if expected != usual {
         properties.push((usual.name(), usual.name()));

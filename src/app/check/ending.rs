@@ -174,7 +174,7 @@ impl Ending {
     pub(super) fn proof(&self) -> Option<String> {
         let (states, bounds) = (grouped(self.covered.distinct), self.bounds());
         (self.name() == "holds").then(|| {
-            format!("Nobody can. The checker tried every schedule of {bounds}, {states} states.")
+            format!("It is impossible. The model checker tried every schedule of {bounds}, {states} states.")
         })
     }
 }
@@ -242,7 +242,7 @@ pub(super) fn progress(covered: &Covered) -> Html {
             let left =
                 (all - covered.distinct).max(0.0) * covered.seconds / covered.distinct.max(1.0);
             format!(
-                "Trying every schedule: about {} states in all, {} s to go.",
+                "Trying every schedule: about {} states in total, {} s left.",
                 rounded(all),
                 grouped(left.ceil())
             )
@@ -277,7 +277,7 @@ pub(super) fn result(
             { steps(&ending.stuck) }
             { sentences("What was checked:", &ending.says) }
             if changed {
-                <p class="soft">{ "This result is for another cluster than the one on the stage." }</p>
+                <p class="soft">{ "This result is for a different cluster from the one on the stage." }</p>
             }
             { figures(&ending.covered) }
         </>
@@ -300,12 +300,14 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
                 "agreement" | "all" => "Safe".into(),
                 "decides" if ending.ballots == 0.0 => {
                     let says = format!(
-                        "✓ It always ends: {states} states, and a value is chosen in each run."
+                        "✓ It always terminates: {states} states, and every run chooses a value."
                     );
                     return html! { <p class="verdict ok">{ says }</p> };
                 }
-                "decides" if ending.slots.is_some() => "The log has no gap in the end".into(),
-                "decides" => "A value is chosen in the end".into(),
+                "decides" if ending.slots.is_some() => {
+                    "Every gap in the log is eventually filled".into()
+                }
+                "decides" => "A value is eventually chosen".into(),
                 other => format!("{other} holds"),
             };
             html! {
@@ -315,7 +317,7 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
             }
         }
         "reachable" => html! {
-            <p class="verdict ok">{ format!("✓ Possible, in {} steps. No way is shorter.", grouped(ending.steps)) }</p>
+            <p class="verdict ok">{ format!("✓ Possible. The shortest run has {} steps.", grouped(ending.steps)) }</p>
         },
         "unreachable" => html! {
             <p class="verdict bad">
@@ -325,15 +327,15 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
         "violated" if ending.property == "decides" => {
             let says = match ending.cycle {
                 Some(cycle) => format!(
-                    "✗ It may never end: after {} steps the same {} come again and again.",
+                    "✗ Livelock: after {} steps, the same {} steps can repeat forever.",
                     grouped(ending.steps),
                     grouped(cycle)
                 ),
                 None => format!(
-                    "✗ After {} steps {}, and nobody who goes on can do anything more.",
+                    "✗ After {} steps {}, and no fair process can take another step.",
                     grouped(ending.steps),
                     match ending.slots {
-                        Some(_) => "the log has a gap, or has not begun",
+                        Some(_) => "the log is empty or has a gap",
                         None => "nothing is chosen",
                     }
                 ),
@@ -348,11 +350,11 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
             html! {
                 <>
                     <p class="verdict bad">
-                        { format!("✗ Broken in {} steps: {}.", grouped(ending.steps), ending.property) }
+                        { format!("✗ Violated in {} steps: {}.", grouped(ending.steps), ending.property) }
                     </p>
                     // The search goes on step by step, so the first way that it finds is a shortest
                     // one.
-                    <p>{ meaning.unwrap_or_default() }{ " No schedule breaks it in fewer." }</p>
+                    <p>{ meaning.unwrap_or_default() }{ " No counterexample is shorter." }</p>
                 </>
             }
         }
@@ -367,9 +369,9 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
             html! {
                 <>
                     <p class="verdict">
-                        { format!("{why}: nothing is broken in the {states} states found, among them all within {} steps.", grouped(steps)) }
+                        { format!("{why}: no violation in the {states} states explored, which include all states within {} steps.", grouped(steps)) }
                     </p>
-                    { sentences("What helps:", &ending.advice) }
+                    { sentences("What to try:", &ending.advice) }
                 </>
             }
         }
@@ -387,7 +389,7 @@ fn play_counterexample(ending: &Ending, dispatch: &Dispatch) -> Option<Html> {
         }));
     });
     let label = if round.is_some() {
-        "Play it round and round"
+        "Play the livelock"
     } else {
         "Play it"
     };
@@ -402,7 +404,7 @@ fn check_wider(ending: &Ending, wider: &Callback<u32>) -> Option<Html> {
     Some(html! {
         <>
             if ending.vacuous.is_none() {
-                <p>{ format!("The broken rule needs {} ballots to do harm.", grouped(more)) }</p>
+                <p>{ format!("The broken rule needs {} ballots to cause a violation.", grouped(more)) }</p>
             }
             <button type="button" {onclick}>{ format!("Check {} ballots", grouped(more)) }</button>
         </>

@@ -96,8 +96,7 @@ pub(super) fn start(
             silent.set(silent.get().map(|times| times + 1));
             // A page that was asleep gives it time to wake up too.
             if silent.get() == Some(3) {
-                let why = "The checker no longer answers: the browser may have stopped it. Check \
-                           again to start over.";
+                let why = "The model checker stopped responding; the browser may have ended it. Check again to start over.";
                 tell.emit(Status::Failed(why.into()));
             }
         })
@@ -123,7 +122,7 @@ pub(super) fn start(
         }
     };
     let failed = move || {
-        let why = "The checker cannot be loaded. Is the page still online?";
+        let why = "The model checker could not be loaded. Are you online?";
         tell.emit(Status::Failed(why.into()));
     };
     Ok(Running {

@@ -27,7 +27,7 @@ pub fn header(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Html {
     let swap = Action::Compare(CompareAction::Swap);
     html! {
         <header class="top lesson">
-            <h1><button type="button" title="To the first screen" onclick={to(Action::Screen(ScreenAction::Enter(Screen::Front)))}>{ "Paxos Playground" }</button></h1>
+            <h1><button type="button" title="Go to the front page" onclick={to(Action::Screen(ScreenAction::Enter(Screen::Front)))}>{ "Paxos Playground" }</button></h1>
             <p class="crumb"><b>{ "Compare" }</b><span>{ about }</span></p>
             <Menu label="More" sign="⋯">
                 { button(dispatch, swap, None, "Swap sides".into(), None) }

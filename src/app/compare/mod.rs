@@ -123,7 +123,7 @@ fn halves(props: &CompareProps, needle: &Needle, stages: &[NodeRef; 2]) -> Vec<H
                     <h2><b>{ &side.name }</b>if !side.title.is_empty() { <span>{ ": " }{ &side.title }</span> }</h2>
                     if props.page.embed.is_none() {
                         <button type="button" onclick={keep} aria-label={format!("Keep this one: {}", side.name)}
-                            title="Go on with this run alone">{ "Keep this one" }</button>
+                            title="Continue with only this run">{ "Keep this one" }</button>
                     }
                 </header>
                 // It is there to be looked at: what can be pressed there does nothing here.
@@ -140,12 +140,12 @@ fn halves(props: &CompareProps, needle: &Needle, stages: &[NodeRef; 2]) -> Vec<H
 /// Where the two part, in words.
 fn parted(comparison: &Comparison) -> Html {
     let Some(Parting { at, says, .. }) = &comparison.parting else {
-        return html! { <p class="parted"><b>{ "The same happens in both." }</b></p> };
+        return html! { <p class="parted"><b>{ "Both runs are the same." }</b></p> };
     };
     let names = comparison.sides.iter().map(|side| &side.name);
     let says = names.zip(says).map(|(name, says)| {
         let says = says.as_deref().unwrap_or("nothing more happens");
         html! { <span><b>{ name }{ ": " }</b>{ says }{ "." }</span> }
     });
-    html! { <p class="parted"><b>{ format!("They part at {}. ", comparison.moment(*at)) }</b>{ for says }</p> }
+    html! { <p class="parted"><b>{ format!("The runs diverge at {}. ", comparison.moment(*at)) }</b>{ for says }</p> }
 }

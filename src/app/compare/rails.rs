@@ -65,7 +65,7 @@ fn fork(comparison: &Comparison, rails: &Rails) -> Html {
         x: trunk.right,
         y: trunk.y(parting.process.map_or(0.0, lane)),
     };
-    let words = "they part here";
+    let words = "runs diverge";
     // Where there is no time before it, the words have no room on that side.
     let (class, x) = match trunk.right - trunk.left > width(words, 13.0) {
         true => ("before", at.x + 4.0),
@@ -247,7 +247,7 @@ impl Part<'_> {
         let value = self.look().names.value_text(vote.value);
         let says = match before {
             None => format!("“{value}” is chosen"),
-            Some(before) if before.value == vote.value => format!("“{value}” once more"),
+            Some(before) if before.value == vote.value => format!("“{value}” chosen again"),
             Some(_) => format!("“{value}” is chosen too"),
         };
         let wide = width(&says, 12.5) * 1.15;

@@ -75,7 +75,7 @@ impl Scrubber<'_> {
         html! {
             <div class={classes!("scrubber", alone.then_some("alone"))} ref={area}>
                 <button type="button" class="round primary" aria-label={word} title={word} {onclick}>{ shape_icon(icon) }</button>
-                <svg ref={svg} class="diagram rails" height={px(height)} role="slider" tabindex="0" aria-label="Time of both"
+                <svg ref={svg} class="diagram rails" height={px(height)} role="slider" tabindex="0" aria-label="Time in both runs"
                     aria-valuemin="0" aria-valuemax={end.0.to_string()} aria-valuenow={now.to_string()}
                     aria-valuetext={format!("{now} of {}. {says}", self.beside.comparison.moment(end))}
                     onpointerdown={gestures.down()} onpointermove={gestures.shift()} onkeydown={gestures.keys()}>

@@ -105,11 +105,15 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
                 dispatch.dispatch(Action::Time(TimeAction::Restart));
                 dispatch.dispatch(Action::Time(TimeAction::Play));
             });
-            ("Again", again, "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9")
+            ("Replay", again, "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9")
         }
         _ => ("Play", send(TimeAction::Play, dead), "M6 4l10 6-10 6z"),
     };
-    let class = if word == "Again" { "icon line" } else { "icon" };
+    let class = if word == "Replay" {
+        "icon line"
+    } else {
+        "icon"
+    };
     html! {
         <button type="button" class="primary" aria-label={word} title={dead} aria-disabled={dead.is_some().to_string()} {onclick}>
             <svg {class} viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>

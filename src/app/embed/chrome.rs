@@ -154,6 +154,6 @@ fn broken(page: &Page) -> Html {
     let mut failed = session.run().cluster().invariants();
     let first = failed.find(|(_, failure)| failure.is_some());
     first.map_or_else(Html::default, |(invariant, _)| {
-        html! { <p class="failed" role="status">{ format!("✗ {} is broken", invariant.name()) }</p> }
+        html! { <p class="failed" role="status">{ format!("✗ {} is violated", invariant.name()) }</p> }
     })
 }

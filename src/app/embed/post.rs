@@ -380,10 +380,14 @@ impl Host {
                 Some(time) if (0.0..=1e12).contains(&time) => {
                     Action::Time(TimeAction::RunTo(Millis(time as u64)))
                 }
-                _ => return Err("seek: the time is a number of milliseconds from 0 on.".into()),
+                _ => {
+                    return Err(
+                        "seek: the time must be a number of milliseconds, 0 or more.".into(),
+                    );
+                }
             },
             "command" if self.page.borrow().beside().is_some() => {
-                return Err("do: two runs side by side are only looked at.".into());
+                return Err("do: a comparison of two runs is read-only.".into());
             }
             "command" => {
                 let [name, needs] = ["name", "needs"].map(|field| text(data, field));
@@ -402,13 +406,13 @@ impl Host {
                 }
                 _ => {
                     let (least, most) = (Decimal(SLOWEST), Decimal(FASTEST));
-                    return Err(format!("speed: it is a number from {least} to {most}."));
+                    return Err(format!("speed: must be a number from {least} to {most}."));
                 }
             },
             "theme" => {
                 let wanted = text(data, "theme");
                 let known = THEMES.iter().find(|theme| wanted.as_deref() == Some(theme));
-                let theme = known.ok_or("theme: it is auto, light or dark.")?;
+                let theme = known.ok_or("theme: must be auto, light or dark.")?;
                 let _ = root().map(|root| root.set_attribute("data-theme", theme));
                 return Ok(None);
             }

@@ -57,7 +57,7 @@ pub fn log_card(page: &Page, dispatch: &Dispatch) -> Html {
         <section class="checker story" aria-labelledby="own-log-title" data-log={judged.verdict.clone()}>
             <header>
                 <h2 id="own-log-title">{ &*judged.name }</h2>
-                <button type="button" class="icon" aria-label="Close the answer" onclick={close(dispatch)}>{ "×" }</button>
+                <button type="button" class="icon" aria-label="Close the result" onclick={close(dispatch)}>{ "×" }</button>
             </header>
             <p class={classes!("verdict", class)} tabindex="-1">{ format!("{sign} {}: {}{says}.", judged.verdict, place.unwrap_or_default()) }</p>
             { why(judged, dispatch) }
@@ -124,7 +124,7 @@ fn what_is_played(judged: &Judged) -> Html {
     let says = match judged.scenario {
         None => "This trace cannot be played on the stage.".into(),
         Some(_) if judged.left_out > 0.0 => format!(
-            "The whole trace was checked. The latest lines are played, without {} older ones that change nothing in them.",
+            "The whole trace was checked. Only the latest lines are played; {} earlier lines do not affect them.",
             judged.left_out
         ),
         Some(_) => "On the stage, ballots are renumbered in the same order.".into(),

@@ -69,7 +69,7 @@ pub fn judge(source: Source, dispatch: &Dispatch) {
     let failed = {
         let end = end.clone();
         move || {
-            let why = "The trace validator cannot be loaded. Is the page still online?";
+            let why = "The trace validator could not be loaded. Are you online?";
             end(LogAction::Failed(why.into()));
         }
     };

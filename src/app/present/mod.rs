@@ -18,7 +18,7 @@ pub use screen::use_full_screen;
 use strip::Strip;
 
 /// What the keys do, in small at the edge.
-const KEYS: [&str; 2] = ["Key C: the choice ◆", "B blank, F leave"];
+const KEYS: [&str; 2] = ["C: jump to the choice ◆", "B: blank, F: exit"];
 
 /// The page, around its stage.
 pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
@@ -41,7 +41,7 @@ pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
             // Whoever has only a mouse brings the picture back by a click.
             if blank {
                 <button type="button" class="blank" onclick={press(dispatch, Action::Teach(TeachAction::Blank), None)}>
-                    <span class="unseen" role="status">{ "The screen is blank: B brings the picture back." }</span>
+                    <span class="unseen" role="status">{ "The screen is blank. Press B to bring it back." }</span>
                 </button>
             }
         </main>
@@ -51,5 +51,5 @@ pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
 /// The button that shows the page to a hall.
 pub fn presents(dispatch: &Dispatch) -> Html {
     let onclick = press(dispatch, Action::Teach(TeachAction::Present(true)), None);
-    html! { <button type="button" class="opens-hall" title="For a hall: large, and led by a clicker (F)" {onclick}>{ "Present" }</button> }
+    html! { <button type="button" class="opens-hall" title="Presentation mode: large text, controlled with a clicker (F)" {onclick}>{ "Present" }</button> }
 }

@@ -368,9 +368,9 @@ fn processes(
 /// What is to be done, or is left out of the picture.
 fn hints(cluster: &Cluster, setup: &Setup) -> Html {
     let left_out = if links::are_many(setup) {
-        Some("There are too many links to draw: select a process to see its own.")
+        Some("Too many links to draw. Select a process to see its links.")
     } else if cluster.count_under_way() > MOST {
-        Some("There are too many messages to draw: these arrive next.")
+        Some("Too many messages to draw. Showing the next ones to arrive.")
     } else {
         None
     };

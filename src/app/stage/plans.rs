@@ -180,9 +180,9 @@ pub fn plan_list(page: &Page, dispatch: &Dispatch) -> Html {
     };
     html! {
         <section class="in-flight" aria-labelledby="planned-title">
-            <h2 id="planned-title">{ format!("The script, still to come: {}", planned.len()) }</h2>
-            <ul aria-label="What the script will do">{ for planned.iter().map(row) }</ul>
-            <div class="actions">{ button(dispatch, drops(None), None, "Remove all of the script".into(), None) }</div>
+            <h2 id="planned-title">{ format!("Still in the script: {}", planned.len()) }</h2>
+            <ul aria-label="Scripted actions">{ for planned.iter().map(row) }</ul>
+            <div class="actions">{ button(dispatch, drops(None), None, "Remove all scripted actions".into(), None) }</div>
         </section>
     }
 }

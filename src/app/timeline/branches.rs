@@ -81,7 +81,7 @@ pub fn buttons(run: &Run, dispatch: &Dispatch) -> Html {
     html! {
         <div class="branches" role="group" aria-label="Branches">
             { for run.branches().iter().map(choice) }
-            <input key={format!("name-{}", shown.0)} type="text" aria-label="Name of this branch" placeholder="name it"
+            <input key={format!("name-{}", shown.0)} type="text" aria-label="Name of this branch" placeholder="branch name"
                 autocomplete="off" value={run.branch().name().unwrap_or_default().to_owned()} onchange={rename} />
             { button(dispatch, delete, None, "Delete".into(), Some(format!("Delete {}", name(run.branch())).into())) }
         </div>

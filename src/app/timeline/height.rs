@@ -87,7 +87,7 @@ pub fn Edge(props: &EdgeProps) -> Html {
     });
     html! {
         <div class="edge" role="separator" aria-orientation="horizontal" tabindex="0" aria-label="Height of the diagram"
-            title="Drag this to give the diagram more room, or less"
+            title="Drag to resize the diagram"
             aria-valuemin={HEIGHTS.0.to_string()} aria-valuemax={HEIGHTS.1.to_string()}
             aria-valuenow={within(now, HEIGHTS.0, HEIGHTS.1).round().to_string()}
             {onpointerdown} {onpointermove} onpointerup={ends.clone()} onpointercancel={ends} {onkeydown}></div>

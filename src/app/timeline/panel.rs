@@ -239,9 +239,9 @@ fn zoom_buttons(window: &Rc<RefCell<TimeWindow>>, render: &UseForceUpdateHandle,
     html! {
         <>
             <span class="spring"></span>
-            <button type="button" aria-label="Longer time" title="Show a longer stretch of time" onclick={longer}>{ "−" }</button>
-            <button type="button" aria-label="Shorter time" title="Show a shorter stretch of time" onclick={shorter}>{ "+" }</button>
-            <button type="button" aria-label="All: the whole time" onclick={all}>{ "All" }</button>
+            <button type="button" aria-label="Longer time" title="Show a longer time span" onclick={longer}>{ "−" }</button>
+            <button type="button" aria-label="Shorter time" title="Show a shorter time span" onclick={shorter}>{ "+" }</button>
+            <button type="button" aria-label="All: show the whole run" onclick={all}>{ "All" }</button>
         </>
     }
 }
@@ -261,7 +261,7 @@ fn again((begin, end): (Millis, Millis), scale: &TimeScale, lanes: usize) -> Htm
         <g class="round">
             <rect x={px(from)} y={px(top)} width={px(to - from)} height={px(height)} rx="7" />
             if to - from > WORDS {
-                <text x={px((from + to) / 2.0)} y={px(top + height - 5.0)}>{ "↻ the same again and again" }</text>
+                <text x={px((from + to) / 2.0)} y={px(top + height - 5.0)}>{ "↻ repeats forever" }</text>
             }
         </g>
     }

@@ -266,7 +266,7 @@ mod tests {
         assert!(scenario.asked.is_empty());
         let files = crate::export::export(Format::Mermaid, &played).unwrap();
         assert!(
-            files[0].text.contains("Prepare(1.P), act 2"),
+            files[0].text.contains("Prepare(1.P), action 2"),
             "{}",
             files[0].text
         );

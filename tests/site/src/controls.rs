@@ -114,7 +114,7 @@ impl Page {
     /// tools.
     pub async fn open_scenario(&self, shown: &str, id: &str) {
         self.open_lesson(shown, id).await;
-        self.press("Leave the lesson, keep the cluster").await;
+        self.press("Open in sandbox").await;
     }
 
     /// Open a scenario of the library as a lesson.

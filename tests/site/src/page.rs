@@ -384,7 +384,7 @@ impl Page {
         }
     }
 
-    /// Remember what the user did, for the report of a failure.
+    /// Remember what the user did, for the crash report.
     pub(crate) fn did(&self, deed: String) {
         self.deeds.borrow_mut().push(deed);
     }

@@ -258,7 +258,7 @@ impl Page {
         }
     }
 
-    /// Let time run until a learner knows this value and the run is over: the log of one that
+    /// Let time run until a value is learned this value and the run is over: the log of one that
     /// goes on has only its last rows.
     pub async fn play_until_learned(&self, value: &str) {
         self.play().await;

@@ -369,7 +369,7 @@ fn it_ends_with_a_check_that_finds_the_shortest_way() {
         assert_eq!(steps, 12);
         let script = "return (await document.querySelector('.played paxos-playground').state()).scenario.title";
         let played: String = page.promised(script).await;
-        assert_eq!(played, "The shortest way to break agreement: 12 steps");
+        assert_eq!(played, "Shortest counterexample to agreement: 12 steps");
         let complaints = page.accessibility_complaints().await;
         assert_eq!(complaints, [""; 0]);
     });

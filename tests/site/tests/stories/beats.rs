@@ -185,7 +185,7 @@ fn the_end_of_a_lesson_leads_to_the_next() {
         page.ask::<()>(last).await;
         arrives(&page, 6).await;
         assert!(page.has_button("Open sandbox").await, "it needs the tools");
-        page.press("What if somebody comes late? Lesson 2 of 10 →")
+        page.press("What if a proposer arrives late? Lesson 2 of 10 →")
             .await;
         is_lesson(2).await;
         page.ask::<()>(last).await;
@@ -215,7 +215,7 @@ fn what_a_note_does_not_speak_of_is_dimmed_but_not_where_one_builds() {
         arrives(&page, 1).await;
         assert_eq!(page.ask::<Vec<String>>(dim).await, ["C", "L", "P", "Q"]);
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
-        page.press("Leave the lesson, keep the cluster").await;
+        page.press("Open in sandbox").await;
         page.wait_until("all is as bright as the rest", async |page| {
             page.ask::<Vec<String>>(dim).await.is_empty()
         })
@@ -250,7 +250,7 @@ fn seen_as_the_learner_nobody_has_voted_until_it_hears_of_it() {
         page.press("Next").await;
         arrives(&page, 5).await;
         assert!(page.ask::<String>(said).await.contains("voted “Hello”"));
-        see_as(&page, "all there is").await;
+        see_as(&page, "observer").await;
         page.wait_until("all is seen again", async |page| {
             page.ask::<bool>("return document.querySelector('.stage.known') === null")
                 .await

@@ -119,7 +119,7 @@ fn who_lost_its_storage_does_not_come_back_with_it() {
                 .await
         })
         .await;
-        assert!(!page.log_says("with what it had stored").await);
+        assert!(!page.log_says("from its stored state").await);
     });
 }
 

@@ -41,11 +41,11 @@ fn an_added_acceptor_counts_in_the_next_run() {
         assert_eq!((state.time, state.chosen, state.learned), (0.0, None, None));
         page.wait_until("the page says why it began anew", async |page| {
             let said = page.notices().await.join(" ");
-            said.contains("The acceptors of a run never change, so run 2 begins; run 1 is kept.")
+            said.contains("Acceptors are fixed within a run, so this is run 2. Run 1 is saved.")
         })
         .await;
         assert!(!page.log_says("Hello").await, "nobody has asked here");
-        page.press("Replay what was done").await;
+        page.press("Replay my actions").await;
         page.wait_until("it is done again", async |page| {
             page.log_says("P starts ballot 1.P to propose “Hello”")
                 .await

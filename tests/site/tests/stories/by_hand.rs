@@ -50,7 +50,7 @@ async fn solve(page: &Page) -> u32 {
         "Promise(1.P) from A to P",
         "Promise(1.P) from B to P",
         "Accept(1.P, X) from P to B",
-        "Q will ask",
+        "Q will propose",
         "Prepare(1.Q) from Q to A",
         "Prepare(1.Q) from Q to C",
         "Promise(1.Q) from A to Q",
@@ -76,7 +76,7 @@ fn the_homework_is_solved_in_sixteen_gestures_and_handed_in_as_an_address() {
         assert!(gestures <= 16, "{gestures}");
         assert_eq!(time(&page).await, gestures);
         page.press_in("More", "Share").await;
-        page.field("Address").await;
+        page.field("Link").await;
         let address: String = page
             .ask("return document.querySelector('.address input').value")
             .await;
@@ -166,7 +166,7 @@ fn a_run_is_taken_in_hand_where_it_is_and_given_back() {
             page.step().await;
         }
         let before = page.messages().await;
-        page.press("By hand").await;
+        page.press("Manual delivery").await;
         page.wait_until("time is counted in acts", async |page| {
             time(page).await == 4
         })
@@ -177,7 +177,7 @@ fn a_run_is_taken_in_hand_where_it_is_and_given_back() {
             page.state().await.learned.is_some()
         })
         .await;
-        page.press("By hand").await;
+        page.press("Manual delivery").await;
         page.wait_until("it begins anew", async |page| page.runs().await == 3)
             .await;
         assert!(!page.has_button("Surprise me").await);

@@ -172,7 +172,7 @@ fn the_reference_task_takes_few_gestures_with_a_mouse() {
         enter(&page, (1366, 650), "Let me build").await;
         let gestures = reference_task(&page, Pointer::Mouse).await;
         page.press("Share").await;
-        page.field("Address").await;
+        page.field("Link").await;
         println!("{} gestures", gestures + 1);
         assert!(gestures < 16, "{gestures} gestures, and Share");
     });
@@ -184,7 +184,7 @@ fn the_reference_task_takes_few_gestures_on_a_phone() {
         enter(&page, (390, 844), "Let me build").await;
         let gestures = reference_task(&page, Pointer::Touch).await;
         page.press("Share").await;
-        page.field("Address").await;
+        page.field("Link").await;
         assert!(gestures < 20, "{gestures} gestures, and Share");
     });
 }
@@ -368,7 +368,7 @@ fn a_typed_value_survives_a_reload_and_is_in_the_link() {
         let typed = "document.querySelector('[aria-label=\"Value for Q\"]')?.value === 'dogs'";
         until(&page, "the value is back", typed).await;
         page.press("Share").await;
-        let link = page.field("Address").await.value().await.unwrap().unwrap();
+        let link = page.field("Link").await.value().await.unwrap().unwrap();
         page.forget().await;
         page.open(&link[link.find('#').unwrap()..]).await;
         let proposed = "document.querySelector('svg.stage').textContent.includes('dogs')";

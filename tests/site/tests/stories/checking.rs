@@ -41,7 +41,7 @@ fn a_safe_cluster_is_found_safe_with_every_state_counted() {
             "ballot 1: P proposes “Hello”",
             "ballot 2: Q proposes “World”",
             "not checked: the 7 other invariants",
-            "symmetry: acceptors; states that differ only in names count once",
+            "symmetry: acceptors; states that differ only in names are merged",
         ] {
             assert!(words.contains(says), "{says}: {words}");
         }
@@ -98,11 +98,11 @@ fn the_first_cluster_with_a_rule_broken_is_not_found_safe() {
             break_rules(&page, &[mutation]).await;
             let words = ends(&page, "violated").await;
             assert!(
-                words.contains(&format!("Broken in {steps} steps: agreement.")),
+                words.contains(&format!("Violated in {steps} steps: agreement.")),
                 "{words}"
             );
             let added =
-                "added: Q, which proposes “World”, since one value alone is always agreed on";
+                "added: Q, which proposes “World”, since agreement on a single value is trivial";
             assert!(words.contains(added), "{words}");
         });
     }
@@ -147,7 +147,7 @@ fn a_scenario_is_asked_about_what_it_expects_to_fail() {
         page.press("Check").await;
         let words = ends(&page, "violated").await;
         assert!(
-            words.contains("Broken in 10 steps: learned-implies-chosen."),
+            words.contains("Violated in 10 steps: learned-implies-chosen."),
             "{words}"
         );
         let why = "property: learned-implies-chosen, which the scenario expects to fail";
@@ -161,7 +161,10 @@ fn a_broken_cluster_is_shown_broken_as_an_ordinary_session() {
         open_check(&page, "?scenario=quorums-that-do-not-meet&speed=50").await;
         page.press("Check").await;
         let words = ends(&page, "violated").await;
-        assert!(words.contains("Broken in 12 steps: agreement."), "{words}");
+        assert!(
+            words.contains("Violated in 12 steps: agreement."),
+            "{words}"
+        );
         page.press("All 12 steps").await;
         let steps: usize = page
             .ask("return document.querySelectorAll('[data-check] ol li').length")
@@ -191,7 +194,7 @@ fn a_counterexample_is_told_in_time_and_is_no_other_cluster() {
         open_check(&page, "?scenario=quorums-that-do-not-meet&speed=50").await;
         page.press("Check").await;
         ends(&page, "violated").await;
-        let other = "This result is for another cluster";
+        let other = "This result is for a different cluster";
         page.press("Play it").await;
         page.wait_until("it is over", async |page| {
             page.log_says("Two values are chosen!").await && !page.state().await.playing
@@ -238,7 +241,7 @@ fn what_cannot_be_checked_is_called_as_the_page_calls_it() {
         ends(&page, "failed").await;
         let said = page.alerts().await.join(" ");
         assert!(
-            said.contains("This cluster: 70 acceptors, and from 1 to "),
+            said.contains("This cluster: 70 acceptors, but the model checker supports 1 to "),
             "{said}"
         );
         assert!(!said.contains("options."), "{said}");
@@ -252,10 +255,13 @@ fn a_mistake_that_takes_three_ballots_is_explained_and_found() {
         page.choose("Ballots", 2).await;
         page.press("Check").await;
         let words = ends(&page, "vacuous").await;
-        assert!(words.contains("needs 3 ballots to do harm"), "{words}");
+        assert!(
+            words.contains("needs 3 ballots to cause a violation"),
+            "{words}"
+        );
         page.press("Check 3 ballots").await;
         let words = ends(&page, "violated").await;
-        assert!(words.contains("Broken in 17 steps"), "{words}");
+        assert!(words.contains("Violated in 17 steps"), "{words}");
     });
 }
 
@@ -287,10 +293,7 @@ fn a_long_check_shows_how_far_it_is_and_stops_at_once() {
         .await;
         page.press("Stop").await;
         let words = ends(&page, "incomplete").await;
-        assert!(
-            words.contains("Stopped: nothing is broken in the"),
-            "{words}"
-        );
+        assert!(words.contains("Stopped: no violation in the"), "{words}");
         let quiet = page.with_patience(Duration::from_secs(5));
         quiet
             .stays("the panel", Duration::from_millis(400), async |page| {
@@ -317,7 +320,7 @@ fn a_check_that_is_stopped_was_about_the_cluster_that_it_began_with() {
         page.press("Stop").await;
         let words = ends(&page, "incomplete").await;
         assert!(
-            words.contains("another cluster than the one on the stage"),
+            words.contains("a different cluster from the one on the stage"),
             "{words}"
         );
     });
@@ -332,7 +335,7 @@ fn the_panel_checks_what_the_reader_built() {
         page.press("Check").await;
         let words = ends(&page, "holds").await;
         assert!(words.contains("up to 2 ballots"), "{words}");
-        page.press("Close the check").await;
+        page.press("Close the model checker").await;
         assert_eq!(standing(&page).await.0, "closed");
         assert_eq!(page.focused_name().await, "Check every schedule");
     });
@@ -400,7 +403,7 @@ fn the_module_checks_for_other_pages() {
         assert_eq!(out["five"], five, "{out}");
         let one = serde_json::json!([
             "holds",
-            "only one value is proposed, so no two can be chosen"
+            "only one value is proposed, so two values cannot be chosen"
         ]);
         assert_eq!(out["one"], one, "{out}");
         assert_eq!(out["stopped"], "stopped");
@@ -411,8 +414,8 @@ fn the_module_checks_for_other_pages() {
             [
                 "options.acceptors is 0, and must be from 1 to 32",
                 "processes is missing",
-                "options.speed is not known",
-                "options.break is \"gravity\", which is not known",
+                "options.speed is not a known option",
+                "options.break is \"gravity\", which is not a known value",
             ]
         );
     });

@@ -102,7 +102,7 @@ fn by_keyboard_one_comes_goes_through_time_and_leaves() {
             .await;
         page.strike(key::ENTER).await;
         are_compared(&page).await;
-        page.tab_to("Time of both").await;
+        page.tab_to("Time in both runs").await;
         let end = time(&page).await;
         page.strike(key::LEFT).await;
         page.wait_until("one moment back", async |page| time(page).await < end)
@@ -161,7 +161,7 @@ fn two_branches_are_compared_shared_and_one_of_them_kept() {
         })
         .await;
         page.press("Share").await;
-        let field = page.field("Address").await;
+        let field = page.field("Link").await;
         let address = field.value().await.unwrap().unwrap();
         page.press("Close share").await;
         page.press("Keep this one: Branch 2").await;

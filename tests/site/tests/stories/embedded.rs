@@ -1,4 +1,4 @@
-//! Somebody reads a blog with the playground in it.
+//! A read a blog with the playground in it.
 
 use std::time::Duration;
 

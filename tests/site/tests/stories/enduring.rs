@@ -168,7 +168,7 @@ fn gestures_at_random_leave_it_usable() {
             page.notices()
                 .await
                 .join(" ")
-                .contains("Your last session is back")
+                .contains("Restored your last session")
         })
         .await;
     });
@@ -195,7 +195,7 @@ async fn works_without_keeping(page: &Page) {
     page.press("Crash A").await;
     page.wait_until("A is down", async |page| !page.is_up("A").await)
         .await;
-    page.is_alerted("This browser stores nothing").await;
+    page.is_alerted("Browser storage is unavailable").await;
     assert!(page.state().await.ready);
     // Nor does it promise that anything is kept.
     page.expect_on_console("a fault of the core");
@@ -204,7 +204,7 @@ async fn works_without_keeping(page: &Page) {
     assert!(!page.has_button("Reload with the last session").await);
     let words = "return document.querySelector('[role=alertdialog]').innerText";
     let words: String = page.ask(words).await;
-    assert!(words.contains("has saved nothing"), "{words}");
+    assert!(words.contains("did not save your work"), "{words}");
 }
 
 #[test]
@@ -267,7 +267,7 @@ fn a_checker_that_was_killed_is_noticed_and_can_begin_again() {
         page.wait_until("it is noticed", async |page| {
             page.ask::<String>("return document.querySelector('[data-check]').innerText")
                 .await
-                .contains("no longer answers")
+                .contains("stopped responding")
         })
         .await;
         page.choose("Ballots", 0).await;
@@ -304,7 +304,8 @@ fn a_check_whose_core_fails_is_said_and_can_begin_again() {
         page.choose("Ballots", 4).await;
         page.press("Check").await;
         ends(&page, "failed").await;
-        page.is_alerted("the core has failed: unreachable").await;
+        page.is_alerted("the WebAssembly core crashed: unreachable")
+            .await;
         page.choose("Ballots", 2).await;
         page.press("Check").await;
         ends(&page, "holds").await;

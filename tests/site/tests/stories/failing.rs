@@ -180,10 +180,7 @@ fn where_the_element_does_not_know_where_it_is_from_is_a_sentence() {
         let blog = Blog::serve(html, None).await;
         page.visit(&blog.address()).await;
         let error = wait_for(&page, "error").await["message"].to_string();
-        assert!(
-            error.contains("address of the playground is not known"),
-            "{error}"
-        );
+        assert!(error.contains("Cannot locate the playground"), "{error}");
         let shown: Vec<String> = page
             .ask("return [...document.querySelectorAll('paxos-playground')].flatMap(e =>
                 [e.shadowRoot.querySelector('.fallback > :last-child'), e.querySelector('p')]).filter(e => e?.checkVisibility()).map(e => e.textContent)")
@@ -220,7 +217,7 @@ fn a_failure_inside_is_told_and_the_same_is_loaded_again() {
             page.ask::<()>(FAIL).await;
             page.wait_until("it is said", async |page| page.has_button("Reload").await)
                 .await;
-            assert!(!page.has_button("Start afresh").await);
+            assert!(!page.has_button("Start fresh").await);
             if time == 1 {
                 is_fine(&page, "a failure in an embed").await;
             }

@@ -45,10 +45,15 @@ fn every_message_has_a_button_of_its_own() {
         page.open("?scenario=late-proposer").await;
         page.step().await;
         page.press("Messages").await;
-        has(&page, "button", "Act on Prepare(1.P), P → A").await;
-        page.press("Act on Prepare(1.P), P → A").await;
+        has(&page, "button", "Actions for Prepare(1.P), P → A").await;
+        page.press("Actions for Prepare(1.P), P → A").await;
         page.press("Duplicate").await;
-        has(&page, "button", "Act on Prepare(1.P), P → A, a duplicate").await;
+        has(
+            &page,
+            "button",
+            "Actions for Prepare(1.P), P → A, a duplicate",
+        )
+        .await;
         are_told_apart(&page.heard().await);
     });
 }
@@ -87,7 +92,7 @@ fn a_session_is_had_by_roles_and_names_alone() {
             ("group", "Time"),
             ("region", "Space-time diagram"),
             ("complementary", "Details"),
-            ("region", "Story"),
+            ("region", "Lesson"),
             ("heading", "A late proposer"),
             ("textbox", "Value for P"),
             ("slider", "Position"),

@@ -45,7 +45,7 @@ fn a_kept_session_that_is_too_heavy_is_put_aside_once() {
         page.open("").await;
         let said = page.notices().await.join(" ");
         assert!(
-            said.contains("branches[3] takes longer to play again than 2000000 events do"),
+            said.contains("branches[3] exceeds the replay limit of 2000000 events"),
             "{said}"
         );
         let aside = "return localStorage.getItem('paxos-session-broken')";
@@ -76,7 +76,7 @@ fn of_half_a_million_links_those_are_drawn_that_matter() {
         assert_eq!(drawn(&page).await, 0);
         let says = "return document.querySelector('svg.stage').textContent";
         let says = page.ask::<String>(says).await;
-        assert!(says.contains("There are too many links to draw"), "{says}");
+        assert!(says.contains("Too many links to draw"), "{says}");
         let focus = "document.querySelector('[data-process=\"p7\"]').focus(); return null";
         page.ask::<()>(focus).await;
         page.strike(key::ENTER).await;

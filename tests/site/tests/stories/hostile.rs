@@ -118,7 +118,7 @@ fn a_file_is_text_and_so_is_the_link_made_of_it() {
             look_around(&page).await;
             nothing_ran(&page, &format!("the file {evil}")).await;
             page.press("Share").await;
-            let field = page.field("Address").await;
+            let field = page.field("Link").await;
             let address = field.value().await.unwrap().unwrap();
             page.press("Close share").await;
             links.push((evil, address.split_once('#').unwrap().1.to_owned()));
@@ -240,7 +240,7 @@ fn names_searches_and_json_are_text() {
             let name: String = evil.chars().take(40).collect();
             page.select_process("A").await;
             page.press("Rename").await;
-            page.paste_into("New name of A", &name).await;
+            page.paste_into("New name for A", &name).await;
             page.strike(key::ENTER).await;
             page.wait_until("it has its name", async |page| {
                 page.processes().await.contains(&name)
@@ -252,9 +252,9 @@ fn names_searches_and_json_are_text() {
             page.paste_into("Search scenarios", evil).await;
             nothing_ran(&page, &format!("the search for {evil}")).await;
             page.empty("Search scenarios").await;
-            page.press("Edit this one").await;
+            page.press("Edit scenario").await;
             page.paste_into("Scenario as JSON", evil).await;
-            page.press("Open as edited").await;
+            page.press("Apply changes").await;
             page.wait_until("it is refused", async |page| {
                 !page.alerts().await.is_empty()
             })
@@ -387,9 +387,9 @@ fn a_name_that_turns_the_writing_around_is_refused_and_an_old_one_is_shown_by_it
             page.open("?scenario=hello").await;
             page.select_process("A").await;
             page.press("Rename").await;
-            page.paste_into("New name of A", name).await;
+            page.paste_into("New name for A", name).await;
             page.strike(key::ENTER).await;
-            page.is_alerted("That cannot be a name").await;
+            page.is_alerted("Invalid name").await;
             assert!(page.processes().await.contains(&"A".to_owned()));
         }
         page.open(&format!("#{ODD_NAMES}")).await;

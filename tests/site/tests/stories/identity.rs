@@ -17,7 +17,7 @@ async fn ends(page: &Page) -> Vec<String> {
 async fn rename(page: &Page, old: &str, new: &str) {
     page.select_process(old).await;
     page.press("Rename").await;
-    page.type_into(&format!("New name of {old}"), new).await;
+    page.type_into(&format!("New name for {old}"), new).await;
     page.strike(key::ENTER).await;
     page.wait_until("it has another name", async |page| {
         page.processes().await.contains(&new.to_owned())
@@ -78,7 +78,7 @@ fn the_card_of_a_message_does_not_become_that_of_another_one() {
         page.open("?scenario=duel").await;
         page.step().await;
         page.press("Messages").await;
-        page.press("Act on Prepare(1.P), P → A").await;
+        page.press("Actions for Prepare(1.P), P → A").await;
         page.button("Drop").await;
         page.press("Step back").await;
         page.wait_until("it is the beginning", async |page| {
@@ -88,7 +88,7 @@ fn the_card_of_a_message_does_not_become_that_of_another_one() {
         // On this branch Q is the first to send something.
         page.propose("Q", "World").await;
         page.wait_until("Q has sent it", async |page| {
-            page.has_button("Act on Prepare(1.Q), Q → A").await
+            page.has_button("Actions for Prepare(1.Q), Q → A").await
         })
         .await;
         assert!(!page.has_button("Drop").await, "no card is open");
@@ -101,14 +101,14 @@ fn the_card_of_a_message_does_not_say_that_it_is_gone_before_it_is_sent() {
         page.open("?scenario=duel").await;
         page.step().await;
         page.press("Messages").await;
-        page.press("Act on Prepare(1.P), P → A").await;
+        page.press("Actions for Prepare(1.P), P → A").await;
         page.button("Drop").await;
         page.press("Events").await;
         page.press("Step back").await;
         page.wait_until("its card says where it is", async |page| {
             let card = "return document.querySelector('.card')?.textContent ?? ''";
             let text: String = page.ask(card).await;
-            text.contains("At this moment it has not been sent yet.")
+            text.contains("This message has not been sent yet.")
         })
         .await;
     });

@@ -47,7 +47,7 @@ fn in_somebody_elses_frame_nothing_kept_is_opened_and_nothing_is_kept() {
         assert!(page.is_up("A").await, "the reader's session is not here");
         let said = page.notices().await.join(" ");
         assert!(
-            said.contains("Inside another page nothing is saved"),
+            said.contains("saves and restores nothing inside another page"),
             "{said}"
         );
         let keeps = "return document.documentElement.dataset.keeps";
@@ -78,7 +78,7 @@ fn a_reload_brings_the_session_back() {
             page.notices()
                 .await
                 .join(" ")
-                .contains("Your last session is back")
+                .contains("Restored your last session")
         );
         let focus = "[...document.querySelectorAll('.notice button')].find(b => b.ariaLabel === 'Dismiss').focus(); return null";
         page.ask::<()>(focus).await;
@@ -89,7 +89,7 @@ fn a_reload_brings_the_session_back() {
         .await;
         assert!(page.ask::<bool>(ON_STAGE).await, "whoever did that goes on");
         page.open("").await;
-        page.press("Start afresh").await;
+        page.press("Start fresh").await;
         page.wait_until("A is up", async |page| page.is_up("A").await)
             .await;
         assert!(page.ask::<bool>(ON_STAGE).await);
@@ -110,7 +110,7 @@ fn who_is_overwritten_by_another_tab_is_told() {
         .await;
         page.select_process("B").await;
         page.press("Rename").await;
-        page.type_into("New name of B", "Bob").await;
+        page.type_into("New name for B", "Bob").await;
         page.strike(key::ENTER).await;
         page.wait_until("B is renamed", async |page| {
             page.processes().await.contains(&"Bob".into())
@@ -135,12 +135,12 @@ fn what_another_page_has_kept_is_not_lost() {
         // The first has been there all the time, and knows nothing of that.
         page.go_to_tab(0).await;
         page.step().await;
-        page.is_alerted("Another page had saved its session").await;
+        page.is_alerted("Another tab had saved a session").await;
         assert!(page.is_up("A").await);
         assert_ne!(kept(&page).await, others);
         let aside = "return localStorage.getItem('paxos-session-other')";
         assert_eq!(page.ask::<String>(aside).await, others);
-        page.press("Open that one here, too").await;
+        page.press("Open it here too").await;
         page.wait_until("it is there", async |page| !page.is_up("A").await)
             .await;
         assert_eq!(page.alerts().await, [""; 0]);
@@ -199,7 +199,7 @@ fn what_cannot_be_read_is_put_aside_and_said() {
             let keep = "localStorage.setItem('paxos-session', arguments[0]); return null";
             page.ask_with::<()>(keep, vec![text.into()]).await;
             page.open("").await;
-            page.is_alerted("It was put aside").await;
+            page.is_alerted("It was moved to Recovered sessions").await;
             assert_eq!(
                 page.ask::<[Option<String>; 2]>(aside).await,
                 [
@@ -238,9 +238,9 @@ fn what_can_be_neither_read_nor_put_aside_stays_where_it_is() {
         )
         .await;
         page.open("").await;
-        page.is_alerted("There is no room to put it aside").await;
+        page.is_alerted("There is no room for a backup").await;
         crash_a(&page).await;
-        page.is_alerted("This browser stores nothing").await;
+        page.is_alerted("Browser storage is unavailable").await;
         let kept = "return localStorage.getItem('paxos-session')";
         assert_eq!(page.ask::<String>(kept).await, "what nobody can read");
     });
@@ -269,7 +269,7 @@ fn what_is_put_aside_may_be_larger_than_half_of_what_fits() {
         let length: usize = page.ask(LARGEST).await;
         page.expect_on_console("a fault of the core");
         page.ask::<()>(FAIL).await;
-        page.press("Start afresh").await;
+        page.press("Start fresh").await;
         page.wait_until("it has begun anew", async |page| {
             page.state().await.ready && page.ask::<usize>(aside).await == length
         })
@@ -297,7 +297,7 @@ fn a_failure_of_the_core_is_survived() {
         let words: String = page
             .ask("return document.querySelector('[role=alertdialog]').innerText")
             .await;
-        assert!(words.contains("the crash that was asked for"), "{words}");
+        assert!(words.contains("test crash"), "{words}");
         page.press("Reload with the last session").await;
         page.wait_until("the session is back", async |page| {
             page.ask::<bool>("return location.search === '' && document.documentElement.dataset.ready === 'true'")
@@ -337,7 +337,10 @@ fn a_session_that_fails_whenever_it_is_opened_is_put_aside() {
         page.button("Reload").await;
         let words = "return document.querySelector('[role=alertdialog]').innerText";
         let words: String = page.ask(words).await;
-        assert!(words.contains("It was put aside"), "{words}");
+        assert!(
+            words.contains("It was moved to Recovered sessions"),
+            "{words}"
+        );
         assert!(!page.has_button("Reload with the last session").await);
 
         let report = "return window.copied ?? document.activeElement.value ?? ''";

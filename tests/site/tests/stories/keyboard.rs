@@ -138,7 +138,7 @@ fn a_cluster_is_built_broken_and_mended_with_keys_alone() {
 /// What has the focus after this button's dialog or panel closes: the button, or the menu that it is in.
 fn opener(button: &str) -> &str {
     match button {
-        "Goals" | "Embed" | "Help" | "Network" => "More",
+        "Challenges" | "Embed" | "Help" | "Network" => "More",
         shown => shown,
     }
 }
@@ -180,7 +180,7 @@ fn a_whole_session_is_had_by_keys() {
             .await
         })
         .await;
-        press_by_key(&page, "Leave the lesson, keep the cluster").await;
+        press_by_key(&page, "Open in sandbox").await;
 
         let times = async |page: &Page, key: &str, holds: fn(f64) -> bool| {
             page.strike(key).await;
@@ -223,7 +223,7 @@ fn a_whole_session_is_had_by_keys() {
         press_by_key(&page, "Check every schedule").await;
         press_by_key(&page, "Check").await;
         ends(&page, "holds").await;
-        press_by_key(&page, "Close the check").await;
+        press_by_key(&page, "Close the model checker").await;
         page.wait_until("the focus is back", async |page| {
             page.focused_name().await == "Check every schedule"
         })
@@ -267,11 +267,11 @@ fn whoever_closes_a_panel_goes_on_where_it_was_opened() {
             })
             .await;
         };
-        closes(&page, "Goals", "Close goals").await;
-        closes(&page, "Network", "Close the network").await;
-        closes(&page, "Check every schedule", "Close the check").await;
+        closes(&page, "Challenges", "Close challenges").await;
+        closes(&page, "Network", "Close the network settings").await;
+        closes(&page, "Check every schedule", "Close the model checker").await;
 
-        press_by_key(&page, "Goals").await;
+        press_by_key(&page, "Challenges").await;
         page.tab_until("the goal that nobody reaches has the focus", async |page| {
             page.focused_name()
                 .await
@@ -279,8 +279,8 @@ fn whoever_closes_a_panel_goes_on_where_it_was_opened() {
         })
         .await;
         page.strike(key::ENTER).await;
-        closes(&page, "Ask the checker", "Close the check").await;
-        press_by_key(&page, "Ask the checker").await;
+        closes(&page, "Ask the model checker", "Close the model checker").await;
+        press_by_key(&page, "Ask the model checker").await;
         ends(&page, "holds").await;
         press_by_key(&page, "Check every schedule").await;
         page.wait_until("it is closed", async |page| {
@@ -357,7 +357,7 @@ fn the_focus_stays_with_what_one_works_on() {
         page.open("").await;
         page.step().await;
         page.press("Messages").await;
-        press_by_key(&page, "Act on Prepare(1.P), P → A").await;
+        press_by_key(&page, "Actions for Prepare(1.P), P → A").await;
         press_by_key(&page, "Hold").await;
         page.wait_until("the focus is on what undoes it", async |page| {
             page.focused_name().await == "Release"

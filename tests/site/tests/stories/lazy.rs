@@ -133,7 +133,7 @@ fn who_leaves_before_the_program_is_there_hears_nothing_of_it() {
         let page = page.at(&host);
         host.never_ends(&program());
         page.arrive().await;
-        page.press("Keys").await;
+        page.press("Help").await;
         page.wait_until("it is waited for", has_begun).await;
         page.reload().await;
         let window = Duration::from_millis(300);

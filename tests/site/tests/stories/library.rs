@@ -106,7 +106,7 @@ fn all_files_that_are_dropped_are_opened_and_what_cannot_be_is_said() {
         assert_eq!(page.title().await, "Other, run 3 – Paxos Playground");
         let said = page.notices().await.join(" ");
         for words in [
-            "2 of 4 files are opened",
+            "Opened 2 of 4 files",
             "odd.json cannot be opened",
             "no.json cannot be opened",
         ] {
@@ -148,7 +148,7 @@ fn the_title_says_what_is_shown() {
             page.title().await,
             "Two proposers in a duel – Paxos Playground"
         );
-        page.open_scenario("Two proposers in a duel", "hello").await;
+        page.open_scenario("Dueling proposers", "hello").await;
         page.wait_until("it is the other one", async |page| {
             page.title().await == "Hello – Paxos Playground"
         })
@@ -166,7 +166,7 @@ fn the_scenario_is_edited_as_text_and_a_mistake_keeps_what_was_written() {
     story(async |page| {
         page.open("").await;
         open_library(&page).await;
-        page.press("Edit this one").await;
+        page.press("Edit scenario").await;
         let field = "Scenario as JSON";
         let text: String = page
             .ask("return document.querySelector('.own textarea').value")
@@ -178,7 +178,7 @@ fn the_scenario_is_edited_as_text_and_a_mistake_keeps_what_was_written() {
         );
         let wrong = text.replace("\"proposer\"", "\"king\"");
         page.paste_into(field, &wrong).await;
-        page.press("Open as edited").await;
+        page.press("Apply changes").await;
         page.wait_until("the mistake is named", async |page| {
             page.alerts().await.join(" ").contains("king")
         })
@@ -188,7 +188,7 @@ fn the_scenario_is_edited_as_text_and_a_mistake_keeps_what_was_written() {
             .await;
         assert_eq!(kept, wrong);
         page.paste_into(field, OWN).await;
-        page.press("Open as edited").await;
+        page.press("Apply changes").await;
         page.wait_until("it is open", async |page| {
             page.with_role("proposer").await == ["X"]
         })
@@ -224,12 +224,12 @@ fn what_cannot_be_loaded_or_saved_is_said() {
         open_library(&page).await;
         page.ask::<()>("URL.createObjectURL = () => { throw new Error('no'); }; return null")
             .await;
-        page.press("Save this one").await;
+        page.press("Save scenario").await;
         page.wait_until("it is not said to be saved", async |page| {
             page.alerts()
                 .await
                 .join(" ")
-                .contains("does not save hello.json")
+                .contains("could not save hello.json")
         })
         .await;
         page.press("Close scenarios").await;
@@ -258,7 +258,7 @@ fn a_run_is_taken_along_in_every_format() {
         page.play_until_learned("Hello").await;
         page.ask::<()>(CATCH).await;
         open_library(&page).await;
-        page.press("Save this one").await;
+        page.press("Save scenario").await;
         let given: usize = page.ask("return given.size").await;
         assert_eq!(given, 1, "not every browser reads a file at once");
         page.press("Export this run").await;
@@ -274,7 +274,7 @@ fn a_run_is_taken_along_in_every_format() {
             page.press(label).await;
             page.wait_until(&format!("{label} is saved"), async |page| {
                 let said = page.notices().await.join(" ");
-                said.contains("Saved ") && !said.contains("Writing")
+                said.contains("Saved ") && !said.contains("Exporting")
             })
             .await;
         }
@@ -387,7 +387,7 @@ fn a_diagram_that_mermaid_refuses_is_saved_with_a_word_about_it() {
         page.wait_until("it says so", async |page| {
             let said = page.notices().await.join(" ");
             said.contains(" Note: this diagram has")
-                && said.contains("Mermaid refuses more than 50000")
+                && said.contains("Mermaid rejects more than 50000")
         })
         .await;
     });
@@ -407,7 +407,7 @@ fn what_no_scenario_can_hold_is_saved_as_a_session_and_opens_again() {
         }
         page.ask::<()>(CATCH).await;
         page.press("Scenarios: Hello, changed").await;
-        page.press("Save this one").await;
+        page.press("Save scenario").await;
         let first = "return saved[0]?.text ? [saved[0].name, saved[0].text] : null";
         let (name, text) = page
             .wait_for("it is saved", async |page| {

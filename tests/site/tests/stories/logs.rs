@@ -66,7 +66,7 @@ fn a_command_is_asked_for_and_what_is_none_is_said() {
         let why = "return document.querySelector('#propose-why').innerText";
         let said: String = page.ask(why).await;
         assert!(
-            said.contains("at character 1 there must be set, get, add or cas"),
+            said.contains("expected set, get, add or cas at character 1"),
             "{said}"
         );
         page.empty("Command").await;
@@ -188,7 +188,7 @@ fn every_schedule_of_a_log_is_tried_and_what_is_found_plays() {
         page.press("Check").await;
         let panel = "return document.querySelector('.checker').innerText";
         page.wait_until("the shortest way is found", async |page| {
-            let says = "Broken in 14 steps: agreement";
+            let says = "Violated in 14 steps: agreement";
             page.ask::<String>(panel).await.contains(says)
         })
         .await;

@@ -273,7 +273,7 @@ fn errors_name_the_field() {
             return acts.map(act => { try { act(); } catch (error) { return [error instanceof Error, error.message]; } });";
         let out = does(&page, body, vec![scenario("hello").into()]).await;
         let messages = [
-            "propose.process is \"X\", and there is no such process",
+            "propose.process is \"X\", but there is no such process",
             "crash.amnesia is \"never\", and must be all, promise or vote",
             "ms must be a whole number from 0 to 1000000000",
             "version is 2, and must be a whole number from 1 to 1",

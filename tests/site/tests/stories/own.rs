@@ -9,7 +9,7 @@ async fn plans(page: &Page) -> Vec<String> {
         .await
 }
 
-const HELLO: &str = "Remove from the script: P will ask for “Hello” at 0 ms";
+const HELLO: &str = "Remove from the script: P will propose “Hello” at 0 ms";
 
 async fn is_planned(page: &Page, wanted: &[&str]) {
     let what = format!("the script is going to do {wanted:?}");
@@ -45,7 +45,7 @@ fn what_the_script_will_do_is_seen_at_its_process_and_can_be_dropped() {
         is_planned(&page, &[]).await;
         page.press("Undo").await;
         is_planned(&page, &[HELLO]).await;
-        page.press("Remove all of the script").await;
+        page.press("Remove all scripted actions").await;
         is_planned(&page, &[]).await;
     });
 }
@@ -60,7 +60,7 @@ fn what_is_dropped_while_it_runs_does_not_happen_and_is_taken_back() {
             Ok(plans(page).await.into_iter().next())
         });
         let name = drop.await;
-        assert!(name.contains("Q will ask for"), "{name}");
+        assert!(name.contains("Q will propose"), "{name}");
         page.press(&name).await;
         page.wait_until("it is gone", async |page| {
             !plans(page).await.contains(&name)

@@ -49,7 +49,7 @@ fn a_log_is_dropped_and_its_wrong_line_is_shown_and_played() {
             let rule = "return document.querySelector('[data-line=A3]')?.innerText ?? ''";
             page.ask::<String>(rule)
                 .await
-                .contains("not kept in line 6")
+                .contains("violated at line 6")
         })
         .await;
         assert_eq!(page.accessibility_complaints().await, Vec::<String>::new());
@@ -82,7 +82,7 @@ fn the_worst_that_the_broken_rule_can_do_is_played() {
         page.wait_until("it is", async |page| {
             page.title()
                 .await
-                .contains("The shortest way to break agreement: 12 steps")
+                .contains("Shortest counterexample to agreement: 12 steps")
         })
         .await;
         assert_eq!(page.runs().await, 3);
@@ -105,7 +105,7 @@ fn a_log_is_pasted_and_conforms() {
             page.alerts()
                 .await
                 .join(" ")
-                .contains("What you pasted cannot be opened")
+                .contains("Pasted text cannot be opened")
         })
         .await;
         assert_eq!(page.state().await.chosen.as_deref(), Some("x"));
@@ -213,7 +213,7 @@ fn a_long_log_is_read_in_a_worker_and_its_latest_lines_are_played() {
         page.ask::<()>("drop(); return null").await;
         let says = answer(&page, "conforms").await;
         assert!(says.contains("100000 steps"), "{says}");
-        assert!(says.contains("without 97496 older ones"), "{says}");
+        assert!(says.contains("97496 earlier lines"), "{says}");
         assert_eq!(page.state().await.chosen.as_deref(), Some("x"));
     });
 }
@@ -231,12 +231,7 @@ fn a_log_that_is_pasted_on_the_first_screen_is_not_lost() {
 fn a_log_with_a_mistake_is_still_there_to_be_mended() {
     story(async |page| {
         page.open("").await;
-        let enter = async || {
-            page.ask::<()>("document.querySelector('.opens-scenarios').click(); return null")
-                .await;
-            page.press("Check your implementation").await;
-        };
-        enter().await;
+        page.press_in("More", "Check your implementation").await;
         let typed = "{\"paxos\":1,\"acceptors\":[\"A\"]}\n{\"node\":\"A\",\"step\":\"vote\"}";
         let types = "const field = document.querySelector('.your-trace textarea');
             field.value = arguments[0];
@@ -244,15 +239,7 @@ fn a_log_with_a_mistake_is_still_there_to_be_mended() {
             return null";
         page.ask_with::<()>(types, vec![typed.into()]).await;
         page.press("Check this trace").await;
-        page.wait_until("the mistake is named", async |page| {
-            let says =
-                "return document.querySelector('.notices')?.innerText ?? document.body.innerText";
-            page.ask::<String>(says)
-                .await
-                .contains("line 2: step is \"vote\"")
-        })
-        .await;
-        enter().await;
+        page.is_alerted("line 2: step is \"vote\"").await;
         let kept = "return document.querySelector('.your-trace textarea').value";
         assert_eq!(page.ask::<String>(kept).await, typed);
     });
@@ -264,7 +251,7 @@ fn a_phone_goes_from_the_front_page_through_an_error_to_the_verdict_and_the_next
     story(async |page| {
         page.use_screen(375, 667).await;
         page.arrive().await;
-        page.press("check your implementation").await;
+        page.press("Check your implementation").await;
         page.paste_into("Trace", &HIDES.replace("\"node\"", "\"host\""))
             .await;
         page.press("Check this trace").await;

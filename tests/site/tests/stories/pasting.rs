@@ -41,7 +41,7 @@ fn the_dialog_says_what_to_paste_and_shows_it() {
             let said: String = page
                 .ask("return document.querySelector('dialog .actions [role=status]').textContent")
                 .await;
-            said == "Copied." || said.starts_with("The browser did not allow copying")
+            said == "Copied." || said.starts_with("The browser blocked copying")
         })
         .await;
     });

@@ -91,19 +91,19 @@ fn the_late_proposer_is_asked_about_twice_and_nothing_gives_it_away() {
             asked += 1;
             if asked == 1 {
                 assert!(
-                    now.contains("Whose promise will decide what Q asks for?"),
+                    now.contains("Whose promise will decide what Q proposes?"),
                     "{now}"
                 );
                 assert_eq!(answers(&page).await, ["A", "B", "C"]);
                 let acceptor = page.place_of("B").await;
                 page.tap(Pointer::Mouse, acceptor).await;
-                is_told(&page, "Right").await;
+                is_told(&page, "Correct").await;
                 continue;
             }
             assert!(now.contains("What will Q ask for?"), "{now}");
             let all = seen(&page).await;
             for tells in [
-                "give way",
+                "must propose",
                 "adopt",
                 "must ask",
                 "Accept 1.Q",
@@ -117,11 +117,15 @@ fn the_late_proposer_is_asked_about_twice_and_nothing_gives_it_away() {
             let wrong = offered.iter().position(|answer| answer.contains("World"));
             page.strike(&(wrong.expect("it wants that") + 1).to_string())
                 .await;
-            is_told(&page, "Not so. The answer: “Hello”").await;
-            is_told(&page, "Q came for “World”, but a vote counts more.").await;
+            is_told(&page, "Not quite. The answer: “Hello”").await;
+            is_told(
+                &page,
+                "Q wanted “World”, but a reported vote takes priority.",
+            )
+            .await;
         }
         page.strike("n").await;
-        is_told(&page, "Q must give way").await;
+        is_told(&page, "Q adopts the value").await;
     });
 }
 
@@ -133,14 +137,14 @@ fn hello_asks_one_question_and_whoever_has_no_guess_sees_it_too() {
         for _ in 0..4 {
             go_on(&page).await;
         }
-        is_asked(&page, "Is it chosen then?").await;
+        is_asked(&page, "Will it then be chosen?").await;
         assert_eq!(page.state().await.chosen, None);
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
         page.press("Show me").await;
-        is_told(&page, "The answer: Yes, for good").await;
+        is_told(&page, "The answer: Yes, permanently").await;
         assert_eq!(page.state().await.chosen.as_deref(), Some("Hello"));
         page.press("Next").await;
-        is_told(&page, "From this instant").await;
+        is_told(&page, "is chosen, permanently").await;
     });
 }
 
@@ -149,15 +153,15 @@ fn nobody_is_asked_who_reads_alone_until_they_want_it() {
     story(async |page| {
         lesson(&page, "?speed=20").await;
         assert!(!seen(&page).await.contains("What will Q ask for?"));
-        page.press("Ask me first").await;
+        page.press("Quiz me").await;
         page.press("Play").await;
-        is_asked(&page, "Whose promise will decide what Q asks for?").await;
+        is_asked(&page, "Whose promise will decide what Q proposes?").await;
         // It waits, however long that takes.
         page.stays("the question", Duration::from_millis(600), async |page| {
             read(page).await
         })
         .await;
-        page.press("Ask me first").await;
+        page.press("Quiz me").await;
         page.wait_until("it is gone", async |page| answers(page).await.is_empty())
             .await;
     });
@@ -169,10 +173,10 @@ fn what_was_said_is_neither_kept_nor_told() {
         let page = page.with_patience(Duration::from_secs(40));
         lesson(&page, "?predict&speed=20").await;
         page.press("Play").await;
-        is_asked(&page, "Whose promise will decide what Q asks for?").await;
+        is_asked(&page, "Whose promise will decide what Q proposes?").await;
         let before: String = page.ask("return location.href").await;
         page.strike("3").await;
-        is_told(&page, "Not so").await;
+        is_told(&page, "Not quite").await;
         let kept: String = page
             .ask("return JSON.stringify({ ...localStorage }) + JSON.stringify({ ...sessionStorage })")
             .await;
@@ -205,7 +209,7 @@ fn a_figure_asks_too_if_its_author_wants_that() {
         assert!(
             shown(&page)
                 .await
-                .contains("Whose promise will decide what Q asks for?")
+                .contains("Whose promise will decide what Q proposes?")
         );
         page.press("3 C").await;
         page.wait_until("it says what was right", async |page| {

@@ -99,7 +99,7 @@ fn a_clicker_alone_leads_through_the_lessons() {
             titles.push(now);
             if titles
                 .last()
-                .is_some_and(|title| title.starts_with("Two in a hurry"))
+                .is_some_and(|title| title.starts_with("Two rivals"))
             {
                 break;
             }
@@ -113,9 +113,9 @@ fn a_clicker_alone_leads_through_the_lessons() {
         }
         let all = titles.join("\n");
         for told in [
-            "From this instant “Hello” is chosen",
+            "“Hello” is chosen, permanently",
             "What will Q ask for?",
-            "Q must give way",
+            "Q adopts the value",
         ] {
             assert!(all.contains(told), "{told:?} is not in {all}");
         }

@@ -28,7 +28,10 @@ fn a_state_is_sketched_and_the_way_there_plays() {
         assert_eq!(page.choose("C has voted", 1).await, "no vote");
         page.press("Is this possible?").await;
         let words = ends(&page, "reachable").await;
-        assert!(words.contains("Possible, in 10 steps."), "{words}");
+        assert!(
+            words.contains("Possible. The shortest run has 10 steps."),
+            "{words}"
+        );
         page.press("Play it").await;
         page.wait_until("the way plays", async |page| page.time().await > 0.0)
             .await;
@@ -50,11 +53,15 @@ fn a_state_that_no_schedule_leads_to_is_said_to_be_impossible() {
 #[test]
 fn a_run_in_which_something_happens_is_found() {
     story(async |page| {
-        ask(&page, "?scenario=late-proposer", "Show me a run in which …").await;
+        ask(&page, "?scenario=late-proposer", "Find a run in which …").await;
         page.press("a value is chosen in two ballots").await;
         let words = ends(&page, "reachable").await;
-        assert!(words.contains("Possible, in 12 steps."), "{words}");
-        page.press("nothing is chosen, and nobody can go on").await;
+        assert!(
+            words.contains("Possible. The shortest run has 12 steps."),
+            "{words}"
+        );
+        page.press("nothing is chosen, and no step is possible")
+            .await;
         ends(&page, "unreachable").await;
     });
 }
@@ -70,14 +77,14 @@ fn a_duel_that_never_ends_plays_round_and_round() {
         .await;
         page.press("each waits for the other").await;
         let words = ends(&page, "holds").await;
-        assert!(words.contains("It always ends"), "{words}");
-        page.press("both try again at once").await;
+        assert!(words.contains("It always terminates"), "{words}");
+        page.press("both retry immediately").await;
         let words = ends(&page, "violated").await;
         assert!(
-            words.contains("after 2 steps the same 6 come again"),
+            words.contains("after 2 steps, the same 6 steps can repeat forever"),
             "{words}"
         );
-        page.press("Play it round and round").await;
+        page.press("Play the livelock").await;
         let patient = page.with_patience(Duration::from_secs(60));
         let mut latest = 0.0;
         patient

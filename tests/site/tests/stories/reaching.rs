@@ -84,7 +84,7 @@ fn what_happens_is_said() {
             ("Step", "P starts ballot 1.P"),
             ("Step", "promises 1.P"),
             ("Step back", "0 ms. P starts ballot 1.P"),
-            ("By hand", "You are the network now"),
+            ("Manual delivery", "You are the network now"),
         ] {
             page.press(button).await;
             page.wait_until(&format!("{sentence:?} is said"), async |page| {
@@ -403,10 +403,10 @@ async fn is_accessible(page: &Page, (width, height): (u32, u32)) {
     look("when the value is learned").await;
 
     for (button, closes) in [
-        ("Goals", "Close goals"),
+        ("Challenges", "Close challenges"),
         ("Share", "Close share"),
         ("Help", "Close help"),
-        ("Check every schedule", "Close the check"),
+        ("Check every schedule", "Close the model checker"),
     ] {
         page.press_in("More", button).await;
         page.button(closes).await;
@@ -479,13 +479,13 @@ fn axe_has_no_complaint_of_what_is_seldom_seen() {
         page.open("?scenario=late-proposer").await;
         page.step().await;
         page.press("Messages").await;
-        page.press("Act on Prepare(1.P), P → A").await;
+        page.press("Actions for Prepare(1.P), P → A").await;
         is_fine(&page, "the card of a message").await;
         page.press("Scenarios: A late proposer adopts the chosen value")
             .await;
-        page.press("Edit this one").await;
+        page.press("Edit scenario").await;
         page.paste_into("Scenario as JSON", "{").await;
-        page.press("Open as edited").await;
+        page.press("Apply changes").await;
         is_fine(&page, "JSON that is wrong").await;
 
         page.ask::<()>(

@@ -25,7 +25,7 @@ async fn seen(page: &Page) -> Seen {
 /// Presses Share and takes the address that the page offers, with the dialog closed again.
 async fn share(page: &Page) -> String {
     page.press("Share").await;
-    let field = page.field("Address").await;
+    let field = page.field("Link").await;
     let address = field.value().await.unwrap().unwrap();
     page.press("Close share").await;
     address
@@ -51,7 +51,7 @@ fn the_link_holds_the_moment_that_the_screen_shows_and_time_goes_on_after_it() {
         page.wait_until("some time has passed", async |page| page.time().await > 5.0)
             .await;
         page.press("Share").await;
-        let field = page.field("Address").await;
+        let field = page.field("Link").await;
         let address = field.value().await.unwrap().unwrap();
         let shown = page.time().await;
         let window = std::time::Duration::from_millis(600);
@@ -129,7 +129,7 @@ fn a_link_hides_nothing_that_is_wrong() {
         let keep = "localStorage.setItem('paxos-session', 'what nobody can read'); return null";
         page.ask::<()>(keep).await;
         page.open(link(&address)).await;
-        page.is_alerted("It was put aside").await;
+        page.is_alerted("It was moved to Recovered sessions").await;
         page.button("Save it as a file").await;
     });
 }
@@ -145,14 +145,11 @@ fn the_address_is_copied_or_there_to_be_copied() {
         .await;
         page.press("Share").await;
         page.wait_until("it says so", async |page| {
-            page.notices()
-                .await
-                .join(" ")
-                .contains("The address is copied.")
+            page.notices().await.join(" ").contains("Link copied.")
         })
         .await;
         let copied: String = page.ask("return window.copied").await;
-        let field = page.field("Address").await;
+        let field = page.field("Link").await;
         assert_eq!(field.value().await.unwrap(), Some(copied));
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
         page.press("Close share").await;
@@ -170,7 +167,7 @@ fn the_address_is_copied_or_there_to_be_copied() {
                 page.notices()
                     .await
                     .join(" ")
-                    .contains("the address is selected")
+                    .contains("The link is selected")
             })
             .await;
             let selected: String = page
@@ -201,7 +198,7 @@ fn a_broken_link_leaves_the_page_usable_and_says_why() {
             (&huge, "100001 characters"),
             (
                 "#<img src=x onerror=alert(1)>",
-                "the versions that are known are 1 and 2",
+                "the known versions are 1 and 2",
             ),
             ("#1AAAA", "damaged"),
         ];

@@ -109,7 +109,7 @@ fn a_video_is_cancelled_and_nothing_is_left_of_it() {
         }
         page.press("Save as video").await;
         page.press("Cancel video").await;
-        says(&page, "The video was cancelled.").await;
+        says(&page, "The video was canceled.").await;
         assert_eq!(page.focused_name().await, "Save as video");
         // Who closes the dialog does not wait for it either.
         page.press("Save as video").await;
@@ -145,7 +145,7 @@ fn where_there_can_be_no_video_the_page_says_why() {
         let button = page.button("Save as video").await;
         assert_eq!(
             page.description(&button).await,
-            "This browser cannot write videos."
+            "This browser cannot encode video."
         );
         assert_eq!(page.accessibility_complaints().await, Vec::<String>::new());
     });

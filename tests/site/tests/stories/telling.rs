@@ -109,7 +109,7 @@ fn notes_speak_of_the_value_and_the_names_that_the_reader_gave() {
         page.play_until_learned("Ahoy").await;
         page.press(BACK).await;
         walk(&page, BACK, "Chosen").await;
-        assert!(read(&page).await.contains("“Ahoy” is chosen for good"));
+        assert!(read(&page).await.contains("“Ahoy” is chosen, permanently"));
         let all: String = page
             .ask("return document.querySelector('.story').textContent")
             .await;
@@ -160,7 +160,7 @@ fn a_scenario_ends_where_it_says_and_goes_on_if_one_likes() {
 }
 
 async fn aim(page: &Page, goal: &str) {
-    page.press("Goals").await;
+    page.press("Challenges").await;
     let script = "for (const b of document.querySelectorAll('.goals li button'))
         if (b.textContent.includes(arguments[0])) { b.click(); return true } return false";
     page.wait_until(&format!("{goal:?} can be aimed at"), async |page| {
@@ -189,12 +189,12 @@ fn a_goal_is_reached_by_doing_it_and_remembered() {
         page.press("Crash P").await;
         page.wait_until("it is reached", async |page| standing(page).await == "fine")
             .await;
-        page.press("Goals").await;
+        page.press("Challenges").await;
         let list: String = page
             .ask("return document.querySelector('.goals').innerText")
             .await;
         assert!(list.contains("✓ Reached in 1 move"), "{list}");
-        assert!(list.contains("Not reached yet"), "{list}");
+        assert!(list.contains("Not quitelved yet"), "{list}");
     });
 }
 
@@ -203,7 +203,7 @@ fn the_impossible_goal_is_answered_by_the_checker() {
     story(async |page| {
         page.open("").await;
         aim(&page, "Two values, by the rules").await;
-        page.press("Ask the checker").await;
+        page.press("Ask the model checker").await;
         page.wait_until("no schedule does it", async |page| {
             let script = "return document.querySelector('.checker')?.dataset.check ?? ''";
             page.ask::<String>(script).await == "holds"
@@ -215,7 +215,7 @@ fn the_impossible_goal_is_answered_by_the_checker() {
         .await;
         let card = "return document.querySelector('[data-goal]').innerText";
         let card = page.ask::<String>(card).await;
-        assert!(card.contains("Nobody can."), "{card}");
+        assert!(card.contains("It is impossible."), "{card}");
     });
 }
 

@@ -58,7 +58,7 @@ fn messages_are_handled_by_keyboard_alone() {
     story(async |page| {
         sent(&page).await;
         page.strike("3").await;
-        page.tab_to("Act on Prepare(1.P), P → A").await;
+        page.tab_to("Actions for Prepare(1.P), P → A").await;
         page.strike(key::ENTER).await;
         page.tab_to("Deliver now").await;
         page.strike(key::ENTER).await;
@@ -177,7 +177,7 @@ fn a_process_gets_another_name() {
         page.open("").await;
         page.select_process("A").await;
         page.press("Rename").await;
-        page.type_into("New name of A", "Alice").await;
+        page.type_into("New name for A", "Alice").await;
         page.strike(key::ENTER).await;
         page.wait_until("it is Alice", async |page| {
             page.processes().await.contains(&"Alice".to_owned())

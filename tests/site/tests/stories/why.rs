@@ -52,7 +52,9 @@ fn the_log_is_filtered_by_a_word() {
         page.type_into("Filter events", "nonsense").await;
         page.wait_until("it says that there is none", async |page| {
             let script = "return document.querySelector('.log').innerText";
-            page.ask::<String>(script).await.contains("Nothing found")
+            page.ask::<String>(script)
+                .await
+                .contains("No event matches")
         })
         .await;
     });
@@ -130,7 +132,7 @@ fn what_a_step_changed_is_marked_and_the_cost_is_counted() {
         page.wait_until("the counts are those of Hello", async |page| {
             let script = "return document.querySelector('.counts').innerText.replace(/\\s+/g, ' ')";
             let counts: String = page.ask(script).await;
-            counts.contains("message delays to the choice 3")
+            counts.contains("message delays until chosen 3")
                 && counts.contains("message delays until learned 4")
         })
         .await;
@@ -187,7 +189,7 @@ fn a_protocol_without_ballots_has_its_own_rules_and_no_control_that_does_nothing
         let says = "return document.querySelector('.status').innerText";
         page.wait_until("nothing can be chosen any more", async |page| {
             let says = page.ask::<String>(says).await;
-            says.contains("Nothing can ever be chosen: the votes are split")
+            says.contains("Nothing can ever be chosen: the vote is split")
         })
         .await;
         assert_eq!(page.state().await.chosen, None);
