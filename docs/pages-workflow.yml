@@ -1,9 +1,9 @@
 # Builds the page and publishes it on GitHub Pages. To use it, copy it to .github/workflows/pages.yml;
-# docs/hosting.md says what else to do.
+# docs/hosting.md has the remaining steps.
 name: Pages
 
 on:
-  # By hand. For each change of the main branch, add:
+  # Manual runs only. To publish every change to main, add:
   # push:
   #   branches: [main]
   workflow_dispatch:
@@ -13,7 +13,7 @@ permissions:
   pages: write
   id-token: write
 
-# One at a time, and none is broken off halfway.
+# One deployment at a time; a running one is never canceled.
 concurrency:
   group: pages
   cancel-in-progress: false
@@ -24,14 +24,18 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
-      # The tools that script/bootstrap installs, by their versions.
+      # Caches the tools that script/bootstrap installs.
       - uses: actions/cache@v4
         with:
           path: ~/.cache/paxos-playground
           key: tools-${{ runner.os }}-${{ hashFiles('script/versions', 'script/bootstrap', 'script/npm/**', 'script/pip/*') }}
       - run: rustup update stable
+      - id: pages
+        uses: actions/configure-pages@v5
       - run: script/build
-      - uses: actions/configure-pages@v5
+        env:
+          # Link previews need absolute URLs.
+          PAXOS_URL: ${{ steps.pages.outputs.base_url }}/
       - uses: actions/upload-pages-artifact@v3
         with:
           path: dist

@@ -237,7 +237,11 @@ fn a_replay_has_what_the_trace_needs_and_no_more() {
 
     let told = of(Invariant::LearnedImpliesChosen);
     assert_eq!(&*told.setup.processes.last().unwrap().name, "L");
-    assert_eq!(told.script.len(), wanted.len() + 2, "L sees both votes votes");
+    assert_eq!(
+        told.script.len(),
+        wanted.len() + 2,
+        "L sees both votes votes"
+    );
     assert_eq!(told.end, Millis(700));
 }
 

@@ -3,6 +3,7 @@
 mod asked;
 mod check;
 mod conform;
+mod docs;
 mod export;
 mod install;
 mod logs;

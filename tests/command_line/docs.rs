@@ -1,0 +1,188 @@
+//! The manual: its commands run, its links resolve, and its picture and scenario reference are current.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{env, fs};
+
+use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+use serde_json::Value;
+
+use super::run;
+
+#[derive(Default)]
+struct Page {
+    anchors: Vec<String>,
+    links: Vec<String>,
+    /// The language and text of each fenced block.
+    blocks: Vec<(String, String)>,
+}
+
+fn read(path: &Path) -> Page {
+    let (text, mut page, mut inner) = (
+        fs::read_to_string(path).unwrap(),
+        Page::default(),
+        String::new(),
+    );
+    let mut language = String::new();
+    for event in Parser::new_ext(&text, Options::ENABLE_TABLES) {
+        match event {
+            Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
+                page.links.push(dest_url.to_string())
+            }
+            Event::Start(Tag::Heading { .. }) => inner.clear(),
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(name))) => {
+                (language, inner) = (name.to_string(), String::new())
+            }
+            Event::Text(text) | Event::Code(text) => inner += &text,
+            Event::End(TagEnd::CodeBlock) => page.blocks.push((language.clone(), inner.clone())),
+            Event::End(TagEnd::Heading(_)) => {
+                let anchor = inner.to_lowercase().replace(' ', "-");
+                page.anchors
+                    .push(anchor.replace(|c: char| !c.is_alphanumeric() && c != '-', ""));
+            }
+            _ => {}
+        }
+    }
+    page
+}
+
+fn pages() -> Vec<PathBuf> {
+    let entries = [".", "docs", "www"]
+        .into_iter()
+        .flat_map(|folder| fs::read_dir(folder).unwrap());
+    let paths = entries.map(|entry| entry.unwrap().path());
+    paths
+        .filter(|path| path.extension().is_some_and(|it| it == "md"))
+        .collect()
+}
+
+#[test]
+fn links_resolve_and_the_readme_lists_every_page() {
+    let listed = read(Path::new("README.md")).links;
+    for path in pages() {
+        for link in read(&path)
+            .links
+            .iter()
+            .filter(|link| !link.contains("://"))
+        {
+            let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
+            let target = if file.is_empty() {
+                path.clone()
+            } else {
+                path.with_file_name(file)
+            };
+            let resolves = target.exists()
+                && (anchor.is_empty() || read(&target).anchors.contains(&anchor.into()));
+            assert!(resolves, "{}: {link}", path.display());
+        }
+        let name = path.to_str().unwrap().trim_start_matches("./");
+        assert!(
+            name == "README.md" || listed.contains(&name.into()),
+            "{name}"
+        );
+    }
+}
+
+/// Build and test commands cannot run inside a test, so only the files that they name are checked.
+fn assert_targets_exist(line: &str) {
+    let words: Vec<&str> = line
+        .split_whitespace()
+        .take_while(|word| *word != "#")
+        .collect();
+    for (before, word) in [""].iter().chain(&words).zip(&words) {
+        let candidates = match *before {
+            "--test" => vec![format!("tests/{word}.rs"), format!("tests/{word}/main.rs")],
+            "--example" => vec![format!("examples/{word}.rs")],
+            _ if word.starts_with("script/") => vec![word.to_string()],
+            _ => continue,
+        };
+        assert!(
+            candidates.iter().any(|path| Path::new(path).exists()),
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn commands_exit_as_documented() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("docs");
+    fs::create_dir_all(&folder).unwrap();
+    fs::copy(
+        "tests/conform/cases/hides.jsonl",
+        folder.join("trace.jsonl"),
+    )
+    .unwrap();
+    let binaries = Path::new(env!("CARGO_BIN_EXE_paxos")).parent().unwrap();
+    let path = format!("{}:{}", binaries.display(), env::var("PATH").unwrap());
+    let blocks = pages().into_iter().flat_map(|page| read(&page).blocks);
+    let scripts: String = blocks
+        .filter(|(language, _)| language == "sh")
+        .map(|(_, text)| text)
+        .collect();
+    let mut count = 0;
+    for line in scripts.lines() {
+        assert_targets_exist(line);
+        let Some(arguments) = line
+            .strip_prefix("paxos ")
+            .or(line.strip_prefix("cargo run -- "))
+        else {
+            continue;
+        };
+        let status = line
+            .split_once("# exit ")
+            .map_or(0, |(_, rest)| rest[..1].parse().unwrap());
+        let mut shell = Command::new("sh");
+        shell
+            .args(["-c", &format!("paxos {arguments}")])
+            .env("PATH", &path)
+            .current_dir(&folder);
+        let output = shell.output().unwrap();
+        assert_eq!(
+            output.status.code(),
+            Some(status),
+            "{line}\n{}",
+            String::from_utf8_lossy(&output.stderr)
+        );
+        count += 1;
+    }
+    assert!(count >= 20, "{count}");
+}
+
+#[test]
+fn the_picture_in_the_readme_is_what_the_exporter_draws() {
+    let (status, picture, _) = run(&["export", "late-proposer", "--as", "svg-animated"], "");
+    assert_eq!(status, 0);
+    expect_test::expect_file!["../../docs/late-proposer.svg"].assert_eq(&picture);
+}
+
+#[test]
+fn the_scenario_reference_has_a_working_example_and_every_field_and_command() {
+    fn names(schema: &Value, found: &mut Vec<String>) {
+        found.extend(
+            schema["properties"]
+                .as_object()
+                .into_iter()
+                .flat_map(|fields| fields.keys().cloned()),
+        );
+        schema
+            .as_object()
+            .into_iter()
+            .flatten()
+            .for_each(|(_, inner)| names(inner, found));
+    }
+    let path = Path::new("docs/scenario-format.md");
+    let (status, out, _) = run(&["run", "-"], &read(path).blocks[0].1);
+    assert!(status == 0 && out.contains("“cats”"), "{out}");
+    let schema: Value = serde_json::from_str(&run(&["schema"], "").1).unwrap();
+    let commands = schema["definitions"]["entry"]["properties"]["do"]["enum"]
+        .as_array()
+        .unwrap();
+    let mut found: Vec<String> = commands
+        .iter()
+        .map(|name| name.as_str().unwrap().into())
+        .collect();
+    names(&schema, &mut found);
+    let text = fs::read_to_string(path).unwrap();
+    found.retain(|name| !text.contains(&format!("{name}`")));
+    assert_eq!(found, Vec::<String>::new());
+}
