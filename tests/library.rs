@@ -152,7 +152,7 @@ const PROMISES: &[(&str, &[&str])] = &[
     (
         "late-and-double-promise",
         &[
-            "A’s promise reaches P: 1 of 2 for 1.P",
+            "A’s promise reaches P: 1 of 2 needed for 1.P",
             "P ignores a promise for 1.P: it has already counted that acceptor",
             "promises from A and B",
             "P ignores a promise for 1.P: it already had a quorum",

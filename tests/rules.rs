@@ -251,7 +251,7 @@ fn quorums_are_decided_over_all_acceptors_crashed_ones_included() {
     assert_eq!(stage.chosen(), None);
     assert_eq!(stage.cluster.quorums().acceptors().len(), 5);
     assert_eq!(stage.cluster.quorums().phase1(), 3);
-    assert!(stage.said("promise reaches P: 2 of 3 for 1.P"));
+    assert!(stage.said("promise reaches P: 2 of 3 needed for 1.P"));
     stage.restart("E");
     stage.propose("P", "Hello");
     stage.finish();

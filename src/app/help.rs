@@ -45,7 +45,7 @@ fn Help() -> Html {
             <p>{ "Several machines must agree on one value, even if messages are lost and machines crash. " }<a href="./paxos-explained.html">{ "Paxos, explained by breaking it" }</a>{ " explains it from scratch." }</p>
             <dl>
                 <dt>{ sign(Roles::PROPOSER) }{ "Proposer" }</dt>
-                <dd>{ "asks the acceptors to choose a value. Each attempt has a unique ballot (a proposal number), such as 1.P: round 1 of proposer P. Ballots are compared by round first. In a tie, the proposer that is later in the list of processes wins." }</dd>
+                <dd>{ "asks the acceptors to choose a value. Each attempt has a unique ballot (a proposal number), such as 1.P: round 1 of proposer P. Ballots are compared by round first. In a tie, the proposer with the later place in the list of processes wins." }</dd>
                 <dt>{ sign(Roles::ACCEPTOR) }{ "Acceptor" }</dt>
                 <dd>{ "makes promises and casts votes (a vote is an accepted proposal), and remembers both. The ring shows its promise and the disc shows its vote, each in the color and pattern of the ballot’s proposer." }</dd>
                 <dt>{ sign(Roles::LEARNER) }{ "Learner" }</dt>

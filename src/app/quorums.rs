@@ -53,9 +53,9 @@ fn size(
     html! {
         <div class="size" role="group" aria-label={label}>
             <span>{ label }</span>
-            { button(dispatch, change(now.saturating_sub(1)), less, "−".into(), Some(format!("Smaller {label}").into())) }
+            { button(dispatch, change(now.saturating_sub(1)), less, "−".into(), Some(format!("Decrease the quorum of {label}").into())) }
             <output>{ format!("{now} of {count}") }</output>
-            { button(dispatch, change(now + 1), more, "+".into(), Some(format!("Larger {label}").into())) }
+            { button(dispatch, change(now + 1), more, "+".into(), Some(format!("Increase the quorum of {label}").into())) }
         </div>
     }
 }

@@ -9,7 +9,7 @@ use super::goal::Goal;
 pub(super) const PUZZLES: [Goal; 7] = [
     Goal {
         id: "overtake",
-        title: "The later one wins",
+        title: "The later proposer wins",
         task: "P proposes “Hello” first. Get “World” chosen anyway.",
         hint: "A proposal alone decides nothing. Keep P’s Accepts from reaching a majority, then let Q propose “World”.",
         duel: true,

@@ -37,7 +37,7 @@ named_enum! {
         AcceptIgnoresPromise = Row {
             name: "accept-ignores-promise",
             label: "Acceptors ignore their promises",
-            meaning: "An acceptor votes in any ballot, even below its promise, so a late Accept can choose a value after a newer proposer was told of no vote.",
+            meaning: "An acceptor votes in any ballot, even below its promise, so a late Accept can choose a value after the acceptor reported no vote to a higher ballot.",
             line: "A5",
             source: "PMS §2.2, P1a; Phase2b(a): m.bal ≥ maxBal[a]",
         },
@@ -45,7 +45,7 @@ named_enum! {
         AcceptKeepsPromise = Row {
             name: "accept-keeps-promise",
             label: "Acceptors vote without raising their promise",
-            meaning: "A vote does not raise the promise, so an acceptor can later vote in a lower ballot and overwrite its higher vote.",
+            meaning: "A vote does not raise the promise, so an acceptor can later vote in a lower ballot and overwrite its higher vote. A counterexample needs three ballots.",
             line: "A6",
             source: "Phase2b(a): maxBal'[a] = m.bal",
         },
@@ -86,7 +86,7 @@ named_enum! {
         Amnesia = Row {
             name: "amnesia",
             label: "Acceptors forget everything in a crash",
-            meaning: "A crash erases an acceptor's promise and vote, so a quorum that promised or voted may no longer hold.",
+            meaning: "A crash erases an acceptor's promise and vote, so it can break its promise or fail to report a chosen value.",
             line: "A1",
             source: "PMS §2.5, stable storage; no action lowers maxBal or forgets maxVBal and \
                      maxVal",
@@ -211,7 +211,7 @@ named_enum! {
         OneVotePerBallot = Row {
             name: "one-vote-per-ballot",
             label: "Acceptors vote for one value per ballot",
-            meaning: "An acceptor never votes for two values in one ballot. With unique ballots this changes nothing. With shared ballots it keeps one ballot safe, but not two.",
+            meaning: "An acceptor never votes for two values in one ballot. With unique ballots this changes nothing. With shared ballots, one ballot cannot choose two values, but two ballots still can.",
             line: "A7",
             source: "Voting, VoteFor(a, b, v): a has not voted in ballot b; Phase2b(a)",
         },

@@ -225,7 +225,9 @@ impl About {
             let values = self.value_names.iter().map(|value| quoted(value));
             let values = listed("or", values.collect());
             let proposers = self.proposers.join(", ");
-            return vec![format!("ballots of {proposers}: each may propose {values}")];
+            return vec![format!(
+                "ballots: one each for {proposers}, who may propose {values}"
+            )];
         }
         let ballots = self.proposals.iter().zip(slots);
         let said = ballots.map(|(ballot, slot)| {
@@ -357,9 +359,7 @@ impl About {
         let others = self.not_asked.len();
         vec![
             format!("property: {}{expected}", self.property),
-            format!(
-                "not checked: the {others} other invariants; set property to all to check them"
-            ),
+            format!("not checked: the {others} other invariants; the property `all` checks them"),
         ]
     }
 

@@ -76,7 +76,11 @@ impl About {
             .map(Invariant::name)
             .filter(|name| *name != property)
             .collect();
-        let not_checked = format!("not checked: {}", not_asked.join(", "));
+        let others = Property::ALL
+            .iter()
+            .map(|other| other.name())
+            .filter(|name| *name != property);
+        let not_checked = format!("not checked: {}", others.collect::<Vec<_>>().join(", "));
         // A scenario may expect a violation that Multi-Paxos has no property for.
         let expecting =
             scenario.filter(|its| its.expected_violation().map(Invariant::name) == Some(property));

@@ -262,7 +262,7 @@ impl<'s> Watch<'s> {
 fn numbered(kind: Kind, nth: u32) -> String {
     match nth {
         1 => kind.name().to_owned(),
-        _ => format!("{} number {nth}", kind.name()),
+        _ => format!("{} #{nth}", kind.name()),
     }
 }
 
@@ -350,7 +350,7 @@ mod tests {
             [
                 "notes[0] is left out: it refers to “Z”, but there is no such process",
                 "notes[1] is left out: it refers to promise from A to Q, which has not been sent by then",
-                "notes[2] is left out: it refers to promise number 2 from A to P, which has not been sent by then",
+                "notes[2] is left out: it refers to promise #2 from A to P, which has not been sent by then",
                 "notes[3] is left out: “violation” does not happen in this run",
                 "notes[4] is left out: the run ends at 60000 ms, but the note is due at 60001 ms",
             ]

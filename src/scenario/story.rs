@@ -174,7 +174,7 @@ impl Expect {
                 failed.join(", ")
             )),
             Expected::Anything => miss(format!(
-                "no violation is expected, but {} failed",
+                "expected no violation, but the run violates {}",
                 failed.join(", ")
             )),
         }
@@ -345,7 +345,7 @@ mod tests {
         );
         assert_eq!(
             failed(&ill, Expected::Anything),
-            ["no violation is expected, but agreement, accept-is-safe failed"]
+            ["expected no violation, but the run violates agreement, accept-is-safe"]
         );
     }
 }

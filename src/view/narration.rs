@@ -19,11 +19,11 @@ pub fn narrate(run: &Run) -> String {
         None => Default::default(),
     };
     let events = run.events();
-    let recent = events
-        .iter()
-        .rev()
-        .take(RECENT)
-        .take_while(|event| event.at >= since);
+    let recent = events.iter().rev().take(RECENT).take_while(|event| {
+        // What happened in the same millisecond before a crash or restart does not follow from it.
+        let is_action = matches!(event.fact, Fact::Crashed { .. } | Fact::Restarted { .. });
+        event.at > since || event.at == since && !is_action
+    });
     // The latest comes first.
     let told: Vec<&Event> = recent
         .filter(|event| has_row(&event.fact) && !changed_nothing(&event.fact))

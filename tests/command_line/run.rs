@@ -110,7 +110,7 @@ fn a_violation_that_nobody_expects_and_a_missed_expectation_end_with_1() {
     );
     assert_eq!(status, 1);
     assert!(
-        out.contains("missed: no violation is expected, but agreement, "),
+        out.contains("missed: expected no violation, but the run violates agreement, "),
         "{out}"
     );
     let (status, out, _) = run(
@@ -279,7 +279,7 @@ fn a_message_that_is_never_sent_is_reported_and_so_is_an_early_end() {
     let (status, out, _) = run(&["run", "-"], &format!("{CAST}, {script}"));
     assert_eq!(status, 0);
     assert!(
-        out.contains("never sent: drop nack number 3 from A to P\n"),
+        out.contains("never sent: drop the 3rd nack from A to P\n"),
         "{out}"
     );
     assert!(

@@ -84,7 +84,7 @@ fn the_url_opens_and_plays_a_scenario() {
     user.settle();
     assert_eq!(user.learned().unwrap(), "Hello");
     assert_eq!(user.processes(), ["A", "B", "C", "L", "P", "Q"]);
-    assert!(user.sees("and not “World”"));
+    assert!(user.sees("instead of “World”"));
 }
 
 #[test]

@@ -176,6 +176,8 @@ fn a_replay_names_what_it_could_not_repeat() {
     user.remove("C");
     assert_eq!(user.runs(), 2);
     user.replay();
-    assert!(user.is_told("1 of 2 could not be replayed: crash C (there is no such process)."));
+    assert!(
+        user.is_told("1 of 2 actions could not be replayed: crash C (there is no such process).")
+    );
     assert!(user.sees("P starts ballot"));
 }

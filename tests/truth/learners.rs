@@ -68,7 +68,7 @@ impl Record {
         let voter = names.name(from);
         if have < need {
             let said = format!(
-                "{voter}’s vote for {value} in ballot {ballot} reaches {who}: {have} of {need}"
+                "{voter}’s vote for {value} in ballot {ballot} reaches {who}: {have} of {need} needed"
             );
             return Some(match adds {
                 true => ("counted-in-any", said + " across all ballots"),

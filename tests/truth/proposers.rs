@@ -188,7 +188,7 @@ impl Record {
             let voter = names.name(from);
             let vote = vote.map(|vote| format!(". It reports a vote for {}", cast(vote, names)));
             let said = format!(
-                "{voter}’s promise reaches {me}: {have} of {need} for {ballot}{}{}",
+                "{voter}’s promise reaches {me}: {have} of {need} needed for {ballot}{}{}",
                 match given == of {
                     true => String::new(),
                     false => format!(
@@ -307,7 +307,7 @@ impl Record {
         let (have, need) = (attempt.votes.len(), self.phase2);
         if have < need {
             let voter = names.name(from);
-            let said = format!("{voter}’s vote reaches {me}: {have} of {need} for {ballot}");
+            let said = format!("{voter}’s vote reaches {me}: {have} of {need} needed for {ballot}");
             return Some(("vote-counted", said));
         }
         attempt.done = true;

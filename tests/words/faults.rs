@@ -302,7 +302,7 @@ fn what_waits_and_what_is_refused() {
             Fact::Waits {
                 command: Command::Drop { message: FIRST },
             },
-            "A command is waiting: accept number 1 from P to A has not been sent yet",
+            "Scheduled: drop the 1st accept from P to A once it is sent",
         ),
         (
             refused(Command::Timeout { process: P }, Refusal::NothingToRetry),
@@ -322,7 +322,7 @@ fn what_waits_and_what_is_refused() {
         ),
         (
             refused(Command::Drop { message: FIRST }, Refusal::MessageGone),
-            "accept number 1 from P to A cannot be dropped: it is no longer in flight",
+            "the 1st accept from P to A cannot be dropped: it is no longer in flight",
         ),
         (
             refused(
@@ -333,11 +333,11 @@ fn what_waits_and_what_is_refused() {
         ),
         (
             refused(Command::Deliver { message: FIRST }, Refusal::MessageNotSent),
-            "accept number 1 from P to A cannot be delivered: it has not been sent yet",
+            "the 1st accept from P to A cannot be delivered: it has not been sent yet",
         ),
         (
             refused(Command::Duplicate { message: FIRST }, Refusal::OwnMessage),
-            "accept number 1 from P to A cannot be duplicated: a message to self arrives at \
+            "the 1st accept from P to A cannot be duplicated: a message to self arrives at \
              once and cannot fail",
         ),
         (

@@ -63,10 +63,13 @@ fn proposers_prepare() {
             "P starts ballot 2.P to propose “Hello”: it sends Prepare(2.P) to every acceptor, and \
              abandons 1.P",
         ),
-        (counted(None), "A’s promise reaches P: 1 of 2 for 2.P"),
+        (
+            counted(None),
+            "A’s promise reaches P: 1 of 2 needed for 2.P",
+        ),
         (
             counted(Some(vote(1, HELLO))),
-            "A’s promise reaches P: 1 of 2 for 2.P. It reports a vote for “Hello” in ballot 1.P",
+            "A’s promise reaches P: 1 of 2 needed for 2.P. It reports a vote for “Hello” in ballot 1.P",
         ),
         (
             quorum(ValueSource::Own),
@@ -97,7 +100,7 @@ fn proposers_count_votes() {
                 have: 1,
                 need: 2,
             }),
-            "A’s vote reaches P: 1 of 2 for 2.P",
+            "A’s vote reaches P: 1 of 2 needed for 2.P",
         ),
         (
             proposer(ProposerStep::VoteQuorum {
@@ -323,7 +326,7 @@ fn learners() {
                 have: 1,
                 need: 2,
             }),
-            "A’s vote for “Hello” in ballot 2.P reaches L: 1 of 2",
+            "A’s vote for “Hello” in ballot 2.P reaches L: 1 of 2 needed",
         ),
         (
             did(LearnerStep::Learned {
@@ -387,7 +390,7 @@ fn learners_that_add_up_ballots() {
                 have: 2,
                 need: 3,
             }),
-            "B’s vote for “Hello” in ballot 2.P reaches L: 2 of 3 across all ballots",
+            "B’s vote for “Hello” in ballot 2.P reaches L: 2 of 3 needed across all ballots",
         ),
         (
             did(LearnerStep::Learned {

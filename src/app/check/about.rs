@@ -16,7 +16,7 @@ pub(super) fn about(scenario: &Scenario, bounds: &Bounds) -> String {
         Ok(quorums) if !setup.protocol.has_ballots() => format!("{} votes", quorums.phase2()),
         Ok(quorums) => match [quorums.promises(), quorums.votes()] {
             [Quorum::Size(promises), Quorum::Size(votes)] => {
-                format!("{promises} promises, {votes} votes")
+                format!("{promises} in phase 1 and {votes} in phase 2")
             }
             _ => String::from("custom sets or weights"),
         },

@@ -50,9 +50,9 @@ Options for tla (see `paxos check --help` for details):
       --weight <who>:<n>  give an acceptor weight n instead of 1 (repeatable)
       --break <rule>      break this rule of the protocol (repeatable)
       --variant <name>    use this safe variant of a rule (repeatable)
-      --property <name>   the property to check, or `all` for every invariant (default: the one the
-                          scenario expects to fail, or else agreement). In Multi-Paxos, a broken
-                          rule selects the property that it threatens
+      --property <name>   the property to check, or `all` for every single-decree invariant
+                          (default: the one the scenario expects to fail, or else agreement).
+                          In Multi-Paxos, a broken rule selects the property that it threatens
       --reach <state>     have TLC search for a state, such as 'A=1:x, B=-', or for an event
       --fair <who>        for --property decides, assume that this process keeps running (repeatable)
 

@@ -51,7 +51,7 @@ every invariant must hold. If it names an invariant, the run must violate that o
 depend on each other, so the run may violate others too. They are listed as `also failed`
 (`alsoFailed` in JSON), and the exit status is still 0.
 
-Three things are reported but do not fail a run: a command that waits for a message that is never
+Three things are reported but do not fail a run: a script entry whose message is never
 sent, a note that refers to something missing from the run, and reaching the scenario's `until` time.
 
 Built-in scenarios:
@@ -221,6 +221,17 @@ fn play_text(
             for line in summary.log.iter().flat_map(Log::lines) {
                 screen.line(line)?;
             }
+        }
+        Some(value)
+            if summary
+                .violations
+                .iter()
+                .any(|it| it.invariant == "agreement") =>
+        {
+            screen.line(format_args!(
+                "chosen: “{}” first, and then another value",
+                shorten_value(value)
+            ))?
         }
         Some(value) => screen.line(format_args!("chosen: “{}”", shorten_value(value)))?,
         None => screen.line("chosen: nothing")?,

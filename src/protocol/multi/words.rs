@@ -93,7 +93,7 @@ impl Words<'_> {
                     more => format!(". It reports votes in {more} slots"),
                 };
                 let (from, ballot) = (self.0.process(*from), self.ballot(*ballot));
-                let so_far = format!(": {have} of {need} for ");
+                let so_far = format!(": {have} of {need} needed for ");
                 phrase![from, "’s promise reaches ", me, so_far, ballot, reports]
             }
             LeaderStep::Elected {
@@ -206,7 +206,7 @@ impl Words<'_> {
             .and(phrase![
                 ": it asks for promises in ",
                 self.ballot(ballot),
-                format!(" and all votes from slot {from} on")
+                format!(" and for earlier votes from slot {from} on")
             ])
             .and(left)
     }
@@ -316,7 +316,11 @@ impl Words<'_> {
                 counted: (have, need),
             } => phrase![self.0.process(*from), "’s vote for "]
                 .and(self.vote(*slot, *vote))
-                .and(phrase![" reaches ", me, format!(": {have} of {need}")]),
+                .and(phrase![
+                    " reaches ",
+                    me,
+                    format!(": {have} of {need} needed")
+                ]),
             ReplicaStep::Learned {
                 slot,
                 vote,

@@ -51,7 +51,7 @@ pub(super) fn step(
             named(value),
             " reaches ",
             me,
-            format!(": {have} of {need}")
+            format!(": {have} of {need} needed")
         ],
         Step::Learned { value, voted_by } => phrase![me, " learns ", named(value), ": "]
             .and(names.list(voted_by))

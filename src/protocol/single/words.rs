@@ -133,7 +133,7 @@ impl Words<'_> {
             self.names.process(from),
             format!("’s {what} reaches "),
             me,
-            format!(": {have} of {need} for "),
+            format!(": {have} of {need} needed for "),
             self.names.ballot(ballot)
         ]
     }
@@ -467,7 +467,11 @@ impl Words<'_> {
     fn heard(&self, me: Token, vote: Vote, from: ProcessId, (have, need): (u16, u16)) -> Phrase {
         let reaches = phrase![self.names.process(from), "’s vote for "]
             .and(self.names.vote(vote))
-            .and(phrase![" reaches ", me, format!(": {have} of {need}")]);
+            .and(phrase![
+                " reaches ",
+                me,
+                format!(": {have} of {need} needed")
+            ]);
         match self.adds_ballots() {
             true => reaches.and(phrase![" across all ballots"]),
             false => reaches,

@@ -12,7 +12,7 @@ fn a_message_that_is_named_before_it_is_sent_is_waited_for() {
     play.propose('P', "Hello");
     assert_eq!(
         play.said()[0],
-        "0 A command is waiting: accept number 1 from P to C has not been sent yet"
+        "0 Scheduled: hold the 1st accept from P to C once it is sent"
     );
     assert_eq!(play.cluster.waiting().len(), 1);
     play.until(500);

@@ -11,7 +11,7 @@ fn a_command_says_what_it_is_done_to() {
     let message = play.nth(Kind::Accept, 'P', 'A', 1);
     assert_eq!(
         says(Command::Drop { message }),
-        "drop accept number 1 from P to A"
+        "drop the 1st accept from P to A"
     );
     let message = Some(Selector::Id(MessageId(7)));
     assert_eq!(says(Command::Hold { message }), "hold message 7");

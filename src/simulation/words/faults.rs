@@ -10,6 +10,15 @@ use crate::simulation::{
     Command, DelayRange, Link, LossReason, Network, Nth, Refusal, Selector, Stored,
 };
 
+fn ordinal_suffix(number: u32) -> &'static str {
+    match (number % 100 / 10 == 1, number % 10) {
+        (false, 1) => "st",
+        (false, 2) => "nd",
+        (false, 3) => "rd",
+        _ => "th",
+    }
+}
+
 impl Names<'_> {
     /// A link, such as "between A and B".
     pub(super) fn link(&self, link: Link) -> Phrase {
@@ -55,7 +64,7 @@ impl Names<'_> {
                 to,
                 nth,
             }) => phrase![
-                format!("{} number {nth} from ", kind.name()),
+                format!("the {nth}{} {} from ", ordinal_suffix(nth), kind.name()),
                 self.process(from),
                 " to ",
                 self.process(to)
@@ -63,7 +72,7 @@ impl Names<'_> {
         }
     }
 
-    /// What a command is, for example "drop accept number 1 from P to A".
+    /// What a command is, for example "drop the 1st accept from P to A".
     pub fn command(&self, command: &Command) -> Phrase {
         match command.message() {
             Some(message) => phrase![command.name(), " "].and(self.selector(message)),
@@ -107,14 +116,6 @@ impl Names<'_> {
             Command::Timeout { .. } => phrase!["abandon its ballot"],
             Command::Join { .. } => phrase!["join"],
             _ => self.command(command),
-        }
-    }
-
-    /// What a command is about.
-    pub(super) fn wanted(&self, command: &Command) -> Phrase {
-        match command.message() {
-            Some(message) => self.selector(message),
-            None => phrase![command.name()],
         }
     }
 

@@ -114,9 +114,9 @@ impl Names<'_> {
     }
 
     fn waits(&self, command: &Command) -> Phrase {
-        phrase!["A command is waiting: "]
-            .and(self.wanted(command))
-            .and(phrase![" has not been sent yet"])
+        phrase!["Scheduled: "]
+            .and(self.command(command))
+            .and(phrase![" once it is sent"])
     }
 }
 

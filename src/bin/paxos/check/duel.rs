@@ -56,10 +56,10 @@ fn words(report: &DuelReport) -> String {
     );
     text += &match (report.steps, report.cycle) {
         (Some(steps), Some(cycle)) => format!(
-            "violated: decides; livelock: after {steps} steps, a cycle of {cycle} steps repeats forever and \
+            "violated: decides (liveness); livelock: after {steps} steps, a cycle of {cycle} steps repeats forever and \
              nothing is chosen\n"
         ),
-        _ => "holds: decides; a value is eventually chosen in every schedule\n".into(),
+        _ => "holds: decides (liveness); a value is eventually chosen in every schedule\n".into(),
     };
     let _ = writeln!(
         text,

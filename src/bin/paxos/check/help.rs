@@ -49,13 +49,14 @@ Options:
       --variant <name>     use this safe variant of a rule (repeatable)
       --forgets <who>:<n>  with an amnesia rule, let only this acceptor lose its state, at most n
                            times (repeatable; default: any acceptor, any number of times)
-      --property <name>    the property to check, or `all` for every invariant (default: the one the
-                           scenario expects to fail, or else agreement). In Multi-Paxos, a broken
-                           rule selects the property that it threatens
+      --property <name>    the property to check, or `all` for every single-decree invariant
+                           (default: the one the scenario expects to fail, or else agreement).
+                           In Multi-Paxos, a broken rule selects the property that it threatens
       --reach <state>      find the shortest path to a state, or to an event listed below. A state
                            is a comma-separated list of terms that must all hold: A=1:x (A's latest
                            vote is for x in ballot 1), A=- (A has no vote), A^2 (A has promised
-                           ballot 2), chosen=x, chosen=- (nothing is chosen)
+                           ballot 2), chosen=x, chosen=- (nothing is chosen). x, y and z are the
+                           first three values, and ballots are numbered in order
       --fair <who>         for --property decides, assume that this acceptor, or this ballot's
                            proposer, keeps taking steps while it can (repeatable; default: the last
                            ballot's proposer and a quorum)

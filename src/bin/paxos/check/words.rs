@@ -149,7 +149,7 @@ pub fn figures(progress: &Progress, seconds: f64) -> String {
         ..
     } = *progress;
     format!(
-        "{distinct} distinct states, {generated} generated, depth {depth}, {frontier} left\n\
+        "{distinct} distinct states, {generated} generated, depth {depth}, {frontier} left to explore\n\
          {seconds:.3} s, {:.2} million distinct states/s, {} MiB\n",
         distinct as f64 / seconds / 1e6,
         bytes.div_ceil(1 << 20)

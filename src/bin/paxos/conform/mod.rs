@@ -29,7 +29,7 @@ Options:
       --phase2 <quorum>     the phase 2 quorum, in the same notation
       --protocol <name>     paxos or multi-paxos; inferred from the slots by default
       --complete            declare that no promise or vote is missing from the trace
-      --partial             assume promises that are not in the trace, and count them
+      --partial             assume that missing promises were made, and report how many
       --shared-clock        declare that all timestamps come from one clock
       --strict              allow only Lamport's exact rules and the declared variants
       --variant <name>      declare a safe variant, such as first-ballot-skips-phase-1
@@ -45,8 +45,9 @@ Log a header, and then each promise and vote before you send it:
   {\"node\":\"A\",\"step\":\"accept\",\"ballot\":[1,\"P\"],\"value\":\"x\"}
 
 The steps are prepare, promise, propose (an Accept is sent), accept (an acceptor votes), learn, crash
-and restart. Only the order of each process's own lines matters. Prefixes, unrelated lines, logfmt,
-gzip, and traces of TLC and Quint are read too. CASPaxos and membership changes are not supported.
+and restart. Only the order of each process's own lines matters. Line prefixes and unrelated lines are
+ignored. Gzip, logfmt, and TLC and Quint traces are accepted too. CASPaxos and membership
+changes are not supported.
 docs/conform.md has the details.
 
 Exit status:

@@ -80,7 +80,7 @@ fn the_one_about_a_log_checks_one_and_plays_what_it_finds() {
             let says: String = page
                 .ask("return document.querySelector('.check .verdict').innerText")
                 .await;
-            says == "In 14 steps two commands are chosen for one slot. No schedule does it in fewer."
+            says == "After 14 steps, two commands are chosen for one slot. This is the shortest counterexample."
         })
         .await;
         page.wait_until("the run is there to be played", async |page| {
@@ -360,7 +360,7 @@ fn it_ends_with_a_check_that_finds_the_shortest_way() {
         page.wait_until("a missing rule is missed", async |page| {
             page.ask::<String>(verdict)
                 .await
-                .starts_with("In 12 steps two values are chosen.")
+                .starts_with("After 12 steps, two values are chosen.")
         })
         .await;
         let steps: usize = page

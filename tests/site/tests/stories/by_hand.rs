@@ -44,7 +44,7 @@ async fn goal_stands(page: &Page) -> String {
 /// The exercise, by what the strip offers. Returns how many gestures it took.
 async fn solve(page: &Page) -> u32 {
     let acts = [
-        "P will ask",
+        "P will propose",
         "Prepare(1.P) from P to A",
         "Prepare(1.P) from P to B",
         "Promise(1.P) from A to P",
@@ -109,7 +109,7 @@ fn the_homework_is_solved_on_a_phone() {
 fn a_click_on_a_message_delivers_it_and_a_flick_drops_it() {
     story(async |page| {
         page.open("?goal=outvoted").await;
-        act(&page, "P will ask").await;
+        act(&page, "P will propose").await;
         let at = message(&page, "Prepare").await;
         page.tap(Pointer::Mouse, at).await;
         page.wait_until("it has arrived", async |page| time(page).await == 2)
@@ -129,7 +129,7 @@ fn a_click_on_a_message_delivers_it_and_a_flick_drops_it() {
         };
         page.drag(Pointer::Mouse, at, away).await;
         page.wait_until("it is dropped", async |page| {
-            page.log_says("you dropped it").await
+            page.log_says("is dropped").await
         })
         .await;
     });
@@ -150,7 +150,7 @@ fn everything_is_done_by_keys_and_the_focus_stays() {
             .await;
         page.strike(key::DELETE).await;
         page.wait_until("one is dropped", async |page| {
-            time(page).await == 3 && page.log_says("you dropped it").await
+            time(page).await == 3 && page.log_says("is dropped").await
         })
         .await;
         let inside = "return !!document.activeElement.closest('.acts')";

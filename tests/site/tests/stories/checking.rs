@@ -114,7 +114,7 @@ fn what_holds_and_says_nothing_is_said_in_the_place_of_the_verdict_and_is_not_gr
         page.open("?speed=50").await;
         break_rules(&page, &["learner-adds-ballots"]).await;
         let words = ends(&page, "vacuous").await;
-        let says = "Holds, but that proves nothing: learner-adds-ballots cannot break agreement.";
+        let says = "Holds, but that proves nothing: learner-adds-ballots cannot violate agreement.";
         assert!(words.contains(says) && !words.contains("Safe"), "{words}");
         let script =
             "return [...document.querySelectorAll('[data-check] .verdict')].map(v => v.className)";
@@ -211,7 +211,7 @@ fn a_counterexample_is_told_in_time_and_is_no_other_cluster() {
         page.strike(site_tests::key::HOME).await;
         page.wait_until("nothing has happened yet", async |page| {
             let told: String = page.ask(note).await;
-            told.contains("In 12 steps two values are chosen. No schedule does it in fewer.")
+            told.contains("After 12 steps, two values are chosen. No schedule does it in fewer.")
         })
         .await;
         page.strike("a").await;
@@ -412,7 +412,7 @@ fn the_module_checks_for_other_pages() {
         assert_eq!(
             errors,
             [
-                "options.acceptors is 0, and must be from 1 to 32",
+                "options.acceptors is 0, but must be from 1 to 32",
                 "processes is missing",
                 "options.speed is not a known option",
                 "options.break is \"gravity\", which is not a known value",

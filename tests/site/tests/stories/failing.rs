@@ -140,7 +140,7 @@ fn where_the_playground_is_not_there_is_a_sentence_and_a_link() {
         })
         .await;
         let answer = call(&page, "play()").await.to_string();
-        assert!(answer.contains("does not answer"), "{answer}");
+        assert!(answer.contains("is not responding"), "{answer}");
         assert!(
             wait_for(&page, "error").await["message"]
                 .to_string()
@@ -154,7 +154,7 @@ fn where_the_playground_is_not_there_is_a_sentence_and_a_link() {
             call(&page, "state()")
                 .await
                 .to_string()
-                .contains("does not answer")
+                .contains("is not responding")
         );
         // With another scenario it tries anew.
         let anew: String = page

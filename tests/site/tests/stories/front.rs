@@ -188,7 +188,7 @@ fn a_challenge_comes_with_tools_and_its_fewest_moves_are_kept() {
         .await;
         page.press("Challenges").await;
         page.wait_until("one move is kept", async |page| {
-            page.ask("return document.querySelector('dialog[open]')?.innerText.includes('✓ Reached in 1 move') ?? false")
+            page.ask("return document.querySelector('dialog[open]')?.innerText.includes('✓ Solved in 1 move') ?? false")
                 .await
         })
         .await;

@@ -192,10 +192,7 @@ fn a_check_says_that_it_goes_on_and_how_it_ends_and_no_figures() {
         assert!(running.join(" ").contains("Trying every schedule"));
         page.press("Stop").await;
         page.wait_until("it is said how it ends", async |page| {
-            said(page)
-                .await
-                .join(" ")
-                .contains("Stopped: nothing is broken")
+            said(page).await.join(" ").contains("Stopped: no violation")
         })
         .await;
 

@@ -55,7 +55,7 @@ fn the_list_of_messages_is_that_of_the_run_that_is_shown() {
         rename(&page, "P", "Paula").await;
         // The same cluster once more, with other quorums: its messages have the same numbers and times.
         page.press("Rules").await;
-        page.press("Larger promises").await;
+        page.press("Increase the quorum of promises").await;
         page.wait_until("another run begins", async |page| page.runs().await == 2)
             .await;
         page.press("Events").await;

@@ -274,9 +274,9 @@ fn errors_name_the_field() {
         let out = does(&page, body, vec![scenario("hello").into()]).await;
         let messages = [
             "propose.process is \"X\", but there is no such process",
-            "crash.amnesia is \"never\", and must be all, promise or vote",
+            "crash.amnesia is \"never\", but must be all, promise or vote",
             "ms must be a whole number from 0 to 1000000000",
-            "version is 2, and must be a whole number from 1 to 1",
+            "version is 2, but must be a whole number from 1 to 1",
         ];
         assert_eq!(out, json!(messages.map(|message| (true, message))));
     });

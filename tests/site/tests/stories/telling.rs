@@ -193,7 +193,7 @@ fn a_goal_is_reached_by_doing_it_and_remembered() {
         let list: String = page
             .ask("return document.querySelector('.goals').innerText")
             .await;
-        assert!(list.contains("✓ Reached in 1 move"), "{list}");
+        assert!(list.contains("✓ Solved in 1 move"), "{list}");
         assert!(list.contains("Not quitelved yet"), "{list}");
     });
 }
@@ -223,7 +223,7 @@ fn the_impossible_goal_is_answered_by_the_checker() {
 fn a_goal_does_not_count_with_a_rule_broken() {
     story(async |page| {
         page.open("").await;
-        aim(&page, "The later one wins").await;
+        aim(&page, "The later proposer wins").await;
         page.press("Rules").await;
         let script = "document.querySelector('[data-line=P5] input').click(); return null";
         page.ask::<()>(script).await;
