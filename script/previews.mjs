@@ -21,7 +21,7 @@ import { folder } from './folder.mjs';
 import { scenarioPage, quoted } from './scenario-page.mjs';
 
 const PLACE = 'Paxos Playground';
-const source = name => readFileSync(new URL(`../src/scenario/${name}`, import.meta.url), 'utf8');
+const source = name => readFileSync(new URL(`../crates/scenario/src/scenario/${name}`, import.meta.url), 'utf8');
 const read = name => readFileSync(join(folder, name), 'utf8');
 const write = (name, content) => writeFileSync(join(folder, name), content);
 

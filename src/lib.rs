@@ -24,35 +24,44 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
-// The JavaScript module has no UI, so an edit to the UI does not rebuild it.
-#[cfg(all(target_arch = "wasm32", any(feature = "page", not(feature = "module"))))]
-pub mod app;
-pub mod base;
-pub mod checker;
-pub mod clients;
-pub mod compare;
 mod compat;
-pub mod conform;
-mod decimal;
-pub mod export;
-pub mod goals;
-pub mod history;
-#[doc(hidden)]
-pub mod nemesis;
-pub mod prediction;
-pub mod protocol;
-pub mod question;
-pub mod record;
-pub mod scenario;
-pub mod simulation;
-// Public for the tests in `tests/page`; not part of the stable API.
-#[doc(hidden)]
-pub mod state;
-pub mod view;
 
-#[cfg(not(target_arch = "wasm32"))]
+pub use paxos_conform::conform;
+pub use paxos_scenario::{compare, goals, history, prediction, question, record};
 #[doc(hidden)]
-pub use compat::paths::app;
+pub use paxos_sim::nemesis;
+pub use paxos_sim::{base, clients, simulation};
+pub use paxos_view::{export, view};
+
+/// The model checker.
+pub mod checker {
+    #[doc(hidden)]
+    pub use crate::compat::paths::checker::*;
+    pub use paxos_checker::checker::*;
+}
+
+/// The protocols, as pure state machines.
+pub mod protocol {
+    #[doc(hidden)]
+    pub use crate::compat::paths::protocol::*;
+    pub use paxos_sim::protocol::*;
+}
+
+/// Scenario files and the built-in library.
+pub mod scenario {
+    #[doc(hidden)]
+    pub use crate::compat::paths::scenario::*;
+    pub use paxos_scenario::scenario::*;
+}
+
+/// The page. It exists only in wasm.
+pub mod app {
+    #[doc(hidden)]
+    pub use crate::compat::paths::app::*;
+    #[cfg(all(target_arch = "wasm32", feature = "ui"))]
+    pub use paxos_ui::app::*;
+}
+
 #[doc(hidden)]
 #[allow(deprecated)]
 pub use compat::paths::cluster;

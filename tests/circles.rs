@@ -1,4 +1,4 @@
-//! No files of `src/` need each other in a circle: each can be understood after those that it uses.
+//! No source files need each other in a circle: each can be understood after those that it uses.
 
 use crate::support::modules;
 

@@ -12,6 +12,7 @@ mod conform;
 mod exports;
 mod faults;
 mod history;
+mod knowledge;
 mod library;
 mod link_fuzz;
 mod links;

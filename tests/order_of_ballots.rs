@@ -60,10 +60,10 @@ fn the_round_decides_and_then_the_place_in_the_list() {
 #[test]
 fn whoever_explains_it_says_so() {
     for file in [
-        "src/app/help.rs",
+        "crates/ui/src/app/shell/help.rs",
         "www/paxos-explained.html",
         "www/paxos_playground.d.ts",
-        "src/base/ballot.rs",
+        "crates/sim/src/base/ballot.rs",
     ] {
         let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).unwrap();
         let text = text

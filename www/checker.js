@@ -13,7 +13,7 @@
 //           { answer }                  the end for a log, after { progress: { lines } }, with a scenario as JSON
 //           { error }                   the same, if something is wrong: a sentence
 //
-// src/app/check.rs and check.js speak with it.
+// crates/ui/src/app/check.rs and check.js speak with it.
 
 import { search, tryDuel } from "./core.js";
 import { serve, team, usual } from "./team.js";

@@ -4,7 +4,7 @@
 //   <paxos-playground scenario="hello"></paxos-playground>
 //
 // The element holds a frame with the playground that lies beside this file, and speaks with it by
-// messages (src/app/embed/post.rs says which). It works as a classic script and as a module, loads
+// messages (crates/ui/src/app/embed/post.rs says which). It works as a classic script and as a module, loads
 // the frame when it comes near, and lets it play only where it is seen.
 (() => {
   'use strict';

@@ -15,7 +15,7 @@
 
   const store = (act) => { try { return act(window.localStorage); } catch { return null; } };
 
-  // To where nothing was put aside before, as src/app/keep.rs does: whether it is there now.
+  // To where nothing was put aside before, as crates/ui/src/app/keep.rs does: whether it is there now.
   function aside() {
     return store((s) => {
       const kept = s.getItem(KEPT);
@@ -57,7 +57,7 @@
     return again && !location.hash && aside();
   }
 
-  // In a frame, the page around it is told, once it has greeted, as src/app/embed/post.rs tells it
+  // In a frame, the page around it is told, once it has greeted, as crates/ui/src/app/embed/post.rs tells it
   // of all else.
   let around = null, untold = null;
   function tell(message) {

@@ -4,6 +4,5 @@
 
 #![allow(deprecated)]
 
-mod methods;
 pub mod paths;
 mod storm;

@@ -75,8 +75,6 @@ pub mod scenario {
 }
 
 /// Modules that have moved from `app` to [`crate::view`].
-// A wasm build without the page has no `app` to re-export these from.
-#[cfg_attr(target_arch = "wasm32", allow(unused_imports))]
 pub mod app {
     pub use crate::view::{address, captions, frame};
 

@@ -137,7 +137,7 @@ fn what_is_found_in_a_log_is_saved_and_plays_to_the_violation() {
 fn the_scenario_decides_the_protocol_of_a_check() {
     let (status, _, error) = run(&["check", "log-one-leader", "--property", "all"], "");
     assert!(status == 2 && error.contains("--property"), "{error}");
-    let scenario = include_str!("../../src/scenario/library/log-one-leader.json");
+    let scenario = include_str!("../../crates/scenario/src/scenario/library/log-one-leader.json");
     let (status, out, _) = run(&["check", "-"], scenario);
     assert!(status == 0 && out.starts_with("multi-paxos"), "{out}");
 }

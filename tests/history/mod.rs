@@ -2,6 +2,7 @@
 
 mod joining;
 mod long;
+mod manual;
 mod plays;
 mod random;
 mod world;

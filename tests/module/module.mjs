@@ -11,7 +11,7 @@ import { Cluster, check, conform } from "paxos-playground";
 import * as alone from "paxos-playground/check";
 
 const repository = process.env.PAXOS_REPOSITORY;
-const library = join(repository, "src/scenario/library");
+const library = join(repository, "crates/scenario/src/scenario/library");
 const scenario = (id) => readFileSync(join(library, `${id}.json`), "utf8");
 const lines = (events) => events.map(({ at, text }) => `${String(at).padStart(7)}  ${text}\n`).join("");
 

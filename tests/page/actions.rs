@@ -5,12 +5,12 @@ use paxos_playground::goals::GOALS;
 use paxos_playground::protocol::{Mutation, ProtocolName, multi};
 use paxos_playground::scenario::{BUILT_IN, Place};
 use paxos_playground::simulation::{Command, Link, MessageId, Millis, Roles, Selector};
-use paxos_playground::state::{
+use paxos_playground::view::acts::HeldBack;
+use paxos_ui::state::{
     Action, ClusterAction, CompareAction, Dialog, DialogAction, GoalAction, HandAction,
     HistoryAction, OpenAction, Screen, ScreenAction, StoryAction, TeachAction, Thing, TimeAction,
     Tool, ViewAction, line_of,
 };
-use paxos_playground::view::acts::HeldBack;
 
 use crate::dice::Dice;
 use crate::user::User;

@@ -3,11 +3,11 @@
 use paxos_playground::base::Value;
 use paxos_playground::scenario::Place;
 use paxos_playground::simulation::{Command, Millis, Names, Roles};
-use paxos_playground::state::{
-    Action, ClusterAction, CompareAction, Mode, OpenAction, Thing, TimeAction, Tool, ViewAction,
-};
 use paxos_playground::view::arrange::arranged;
 use paxos_playground::view::narration::narrate;
+use paxos_ui::state::{
+    Action, ClusterAction, CompareAction, Mode, OpenAction, Thing, TimeAction, Tool, ViewAction,
+};
 
 use crate::user::User;
 

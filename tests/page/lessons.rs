@@ -2,7 +2,7 @@
 
 use paxos_playground::scenario::{BUILT_IN, LESSONS};
 use paxos_playground::simulation::Millis;
-use paxos_playground::state::{Action, OpenAction, Progress, StoryAction, TeachAction, TimeAction};
+use paxos_ui::state::{Action, OpenAction, Progress, StoryAction, TeachAction, TimeAction};
 
 use crate::user::User;
 

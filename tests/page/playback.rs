@@ -1,7 +1,7 @@
 //! Playing, stepping and seeking.
 
 use paxos_playground::simulation::Millis;
-use paxos_playground::state::{Action, Clock, HandAction, Mode, TimeAction};
+use paxos_ui::state::{Action, Clock, HandAction, Mode, TimeAction};
 
 use crate::user::User;
 

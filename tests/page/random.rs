@@ -7,11 +7,11 @@ use std::panic::catch_unwind;
 use paxos_playground::history::Session;
 use paxos_playground::scenario::{BUILT_IN, Scenario};
 use paxos_playground::simulation::Setup;
-use paxos_playground::state::{
+use paxos_playground::view::arrange::arranged;
+use paxos_ui::state::{
     Action, ClusterAction, CompareAction, DialogAction, HandAction, Mode, NoticeAction, OpenAction,
     Screen, ScreenAction, StoryAction, TimeAction,
 };
-use paxos_playground::view::arrange::arranged;
 
 use crate::actions::{any, pick};
 use crate::dice::Dice;

@@ -3,7 +3,7 @@
 use paxos_playground::history::Run;
 use paxos_playground::scenario::BUILT_IN;
 use paxos_playground::simulation::{Command, Roles};
-use paxos_playground::state::{Action, ClusterAction, HistoryAction, OpenAction};
+use paxos_ui::state::{Action, ClusterAction, HistoryAction, OpenAction};
 
 use crate::user::User;
 

@@ -6,12 +6,12 @@ use std::rc::Rc;
 use paxos_playground::base::{Amnesia, ProcessId};
 use paxos_playground::history::{Run, Session};
 use paxos_playground::simulation::{Command, Names, Roles};
-use paxos_playground::state::{
+use paxos_playground::view::address;
+use paxos_playground::view::events::{has_row, sentence};
+use paxos_ui::state::{
     Action, Clock, ClusterAction, HistoryAction, Mode, Offer, OpenAction, Page, Screen,
     ScreenAction, TimeAction,
 };
-use paxos_playground::view::address;
-use paxos_playground::view::events::{has_row, sentence};
 
 /// Real milliseconds between two animation frames.
 pub const FRAME: u32 = 20;

@@ -1,4 +1,4 @@
-//! Which files of `src/` use which.
+//! Which source files use which. A file is named by its path within its crate, such as `src/base/ballot.rs`.
 //!
 //! What a file uses is every path in its code, followed through the `pub use` of modules to the file
 //! that defines it. Unit tests may use anything.
@@ -10,7 +10,12 @@ use std::path::Path;
 /// Returns the other files that each file uses.
 pub fn uses() -> BTreeMap<String, BTreeSet<String>> {
     let mut modules = Modules::new();
-    read(Path::new("src"), &mut modules);
+    for layer in fs::read_dir("crates").unwrap() {
+        read(&layer.unwrap().path(), Path::new("src"), &mut modules);
+    }
+    read(Path::new("."), Path::new("src"), &mut modules);
+    // Each crate imports lower layers under their own names, so one root stands for all crates.
+    modules.get_mut(&Vec::new()).unwrap().imports.clear();
     let mut uses = BTreeMap::new();
     for (name, module) in &modules {
         let imports = module.imports.values().filter(|(_, handed_on)| !handed_on);
@@ -36,15 +41,16 @@ struct Module {
     imports: BTreeMap<String, (Vec<String>, bool)>,
 }
 
-fn read(folder: &Path, modules: &mut Modules) {
-    for entry in fs::read_dir(folder).unwrap() {
-        let path = entry.unwrap().path();
+fn read(package: &Path, folder: &Path, modules: &mut Modules) {
+    for entry in fs::read_dir(package.join(folder)).unwrap() {
+        let path = folder.join(entry.unwrap().file_name());
         let stem = path.file_stem().unwrap().to_str().unwrap();
-        if stem == "tests" {
+        // Deprecated names belong to no layer.
+        if stem == "tests" || stem == "compat" {
             continue;
         }
-        if path.is_dir() {
-            read(&path, modules);
+        if package.join(&path).is_dir() {
+            read(package, &path, modules);
             continue;
         }
         let inside = path.strip_prefix("src").unwrap();
@@ -55,13 +61,13 @@ fn read(folder: &Path, modules: &mut Modules) {
         }
         // Of two programs in one folder the library has the name.
         if path != Path::new("src/main.rs") {
-            modules.insert(name, module(&path));
+            modules.insert(name, module(package, &path));
         }
     }
 }
 
-fn module(path: &Path) -> Module {
-    let text = fs::read_to_string(path).unwrap();
+fn module(package: &Path, path: &Path) -> Module {
+    let text = fs::read_to_string(package.join(path)).unwrap();
     let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
     let mut module = Module {
         file: path.to_str().unwrap().into(),

@@ -211,7 +211,7 @@ fn a_counterexample_is_told_in_time_and_is_no_other_cluster() {
         page.strike(site_tests::key::HOME).await;
         page.wait_until("nothing has happened yet", async |page| {
             let told: String = page.ask(note).await;
-            told.contains("After 12 steps, two values are chosen. No schedule does it in fewer.")
+            told.contains("In 12 steps, two values are chosen. No schedule does it in fewer.")
         })
         .await;
         page.strike("a").await;

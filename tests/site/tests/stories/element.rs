@@ -7,7 +7,7 @@ use crate::embedding::{HELLO, WITNESS, call, read, told, wait_for};
 
 /// What the element tells of a run up to a time, and what the module does: the states, and all events.
 async fn compared(page: &Page, id: &str, time: u32) -> [Value; 4] {
-    let path = repository().join(format!("src/scenario/library/{id}.json"));
+    let path = repository().join(format!("crates/scenario/src/scenario/library/{id}.json"));
     let scenario = std::fs::read_to_string(path).expect("the library is there");
     let body = format!(
         "const scenario = {scenario};

@@ -338,7 +338,7 @@ fn a_session_that_fails_whenever_it_is_opened_is_put_aside() {
         let words = "return document.querySelector('[role=alertdialog]').innerText";
         let words: String = page.ask(words).await;
         assert!(
-            words.contains("It was moved to Recovered sessions"),
+            words.contains("save it from Recovered sessions"),
             "{words}"
         );
         assert!(!page.has_button("Reload with the last session").await);

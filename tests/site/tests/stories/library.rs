@@ -46,7 +46,10 @@ fn a_scenario_is_found_by_a_word_and_opened() {
     story(async |page| {
         page.open("").await;
         open_library(&page).await;
-        let all = concat!(env!("CARGO_MANIFEST_DIR"), "/../../src/scenario/library");
+        let all = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../../crates/scenario/src/scenario/library"
+        );
         let all = std::fs::read_dir(all).expect("the library is there");
         assert_eq!(offered(&page).await.len(), all.count());
         page.type_into("Search scenarios", "seed of doubt").await;
@@ -62,7 +65,7 @@ fn a_scenario_is_found_by_a_word_and_opened() {
         page.press("Close scenarios").await;
         page.open_scenario("Hello", "duel").await;
         page.wait_until("it is the duel", async |page| {
-            page.has_button("Scenarios: Two proposers in a duel").await
+            page.has_button("Scenarios: Dueling proposers").await
         })
         .await;
         // What had the focus went with the lesson.
@@ -146,7 +149,7 @@ fn the_title_says_what_is_shown() {
         page.open("?scenario=duel").await;
         assert_eq!(
             page.title().await,
-            "Two proposers in a duel – Paxos Playground"
+            "Dueling proposers – Paxos Playground"
         );
         page.open_scenario("Dueling proposers", "hello").await;
         page.wait_until("it is the other one", async |page| {

@@ -43,7 +43,7 @@ const TELL: &str = "
     return { told: told.join(''), chosen, learned: processes.at(-1).learner?.learned?.value };";
 
 fn scenario(id: &str) -> String {
-    let file = format!("src/scenario/library/{id}.json");
+    let file = format!("crates/scenario/src/scenario/library/{id}.json");
     fs::read_to_string(repository().join(file)).expect("a built-in scenario")
 }
 

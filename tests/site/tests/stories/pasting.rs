@@ -24,7 +24,7 @@ fn the_dialog_says_what_to_paste_and_shows_it() {
         let plain = snippet(&page).await;
         let expected = format!(
             "<script async=\"\" src=\"{0}embed.js\"></script>\n<paxos-playground scenario=\"duel\">\n\
-             <a href=\"{0}?scenario=duel\"><img src=\"{0}scenario/duel.png\" alt=\"Two proposers in a duel: open it in the \
+             <a href=\"{0}?scenario=duel\"><img src=\"{0}scenario/duel.png\" alt=\"Dueling proposers: open it in the \
              Paxos Playground\" width=\"600\" loading=\"lazy\" /></a>\n</paxos-playground>\n",
             page.site()
         );
@@ -116,7 +116,7 @@ fn a_frame_shows_the_same_without_a_script() {
         page.press("Add acceptor").await;
         page.press("Embed").await;
         snippet(&page).await;
-        page.choose("As", 1).await;
+        page.choose("Format", 1).await;
         page.choose("Theme", 2).await;
         let text = snippet(&page).await;
         assert!(
@@ -150,7 +150,7 @@ fn what_is_too_large_for_a_link_stands_inside() {
             "nothing promises what no address shows: {text}"
         );
         // A frame has nothing but its address, so there is nothing to copy, and nothing says "Copied.".
-        page.choose("As", 1).await;
+        page.choose("Format", 1).await;
         let script = "return [document.querySelector('dialog textarea').value,
             document.querySelector('paxos-author .actions button').disabled]";
         assert_eq!(

@@ -100,10 +100,10 @@ fn the_late_proposer_is_asked_about_twice_and_nothing_gives_it_away() {
                 is_told(&page, "Correct").await;
                 continue;
             }
-            assert!(now.contains("What will Q ask for?"), "{now}");
+            assert!(now.contains("What will Q propose?"), "{now}");
             let all = seen(&page).await;
             for tells in [
-                "must propose",
+                "must propose “Hello”",
                 "adopt",
                 "must ask",
                 "Accept 1.Q",
@@ -152,7 +152,7 @@ fn hello_asks_one_question_and_whoever_has_no_guess_sees_it_too() {
 fn nobody_is_asked_who_reads_alone_until_they_want_it() {
     story(async |page| {
         lesson(&page, "?speed=20").await;
-        assert!(!seen(&page).await.contains("What will Q ask for?"));
+        assert!(!seen(&page).await.contains("What will Q propose?"));
         page.press("Quiz me").await;
         page.press("Play").await;
         is_asked(&page, "Whose promise will decide what Q proposes?").await;

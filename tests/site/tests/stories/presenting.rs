@@ -114,7 +114,7 @@ fn a_clicker_alone_leads_through_the_lessons() {
         let all = titles.join("\n");
         for told in [
             "“Hello” is chosen, permanently",
-            "What will Q ask for?",
+            "What will Q propose?",
             "Q adopts the value",
         ] {
             assert!(all.contains(told), "{told:?} is not in {all}");

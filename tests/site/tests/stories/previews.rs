@@ -50,7 +50,7 @@ fn the_page_and_the_article_have_a_card() {
 #[test]
 fn every_scenario_has_a_page_with_a_card() {
     story(async |page| {
-        let folder = site_tests::repository().join("src/scenario/library");
+        let folder = site_tests::repository().join("crates/scenario/src/scenario/library");
         let files = std::fs::read_dir(folder).expect("the library is there");
         let mut count = 0;
         for file in files.flatten() {

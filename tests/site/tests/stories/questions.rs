@@ -23,9 +23,9 @@ async fn ask(page: &Page, query: &str, question: &str) {
 fn a_state_is_sketched_and_the_way_there_plays() {
     story(async |page| {
         ask(&page, "?scenario=late-proposer", "Is this state possible?").await;
-        assert!(page.choose("A has voted", 2).await.starts_with("1: "));
-        assert!(page.choose("B has voted", 5).await.starts_with("2: "));
-        assert_eq!(page.choose("C has voted", 1).await, "no vote");
+        assert!(page.choose("A voted for", 2).await.starts_with("1: "));
+        assert!(page.choose("B voted for", 5).await.starts_with("2: "));
+        assert_eq!(page.choose("C voted for", 1).await, "no vote");
         page.press("Is this possible?").await;
         let words = ends(&page, "reachable").await;
         assert!(
@@ -42,8 +42,8 @@ fn a_state_is_sketched_and_the_way_there_plays() {
 fn a_state_that_no_schedule_leads_to_is_said_to_be_impossible() {
     story(async |page| {
         ask(&page, "?scenario=late-proposer", "Is this state possible?").await;
-        page.choose("A has voted", 2).await;
-        page.choose("B has voted", 3).await;
+        page.choose("A voted for", 2).await;
+        page.choose("B voted for", 3).await;
         page.press("Is this possible?").await;
         let words = ends(&page, "unreachable").await;
         assert!(words.contains("Not possible: "), "{words}");
@@ -72,7 +72,7 @@ fn a_duel_that_never_ends_plays_round_and_round() {
         ask(
             &page,
             "?scenario=late-proposer&speed=50",
-            "Will it ever end?",
+            "Does it always terminate?",
         )
         .await;
         page.press("each waits for the other").await;

@@ -206,7 +206,7 @@ fn a_broken_link_leaves_the_page_usable_and_says_why() {
             elsewhere(&page, broken).await;
             let said = page.alerts().await.join(" ");
             assert!(
-                said.contains("cannot be opened") && said.contains(why),
+                said.contains("Cannot open") && said.contains(why),
                 "{broken:.40}: {said}"
             );
             assert_eq!(page.processes().await, ["A", "B", "C", "L", "P"]);
@@ -275,7 +275,7 @@ fn a_link_does_not_cost_the_session_that_was_kept() {
         assert!(page.processes().await.contains(&"Q".into()));
         assert_eq!(page.runs().await, 2);
         let said = page.notices().await.join(" ");
-        assert!(said.contains("run 1 is kept"), "{said}");
+        assert!(said.contains("Run 1 is saved"), "{said}");
         page.open("").await;
         assert_eq!(seen(&page).await, kept, "to look at a link changes nothing");
         // Whoever does something there keeps both.
@@ -311,7 +311,7 @@ fn what_is_too_long_for_an_address_is_a_file() {
             .await;
         page.press("Share").await;
         page.wait_until("it says why", async |page| {
-            page.notices().await.join(" ").contains("8000 is the limit")
+            page.notices().await.join(" ").contains("the limit is 8000")
         })
         .await;
         let (name, text): (String, String) = page

@@ -194,7 +194,7 @@ fn a_goal_is_reached_by_doing_it_and_remembered() {
             .ask("return document.querySelector('.goals').innerText")
             .await;
         assert!(list.contains("✓ Solved in 1 move"), "{list}");
-        assert!(list.contains("Not quitelved yet"), "{list}");
+        assert!(list.contains("Not solved yet"), "{list}");
     });
 }
 

@@ -1,0 +1,90 @@
+//! Which properties the broken rules of a Multi-Paxos model threaten, and when a passing search proves nothing.
+
+use crate::protocol::multi::{Mutation, Property};
+
+use super::super::vacuous::Vacuous;
+use super::model::LogModel;
+
+impl LogModel {
+    /// Why it would say nothing if the property held: a sentence without its capital and its full stop.
+    #[cold]
+    pub fn vacuous(&self) -> Option<String> {
+        let needs = |who: &str, count: u32, what: &str, to: &str| {
+            Some(format!("{who} needs {count} {what} to {to}"))
+        };
+        if let Some((rule, ballots, slots)) = self.takes_more() {
+            return match ballots > self.ballots {
+                true => needs(rule.name(), ballots, "ballots", "cause a violation"),
+                false => needs(rule.name(), slots, "slots", "cause a violation"),
+            };
+        }
+        let threatened = self.default_property();
+        if let (None, Some(cause)) = (self.threat_to(self.property), self.threat_to(threatened)) {
+            let threatened = threatened.name();
+            return Some(format!(
+                "{cause} threatens {threatened}, which is not checked"
+            ));
+        }
+        use Property::*;
+        let name = self.property.name();
+        match self.property {
+            Agreement if self.ballots == 1 => Some(Vacuous::OneBallot.to_string()),
+            PrefixConsistency if self.ballots == 1 && self.slots == 1 => {
+                Some(Vacuous::OneBallot.to_string())
+            }
+            Agreement | PrefixConsistency | RealTimeOrder if self.commands == 1 => {
+                needs(name, 2, "commands", "be tested")
+            }
+            ExactlyOnce | CommandsOnce | RealTimeOrder if self.slots == 1 => {
+                needs(name, 2, "slots", "be tested")
+            }
+            _ => None,
+        }
+    }
+
+    /// A broken rule that can do no harm within these bounds, and how many ballots and slots it takes.
+    #[cold]
+    pub fn takes_more(&self) -> Option<(Mutation, u32, u32)> {
+        self.mutations.iter().find_map(|mutation| {
+            let (property, ballots, slots) = self.breaks(mutation)?;
+            let short = ballots > self.ballots || slots > self.slots;
+            (property == self.property && short).then_some((mutation, ballots, slots))
+        })
+    }
+
+    /// The first property that the broken rules or the quorums threaten, or else agreement.
+    #[cold]
+    #[doc(hidden)]
+    pub fn default_property(&self) -> Property {
+        let mut all = Property::ALL.into_iter();
+        all.find(|property| self.threat_to(*property).is_some())
+            .unwrap_or_default()
+    }
+
+    /// Names the broken rule or the quorum choice that threatens a property.
+    #[cold]
+    #[doc(hidden)]
+    pub fn threat_to(&self, property: Property) -> Option<&'static str> {
+        if property == Property::Agreement
+            && self.phase1.saturating_add(self.phase2) <= self.acceptors
+        {
+            return Some("the lack of quorum intersection");
+        }
+        let threatens =
+            |rule: &Mutation| self.breaks(*rule).is_some_and(|(its, ..)| its == property);
+        self.mutations.iter().find(threatens).map(Mutation::name)
+    }
+
+    /// Like [`Mutation::breaks`], but takes the other broken rules into account.
+    fn breaks(&self, rule: Mutation) -> Option<(Property, u32, u32)> {
+        match rule {
+            // An early answer lets a later command take an open slot below it: either the next leader fills the gap
+            // with that command, or a third leader adopts it from a deposed one.
+            Mutation::AckWhenChosen => {
+                let fills_gaps = self.mutations.has(Mutation::GapGetsCommand);
+                Some((Property::RealTimeOrder, if fills_gaps { 2 } else { 3 }, 2))
+            }
+            _ => rule.breaks(),
+        }
+    }
+}

@@ -1,0 +1,11 @@
+//! Deprecated names of methods from release `1fe3534`. `docs/upgrading.md` lists their replacements.
+
+use crate::history::Session;
+
+#[doc(hidden)]
+impl Session {
+    #[deprecated(note = "use `number() - 1`")]
+    pub fn current(&self) -> usize {
+        self.number() - 1
+    }
+}

@@ -1,0 +1,194 @@
+//! A run with its network taken in hand: the same happened, one act after the other.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::scenario::Scenario;
+use crate::simulation::{
+    Cluster, Command, Event, Fact, LossReason, MessageId, Millis, Network, Nth, Selector,
+    SetupError,
+};
+
+use super::super::line::wait;
+use super::{Position, Run};
+
+impl Run {
+    /// Returns the run as it is at the cursor, but with the network in hand from the start: what arrived, was lost or
+    /// timed out by itself is an act there, and what the script still wants waits for its turn. Notes are left out, for
+    /// their moments are times.
+    ///
+    /// Where a process talks to itself while something else reaches it at the same instant, the order of the two may be
+    /// another one.
+    ///
+    /// # Errors
+    /// If the scenario's setup is unsound, which that of a run is not.
+    pub fn in_hand(&self) -> Result<Run, SetupError> {
+        let mut scenario = Scenario::clone(self.scenario());
+        scenario.setup.network = Network::in_hand();
+        let plans = self.cluster().planned();
+        let plans = plans.filter(|(_, _, command)| is_of_processes(command));
+        scenario.script = plans
+            .map(|(_, _, command)| (Millis(0), command.clone()))
+            .collect();
+        scenario.asked.clear();
+        scenario.notes.clear();
+        scenario.expect = Default::default();
+        let mut hand = Hand {
+            run: Run::new(Arc::new(scenario))?,
+            copies: BTreeMap::new(),
+        };
+        self.walk(self.cursor(), |command, _, events| {
+            hand.follow(command, events)
+        });
+        Ok(hand.run)
+    }
+
+    /// Returns a run whose network is in hand as a scenario that plays it again: its script has each act at its time,
+    /// and nothing else.
+    pub(in super::super) fn acts_as_script(&self) -> Scenario {
+        let mut scenario = Scenario::clone(self.scenario());
+        scenario.asked.clear();
+        scenario.script = self.acts(self.end());
+        scenario
+    }
+
+    /// Returns what was done up to a place with the network in hand, each act with its time.
+    pub(super) fn acts(&self, to: Position) -> Vec<(Millis, Command)> {
+        let mut before = Millis(0);
+        let mut acts = Vec::new();
+        self.walk(to, |command, cluster, _| {
+            let now = cluster.now();
+            // What could not be followed took no time, and did nothing.
+            if let Some(command) = command
+                && (now > before || acts.is_empty())
+            {
+                acts.push((now, self.by_count(command.clone())));
+            }
+            before = now;
+        });
+        acts
+    }
+
+    /// Plays the shown line again up to a place. After each step `each` sees the command that it was, if it was one, the
+    /// cluster, and what happened.
+    fn walk(&self, to: Position, mut each: impl FnMut(Option<&Command>, &Cluster, &[Event])) {
+        let Ok(mut cluster) = self.scenario().cluster() else {
+            return;
+        };
+        let mut given = self.commands().peekable();
+        let mut events = Vec::new();
+        for steps in 0..to.steps {
+            let command = match given.next_if(|(at, _)| at.steps == steps) {
+                Some((at, command)) => {
+                    wait(&mut cluster, at.time);
+                    cluster.apply(command.clone(), &mut events);
+                    Some(command.clone())
+                }
+                None => {
+                    let planned = cluster.next_command().cloned();
+                    cluster.step(&mut events);
+                    planned
+                }
+            };
+            each(command.as_ref(), &cluster, &events);
+            events.clear();
+        }
+    }
+}
+
+/// Whether a command is about processes and links, and not about single messages or their time.
+fn is_of_processes(command: &Command) -> bool {
+    match command {
+        Command::Propose { .. }
+        | Command::Crash { .. }
+        | Command::Restart { .. }
+        | Command::Timeout { .. }
+        | Command::Join { .. }
+        | Command::Cut { .. }
+        | Command::Heal { .. }
+        | Command::Partition { .. } => true,
+        Command::Cancel { .. }
+        | Command::Drop { .. }
+        | Command::Duplicate { .. }
+        | Command::Hold { .. }
+        | Command::Release { .. }
+        | Command::Deliver { .. }
+        | Command::Delay { .. }
+        | Command::Network { .. }
+        | Command::Link { .. } => false,
+    }
+}
+
+/// The run whose network is in hand, while it follows the other one.
+struct Hand {
+    run: Run,
+    /// What the second ones of messages are called here.
+    copies: BTreeMap<MessageId, MessageId>,
+}
+
+impl Hand {
+    /// Does what one step of the other run did.
+    fn follow(&mut self, command: Option<&Command>, events: &[Event]) {
+        if let Some(command) = command.filter(|its| is_of_processes(its)) {
+            self.act(command.clone());
+        }
+        for event in events {
+            match &event.fact {
+                Fact::Delivered(envelope) if !envelope.is_own() => {
+                    let message = self.message(envelope.id, Nth::of(envelope));
+                    self.act(Command::Deliver { message });
+                }
+                Fact::Lost { envelope, why } => {
+                    let message = self.message(envelope.id, Nth::of(envelope));
+                    match why {
+                        LossReason::Chance | LossReason::ByHand => {
+                            self.act(Command::Drop { message })
+                        }
+                        // It is lost as it arrives, here too.
+                        LossReason::ReceiverDown | LossReason::CutOnTheWay => {
+                            self.act(Command::Deliver { message });
+                        }
+                        // Nobody has to do anything for it.
+                        LossReason::CutWhenSent => {}
+                    }
+                }
+                Fact::Duplicated { envelope, of, .. } => {
+                    let message = self.message(*of, Nth::of(envelope));
+                    self.act(Command::Duplicate { message });
+                    let last = self.run.events().iter().next_back();
+                    if let Some(Fact::Duplicated { envelope: here, .. }) = last.map(|its| &its.fact)
+                    {
+                        self.copies.insert(envelope.id, here.id);
+                    }
+                }
+                Fact::TimedOut {
+                    process,
+                    by_hand: false,
+                    ..
+                } => self.act(Command::Timeout { process: *process }),
+                // A leader's time was over, and it had nothing to give up.
+                Fact::Step { process, step }
+                    if command.is_none() && step.summary().name == "heartbeat-sent" =>
+                {
+                    self.act(Command::Timeout { process: *process });
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// A message of the other run, as it is called here.
+    fn message(&self, id: MessageId, name: Nth) -> Selector {
+        match self.copies.get(&id) {
+            Some(&copy) => Selector::Id(copy),
+            None => Selector::Nth(name),
+        }
+    }
+
+    fn act(&mut self, command: Command) {
+        // What was refused there did nothing, and is no act.
+        if self.run.cluster().check(&command).is_ok() {
+            self.run.apply(command);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! What a scenario contains that its model may leave out.
+//!
+//! A model is bounded and checks one property, so a search can pass although the scenario is unsafe. A warning
+//! recorded here makes such a result vacuous.
+
+use crate::protocol::{Invariant, ProtocolName};
+use crate::scenario::{Limit, Scenario};
+use crate::simulation::Command;
+
+use super::about::{About, listed};
+
+/// Marks the last sentence of [`About::says`] as a warning.
+const WARNING: &str = "warning: ";
+
+impl Scenario {
+    /// Describes a fault in this scenario that the model of its protocol has no action for.
+    #[cold]
+    #[doc(hidden)]
+    pub fn unmodeled_fault(&self) -> Option<String> {
+        let setup = &self.setup;
+        let loses_state = |(_, command): (_, &Command)| match command {
+            Command::Crash { process, amnesia } => {
+                let spec = setup.processes.get(usize::from(process.0));
+                !amnesia.is_none() && spec.is_some_and(|spec| spec.roles.acceptor)
+            }
+            _ => false,
+        };
+        (setup.protocol == ProtocolName::MultiPaxos && self.commands().any(loses_state)).then(
+            || "an acceptor crashes with amnesia, which is not modeled for Multi-Paxos".into(),
+        )
+    }
+
+    /// The invariants that its own run violates, within the default limit of `paxos run`.
+    #[cold]
+    fn violations(&self) -> Vec<String> {
+        let Ok((cluster, _)) = self.play_within(Limit::default(), |_, _| {}) else {
+            return Vec::new();
+        };
+        let failed = Invariant::ALL
+            .into_iter()
+            .filter(|one| cluster.failure(*one).is_some());
+        failed.map(|one| one.name().into()).collect()
+    }
+}
+
+impl About {
+    /// Why a search that finds no violation would not show that the scenario is safe.
+    pub(super) fn warning(&self) -> Option<String> {
+        Some(self.says.last()?.strip_prefix(WARNING)?.into())
+    }
+
+    /// Adds what the model leaves out of the scenario. `same_cluster` is false if the question overrides the
+    /// scenario's quorums or faults, in which case the run cannot contradict the model.
+    #[cold]
+    pub(super) fn compare_with(&mut self, scenario: &Scenario, same_cluster: bool) {
+        let violated = scenario.violations();
+        let property = self.property;
+        if !violated.is_empty() && property != "reach" {
+            let relevant = self.property_because != "asked"
+                || property == "all"
+                || violated.iter().any(|name| name == property);
+            let (level, scope) = match (same_cluster, relevant) {
+                (true, true) => (WARNING, "within its bounds"),
+                (true, false) => ("note: ", "as requested"),
+                (false, _) => ("note: ", "for the modified cluster"),
+            };
+            let violated = listed("and", violated);
+            self.says.push(format!(
+                "{level}the scenario's own run violates {violated}; the model only checks property {property}, {scope}"
+            ));
+        }
+        if let Some(fault) = scenario.unmodeled_fault() {
+            self.says.push(format!("{WARNING}{fault}"));
+        }
+    }
+}
+
+/// Explains a search that passed although a rule is broken. Larger bounds or another property may still fail.
+#[cold]
+pub(super) fn no_effect(cause: &str, property: &str) -> String {
+    format!(
+        "{cause} is unsafe in general, but does not affect property {property} with these bounds and quorums"
+    )
+}

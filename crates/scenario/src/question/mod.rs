@@ -1,0 +1,78 @@
+//! Questions to the checker about a scenario's cluster, and its answers in the terms of that cluster.
+//!
+//! A [`Question`] becomes a model; a counterexample becomes commands to a cluster, which then goes the
+//! same way, or a scenario of its own.
+
+mod about;
+mod counterexample;
+mod coverage;
+mod duel;
+mod evidence;
+mod log;
+mod log_replay;
+mod log_report;
+mod pose;
+mod proposals;
+mod replay;
+mod report;
+mod steps;
+mod wanted;
+
+pub use about::{About, AboutBallot, AboutProposal, AboutScenario, Forgets};
+pub use counterexample::counterexample;
+pub use duel::{DuelReport, play as play_duel};
+pub use log::{LogQuestion, PosedLog};
+pub use pose::Posed;
+pub use proposals::most_ballots;
+pub use replay::{Replay, ReplayError, replay};
+pub use report::{Report, Step};
+pub use wanted::EVENTS;
+
+use crate::checker::{Property, Symmetry};
+use crate::protocol::Mutation;
+
+/// Quorums that are more than a number, as somebody writes them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct QuorumSets {
+    /// The sets of which one has to promise, as in `A,B|C,D` or `2 of A,B,C`.
+    pub phase1: Option<String>,
+    /// The same of votes.
+    pub phase2: Option<String>,
+    /// Both at once, as in `grid: A,B|C,D` or `2 of each: A,B,C|D,E,F`.
+    pub shape: Option<String>,
+    /// How much acceptors weigh who do not weigh 1, by their names. Sizes are then what quorums weigh.
+    pub weights: Vec<(String, u32)>,
+}
+
+/// What is asked of the checker. What is not given is a scenario's, or else usual.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Question {
+    /// How many acceptors; 3 unless given. A scenario has its own.
+    pub acceptors: Option<u32>,
+    /// How many values; 2 unless given. Of a scenario: any ballot may propose any of them then.
+    pub values: Option<u32>,
+    /// How many ballots; 2 unless given. Of a scenario one for each proposal, from 2 to [`most_ballots`].
+    pub ballots: Option<u32>,
+    /// How many promises phase 1 needs.
+    pub phase1: Option<u32>,
+    /// How many votes phase 2 needs.
+    pub phase2: Option<u32>,
+    /// Which acceptors are a quorum, instead of how many: see [`QuorumSets`].
+    pub quorums: QuorumSets,
+    /// Rules that are broken or kept in another way, beside a scenario's.
+    pub mutations: Vec<Mutation>,
+    /// What is to hold. Unless given, what a scenario expects to fail, or else agreement.
+    pub property: Option<Property>,
+    /// Which states count as one. Unless given, every state counts; of a scenario, all that differ
+    /// only in names do as one.
+    pub symmetry: Option<Symmetry>,
+    /// How often acceptors may forget, by their names or numbers from 0: those and no others. Unless
+    /// given each may forget any number of times.
+    pub forgets: Vec<(String, u32)>,
+    /// A state that is looked for, as in `A=1:x, B=-, C^2, chosen=-`, or one of [`EVENTS`].
+    pub reach: Option<String>,
+    /// Who goes on as long as there is something to do, where it is asked whether a value is chosen in the
+    /// end: acceptors by their names, ballots by their names or numbers from 1. Unless given, the proposer
+    /// of the last ballot and as many acceptors as it needs.
+    pub fair: Vec<String>,
+}

@@ -1,0 +1,29 @@
+//! What every protocol counts with: processes, their roles and sets of them, ballots, values, votes,
+//! quorums; and the phrases in which protocols say what happened.
+
+mod amnesia;
+mod ballot;
+mod durable;
+mod named_enum;
+mod phrase;
+mod process_set;
+mod quorum;
+mod roles;
+mod sort;
+mod text;
+
+#[doc(hidden)]
+pub use crate::{named_enum, phrase};
+pub use amnesia::Amnesia;
+pub use ballot::{Ballot, ProcessId, Round, Value, Vote};
+pub use durable::Durable;
+
+pub use phrase::{Phrase, Token, Vocabulary};
+pub use process_set::ProcessSet;
+pub use quorum::{Quorum, QuorumError, Quorums};
+pub use roles::Roles;
+#[doc(hidden)]
+pub use sort::sort_by_numbers;
+#[doc(hidden)]
+pub use text::{is_blank, is_showable};
+pub use text::{shorten, shorten_name, visible};

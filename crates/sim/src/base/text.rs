@@ -1,0 +1,206 @@
+//! Text that somebody typed, made fit to be shown: in a page and on a terminal.
+//!
+//! What would not be seen, would turn around what stands beside it, or would be a command to a
+//! terminal, is shown as its number, such as `\u{202e}`. Text that runs from right to left is kept
+//! apart from what surrounds it by isolates, U+2068 and U+2069.
+
+/// A text of several lines as it is shown.
+pub fn visible(text: &str) -> String {
+    show(text, usize::MAX, '\n')
+}
+
+/// The first characters of a text as they are shown, on one line, with an ellipsis if there are
+/// more.
+pub fn shorten(text: &str, limit: usize) -> String {
+    show(text, limit, ' ')
+}
+
+/// As many characters as there is room for, with lines ended like this.
+fn show(text: &str, limit: usize, end_of_line: char) -> String {
+    let mut shown = String::new();
+    let mut count = 0;
+    // Where the ellipsis would begin.
+    let mut cut = 0;
+    let mut before = None;
+    for c in text.chars() {
+        let from = shown.len();
+        match c {
+            '\n' => shown.push(end_of_line),
+            '\r' | '\t' | '\u{2028}' | '\u{2029}' => shown.push(' '),
+            _ if c.is_control() || is_unseen(c) && !joins(before, c) => {
+                shown.extend(c.escape_unicode());
+            }
+            _ => shown.push(c),
+        }
+        // An escape is as long as its letters, and never cut.
+        count += if shown.len() - from == c.len_utf8() {
+            1
+        } else {
+            shown.len() - from
+        };
+        if count > limit {
+            shown.truncate(cut);
+            shown.push('…');
+            break;
+        }
+        if count < limit {
+            cut = shown.len();
+        }
+        before = Some(c);
+    }
+    // The letters of scripts that are written from right to left.
+    let turned = |c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}' | '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}');
+    if shown.contains(turned) {
+        shown = format!("\u{2068}{shown}\u{2069}");
+    }
+    shown
+}
+
+/// A name with its beginning and its end: names of one kind often begin alike.
+pub fn shorten_name(name: &str, limit: usize) -> String {
+    let count = name.chars().count();
+    if count <= limit || limit < 2 {
+        return shorten(name, limit);
+    }
+    // Where there is little room, the end: what tells names apart is there more often.
+    let end = ((limit - 1) / 2).max(2).min(limit - 1);
+    let tail: String = name.chars().skip(count - end).collect();
+    let head: String = name.chars().take(limit - 1 - end).collect();
+    shorten(&format!("{head}…{tail}"), limit)
+}
+
+/// Characters of which nothing is seen, or that turn the direction of writing: those that Unicode
+/// 16 calls `Default_Ignorable_Code_Point` (DerivedCoreProperties.txt), the annotation marks, and
+/// the blank of Braille.
+fn is_unseen(c: char) -> bool {
+    matches!(c,
+        '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}'
+        | '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}'
+        | '\u{2060}'..='\u{206f}' | '\u{2800}' | '\u{3164}' | '\u{fe00}'..='\u{fe0f}' | '\u{feff}'
+        | '\u{ffa0}' | '\u{fff0}'..='\u{fffb}' | '\u{1bca0}'..='\u{1bca3}'
+        | '\u{1d173}'..='\u{1d17a}' | '\u{e0000}'..='\u{e0fff}')
+}
+
+/// Whether this is a joiner or a choice of form where scripts and emoji need one: behind what is no
+/// Latin letter, mark or digit.
+fn joins(before: Option<char>, c: char) -> bool {
+    // A joiner and a form say something only about the character before: alone, they would be seen by
+    // nobody.
+    let form = matches!(c, '\u{200c}' | '\u{200d}' | '\u{fe00}'..='\u{fe0f}');
+    form && before.is_some_and(|before| before > '\u{24f}' && !is_unseen(before))
+        || c == '\u{200d}' && matches!(before, Some('\u{fe0f}'))
+        || c == '\u{fe0f}' && matches!(before, Some('0'..='9' | '#' | '*' | '©' | '®'))
+}
+
+/// Whether nothing of a text would be seen.
+fn is_unseen_whole(text: &str) -> bool {
+    text.chars()
+        .all(|c| c.is_whitespace() || c.is_control() || is_unseen(c))
+}
+
+/// Whether a text is fit to be a name: something of it is seen, and nothing is shown as a number.
+pub fn is_showable(text: &str) -> bool {
+    let mut before = None;
+    let odd = |c: char| {
+        let odd = c.is_control() || is_unseen(c) && !joins(before, c);
+        before = Some(c);
+        odd || matches!(c, '\u{2028}' | '\u{2029}')
+    };
+    !is_unseen_whole(text) && !text.chars().any(odd)
+}
+
+/// Whether a value says nothing: it has no character but spaces, controls and such marks as have
+/// no width.
+#[doc(hidden)]
+pub fn is_blank(text: &str) -> bool {
+    // Fewer marks than are refused in names today: links and kept sessions from before have some of
+    // the others, and still have to open.
+    let is_mark = |c| matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}');
+    text.chars()
+        .all(|c| c.is_whitespace() || c.is_control() || is_mark(c))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_name_keeps_its_beginning_and_its_end() {
+        assert_eq!(shorten_name("acceptor", 8), "acceptor");
+        assert_eq!(shorten_name("acceptor-12", 8), "acce…-12");
+        assert_eq!(shorten_name("acceptor-12", 5), "ac…12");
+        assert_eq!(shorten_name("acceptor-12", 4), "a…12");
+        assert_eq!(shorten_name("acceptor-12", 3), "…12");
+        assert_eq!(shorten_name("acceptor-12", 2), "…2");
+        assert_eq!(shorten_name("acceptor-12", 1), "…");
+    }
+
+    #[test]
+    fn a_long_value_is_cut_at_a_character_and_says_so() {
+        assert_eq!(shorten("Hello", 5), "Hello");
+        assert_eq!(shorten("Hello!", 5), "Hell…");
+        assert_eq!(shorten("żółwżółw", 4), "żół…");
+        assert_eq!(shorten(&"x".repeat(10_000), 24).chars().count(), 24);
+    }
+
+    #[test]
+    fn a_value_stays_on_its_line() {
+        assert_eq!(shorten("a\nb\tc\u{2028}d", 10), "a b c d");
+        assert_eq!(visible("a\nb\tc"), "a\nb c");
+    }
+
+    #[test]
+    fn what_is_not_seen_is_shown_as_its_number() {
+        for (text, shown) in [
+            ("A\u{202e}evil", "A\\u{202e}evil"),
+            ("\u{3164}", "\\u{3164}"),
+            ("\u{1b}[31mred\u{9b}0m", "\\u{1b}[31mred\\u{9b}0m"),
+            ("bell\u{7}\u{7f}\u{85}", "bell\\u{7}\\u{7f}\\u{85}"),
+            ("P\u{200d}", "P\\u{200d}"),
+            ("\u{200d}", "\\u{200d}"),
+            (
+                "e\u{ad}\u{34f}\u{61c}\u{2066}",
+                "e\\u{ad}\\u{34f}\\u{61c}\\u{2066}",
+            ),
+            ("\u{fff9}x\u{e0041}", "\\u{fff9}x\\u{e0041}"),
+        ] {
+            assert_eq!(shorten(text, 80), shown);
+            assert!(!is_showable(text), "{shown}");
+        }
+        assert!(!is_showable("") && !is_showable(" \u{a0}") && !is_showable("\u{2800}"));
+    }
+
+    #[test]
+    fn what_scripts_and_emoji_need_stays() {
+        for text in [
+            "👩\u{200d}🚀",
+            "❤\u{fe0f}\u{200d}🔥",
+            "1\u{fe0f}\u{20e3}",
+            "क्\u{200d}ष",
+            "é",
+            "P·1",
+        ] {
+            assert_eq!(shorten(text, 80), text);
+            assert!(is_showable(text), "{text}");
+        }
+        assert!(is_showable("שלום"));
+    }
+
+    #[test]
+    fn a_number_is_as_long_as_it_is_and_never_cut() {
+        assert_eq!(shorten("ab\u{202e}", 10), "ab\\u{202e}");
+        assert_eq!(shorten("ab\u{202e}", 9), "ab…");
+        assert_eq!(shorten("\u{202e}", 3), "…");
+        assert_eq!(shorten(&"\u{202e}".repeat(9), 24), "\\u{202e}\\u{202e}…");
+    }
+
+    #[test]
+    fn a_value_cannot_turn_around_what_stands_beside_it() {
+        assert_eq!(shorten("\u{202e}abc", 12), "\\u{202e}abc");
+        assert_eq!(shorten("שלום", 10), "\u{2068}שלום\u{2069}");
+        assert_eq!(shorten("𞤀𞤁", 10), "\u{2068}𞤀𞤁\u{2069}");
+        assert!(is_blank(" \u{200b}\n"));
+        assert!(is_blank("\u{200d}"), "a joiner that joins nothing");
+        assert!(!is_blank("👩\u{200d}🚀"));
+    }
+}

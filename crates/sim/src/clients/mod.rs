@@ -1,0 +1,190 @@
+//! What the clients of a log were told, and whether it is linearizable: as if their commands had been carried out one
+//! after the other, each between its question and its answer.
+//!
+//! It goes by what clients see, and so judges the whole of a log from outside: whatever breaks in it, clients notice
+//! this or nothing.
+
+mod answer;
+mod order;
+mod verdict;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::base::{ProcessId, Value};
+use crate::protocol::multi::{Request, Store, Told};
+use crate::simulation::Cluster;
+
+pub use answer::Answer;
+use order::Operation;
+pub use verdict::Linearizability;
+
+/// What clients asked for and were told, in the order in which they began to ask.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct History {
+    /// Each command with its answer.
+    pub commands: Vec<Asked>,
+    /// The first answer that no order of the commands explains, by its place. If the search runs out of budget while
+    /// narrowing it down, this is a later answer. `None` means that no violation was found: [`History::checked`] says
+    /// whether the history is linearizable.
+    pub wrong: Option<usize>,
+}
+
+/// A command of a client.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Asked {
+    /// Who.
+    pub client: ProcessId,
+    /// The command.
+    pub command: Arc<str>,
+    /// The answer, if it has one.
+    pub answer: Option<Answer>,
+}
+
+impl History {
+    /// That of a cluster up to now; empty if it has no clients.
+    pub fn of(cluster: &Cluster) -> Self {
+        Self::checked(cluster).0
+    }
+
+    /// The history and its verdict. Time and memory are bounded, however many commands overlap.
+    pub fn checked(cluster: &Cluster) -> (Self, Linearizability) {
+        if cluster.operations().is_empty() {
+            return (Self::default(), Linearizability::Unchecked);
+        }
+        let mut ranks = ranks(cluster);
+        let mut servers = BTreeMap::new();
+        let mut sessions = Sessions::default();
+        let (mut commands, mut operations) = (Vec::new(), Vec::new());
+        for its in cluster.operations() {
+            let answer = its.told.map(|told| {
+                let results = servers
+                    .entry(told.by)
+                    .or_insert_with(|| results(cluster, told.by));
+                answer(results, its.command, told)
+            });
+            let command = cluster.text(its.command).clone();
+            // What is no command does nothing, and is told nothing.
+            if let Ok(request) = Request::parse(&command) {
+                operations.push(Operation {
+                    session: sessions.of(its.client, its.told.is_some()),
+                    request,
+                    asked: its.asked,
+                    answered: its.told.zip(answer).map(|(told, answer)| (told.at, answer)),
+                    place: commands.len(),
+                    rank: ranks[its.command.0 as usize].take(),
+                });
+            }
+            commands.push(Asked {
+                client: its.client,
+                command,
+                answer,
+            });
+        }
+        // The remaining commands were proposed directly to a server. Clients see their effects, so they count as
+        // operations without an answer.
+        for (command, rank) in (0..).map(Value).zip(ranks) {
+            if rank.is_some()
+                && let Ok(request) = Request::parse(cluster.text(command))
+            {
+                operations.push(Operation {
+                    session: sessions.count + command.0 as usize,
+                    request,
+                    asked: cluster.issued_at(command),
+                    answered: None,
+                    place: commands.len(),
+                    rank,
+                });
+            }
+        }
+        let (verdict, wrong) = order::check(&operations);
+        (Self { commands, wrong }, verdict)
+    }
+}
+
+/// The commands that each replica has executed, in order.
+fn logs(cluster: &Cluster) -> impl Iterator<Item = &[Value]> {
+    cluster
+        .processes()
+        .filter_map(|(_, process)| Some(process.node.multi()?.replica.as_ref()?.done()))
+}
+
+/// The commands that the most advanced replica has executed, in order.
+#[doc(hidden)]
+pub fn longest_log(cluster: &Cluster) -> &[Value] {
+    logs(cluster)
+        .max_by_key(|log| log.len())
+        .unwrap_or_default()
+}
+
+/// For each value, the position at which a replica executed it. Replicas agree on this unless a rule is broken.
+fn ranks(cluster: &Cluster) -> Vec<Option<u32>> {
+    let mut ranks = vec![None; cluster.values().len()];
+    for log in logs(cluster) {
+        for (rank, command) in (0..).zip(log) {
+            ranks[command.0 as usize].get_or_insert(rank);
+        }
+    }
+    ranks
+}
+
+/// The `add` commands that had no effect on the most advanced replica because the sum was out of range.
+pub fn overflows(cluster: &Cluster) -> Vec<Arc<str>> {
+    let (mut store, mut overflows) = (Store::default(), Vec::new());
+    for command in longest_log(cluster) {
+        let text = cluster.text(*command);
+        if let Ok(request) = Request::parse(text) {
+            if store.overflows(&request) {
+                overflows.push(text.clone());
+            }
+            store.apply(&request);
+        }
+    }
+    overflows
+}
+
+/// Of each client the session that it is in: one that has crashed begins another, for its last command may still be
+/// carried out.
+#[derive(Default)]
+struct Sessions {
+    open: BTreeMap<ProcessId, (usize, bool)>,
+    count: usize,
+}
+
+impl Sessions {
+    fn of(&mut self, client: ProcessId, is_answered: bool) -> usize {
+        let session = match self.open.get(&client) {
+            Some((session, true)) => *session,
+            _ => {
+                self.count += 1;
+                self.count - 1
+            }
+        };
+        self.open.insert(client, (session, is_answered));
+        session
+    }
+}
+
+/// What a server has carried out, with the number that each command left.
+fn results(cluster: &Cluster, server: ProcessId) -> Vec<(Value, Option<i64>)> {
+    let node = cluster
+        .process(server)
+        .and_then(|process| process.node.multi());
+    let replica = node.and_then(|node| node.replica.as_ref());
+    let mut store = Store::default();
+    let done = replica.into_iter().flat_map(|replica| replica.done());
+    done.map(|command| {
+        let request = Request::parse(cluster.text(*command)).ok();
+        (*command, request.and_then(|request| store.apply(&request)))
+    })
+    .collect()
+}
+
+fn answer(results: &[(Value, Option<i64>)], command: Value, told: Told) -> Answer {
+    let by_then = &results[..results.len().min(told.after as usize)];
+    let mut latest = by_then.iter().rev();
+    match latest.find(|(done, _)| *done == command) {
+        Some((_, number)) => Answer::Number(*number),
+        None => Answer::Done,
+    }
+}

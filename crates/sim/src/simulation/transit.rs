@@ -1,0 +1,287 @@
+//! The messages that are on their way or held.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use crate::base::ProcessId;
+use crate::protocol::{HasKind, Kind};
+
+use super::{Envelope, MessageId, Millis, Nth, Refusal, Selector};
+
+/// When something happens, and its place among what happens at the same instant.
+pub(super) type Due = (Millis, u64);
+
+/// How many messages of each kind were sent.
+type Counts = [u32; Kind::ALL.len()];
+
+/// All messages between sending and arrival, and how many were sent so far.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Transit<M> {
+    moving: BTreeMap<Due, Envelope<M>>,
+    held: BTreeMap<MessageId, Envelope<M>>,
+    /// For each sender, and each receiver up to the last one that it has sent something.
+    sent: Vec<Vec<Counts>>,
+    /// Where to find a message that is named; made when the first one is. Shared by copies until one of
+    /// them goes on.
+    index: Option<Arc<Index>>,
+}
+
+/// Finds a message without looking at all of them. Most runs name none, and go without.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct Index {
+    moving: BTreeMap<MessageId, Due>,
+    named: BTreeSet<(ProcessId, ProcessId, Kind, u32, MessageId)>,
+}
+
+impl Index {
+    fn add(&mut self, envelope: &Envelope<impl HasKind>, order: u64) {
+        if !envelope.held {
+            let due = (envelope.arrives, order);
+            self.moving.insert(envelope.id, due);
+        }
+        self.named.insert(name(envelope));
+    }
+
+    fn remove(&mut self, envelope: &Envelope<impl HasKind>) {
+        self.moving.remove(&envelope.id);
+        self.named.remove(&name(envelope));
+    }
+
+    /// Of a message and its copies, the one that is oldest.
+    fn oldest(&self, which: Nth) -> Option<MessageId> {
+        let Nth {
+            kind,
+            from,
+            to,
+            nth,
+        } = which;
+        // Copies have the same name and a higher number, so the first in the range is the original, or the
+        // oldest that is left.
+        let all = |id| (from, to, kind, nth, MessageId(id));
+        let mut found = self.named.range(all(0)..=all(u64::MAX));
+        found.next().map(|name| name.4)
+    }
+}
+
+/// What a script can call a message, and its number.
+fn name<M: HasKind>(envelope: &Envelope<M>) -> (ProcessId, ProcessId, Kind, u32, MessageId) {
+    let &Envelope { from, to, nth, .. } = envelope;
+    (from, to, envelope.message.kind(), nth, envelope.id)
+}
+
+impl<M: HasKind + Clone> Transit<M> {
+    pub(super) fn new(processes: usize) -> Self {
+        Self {
+            moving: BTreeMap::new(),
+            held: BTreeMap::new(),
+            sent: vec![Vec::new(); processes],
+            index: None,
+        }
+    }
+
+    /// Counts one more message of this kind between these two, and returns which one it is.
+    pub(super) fn count(&mut self, kind: Kind, from: ProcessId, to: ProcessId) -> u32 {
+        // Only as far as it has sent something: in a large cluster most pairs never talk.
+        let own = &mut self.sent[usize::from(from.0)];
+        let to = usize::from(to.0);
+        if own.len() <= to {
+            own.resize(to + 1, Counts::default());
+        }
+        let sent = &mut own[to][kind as usize];
+        *sent = sent.saturating_add(1);
+        *sent
+    }
+
+    pub(super) fn was_sent(&self, which: Nth) -> bool {
+        let Nth {
+            kind,
+            from,
+            to,
+            nth,
+        } = which;
+        let own = self.sent.get(usize::from(from.0));
+        let counts = own.and_then(|own| own.get(usize::from(to.0)));
+        nth > 0 && counts.is_some_and(|counts| nth <= counts[kind as usize])
+    }
+
+    pub(super) fn next_due(&self) -> Option<Due> {
+        self.moving.keys().next().copied()
+    }
+
+    pub(super) fn pop_next(&mut self) -> Option<Envelope<M>> {
+        let (_, envelope) = self.moving.pop_first()?;
+        if let Some(index) = &mut self.index {
+            Arc::make_mut(index).remove(&envelope);
+        }
+        Some(envelope)
+    }
+
+    /// Puts a message on its way, after what was put there before for the same instant; or among
+    /// those that stand.
+    pub(super) fn put(&mut self, envelope: Envelope<M>, order: u64) {
+        if let Some(index) = &mut self.index {
+            Arc::make_mut(index).add(&envelope, order);
+        }
+        // A held message has no place in time, and must not hold up what is due.
+        if envelope.held {
+            self.held.insert(envelope.id, envelope);
+        } else {
+            self.moving.insert((envelope.arrives, order), envelope);
+        }
+    }
+
+    /// A message is going to be named: from now on finding one does not take longer the more there
+    /// are. How many were looked at.
+    pub(super) fn name(&mut self) -> usize {
+        if self.index.is_some() {
+            return 0;
+        }
+        let mut index = Index::default();
+        for (due, envelope) in &self.moving {
+            index.add(envelope, due.1);
+        }
+        for envelope in self.held.values() {
+            // What is held has no place in time, so its order says nothing.
+            index.add(envelope, 0);
+        }
+        self.index = Some(Arc::new(index));
+        self.moving.len() + self.held.len()
+    }
+
+    /// The message that is meant.
+    pub(super) fn find(&self, selector: Selector) -> Result<&Envelope<M>, Refusal> {
+        let found = match selector {
+            Selector::Id(id) => self.find_id(id),
+            Selector::Nth(which) => self.find_nth(which),
+        };
+        found.ok_or(match selector {
+            Selector::Nth(which) if !self.was_sent(which) => Refusal::MessageNotSent,
+            _ => Refusal::MessageGone,
+        })
+    }
+
+    fn find_id(&self, id: MessageId) -> Option<&Envelope<M>> {
+        if let Some(held) = self.held.get(&id) {
+            return Some(held);
+        }
+        match &self.index {
+            Some(index) => self.moving.get(index.moving.get(&id)?),
+            None => self.moving.values().find(|envelope| envelope.id == id),
+        }
+    }
+
+    /// Of a message and its copies, the one that is oldest.
+    fn find_nth(&self, which: Nth) -> Option<&Envelope<M>> {
+        if let Some(index) = &self.index {
+            return self.find_id(index.oldest(which)?);
+        }
+        let is_meant = |envelope: &&Envelope<M>| {
+            (envelope.nth, envelope.from, envelope.to) == (which.nth, which.from, which.to)
+                && envelope.message.kind() == which.kind
+        };
+        let all = self.moving.values().chain(self.held.values());
+        // By number and not by arrival: a copy may overtake its original.
+        all.filter(is_meant).min_by_key(|envelope| envelope.id)
+    }
+
+    /// Takes a message out.
+    pub(super) fn take(&mut self, id: MessageId) -> Option<Envelope<M>> {
+        // Who takes out one message often takes out more, so the index pays.
+        self.name();
+        let index = Arc::make_mut(self.index.as_mut()?);
+        let envelope = match self.held.remove(&id) {
+            Some(held) => held,
+            None => self.moving.remove(index.moving.get(&id)?)?,
+        };
+        index.remove(&envelope);
+        Some(envelope)
+    }
+
+    /// Drops what others have sent.
+    pub(super) fn keep_those_of(&mut self, sender: ProcessId) {
+        self.index = None;
+        self.moving.retain(|_, envelope| envelope.from == sender);
+        self.held.retain(|_, envelope| envelope.from == sender);
+    }
+
+    pub(super) fn has_index(&self) -> bool {
+        self.index.is_some()
+    }
+
+    /// How many there are.
+    pub(super) fn len(&self) -> usize {
+        self.moving.len() + self.held.len()
+    }
+
+    pub(super) fn moving(&self) -> impl Iterator<Item = &Envelope<M>> {
+        self.moving.values()
+    }
+
+    pub(super) fn held(&self) -> impl Iterator<Item = &Envelope<M>> {
+        self.held.values()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::ProcessId;
+    use crate::nemesis::Nemesis;
+    use crate::simulation::{Cluster, Command};
+
+    /// Whether a message is found by number and by name as if all were looked at.
+    fn finds_all(cluster: &Cluster) -> bool {
+        let transit = &cluster.transit;
+        let mut plain = transit.clone();
+        plain.index = None;
+        let mut all = transit.moving().chain(transit.held());
+        all.all(|envelope| {
+            let &Envelope {
+                id, from, to, nth, ..
+            } = envelope;
+            let kind = envelope.message.kind();
+            let named = Nth {
+                kind,
+                from,
+                to,
+                nth,
+            };
+            let selectors = [Selector::Id(id), Selector::Nth(named)];
+            selectors
+                .into_iter()
+                .all(|its| transit.find(its) == plain.find(its))
+        })
+    }
+
+    #[test]
+    fn the_index_finds_what_looking_at_all_finds() {
+        let mut looked = 0;
+        for seed in 0..30 {
+            let mut cluster = Cluster::new(&Nemesis::setup(seed, 2, 3, 1)).unwrap();
+            let mut nemesis = Nemesis::with_every_fault(seed);
+            let mut events = Vec::new();
+            for _ in 0..200 {
+                let command = nemesis.command(&cluster);
+                cluster.apply(command, &mut events);
+                cluster.step(&mut events);
+                assert!(finds_all(&cluster), "{seed}");
+                looked += cluster.transit.len();
+            }
+            let index = cluster.transit.index.as_ref().expect("some are named");
+            let moving = cluster.transit.moving.len();
+            assert_eq!(index.moving.len(), moving, "none is left that is gone");
+            assert_eq!(index.named.len(), cluster.transit.len());
+        }
+        assert!(looked > 10_000, "{looked}");
+    }
+
+    #[test]
+    fn all_that_is_held_at_once_is_found_through_the_index() {
+        let mut cluster = Cluster::new(&Nemesis::setup(0, 1, 3, 1)).unwrap();
+        let (process, value, mut events) = (ProcessId(0), "Hello".into(), Vec::new());
+        cluster.apply(Command::Propose { process, value }, &mut events);
+        assert!(cluster.transit.index.is_none(), "nobody has named one");
+        cluster.apply(Command::Hold { message: None }, &mut events);
+        assert!(cluster.transit.index.is_some());
+    }
+}

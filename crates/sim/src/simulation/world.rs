@@ -1,0 +1,624 @@
+//! The cluster itself: its state, and how time passes in it.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::base::{ProcessId, Quorums, Roles, Value, Vote};
+use crate::protocol::multi::Operation;
+use crate::protocol::{Any, AnyObserver, Mutations, Obstacle, Protocol, Sent, Tally};
+
+use super::links::Links;
+use super::plan::{Plan, Scheduled};
+use super::process::All;
+use super::rng::Rng;
+use super::transit::{Due, Transit};
+use super::waiting::Waiting;
+use super::watch::Watch;
+use super::{
+    Asked, Command, Envelope, Event, Fact, LossReason, Millis, Network, Process, Refusal, Selector,
+    Setup, SetupError,
+};
+
+/// Looks at something small that take as long as an event.
+const LOOKS: u64 = 256;
+
+/// All state of a running cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cluster<P: Protocol = Any> {
+    pub(super) now: Millis,
+    pub(super) setup: Arc<Config<P>>,
+    pub(super) network: Network,
+    pub(super) links: Links,
+    pub(super) processes: Vec<Process<P>>,
+    values: Vec<Arc<str>>,
+    /// Their places, in the order of the texts: each command of a log is another one.
+    by_text: Vec<u32>,
+    /// Sees every step at the instant at which it is made, and so knows what is chosen.
+    pub(super) observer: P::Observer,
+    pub(super) watch: Option<Watch>,
+    pub(super) rng: Rng,
+    pub(super) transit: Transit<P::Message>,
+    /// Commands whose time is to come.
+    pub(super) script: Plan<Scheduled>,
+    /// Commands that come after so many events, in their order.
+    pub(super) asked: Plan<Asked>,
+    /// Whose retry timer runs.
+    pub(super) timers: BTreeMap<Due, ProcessId>,
+    /// Commands whose message is to come.
+    pub(super) waiting: Waiting,
+    /// How much was put on a date so far: the order of what happens at the same instant.
+    next_order: u64,
+    /// How many timers were started before the script was scheduled.
+    #[doc(hidden)]
+    pub initial_timers: u32,
+    pub(super) next_message: u64,
+    /// How many events there were.
+    pub(super) recorded: u64,
+    /// What there was to do beyond those, in events.
+    beyond: u64,
+}
+
+/// What does not change while a run lasts.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Config<P: Protocol> {
+    /// The roles of each process.
+    roles: Vec<Roles>,
+    pub(super) quorums: Quorums,
+    pub(super) mutations: Mutations,
+    pub(super) retry: super::Retry,
+    /// The time between two heartbeats of a leader, if leaders send any.
+    pub(super) heartbeat: Option<Millis>,
+    /// What the protocol knows.
+    pub(super) protocol: P::Config,
+}
+
+impl Cluster {
+    /// A cluster at time 0, in which nothing has happened, of the protocol that its setup names.
+    ///
+    /// # Errors
+    /// If the setup is unsound, with the name of the field.
+    pub fn new(setup: &Setup) -> Result<Self, SetupError> {
+        Self::of_protocol(setup)
+    }
+
+    /// How to ask a server for a command that reads like this. One that it has carried out is done, however often somebody
+    /// asks: whoever wants it once more wants another one, which has a number.
+    pub fn asked_anew(&self, process: ProcessId, text: &Arc<str>) -> Arc<str> {
+        let known = self.values().iter().position(|known| known == text);
+        let replica = self
+            .process(process)
+            .and_then(|process| process.node.multi()?.replica.as_ref());
+        let is_done = known
+            .zip(replica)
+            .is_some_and(|(place, replica)| replica.has_executed(Value(place as u32)));
+        match is_done {
+            true => self.numbered(text),
+            false => text.clone(),
+        }
+    }
+
+    /// When a Multi-Paxos command was first issued, on the clock of [`Operation::asked`].
+    pub(crate) fn issued_at(&self, command: Value) -> u32 {
+        match &self.observer {
+            AnyObserver::Multi(observer) => observer.issued_at(command),
+            AnyObserver::Single(_) | AnyObserver::Naive(_) => 0,
+        }
+    }
+
+    /// What the clients of a log have asked for, and what they were told.
+    pub fn operations(&self) -> &[Operation] {
+        match &self.observer {
+            AnyObserver::Multi(observer) => observer.operations(),
+            AnyObserver::Single(_) | AnyObserver::Naive(_) => &[],
+        }
+    }
+}
+
+impl<P: Protocol> Cluster<P> {
+    /// The same of the protocol that is this type's parameter, whatever the setup names.
+    ///
+    /// # Errors
+    /// As [`Cluster::new`].
+    pub fn of_protocol(setup: &Setup) -> Result<Self, SetupError> {
+        // Here and nowhere else: what follows relies on it.
+        setup.validate()?;
+        let parameters = setup.parameters()?;
+        let quorums = parameters.quorums.clone();
+        let protocol = P::config(parameters);
+        let process = |id| Process {
+            joined: !setup.late.contains(id),
+            ..Process::new(P::node(&protocol, id, setup.spec(id).roles))
+        };
+        let values = P::values(&protocol);
+        let mut cluster = Self {
+            now: Millis(0),
+            network: setup.network,
+            links: Links::default(),
+            processes: setup.ids().map(process).collect(),
+            values: Vec::new(),
+            by_text: Vec::new(),
+            observer: P::observer(&protocol),
+            watch: Some(Watch::default()),
+            rng: Rng::new(setup.seed),
+            transit: Transit::new(setup.processes.len()),
+            script: Plan::default(),
+            asked: Plan::default(),
+            timers: BTreeMap::new(),
+            waiting: Waiting::default(),
+            next_order: 0,
+            initial_timers: 0,
+            next_message: 0,
+            recorded: 0,
+            beyond: 0,
+            setup: Arc::new(Config {
+                roles: setup.processes.iter().map(|spec| spec.roles).collect(),
+                quorums,
+                mutations: setup.mutations,
+                retry: setup.retry,
+                heartbeat: setup.heartbeat,
+                protocol,
+            }),
+        };
+        for &value in values {
+            cluster.intern(&value.into());
+        }
+        for id in setup.ids().filter(|id| !setup.late.contains(*id)) {
+            cluster.begin_to_wait(id);
+        }
+        cluster.initial_timers = cluster.next_order as u32;
+        Ok(cluster)
+    }
+
+    /// Returns the same cluster as it goes on under the configuration of another one, which has the same
+    /// processes.
+    pub fn under_rules_of(&self, other: &Self) -> Self {
+        let setup = other.setup.clone();
+        Self {
+            setup,
+            ..self.clone()
+        }
+    }
+
+    /// The virtual time.
+    pub fn now(&self) -> Millis {
+        self.now
+    }
+
+    /// The acceptors of the configuration and what makes a quorum of them.
+    pub fn quorums(&self) -> &Quorums {
+        &self.setup.quorums
+    }
+
+    /// What the protocol knows of the whole cluster.
+    pub(crate) fn config(&self) -> &P::Config {
+        &self.setup.protocol
+    }
+
+    /// Which rules are broken.
+    pub fn mutations(&self) -> Mutations {
+        self.setup.mutations
+    }
+
+    /// The network's settings as they are now.
+    pub fn network(&self) -> Network {
+        self.network
+    }
+
+    /// Whether what one process sends to another now would be stopped on its link.
+    pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
+        self.links.is_cut(from, to)
+    }
+
+    /// For each sender, whom it does not reach; empty as long as nothing is cut. A process reaches
+    /// itself even if it is in its set, which it may share with others.
+    pub fn cuts(&self) -> &[Arc<crate::base::ProcessSet>] {
+        self.links.all_cut()
+    }
+
+    /// The delays that a direction of a link has of its own, if it does not have the network's.
+    pub fn link_delay(&self, from: ProcessId, to: ProcessId) -> Option<super::DelayRange> {
+        self.links.delay(from, to)
+    }
+
+    /// A process, if there is one with this id, and it has joined.
+    pub fn process(&self, id: ProcessId) -> Option<&Process<P>> {
+        let process = self.processes.get(usize::from(id.0));
+        process.filter(|process| process.joined)
+    }
+
+    /// The roles of a process; none, if there is no process with this id.
+    pub fn roles(&self, id: ProcessId) -> Roles {
+        let roles = self.setup.roles.get(usize::from(id.0));
+        roles.copied().unwrap_or_default()
+    }
+
+    /// All processes that are there, in the order of their ids.
+    pub fn processes(&self) -> impl Iterator<Item = (ProcessId, &Process<P>)> {
+        let all = (0..).map(ProcessId).zip(&self.processes);
+        all.filter(|(_, process)| process.joined)
+    }
+
+    /// The text of a value of this run.
+    pub fn text(&self, value: Value) -> &Arc<str> {
+        &self.values[value.0 as usize]
+    }
+
+    /// The texts of all values so far, by their numbers.
+    pub fn values(&self) -> &[Arc<str>] {
+        &self.values
+    }
+
+    /// The first value that was chosen, with its ballot.
+    pub fn chosen(&self) -> Option<Vote> {
+        P::chosen(&self.observer)
+    }
+
+    /// The first command that was chosen for a slot of a log, which is counted from 1.
+    pub fn chosen_in(&self, slot: u32) -> Option<Vote> {
+        P::chosen_in(&self.observer, slot)
+    }
+
+    /// Who voted for what in every ballot so far, as nobody in the cluster can know it.
+    pub fn votes_cast(&self) -> &[Tally] {
+        P::votes_cast(&self.observer)
+    }
+
+    /// The messages on their way, in the order in which they will arrive.
+    pub fn in_flight(&self) -> impl Iterator<Item = &Envelope<P::Message>> {
+        self.transit.moving()
+    }
+
+    /// The messages that are held, in the order in which they were sent.
+    pub fn held(&self) -> impl Iterator<Item = &Envelope<P::Message>> {
+        self.transit.held()
+    }
+
+    /// All that has been sent and neither arrived nor was lost: first what is on its way, then what
+    /// is held.
+    pub fn under_way(&self) -> impl Iterator<Item = &Envelope<P::Message>> {
+        self.in_flight().chain(self.held())
+    }
+
+    /// The first of them, in the order of their numbers: there may be a million.
+    pub fn by_number(&self, most: usize) -> Vec<&Envelope<P::Message>> {
+        let mut all: Vec<&Envelope<P::Message>> = self.under_way().take(most).collect();
+        all.sort_unstable_by_key(|envelope| envelope.id);
+        all
+    }
+
+    /// How many messages are under way.
+    pub fn count_under_way(&self) -> usize {
+        self.transit.len()
+    }
+
+    /// The commands that wait for a message that was not sent yet, oldest first. At the end of a
+    /// run these have named a message that never was.
+    pub fn waiting(&self) -> Vec<&Command> {
+        self.waiting.all()
+    }
+
+    /// What is to be done when its time comes, in that order: when, and the number of the entry, by
+    /// which [`Command::Cancel`] drops it. What comes after so many events has none.
+    pub fn planned(&self) -> impl Iterator<Item = (Millis, Option<u32>, &Command)> {
+        let script = self.script.left().iter();
+        let script = script.map(|&((at, order), ref command)| {
+            (at, Some(entry_of(order, self.initial_timers)), command)
+        });
+        let asked = self.asked.left().iter();
+        script.chain(asked.map(|asked| (asked.at, None, &asked.command)))
+    }
+
+    /// Whether this entry is planned, or anything at all, such as what waits for its message.
+    pub(super) fn is_planned(&self, entry: Option<u32>) -> bool {
+        let mut planned = self.planned();
+        match entry {
+            None => planned.next().is_some() || !self.waiting.is_empty(),
+            _ => planned.any(|(_, known, _)| known == entry),
+        }
+    }
+
+    /// Drops what is planned: this entry, or all and what waits for its message.
+    pub(super) fn cancel(&mut self, entry: Option<u32>, events: &mut Vec<Event<P>>) {
+        let mut dropped = Vec::new();
+        self.script.rest_mut().retain(|((_, order), command)| {
+            let known = Some(entry_of(*order, self.initial_timers));
+            let stays = entry.is_some() && known != entry;
+            if !stays {
+                dropped.push((known, command.clone()));
+            }
+            stays
+        });
+        // Without a number all is dropped, and so is what waits for a message that may never be sent.
+        if entry.is_none() {
+            let asked = std::mem::take(&mut self.asked);
+            let asked = asked.left().iter().cloned();
+            dropped.extend(asked.map(|asked| (None, asked.command)));
+            let waiting = std::mem::take(&mut self.waiting).into_all();
+            dropped.extend(waiting.map(|command| (None, command)));
+        }
+        for (entry, command) in dropped {
+            self.record(events, Fact::Cancelled { command, entry });
+        }
+    }
+
+    /// How many events there were since the run began.
+    pub fn recorded(&self) -> u64 {
+        self.recorded
+    }
+
+    /// What the run has cost since it began, in events: those that there were, and what takes longer
+    /// than they do. It says how much playing the same again will cost, so budgets go by it.
+    pub fn work(&self) -> u64 {
+        self.recorded + self.beyond
+    }
+
+    /// How much is kept that grows with a run: the messages under way, the votes that are known, and
+    /// the commands that wait.
+    pub fn kept(&self) -> usize {
+        let processes = self.processes.iter();
+        let learners = processes.filter_map(|process| P::learner(&process.node));
+        let known = learners.map(|learner| learner.tallies().len());
+        let votes = known.sum::<usize>() + self.votes_cast().len();
+        self.transit.len() + self.waiting.len() + votes
+    }
+
+    /// Whether a message was named, so that there is an index of all.
+    #[doc(hidden)]
+    pub fn names_messages(&self) -> bool {
+        self.transit.has_index()
+    }
+
+    /// When the next thing happens by itself, if anything does.
+    pub fn next_due(&self) -> Option<Millis> {
+        self.next().map(|((at, _), _)| at)
+    }
+
+    /// Carries out a command now. What cannot be followed changes nothing, and is said; what names
+    /// a message that is not sent yet waits for it, and that is said too.
+    pub fn apply(&mut self, command: Command, events: &mut Vec<Event<P>>) {
+        self.count_act(&command);
+        self.take_from_script(&command);
+        self.follow(command, events);
+    }
+
+    /// Carries out a command at this very instant.
+    fn follow(&mut self, command: Command, events: &mut Vec<Event<P>>) {
+        match self.execute(&command, events) {
+            Ok(()) => {}
+            // A script may name a message that is not sent yet. The command is no mistake then, it is early.
+            Err(Refusal::MessageNotSent) => {
+                if let Some(Selector::Nth(which)) = command.message() {
+                    let (order, waits) = (self.next_order(), command.clone());
+                    self.waiting.add(order, which, waits);
+                }
+                self.record(events, Fact::Waits { command });
+            }
+            Err(why) => self.record(events, Fact::Refused { command, why }),
+        }
+        // The command may have sent what others were waiting for.
+        self.run_ready_commands(events);
+        self.deliver_own(events);
+    }
+
+    /// Lets the next thing happen, at its time. `false` if there is nothing left to happen.
+    pub fn step(&mut self, events: &mut Vec<Event<P>>) -> bool {
+        self.step_until(Millis(u64::MAX), events)
+    }
+
+    /// Lets everything happen that is due up to and at this time, and lets time pass until then.
+    /// Time never goes back.
+    pub fn run_until(&mut self, time: Millis, events: &mut Vec<Event<P>>) {
+        while self.step_until(time, events) {}
+        // Time passes although nothing happens in it.
+        self.now = self.now.max(time);
+    }
+
+    /// Lets everything happen that is due before this time, and lets time pass until then. What is
+    /// done now comes before all else at this instant, as what a script says does.
+    pub fn run_before(&mut self, time: Millis, events: &mut Vec<Event<P>>) {
+        // Time is whole milliseconds: what is due before this one is due at the last one at the
+        // latest.
+        if let Some(last) = time.0.checked_sub(1) {
+            while self.step_until(Millis(last), events) {}
+        }
+        self.now = self.now.max(time);
+    }
+
+    /// Lets the next thing happen, unless it is later than this.
+    fn step_until(&mut self, last: Millis, events: &mut Vec<Event<P>>) -> bool {
+        // Time jumps to what happens next; between two events nothing changes.
+        let Some(((at, _), next)) = self.next().filter(|((at, _), _)| *at <= last) else {
+            return false;
+        };
+        self.now = at;
+        match next {
+            Next::Delivery => {
+                if let Some(envelope) = self.transit.pop_next() {
+                    self.deliver(envelope, events);
+                }
+                self.run_ready_commands(events);
+            }
+            Next::Command => {
+                if let Some((_, command)) = self.script.pop_first() {
+                    self.follow(command, events);
+                }
+            }
+            Next::Asked => {
+                if let Some(asked) = self.asked.pop_first() {
+                    self.apply(asked.command, events);
+                }
+            }
+            Next::Timer => {
+                if let Some((_, process)) = self.timers.pop_first() {
+                    self.timer_fires(process, events);
+                }
+                self.run_ready_commands(events);
+            }
+        }
+        true
+    }
+
+    /// The command that the next step carries out, if it is one and nothing that happens by itself.
+    #[doc(hidden)]
+    pub fn next_command(&self) -> Option<&Command> {
+        match self.next()?.1 {
+            Next::Command => self.script.first().map(|(_, command)| command),
+            Next::Asked => self.asked.first().map(|asked| &asked.command),
+            Next::Delivery | Next::Timer => None,
+        }
+    }
+
+    /// What happens next: no two things have the same place in the order.
+    fn next(&self) -> Option<(Due, Next)> {
+        // Each list is in order by itself; what is first of all is the first of one of them.
+        let mut next = self.transit.next_due().map(|due| (due, Next::Delivery));
+        let mut earlier = |due: Option<Due>, what| {
+            if let Some(due) = due
+                && next.is_none_or(|(known, _)| due < known)
+            {
+                next = Some((due, what));
+            }
+        };
+        earlier(self.timers.keys().next().copied(), Next::Timer);
+        earlier(
+            self.script.first().map(|&(due, _)| self.turn(due)),
+            Next::Command,
+        );
+        // Before or after all else of that instant: no other order is 0, or the highest.
+        let asked = self.asked.first().map(|asked| {
+            let is_early = self.recorded < asked.after;
+            (asked.at, if is_early { u64::MAX } else { 0 })
+        });
+        earlier(asked, Next::Asked);
+        next
+    }
+
+    /// Carries out the commands whose message has been sent by now. A message is sent at an instant
+    /// and arrives in a later step, so none is missed.
+    pub(super) fn run_ready_commands(&mut self, events: &mut Vec<Event<P>>) {
+        while let Some(command) = self.waiting.pop_ready() {
+            self.count_act(&command);
+            // It has waited for its turn, and by now it may not be possible any more.
+            if let Err(why) = self.execute(&command, events) {
+                self.record(events, Fact::Refused { command, why });
+            }
+        }
+    }
+
+    /// A message arrives, if the link and the receiver let it.
+    pub(super) fn deliver(&mut self, envelope: Envelope<P::Message>, events: &mut Vec<Event<P>>) {
+        let (from, to) = (envelope.from, envelope.to);
+        // Judged at arrival too: a cut stops what was on its way when it was made.
+        let lost = if self.links.is_cut(from, to) {
+            Some(LossReason::CutOnTheWay)
+        } else if !self.process_mut(to).up {
+            Some(LossReason::ReceiverDown)
+        } else {
+            None
+        };
+        if let Some(why) = lost {
+            self.record(events, Fact::Lost { envelope, why });
+            return;
+        }
+        // One message may concern several roles of a process: a vote goes to its proposer and to its
+        // learner.
+        let message = envelope.message.clone();
+        self.record(events, Fact::Delivered(envelope));
+        for turn in 0.. {
+            let node = &mut self.processes[usize::from(to.0)].node;
+            let received = P::receive(&self.setup.protocol, node, from, &message, turn);
+            let Some(received) = received else { return };
+            self.spend(received.looks);
+            self.did(to, received.step, events);
+        }
+    }
+
+    /// Why nothing can be chosen with the processes that are up now, if so: not even by what is on its
+    /// way, with the votes that crashed acceptors cast.
+    pub fn obstacle(&self) -> Option<Obstacle> {
+        let sent = |envelope: &Envelope<P::Message>| Sent {
+            from: envelope.from,
+            to: envelope.to,
+            message: envelope.message.clone(),
+        };
+        let under_way: Vec<_> = self.under_way().map(sent).collect();
+        let nodes = All(&self.processes);
+        P::obstacle(&self.observer, &self.setup.protocol, &nodes, &under_way)
+    }
+
+    pub(super) fn process_mut(&mut self, id: ProcessId) -> &mut Process<P> {
+        &mut self.processes[usize::from(id.0)]
+    }
+
+    pub(super) fn intern(&mut self, text: &Arc<str>) -> Value {
+        let known = |place: &u32| self.values[*place as usize].as_ref().cmp(text.as_ref());
+        match self.by_text.binary_search_by(known) {
+            Ok(found) => Value(self.by_text[found]),
+            Err(before) => {
+                let place = self.values.len() as u32;
+                self.values.push(text.clone());
+                self.by_text.insert(before, place);
+                Value(place)
+            }
+        }
+    }
+
+    /// This text; if this run has it already, with the first number behind it that makes it a new one.
+    pub(super) fn numbered(&self, text: &Arc<str>) -> Arc<str> {
+        let is_known = |text: &str| {
+            let place = |place: &u32| self.values[*place as usize].as_ref().cmp(text);
+            self.by_text.binary_search_by(place).is_ok()
+        };
+        if !is_known(text) {
+            return text.clone();
+        }
+        let with = |number: u32| format!("{text} #{number}");
+        // The same command may come thousands of times: first how many there are, roughly, and then exactly.
+        let mut free = 2;
+        while is_known(&with(free)) {
+            free *= 2;
+        }
+        let mut taken = free / 2;
+        while free - taken > 1 {
+            let middle = taken + (free - taken) / 2;
+            match is_known(&with(middle)) {
+                true => taken = middle,
+                false => free = middle,
+            }
+        }
+        with(free).into()
+    }
+
+    pub(super) fn next_order(&mut self) -> u64 {
+        self.next_order += 1;
+        self.next_order
+    }
+
+    /// Something takes as long as so many looks at something small: some hundred are an event.
+    pub(super) fn spend(&mut self, looks: usize) {
+        // Rounded down: the few looks of a usual step are part of its event.
+        self.beyond += looks as u64 / LOOKS;
+    }
+
+    pub(super) fn record(&mut self, events: &mut Vec<Event<P>>, fact: Fact<P>) {
+        // Counted here and nowhere else, so that the number of an event is its place in the whole
+        // run.
+        self.recorded += 1;
+        events.push(Event { at: self.now, fact });
+    }
+}
+
+/// The number of an entry of the script, which is scheduled right after the initial timers.
+fn entry_of(order: u64, initial_timers: u32) -> u32 {
+    // Places are counted from 1, entries from 0.
+    (order - 1) as u32 - initial_timers
+}
+
+/// What kind of thing happens next.
+#[derive(Clone, Copy)]
+enum Next {
+    Delivery,
+    Command,
+    Asked,
+    Timer,
+}

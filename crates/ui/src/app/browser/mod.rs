@@ -1,0 +1,13 @@
+//! Thin wrappers around the DOM and other browser APIs.
+
+pub mod dom;
+pub mod focus;
+pub mod identity;
+pub mod kept_focus;
+pub mod keyed;
+pub mod layout_effect;
+pub mod size;
+pub mod steady;
+pub mod unchanged;
+pub mod wheel;
+pub mod worker;

@@ -1,0 +1,198 @@
+//! The panel that tries every schedule of the cluster on the stage.
+//!
+//! The search runs in a worker, so that the page stays smooth; stopping ends the worker at once.
+
+mod about;
+mod ask;
+mod choices;
+mod ending;
+mod worker;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::protocol::ProtocolName;
+
+use super::state::{Action, Dispatch, GoalAction, Page};
+use crate::app::browser::layout_effect::use_layout_effect;
+use about::about;
+use ask::Questions;
+use choices::choices;
+use ending::{Covered, Ending, progress, result};
+use worker::{Bounds, Running, Status, start};
+
+/// What the panel needs.
+#[derive(Properties, PartialEq)]
+pub struct CheckProps {
+    /// The page.
+    pub page: Page,
+    /// Where gestures go.
+    pub dispatch: Dispatch,
+    /// Whether it begins by itself.
+    pub begins: bool,
+    /// Closes the panel.
+    pub onclose: Callback<()>,
+}
+
+/// The panel.
+#[component]
+pub fn Check(props: &CheckProps) -> Html {
+    let CheckProps { page, dispatch, .. } = props;
+    let bounds = use_state_eq(Bounds::default);
+    let (course, begin, stop) = use_search(page, dispatch);
+    let title = use_node_ref();
+    let says = use_verdict_in_view(&course);
+    use_focus(&title);
+    {
+        let (begin, bounds) = (begin.clone(), (*bounds).clone());
+        use_effect_with(props.begins, move |begins| {
+            if *begins {
+                begin.emit(bounds);
+            }
+        });
+    }
+    let onclick = {
+        let (begin, bounds) = (begin.clone(), (*bounds).clone());
+        Callback::from(move |_: MouseEvent| begin.emit(bounds.clone()))
+    };
+    let wider = {
+        let (bounds, begin) = (bounds.clone(), begin.clone());
+        Callback::from(move |more: u32| {
+            let wider = Bounds {
+                ballots: Some(more),
+                ..(*bounds).clone()
+            };
+            // The next rendering brings the new bounds, which is too late for this search: it is
+            // told itself.
+            bounds.set(wider.clone());
+            begin.emit(wider);
+        })
+    };
+    let onclose = props.onclose.reform(|_: MouseEvent| ());
+    let is_log = page.session.borrow().run().scenario().setup.protocol == ProtocolName::MultiPaxos;
+    let state = match &*course {
+        // That it failed is an alert, and would be said twice here.
+        Status::Idle | Status::Failed(_) => Html::default(),
+        Status::Running(covered) => progress(covered),
+        Status::Ended(ending) => result(ending, page, dispatch, &wider),
+    };
+    let status = match &*course {
+        Status::Ended(ending) if ending.contradiction(page).is_some() => "vacuous".into(),
+        other => other.name(),
+    };
+    html! {
+        <section class="checker" aria-labelledby="check-title" data-check={status}>
+            <header>
+                <h2 id="check-title" ref={title} tabindex="-1">{ "Check every schedule" }</h2>
+                <button type="button" class="icon" aria-label="Close the model checker" onclick={onclose}>{ "×" }</button>
+            </header>
+            <p>{ about(&page.scenario(), &bounds) }</p>
+            <div class="fields">
+                { choices(&page.scenario(), &bounds) }
+                if matches!(*course, Status::Running(_)) {
+                    <button type="button" class="primary" onclick={stop}>{ "Stop" }</button>
+                } else {
+                    <button type="button" class="primary" {onclick}>{ "Check" }</button>
+                }
+            </div>
+            if !is_log {
+                <Questions page={page.clone()} begin={begin.clone()} />
+            }
+            <div role="status" ref={says}>{ state }</div>
+            if let Status::Failed(why) = &*course {
+                <p class="verdict bad" role="alert">{ why }</p>
+            }
+        </section>
+    }
+}
+
+/// The element that says what came out, which is shown when a search ends: whoever asked may have scrolled.
+#[hook]
+fn use_verdict_in_view(course: &Status) -> NodeRef {
+    let says = use_node_ref();
+    let verdict = says.clone();
+    use_effect_with(course.name(), move |name| {
+        if let Some(verdict) = verdict.cast::<web_sys::Element>()
+            && !matches!(name.as_str(), "idle" | "running")
+        {
+            verdict.scroll_into_view_with_bool(false);
+        }
+    });
+    says
+}
+
+/// Whoever opened the panel goes on in it.
+#[hook]
+fn use_focus(title: &NodeRef) {
+    let title = title.clone();
+    let focus = move || {
+        if let Some(title) = title.cast::<web_sys::HtmlElement>() {
+            let _ = title.focus();
+        }
+    };
+    use_layout_effect(true, Box::new(focus));
+}
+
+/// How the search stands, what begins it within some bounds, and what stops it.
+#[hook]
+fn use_search(
+    page: &Page,
+    dispatch: &Dispatch,
+) -> (
+    UseStateHandle<Status>,
+    Callback<Bounds>,
+    Callback<MouseEvent>,
+) {
+    let course = use_state_eq(|| Status::Idle);
+    let running = use_mut_ref(|| None::<Running>);
+    let tell = {
+        // The worker must not keep itself: it ends when the panel does.
+        let (course, running) = (course.setter(), Rc::downgrade(&running));
+        let dispatch = dispatch.clone();
+        Callback::from(move |now: Status| {
+            if let Status::Ended(ending) = &now
+                && let Some(says) = ending.proof()
+            {
+                dispatch.dispatch(Action::Goal(GoalAction::Proved(
+                    ending.setup.clone().into(),
+                    says,
+                )));
+            }
+            let ended = !matches!(now, Status::Running(_));
+            course.set(now);
+            if ended && let Some(running) = running.upgrade() {
+                // Not now: this very closure is part of what ends.
+                gloo_timers::callback::Timeout::new(0, move || {
+                    running.replace(None);
+                })
+                .forget();
+            }
+        })
+    };
+    let begin = {
+        let (page, course, running) = (page.clone(), course.setter(), running.clone());
+        Callback::from(move |bounds: Bounds| {
+            course.set(Status::Running(Covered::default()));
+            match start(&page.as_played(), &bounds, tell.clone()) {
+                Ok(worker) => {
+                    // A search that still runs ends here, with its worker.
+                    running.replace(Some(worker));
+                }
+                Err(_) => course.set(Status::Failed(
+                    "This browser does not support workers.".into(),
+                )),
+            }
+        })
+    };
+    let stop = {
+        let course = course.clone();
+        Callback::from(move |_: MouseEvent| {
+            let stopped = running.replace(None).map(|running| running.setup.clone());
+            if let (Status::Running(covered), Some(setup)) = (&*course, stopped) {
+                course.set(Status::Ended(Rc::new(Ending::stopped(*covered, setup))));
+            }
+        })
+    };
+    (course, begin, stop)
+}

@@ -1,0 +1,437 @@
+//! How a check ended, and how the panel says so.
+
+use std::rc::Rc;
+
+use wasm_bindgen::prelude::*;
+use yew::prelude::*;
+
+use crate::app::browser::dom::{get, number, text};
+use crate::app::state::{Action, Dispatch, OpenAction, Page};
+use crate::protocol::{Invariant, multi};
+use crate::scenario::Scenario;
+use crate::simulation::{Command, Millis, Setup};
+
+/// How much was tried.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) struct Covered {
+    distinct: f64,
+    depth: f64,
+    bytes: f64,
+    seconds: f64,
+    /// How many states there will be in all, roughly; 0 if nobody can tell yet.
+    expected: f64,
+    threads: f64,
+}
+
+/// How it ended.
+#[derive(Default, PartialEq)]
+pub(super) struct Ending {
+    verdict: String,
+    /// Why it says nothing that the property holds.
+    vacuous: Option<String>,
+    /// What was asked, and what would help, in sentences.
+    says: Vec<String>,
+    advice: Vec<String>,
+    /// The invariant that is broken.
+    property: String,
+    steps: f64,
+    limit: String,
+    covered: Covered,
+    counterexample: Option<Scenario>,
+    /// Its steps, as sentences.
+    trace: Vec<String>,
+    /// The shortest way to a rest without a choice, if there is one.
+    stuck: Vec<String>,
+    /// The cluster that was checked, and within which bounds.
+    pub(super) setup: Setup,
+    /// How many crashes with amnesia the checked scenario had.
+    pub(super) amnesias: usize,
+    ballots: f64,
+    /// How many slots, if it is about a log.
+    slots: Option<f64>,
+    more_ballots: Option<f64>,
+    /// How many steps come again and again, and from when to when in the counterexample.
+    cycle: Option<f64>,
+    round: Option<(Millis, Millis)>,
+}
+
+impl Covered {
+    pub(super) fn of(object: &JsValue) -> Self {
+        let number = |name| number(object, name).unwrap_or_default();
+        Self {
+            distinct: number("distinct"),
+            depth: number("depth"),
+            bytes: number("bytes"),
+            seconds: number("seconds"),
+            expected: number("expected"),
+            threads: number("threads"),
+        }
+    }
+}
+
+/// What is in a list, each read like this.
+fn list(object: &JsValue, name: &str, read: fn(&JsValue) -> Option<String>) -> Vec<String> {
+    let list = get(object, name);
+    let items = list.dyn_ref::<js_sys::Array>().map(js_sys::Array::iter);
+    let items = items.into_iter().flatten();
+    items.filter_map(|item| read(&item)).collect()
+}
+
+impl Ending {
+    /// What a worker says, of this cluster.
+    pub(super) fn of(result: &JsValue, counterexample: Option<Scenario>, setup: Setup) -> Self {
+        let about = get(result, "about");
+        let said = |name| text(result, name).unwrap_or_default();
+        Self {
+            verdict: said("verdict"),
+            vacuous: text(result, "vacuous"),
+            says: list(&about, "says", JsValue::as_string),
+            advice: list(result, "advice", JsValue::as_string),
+            property: said("property"),
+            steps: number(result, "steps").unwrap_or_default(),
+            limit: said("limit"),
+            covered: Covered::of(result),
+            counterexample,
+            // Those of a duel are sentences by themselves.
+            trace: list(result, "trace", |step| {
+                text(step, "says").or_else(|| step.as_string())
+            }),
+            stuck: list(result, "stuck", |step| text(step, "says")),
+            setup,
+            cycle: number(result, "cycle"),
+            round: None,
+            amnesias: 0,
+            ballots: number(&about, "ballots").unwrap_or_default(),
+            slots: number(&about, "slots"),
+            more_ballots: number(&about, "takesMoreBallots"),
+        }
+    }
+
+    /// The same where the counterexample goes round between these times.
+    pub(super) fn with_round(mut self, round: &JsValue) -> Self {
+        let at = |place: &str| number(round, place).map(|time| Millis(time as u64));
+        self.round = at("0").zip(at("1"));
+        self
+    }
+
+    /// The reader has stopped it here.
+    pub(super) fn stopped(covered: Covered, setup: Setup) -> Self {
+        Self {
+            verdict: "incomplete".into(),
+            limit: "stopped".into(),
+            covered,
+            setup,
+            ..Self::default()
+        }
+    }
+
+    /// The verdict, for machines. What holds and says nothing does not count as holding.
+    pub(super) fn name(&self) -> String {
+        match self.vacuous {
+            Some(_) => "vacuous".into(),
+            None => self.verdict.clone(),
+        }
+    }
+
+    /// Why a passing result does not apply to the run on the stage. The checker does not see manual deliveries, or
+    /// anything that the user did after the check.
+    pub(super) fn contradiction(&self, page: &Page) -> Option<String> {
+        if self.name() != "holds" {
+            return None;
+        }
+        let shown = page.as_played();
+        if !self.setup.is_like(&shown.setup) || amnesias(&shown) > self.amnesias {
+            return Some(
+                "Out of date: the cluster or its faults have changed. Check again.".into(),
+            );
+        }
+        let session = page.session.borrow();
+        let invariants = session.run().cluster().invariants();
+        let mut violated =
+            invariants.filter_map(|(invariant, failure)| failure.map(|_| invariant.name()));
+        let name =
+            violated.find(|name| ["agreement", "all", name].contains(&self.property.as_str()))?;
+        Some(format!(
+            "Not safe: the run on the stage violates {name}, and this check did not cover that run."
+        ))
+    }
+
+    /// How much every schedule was tried of.
+    fn bounds(&self) -> String {
+        let count = grouped(self.ballots);
+        let of_log = |slots: f64| match slots {
+            1.0 => "1 slot".into(),
+            more => format!("{} slots", grouped(more)),
+        };
+        match (self.slots, self.setup.protocol.has_ballots()) {
+            (Some(slots), _) => format!("up to {count} ballots and {}", of_log(slots)),
+            (None, true) => format!("up to {count} ballots"),
+            (None, false) => format!("{count} proposals"),
+        }
+    }
+
+    /// What was proved, if something was.
+    pub(super) fn proof(&self) -> Option<String> {
+        let (states, bounds) = (grouped(self.covered.distinct), self.bounds());
+        (self.name() == "holds").then(|| {
+            format!("It is impossible. The model checker tried every schedule of {bounds}, {states} states.")
+        })
+    }
+}
+
+/// Counts the crashes that lose durable state.
+pub(super) fn amnesias(scenario: &Scenario) -> usize {
+    let forgets =
+        |command: &Command| matches!(command, Command::Crash { amnesia, .. } if !amnesia.is_none());
+    scenario
+        .commands()
+        .filter(|(_, command)| forgets(command))
+        .count()
+}
+
+/// A number of states as people read it.
+fn grouped(number: f64) -> String {
+    let digits = format!("{}", number as u64);
+    let mut text = String::new();
+    for (place, digit) in digits.chars().enumerate() {
+        if place > 0 && (digits.len() - place) % 3 == 0 {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}
+
+/// An estimate with no more digits than it deserves.
+fn rounded(number: f64) -> String {
+    let mut unit = 1.0;
+    while number / unit >= 100.0 {
+        unit *= 10.0;
+    }
+    grouped((number / unit).round() * unit)
+}
+
+fn figures(covered: &Covered) -> Html {
+    let rate = covered.distinct / covered.seconds.max(0.001) / 1e6;
+    let row =
+        |name: &'static str, value: String| html! { <><dt>{ name }</dt><dd>{ value }</dd></> };
+    html! {
+        // They change ten times a second: nobody wants to hear that.
+        <dl class="figures" aria-live="off">
+            { row("states", grouped(covered.distinct)) }
+            { row("million/s", one_decimal(rate)) }
+            { row("depth", grouped(covered.depth)) }
+            { row("seconds", one_decimal(covered.seconds)) }
+            { row("MiB", grouped((covered.bytes / 1_048_576.0).ceil())) }
+            if covered.threads > 0.0 {
+                { row("threads", grouped(covered.threads)) }
+            }
+        </dl>
+    }
+}
+
+fn one_decimal(number: f64) -> String {
+    let tenths = (number * 10.0).round() as u64;
+    format!("{}.{}", tenths / 10, tenths % 10)
+}
+
+pub(super) fn progress(covered: &Covered) -> Html {
+    let says = match covered.expected {
+        0.0 => "Trying every schedule…".into(),
+        all => {
+            let left =
+                (all - covered.distinct).max(0.0) * covered.seconds / covered.distinct.max(1.0);
+            format!(
+                "Trying every schedule: about {} states in total, {} s left.",
+                rounded(all),
+                grouped(left.ceil())
+            )
+        }
+    };
+    html! { <>{ figures(covered) }<p class="soft" aria-live="off">{ says }</p></> }
+}
+
+/// The panel's words about it; `wider` checks again with so many ballots.
+pub(super) fn result(
+    ending: &Rc<Ending>,
+    page: &Page,
+    dispatch: &Dispatch,
+    wider: &Callback<u32>,
+) -> Html {
+    // The counterexample is about the same cluster, and names and delays are nothing to a check.
+    let found = ending.counterexample.as_ref().map(|found| &found.setup);
+    let shown = page.as_played().setup;
+    let mut known = [Some(&ending.setup), found].into_iter().flatten();
+    let changed = !known.any(|known| known.is_like(&shown));
+    html! {
+        <>
+            { verdict(ending, ending.contradiction(page)) }
+            if !ending.stuck.is_empty() {
+                <p class="verdict bad">
+                    { format!("✗ It can get stuck: after {} steps nothing is chosen, and nothing more can happen.", ending.stuck.len()) }
+                </p>
+            }
+            { play_counterexample(ending, dispatch) }
+            { check_wider(ending, wider) }
+            { steps(&ending.trace) }
+            { steps(&ending.stuck) }
+            { sentences("What was checked:", &ending.says) }
+            if changed {
+                <p class="soft">{ "This result is for a different cluster from the one on the stage." }</p>
+            }
+            { figures(&ending.covered) }
+        </>
+    }
+}
+
+fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
+    let vacuous = ending
+        .vacuous
+        .as_ref()
+        .map(|why| format!("Holds, but that proves nothing: {why}."));
+    if let Some(says) = contradiction.or(vacuous) {
+        return html! { <p class="verdict">{ says }</p> };
+    }
+    let covered = &ending.covered;
+    let states = grouped(covered.distinct);
+    match ending.name().as_str() {
+        "holds" => {
+            let what = match ending.property.as_str() {
+                "agreement" | "all" => "Safe".into(),
+                "decides" if ending.ballots == 0.0 => {
+                    let says = format!(
+                        "✓ It always terminates: {states} states, and every run chooses a value."
+                    );
+                    return html! { <p class="verdict ok">{ says }</p> };
+                }
+                "decides" if ending.slots.is_some() => {
+                    "Every gap in the log is eventually filled".into()
+                }
+                "decides" => "A value is eventually chosen".into(),
+                other => format!("{other} holds"),
+            };
+            html! {
+                <p class="verdict ok">
+                    { format!("✓ {what}: {states} states, every schedule of {}.", ending.bounds()) }
+                </p>
+            }
+        }
+        "reachable" => html! {
+            <p class="verdict ok">{ format!("✓ Possible. The shortest run has {} steps.", grouped(ending.steps)) }</p>
+        },
+        "unreachable" => html! {
+            <p class="verdict bad">
+                { format!("✗ Not possible: {states} states, every schedule of {}.", ending.bounds()) }
+            </p>
+        },
+        "violated" if ending.property == "decides" => {
+            let says = match ending.cycle {
+                Some(cycle) => format!(
+                    "✗ Livelock: after {} steps, the same {} steps can repeat forever.",
+                    grouped(ending.steps),
+                    grouped(cycle)
+                ),
+                None => format!(
+                    "✗ After {} steps {}, and no fair process can take another step.",
+                    grouped(ending.steps),
+                    match ending.slots {
+                        Some(_) => "the log is empty or has a gap",
+                        None => "nothing is chosen",
+                    }
+                ),
+            };
+            html! { <p class="verdict bad">{ says }</p> }
+        }
+        "violated" => {
+            let meaning = match ending.slots {
+                Some(_) => multi::Property::named(&ending.property).map(multi::Property::meaning),
+                None => Invariant::named(&ending.property).map(Invariant::meaning),
+            };
+            html! {
+                <>
+                    <p class="verdict bad">
+                        { format!("✗ Violated in {} steps: {}.", grouped(ending.steps), ending.property) }
+                    </p>
+                    // The search goes on step by step, so the first way that it finds is a shortest
+                    // one.
+                    <p>{ meaning.unwrap_or_default() }{ " No counterexample is shorter." }</p>
+                </>
+            }
+        }
+        _ => {
+            let why = match ending.limit.as_str() {
+                "stopped" => "Stopped",
+                "max-memory" => "Out of memory",
+                _ => "Too many states",
+            };
+            // The last level was not finished.
+            let steps = (covered.depth - 1.0).max(0.0);
+            html! {
+                <>
+                    <p class="verdict">
+                        { format!("{why}: no violation in the {states} states explored, which include all states within {} steps.", grouped(steps)) }
+                    </p>
+                    { sentences("What to try:", &ending.advice) }
+                </>
+            }
+        }
+    }
+}
+
+fn play_counterexample(ending: &Ending, dispatch: &Dispatch) -> Option<Html> {
+    let scenario = Rc::new(ending.counterexample.clone()?);
+    let (dispatch, round) = (dispatch.clone(), ending.round);
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let scenario = scenario.clone();
+        dispatch.dispatch(Action::Open(match round {
+            Some(round) => OpenAction::Loop(scenario, round),
+            None => OpenAction::Counterexample(scenario),
+        }));
+    });
+    let label = if round.is_some() {
+        "Play the livelock"
+    } else {
+        "Play it"
+    };
+    Some(html! { <button type="button" class="primary" {onclick}>{ label }</button> })
+}
+
+/// Nothing was found, but with more ballots something might be.
+fn check_wider(ending: &Ending, wider: &Callback<u32>) -> Option<Html> {
+    // What is broken within these ballots is broken with more of them.
+    let more = ending.more_ballots.filter(|_| ending.verdict == "holds")?;
+    let onclick = wider.reform(move |_: MouseEvent| more as u32);
+    Some(html! {
+        <>
+            if ending.vacuous.is_none() {
+                <p>{ format!("The broken rule needs {} ballots to cause a violation.", grouped(more)) }</p>
+            }
+            <button type="button" {onclick}>{ format!("Check {} ballots", grouped(more)) }</button>
+        </>
+    })
+}
+
+fn steps(steps: &[String]) -> Html {
+    if steps.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <details>
+            <summary>{ format!("All {} steps", steps.len()) }</summary>
+            <ol>{ for steps.iter().map(|says| html! { <li>{ says }</li> }) }</ol>
+        </details>
+    }
+}
+
+fn sentences(title: &'static str, sentences: &[String]) -> Html {
+    if sentences.is_empty() {
+        return Html::default();
+    }
+    html! {
+        // After the verdict they are there to be read; nobody wants to hear them all.
+        <div class="soft" aria-live="off">
+            { title }
+            <ul>{ for sentences.iter().map(|says| html! { <li>{ says }</li> }) }</ul>
+        </div>
+    }
+}

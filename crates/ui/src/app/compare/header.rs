@@ -1,0 +1,97 @@
+//! What can be done with two runs beside each other.
+
+use yew::prelude::*;
+
+use crate::app::session::share::share;
+use crate::app::shell::buttons::button;
+use crate::app::shell::choice::Choice;
+use crate::app::shell::menu::Menu;
+use crate::app::state::{
+    Action, Beside, CompareAction, Dispatch, LineRef, Page, Screen, ScreenAction, line_name,
+    line_of,
+};
+use crate::history::{BranchId, RunId, Session};
+use crate::protocol::Mutation;
+
+/// The header.
+pub fn header(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Html {
+    let to = |action: Action| {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(action.clone()))
+    };
+    let session = page.session.borrow();
+    let about = match beside.comparison.rule {
+        Some(rule) => format!("What if… {}?", lower(rule.label())),
+        None => session.run().scenario().title.clone(),
+    };
+    let swap = Action::Compare(CompareAction::Swap);
+    html! {
+        <header class="top lesson">
+            <h1><button type="button" title="Go to the front page" onclick={to(Action::Screen(ScreenAction::Enter(Screen::Front)))}>{ "Paxos Playground" }</button></h1>
+            <p class="crumb"><b>{ "Compare" }</b><span>{ about }</span></p>
+            <Menu label="More" sign="⋯">
+                { button(dispatch, swap, None, "Swap sides".into(), None) }
+                { other(&session, beside, dispatch) }
+                { share(page, dispatch) }
+            </Menu>
+            <button type="button" class="leave" onclick={to(Action::Compare(CompareAction::Close))}>{ "Close" }</button>
+        </header>
+    }
+}
+
+/// The same words within a sentence.
+fn lower(label: &str) -> String {
+    let mut letters = label.chars();
+    let first = letters
+        .next()
+        .map(|first| first.to_ascii_lowercase().to_string());
+    first.unwrap_or_default() + letters.as_str()
+}
+
+/// What else can be compared: another rule, or the left run with another.
+fn other(session: &Session, beside: &Beside, dispatch: &Dispatch) -> Html {
+    let dispatch = dispatch.clone();
+    if let Some(rule) = beside.comparison.rule {
+        let protocol = session.run().scenario().setup.protocol;
+        let rules = Mutation::ALL.into_iter();
+        let rules = rules.filter(|rule| protocol.has_rule_of(*rule));
+        let options: Vec<_> = rules
+            .map(|rule| (rule.name().into(), rule.label().into()))
+            .collect();
+        let onchoose = Callback::from(move |name: String| {
+            if let Some(rule) = Mutation::named(&name) {
+                dispatch.dispatch(Action::Compare(CompareAction::Rule(rule)));
+            }
+        });
+        return html! { <Choice label="Rule" value={rule.name()} {options} {onchoose} /> };
+    }
+    let [left, right] = beside
+        .comparison
+        .sides
+        .each_ref()
+        .map(|side| line_of(&side.run));
+    let lines = session.runs().iter().flat_map(|run| {
+        let branches = run.branches().iter();
+        branches.map(move |branch| ((run.id(), branch.id()), line_name(session, run, branch)))
+    });
+    let options: Vec<_> = lines
+        .filter(|(line, _)| *line != left)
+        .map(|(line, name)| (written(line).into(), name.into()))
+        .collect();
+    let onchoose = Callback::from(move |text: String| {
+        if let Some(line) = read(&text) {
+            dispatch.dispatch(Action::Compare(CompareAction::Lines([left, line])));
+        }
+    });
+    html! { <Choice label="With" value={written(right)} {options} {onchoose} /> }
+}
+
+/// A line as the value of an option.
+fn written((run, branch): LineRef) -> String {
+    format!("{} {}", run.0, branch.0)
+}
+
+fn read(text: &str) -> Option<LineRef> {
+    let (run, branch) = text.split_once(' ')?;
+    Some((RunId(run.parse().ok()?), BranchId(branch.parse().ok()?)))
+}

@@ -1,0 +1,151 @@
+//! Two runs beside each other, at one time: what differs is lit, and what is the same is dimmed.
+
+mod header;
+mod needle;
+mod rails;
+mod scrubber;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::app::browser::identity::ByAddress;
+use crate::app::browser::size::use_size;
+use crate::app::embed::open_in_playground;
+use crate::app::log_table::log_stage::stage_of;
+use crate::app::playback::clock::use_clock;
+use crate::app::session::compared_address::address;
+use crate::app::shell::notices::notices;
+use crate::app::state::{Action, Beside, CompareAction, Dispatch, Page};
+use crate::compare::{Comparison, Parting};
+use crate::view::address::Controls;
+
+use header::header;
+use needle::Needle;
+use scrubber::Scrubber;
+
+/// What is compared, and where it is drawn.
+#[derive(Properties, PartialEq)]
+pub struct CompareProps {
+    /// The page.
+    pub page: Page,
+    /// The two runs.
+    pub beside: ByAddress<Beside>,
+    /// Takes the gestures.
+    pub dispatch: Dispatch,
+}
+
+/// Both runs, one time for them, and their futures.
+#[component]
+pub fn Compare(props: &CompareProps) -> Html {
+    let CompareProps {
+        page,
+        beside,
+        dispatch,
+    } = props;
+    let (beside, embed) = (&beside.0, page.embed);
+    let needle = use_memo((), |()| Needle::default());
+    let stages = [use_node_ref(), use_node_ref()];
+    let (area, track) = (use_node_ref(), use_node_ref());
+    let size = use_size(&area);
+    use_clock(Some(page), dispatch, None, {
+        let needle = needle.clone();
+        Rc::new(move |instant| needle.animate(instant))
+    });
+    let alone = embed.is_some_and(|controls| controls != Controls::Full);
+    let rails = scrubber::rails(&beside.comparison, size);
+    // What happened stays as it is, whatever time is shown.
+    let about = (ByAddress(beside.comparison.clone()), rails.clone(), alone);
+    let drawing = use_memo(about, |(comparison, rails, alone)| match alone {
+        true => Html::default(),
+        false => rails::draw(&comparison.0, rails),
+    });
+    // Nor does what can be done with them, which would cost each event a list of all rules.
+    let about = (ByAddress(beside.comparison.clone()), page.dialog);
+    let header = use_memo(about, |_| match embed {
+        None => header(page, beside, dispatch),
+        Some(_) => Html::default(),
+    });
+    {
+        let (needle, rails, instant) = (needle.clone(), rails.clone(), beside.instant.clone());
+        use_effect(move || {
+            needle.rails.replace(Some(rails));
+            needle.point(instant.get());
+        });
+    }
+    let scrubber = Scrubber {
+        page,
+        beside,
+        needle: &needle,
+        dispatch,
+        nodes: [area, track],
+        alone,
+    };
+    let class = match embed {
+        None => "beside",
+        Some(Controls::None) => "beside figure none",
+        Some(_) => "beside figure",
+    };
+    let shown = embed != Some(Controls::None);
+    html! {
+        <>
+            { (*header).clone() }
+            <main {class}>
+                if embed.is_some() { <h1 class="unseen">{ page.scenario().title.clone() }</h1> }
+                if shown { { notices(page, dispatch) } }
+                <div class="pair">{ for halves(props, &needle, &stages) }</div>
+                if shown {
+                    { scrubber.draw(&rails, &drawing) }
+                    { parted(&beside.comparison) }
+                    if embed.is_some() { { open_in_playground(&format!("./{}", address(page))) } }
+                }
+            </main>
+        </>
+    }
+}
+
+/// The stages, each with what it is and how it stands.
+fn halves(props: &CompareProps, needle: &Needle, stages: &[NodeRef; 2]) -> Vec<Html> {
+    let (beside, dispatch) = (&props.beside.0, &props.dispatch);
+    let standings = beside.standings();
+    let half = |(index, standing): (usize, &crate::compare::Standing)| {
+        let side = &beside.comparison.sides[index];
+        let keep = {
+            let dispatch = dispatch.clone();
+            Callback::from(move |_: MouseEvent| {
+                dispatch.dispatch(Action::Compare(CompareAction::Keep(index)))
+            })
+        };
+        let painter = ByAddress(needle.painters[index].clone());
+        html! {
+            <section key={index} class={classes!("half", standing.wrong.then_some("wrong"))} aria-label={side.name.clone()}>
+                <header role="none">
+                    <h2><b>{ &side.name }</b>if !side.title.is_empty() { <span>{ ": " }{ &side.title }</span> }</h2>
+                    if props.page.embed.is_none() {
+                        <button type="button" onclick={keep} aria-label={format!("Keep this one: {}", side.name)}
+                            title="Continue with only this run">{ "Keep this one" }</button>
+                    }
+                </header>
+                // It is there to be looked at: what can be pressed there does nothing here.
+                <div class="seen" inert={true}>
+                    { stage_of(&beside.pages[index], &painter, dispatch, &stages[index]) }
+                </div>
+                <p class={classes!("ending", standing.chosen.then_some("chosen"))}>{ &standing.says }</p>
+            </section>
+        }
+    };
+    standings.iter().enumerate().map(half).collect()
+}
+
+/// Where the two part, in words.
+fn parted(comparison: &Comparison) -> Html {
+    let Some(Parting { at, says, .. }) = &comparison.parting else {
+        return html! { <p class="parted"><b>{ "Both runs are the same." }</b></p> };
+    };
+    let names = comparison.sides.iter().map(|side| &side.name);
+    let says = names.zip(says).map(|(name, says)| {
+        let says = says.as_deref().unwrap_or("nothing more happens");
+        html! { <span><b>{ name }{ ": " }</b>{ says }{ "." }</span> }
+    });
+    html! { <p class="parted"><b>{ format!("The runs diverge at {}. ", comparison.moment(*at)) }</b>{ for says }</p> }
+}

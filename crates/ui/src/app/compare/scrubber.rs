@@ -1,0 +1,162 @@
+//! Play, and the time of both runs: a track with a handle, and below it what happens in them.
+
+use std::rc::Rc;
+
+use web_sys::{Element, PointerEvent};
+use yew::prelude::*;
+
+use crate::app::shell::buttons::{press, shape_icon};
+use crate::app::state::{Action, Beside, Dispatch, Mode, Page, TimeAction};
+use crate::compare::{Comparison, Side};
+use crate::simulation::Millis;
+use crate::view::frame::Frame;
+use crate::view::geometry::px;
+use crate::view::rails::{Rails, Room};
+
+use super::needle::Needle;
+
+/// Where the track is: in the middle of the button that plays.
+const TRACK: f64 = 28.0;
+/// What is above the first lane.
+const TOP: f64 = 56.0;
+/// Room for the button, and below it for names.
+const LEFT: f64 = 76.0;
+
+/// Where the times of both are in an area of this size.
+pub fn rails(comparison: &Comparison, size: Frame) -> Rails {
+    let count = |side: &Side| side.run.scenario().setup.processes.len();
+    let room = Room {
+        sides: (LEFT, size.width - 20.0),
+        top: TOP,
+        bottom: size.height - 8.0,
+    };
+    let parting = comparison.parting.as_ref().map(|parting| parting.at);
+    let lanes = comparison.sides.each_ref().map(count);
+    Rails::new(room, lanes, parting, comparison.end)
+}
+
+/// The button and the track, and what happens below it.
+pub struct Scrubber<'a> {
+    /// The page.
+    pub page: &'a Page,
+    /// The two runs.
+    pub beside: &'a Beside,
+    /// Moves the handle.
+    pub needle: &'a Rc<Needle>,
+    /// Takes the gestures.
+    pub dispatch: &'a Dispatch,
+    /// The area that it has, and the drawing.
+    pub nodes: [NodeRef; 2],
+    /// Whether the track is alone, without what happens.
+    pub alone: bool,
+}
+
+impl Scrubber<'_> {
+    /// All of it.
+    pub fn draw(&self, rails: &Rails, drawing: &Html) -> Html {
+        let [area, svg] = &self.nodes;
+        let (needle, alone) = (self.needle, self.alone);
+        let height = if alone { TOP } else { rails.height + 8.0 };
+        let plays = self.page.mode == Mode::Playing;
+        let gestures = Gestures {
+            svg: svg.clone(),
+            plays,
+            needle: needle.clone(),
+            dispatch: self.dispatch.clone(),
+        };
+        let (word, action, icon) = match plays {
+            true => ("Pause", TimeAction::Pause, "M6 4v12M14 4v12"),
+            false => ("Play", TimeAction::Play, "M6 4l10 6-10 6z"),
+        };
+        let (now, end) = (self.beside.instant.get() as u64, self.beside.comparison.end);
+        let standings = self.beside.standings();
+        let says = standings.map(|standing| standing.says).join(" ");
+        let onclick = press(self.dispatch, Action::Time(action), None);
+        html! {
+            <div class={classes!("scrubber", alone.then_some("alone"))} ref={area}>
+                <button type="button" class="round primary" aria-label={word} title={word} {onclick}>{ shape_icon(icon) }</button>
+                <svg ref={svg} class="diagram rails" height={px(height)} role="slider" tabindex="0" aria-label="Time in both runs"
+                    aria-valuemin="0" aria-valuemax={end.0.to_string()} aria-valuenow={now.to_string()}
+                    aria-valuetext={format!("{now} of {}. {says}", self.beside.comparison.moment(end))}
+                    onpointerdown={gestures.down()} onpointermove={gestures.shift()} onkeydown={gestures.keys()}>
+                    { drawing.clone() }
+                    <line class="track" x1={px(LEFT)} x2={px(rails.right())} y1={px(TRACK)} y2={px(TRACK)} />
+                    <line class="track gone" ref={&needle.passed} x1={px(LEFT)} y1={px(TRACK)} y2={px(TRACK)} />
+                    <g class="handle" ref={&needle.handle}>
+                        if !alone { <path d={format!("M0 {}V{}", px(TRACK), px(height))} /> }
+                        <circle cy={px(TRACK)} r="10" />
+                    </g>
+                </svg>
+            </div>
+        }
+    }
+}
+
+/// What the pointer and the keys do to the time.
+#[derive(Clone)]
+struct Gestures {
+    svg: NodeRef,
+    plays: bool,
+    needle: Rc<Needle>,
+    dispatch: Dispatch,
+}
+
+impl Gestures {
+    /// Shows the time under the pointer.
+    fn seek(&self, event: &PointerEvent) {
+        let Some(svg) = self.svg.cast::<Element>() else {
+            return;
+        };
+        let x = f64::from(event.client_x()) - svg.get_bounding_client_rect().left();
+        let time = self
+            .needle
+            .rails
+            .borrow()
+            .as_ref()
+            .map(|rails| rails.time(x));
+        if let Some(time) = time {
+            let time = Millis(time.max(0.0).round() as u64);
+            self.dispatch.dispatch(Action::Time(TimeAction::Seek(time)));
+        }
+    }
+
+    fn down(&self) -> Callback<PointerEvent> {
+        let gestures = self.clone();
+        Callback::from(move |event: PointerEvent| {
+            if event.button() != 0 {
+                return;
+            }
+            // The pointer may leave the drawing, and still moves the handle.
+            let svg = gestures.svg.cast::<Element>();
+            let _ = svg.map(|svg| svg.set_pointer_capture(event.pointer_id()));
+            gestures.seek(&event);
+        })
+    }
+
+    fn shift(&self) -> Callback<PointerEvent> {
+        let gestures = self.clone();
+        Callback::from(move |event: PointerEvent| {
+            if event.buttons() & 1 == 1 {
+                gestures.seek(&event);
+            }
+        })
+    }
+
+    fn keys(&self) -> Callback<KeyboardEvent> {
+        let (dispatch, plays) = (self.dispatch.clone(), self.plays);
+        Callback::from(move |event: KeyboardEvent| {
+            let action = match event.key().as_str() {
+                "ArrowRight" | "ArrowUp" => TimeAction::Step,
+                "ArrowLeft" | "ArrowDown" => TimeAction::StepBack,
+                "Home" => TimeAction::Seek(Millis(0)),
+                "End" => TimeAction::SeekEvent(usize::MAX),
+                " " if plays => TimeAction::Pause,
+                " " => TimeAction::Play,
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            dispatch.dispatch(Action::Time(action));
+        })
+    }
+}

@@ -1,0 +1,176 @@
+//! The few controls below an embedded stage.
+
+use yew::prelude::*;
+
+use crate::app::lessons::note::Ring;
+use crate::app::shell::buttons::{button, press, shape_icon};
+use crate::app::state::{Action, Dispatch, Page, StoryAction, TimeAction};
+use crate::history::Run;
+use crate::scenario::built_in;
+use crate::view::acts::is_at_rest;
+
+/// More notes than this are counted instead of drawn.
+const DOTS: usize = 8;
+
+const BACK: &str = "M15 4L7 10l8 6zM4 4v12";
+const NEXT: &str = "M5 4l8 6-8 6zM16 4v12";
+
+/// The controls; `told` says whether there is a story to go through.
+pub(super) fn bar(page: &Page, dispatch: &Dispatch, told: bool) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
+    let count = run.beats().len();
+    let (back, next) = match told {
+        true => from_note_to_note(page, run, dispatch),
+        false => from_event_to_event(run, dispatch),
+    };
+    html! {
+        <div class="bar" role="group" aria-label="Time">
+            { back }
+            { play(page, run, dispatch) }
+            { next }
+            { reading_ring(page, run) }
+            if told && count > 1 {
+                { dots(page.place_in_story(run), count) }
+            } else if run.is_touched() {
+                { button(dispatch, Action::Time(TimeAction::Restart), None, "Start over".into(), None) }
+            }
+            <span class="spring"></span>
+            { open(Some(page)) }
+        </div>
+    }
+}
+
+fn is_at_start(run: &Run) -> bool {
+    run.cursor().steps == 0 && run.events().is_empty()
+}
+
+/// Why there is nothing to play, if so.
+fn over(run: &Run) -> Option<&'static str> {
+    is_at_rest(run, None).then_some("nothing is left to happen")
+}
+
+/// The buttons that lead back and on in a story.
+fn from_note_to_note(page: &Page, run: &Run, dispatch: &Dispatch) -> (Html, Html) {
+    let is_first = page.note_before(run).is_none();
+    let first = is_first.then_some("this is the beginning");
+    let asks = page.teaching.asked.is_some();
+    let is_last = !asks && page.note_after(run).is_none() && page.next_stop.is_none();
+    let last = is_last.then_some("this is the last note");
+    let back = press(dispatch, Action::Story(StoryAction::Back), first);
+    let next = press(dispatch, Action::Story(StoryAction::Next), last);
+    (
+        sign("Back", BACK, first, back),
+        sign("Next", NEXT, last, next),
+    )
+}
+
+/// The buttons that lead back and on where there is no story.
+fn from_event_to_event(run: &Run, dispatch: &Dispatch) -> (Html, Html) {
+    let first = is_at_start(run).then_some("this is the beginning");
+    let last = over(run);
+    let back = press(dispatch, Action::Time(TimeAction::StepBack), first);
+    let next = press(dispatch, Action::Time(TimeAction::Step), last);
+    (
+        sign("Step back", BACK, first, back),
+        sign("Step", NEXT, last, next),
+    )
+}
+
+/// A button with a sign; off, if there is a reason.
+fn sign(
+    name: &'static str,
+    d: &'static str,
+    off: Option<&'static str>,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! {
+        <button type="button" class="icon" aria-label={name} title={off.unwrap_or(name)} aria-disabled={off.is_some().to_string()} {onclick}>
+            { shape_icon(d) }
+        </button>
+    }
+}
+
+/// The button that plays, pauses, or plays once more.
+fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
+    let start = is_at_start(run);
+    // At its beginning a run may have nothing to play: whoever made it left that to the reader.
+    let dead = over(run).filter(|_| start);
+    let send = |action, off| press(dispatch, Action::Time(action), off);
+    let (word, onclick, d) = match page.mode {
+        mode if mode.is_playing() => ("Pause", send(TimeAction::Pause, None), "M6 4v12M14 4v12"),
+        _ if over(run).is_some() && !start && page.teaching.asked.is_none() => {
+            let dispatch = dispatch.clone();
+            let again = Callback::from(move |_: MouseEvent| {
+                dispatch.dispatch(Action::Time(TimeAction::Restart));
+                dispatch.dispatch(Action::Time(TimeAction::Play));
+            });
+            ("Replay", again, "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9")
+        }
+        _ => ("Play", send(TimeAction::Play, dead), "M6 4l10 6-10 6z"),
+    };
+    let class = if word == "Replay" {
+        "icon line"
+    } else {
+        "icon"
+    };
+    html! {
+        <button type="button" class="primary" aria-label={word} title={dead} aria-disabled={dead.is_some().to_string()} {onclick}>
+            <svg {class} viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>
+            <span>{ word }</span>
+        </button>
+    }
+}
+
+/// How long the note still stands, around the button that leads on.
+fn reading_ring(page: &Page, run: &Run) -> Option<Html> {
+    let time = page.reading_time()?;
+    // With another note the ring begins anew.
+    Some(html! { <Ring key={page.latest_note(run).unwrap_or_default()} {time} /> })
+}
+
+/// How far the story is.
+fn dots(at: Option<usize>, count: usize) -> Html {
+    let number = at.map_or(0, |at| at + 1);
+    let name = match at {
+        Some(_) => format!("Note {number} of {count}"),
+        None => format!("Before the first of {count} notes"),
+    };
+    if count > DOTS {
+        return html! { <span class="count" aria-label={name} role="img">{ format!("{number} / {count}") }</span> };
+    }
+    let dot = |index: usize| {
+        let class = match (index + 1).cmp(&number) {
+            std::cmp::Ordering::Less => "past",
+            std::cmp::Ordering::Equal => "here",
+            std::cmp::Ordering::Greater => "ahead",
+        };
+        html! { <i {class}></i> }
+    };
+    html! { <span class="dots" role="img" aria-label={name}>{ for (0..count).map(dot) }</span> }
+}
+
+/// The link to the playground, with what is shown here if there is something.
+pub(super) fn open(page: Option<&Page>) -> Html {
+    open_in_playground(&page.map_or("./".into(), address))
+}
+
+/// The link to this address of the playground.
+pub fn open_in_playground(address: &str) -> Html {
+    html! {
+        <a class="leave" href={address.to_owned()} target="_blank" rel="noopener"
+            aria-label="Open in the playground, in a new tab">{ "Open ↗" }</a>
+    }
+}
+
+/// The address at which the playground shows what is shown here.
+fn address(page: &Page) -> String {
+    let session = page.session.borrow();
+    let run = session.run();
+    let id = &run.scenario().id;
+    // What the library has needs no link, and its address says what it is.
+    match run.is_fresh() && built_in(id).is_some_and(|known| known == **run.scenario()) {
+        true => format!("./?scenario={id}"),
+        false => format!("./#{}", run.to_link()),
+    }
+}

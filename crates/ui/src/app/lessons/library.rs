@@ -1,0 +1,249 @@
+//! The library: scenarios to open, files to open and to save, and the scenario as text.
+
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use crate::scenario::{BUILT_IN, GROUPS, LESSONS, Scenario, built_in};
+
+use super::path::Path;
+use crate::app::browser::dom::{find, on_typed};
+use crate::app::session::file::{of_run, save};
+use crate::app::session::file_picker::OpenFiles;
+use crate::app::session::storage;
+use crate::app::shell::dialog::{self, dialog};
+use crate::app::state::{Action, Dialog, Dispatch, NoticeAction, OpenAction, Page};
+
+/// The button, which says what is open, and the library that it opens.
+pub fn library(page: &Page, dispatch: &Dispatch) -> Html {
+    let session = page.session.borrow();
+    let label = shown_title(page, session.run().scenario()).to_owned();
+    button(page, dispatch, label.into())
+}
+
+/// What a scenario is called.
+fn title(scenario: &Scenario) -> &str {
+    match scenario.title.as_str() {
+        "" => "Your own cluster",
+        title => title,
+    }
+}
+
+/// The same for whoever is asked what comes: the name of a lesson may say how it ends, and its question does not.
+pub fn shown_title<'s>(page: &Page, scenario: &'s Scenario) -> &'s str {
+    let mut lessons = LESSONS.iter();
+    let lesson = lessons.find(|lesson| page.teaching.asks() && lesson.id == scenario.id);
+    match lesson {
+        Some(lesson) => lesson.question,
+        None if page.teaching.hides_future() => "Your guess",
+        None => title(scenario),
+    }
+}
+
+/// The button during a lesson.
+pub fn lessons_button(page: &Page, dispatch: &Dispatch) -> Html {
+    button(page, dispatch, "Lessons".into())
+}
+
+fn button(page: &Page, dispatch: &Dispatch, label: AttrValue) -> Html {
+    dialog(Dialog::Scenarios, Some(label), page, dispatch, || {
+        html! { <Library page={page.clone()} dispatch={dispatch.clone()} /> }
+    })
+}
+
+/// What the library needs.
+#[derive(Properties, PartialEq)]
+pub struct LibraryProps {
+    /// The page.
+    pub page: Page,
+    /// Takes the gestures.
+    pub dispatch: Dispatch,
+}
+
+/// What is in the library.
+#[component]
+pub fn Library(props: &LibraryProps) -> Html {
+    let LibraryProps { page, dispatch } = props;
+    // Read once, and not again for each letter that is typed.
+    let all = use_memo((), |()| {
+        let scenarios = BUILT_IN.iter().filter_map(|(id, _)| built_in(id));
+        scenarios.collect::<Vec<_>>()
+    });
+    let word = use_state_eq(String::new);
+    let wanted = word.trim().to_lowercase();
+    // Whatever one remembers of a scenario should find it, also a word of its notes.
+    let meets = |scenario: &Scenario, group: &str| {
+        let notes = scenario
+            .notes
+            .iter()
+            .map(|note| scenario.filled_in(&note.text));
+        let texts = [&scenario.title, &scenario.summary, &scenario.id];
+        let texts = texts
+            .into_iter()
+            .map(|text| &**text)
+            .chain([group])
+            .map(str::to_owned)
+            .chain(notes);
+        let all: String = texts.map(|text| text.to_lowercase() + " ").collect();
+        wanted.split_whitespace().all(|word| all.contains(word))
+    };
+    let oninput = {
+        let word = word.setter();
+        on_typed(move |typed| word.set(typed))
+    };
+    let open = page.session.borrow().run().scenario().id.clone();
+    let onopen = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |index: usize| {
+            let id = BUILT_IN[index].0;
+            dispatch.dispatch(Action::Open(OpenAction::BuiltIn(id)));
+        })
+    };
+    // In the order of the library: for each scenario the title of its group.
+    let mut groups = GROUPS
+        .iter()
+        .flat_map(|&(title, count)| std::iter::repeat_n(title, count));
+    let found: Vec<(usize, Scenario)> = all
+        .iter()
+        .enumerate()
+        .filter(|(_, scenario)| meets(scenario, groups.next().unwrap_or_default()))
+        .map(|(index, scenario)| (index, scenario.clone()))
+        .collect();
+    html! {
+        <>
+            <p>{ "Each lesson builds on the previous one. Prefer to read? " }<a href="./paxos-explained.html">{ "Paxos, explained by breaking it" }</a>{ " and " }<a href="./paxos-log.html">{ "From one value to a log" }</a></p>
+            <input type="search" aria-label="Search scenarios" placeholder="search: crash, duel, quorum" value={(*word).clone()} {oninput} />
+            <p class="unseen" role="status">
+                { if wanted.is_empty() { String::new() } else { format!("{} scenarios", found.len()) } }
+            </p>
+            if found.is_empty() {
+                <p class="nothing">{ "No scenario matches." }</p>
+            }
+            <Path {found} open={open} {onopen} />
+            <Own page={page.clone()} dispatch={dispatch.clone()} />
+        </>
+    }
+}
+
+/// Files, and the scenario as text.
+#[component]
+fn Own(props: &LibraryProps) -> Html {
+    let LibraryProps { page, dispatch } = props;
+    let editing = use_state_eq(|| false);
+    let onsave = {
+        let (page, dispatch) = (page.clone(), dispatch.clone());
+        Callback::from(move |_: MouseEvent| save_scenario(&page, &dispatch))
+    };
+    let edit = {
+        let (editing, next) = (editing.setter(), !*editing);
+        Callback::from(move |_: MouseEvent| editing.set(next))
+    };
+    let opens = |dialog: Dialog| {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(dialog::open(dialog)))
+    };
+    html! {
+        <section class="own" aria-label="Your files">
+            <h3>{ "Your files" }</h3>
+            <div class="actions">
+                <OpenFiles label="Open a file" dispatch={dispatch.clone()} />
+                <button type="button" onclick={onsave}>{ "Save scenario" }</button>
+                <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ "Edit scenario" }</button>
+                // It is where one shares.
+                <button type="button" onclick={opens(Dialog::Share)}>{ "Export this run" }</button>
+                <button type="button" onclick={opens(Dialog::Log)}>{ "Check your implementation" }</button>
+            </div>
+            if *editing {
+                <Editor page={page.clone()} dispatch={dispatch.clone()} />
+            } else {
+                <p>{ "A scenario is a JSON file with the processes, a script and notes. You can also drop or paste scenarios, saved sessions and traces of your implementation anywhere on the page." }</p>
+            }
+            <PutAside />
+        </section>
+    }
+}
+
+/// Saves what the page shows as a file, and says whether that went well.
+fn save_scenario(page: &Page, dispatch: &Dispatch) {
+    let scenario = page.as_scenario();
+    let name = match scenario.id.as_str() {
+        "" => "scenario".to_owned(),
+        id => id.to_owned(),
+    };
+    let run = page.session.borrow().run().clone();
+    let (file, text) = of_run(&name, Some(scenario), run);
+    let saved = save(&file, "application/json", &text);
+    dispatch.dispatch(Action::Notice(match saved {
+        true => NoticeAction::Announce(format!("Saved {file}.")),
+        false => NoticeAction::Warn(format!("This browser could not save {file}.")),
+    }));
+}
+
+/// The scenario that was shown when this was opened, as text to be changed.
+#[component]
+fn Editor(props: &LibraryProps) -> Html {
+    let LibraryProps { page, dispatch } = props;
+    let text = use_state_eq(|| page.as_scenario().to_json());
+    let wrong = use_state_eq(String::new);
+    let oninput = {
+        let text = text.setter();
+        on_typed(move |typed| text.set(typed))
+    };
+    let take = {
+        let (text, wrong, dispatch) = (text.clone(), wrong.setter(), dispatch.clone());
+        Callback::from(move |_: MouseEvent| match Scenario::parse(&text) {
+            Ok(scenario) => dispatch.dispatch(Action::Open(OpenAction::Own(scenario.into()))),
+            Err(error) => {
+                wrong.set(error.to_string());
+                if let Some(area) = find::<HtmlElement>(".own textarea") {
+                    let _ = area.focus();
+                }
+            }
+        })
+    };
+    html! {
+        <>
+            <textarea aria-label="Scenario as JSON" aria-invalid={(!wrong.is_empty()).to_string()} aria-describedby="scenario-wrong"
+                rows="14" spellcheck="false" autocomplete="off" value={(*text).clone()} {oninput} />
+            <p id="scenario-wrong" class="wrong" role="alert">{ &*wrong }</p>
+            <div class="actions"><button type="button" class="primary" onclick={take}>{ "Apply changes" }</button></div>
+        </>
+    }
+}
+
+/// What was put aside in this browser, if anything: to be had as files, and to be deleted.
+#[component]
+fn PutAside() -> Html {
+    let names = use_state(storage::sessions_put_aside);
+    let entry = |name: &String| {
+        let (saved, gone, names) = (name.clone(), name.clone(), names.setter());
+        let onsave = Callback::from(move |_: MouseEvent| {
+            if let Some(text) = storage::read(&saved) {
+                save(&format!("{saved}.json"), "application/json", &text);
+            }
+        });
+        let ondelete = Callback::from(move |_: MouseEvent| {
+            storage::delete(&gone);
+            names.set(storage::sessions_put_aside());
+            // The button goes with it.
+            if let Some(own) = find::<HtmlElement>(".own button") {
+                let _ = own.focus();
+            }
+        });
+        html! {
+            <div key={name.clone()} class="actions">
+                <button type="button" onclick={onsave}>{ format!("Save {name}") }</button>
+                <button type="button" onclick={ondelete}>{ format!("Delete {name}") }</button>
+            </div>
+        }
+    };
+    if names.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <>
+            <h3>{ "Recovered sessions" }</h3>
+            <p>{ "This page could not read these sessions, or another tab replaced them. You can save each one as a file. A session from another tab can then be opened again." }</p>
+            { for names.iter().map(entry) }
+        </>
+    }
+}

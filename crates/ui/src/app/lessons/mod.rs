@@ -1,0 +1,10 @@
+//! Lessons, challenges, quiz mode and the library.
+
+pub mod asking;
+pub mod goals;
+pub mod library;
+pub mod note;
+pub mod note_texts;
+pub mod path;
+pub mod picture;
+pub mod story;

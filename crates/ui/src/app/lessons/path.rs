@@ -1,0 +1,114 @@
+//! The path: the lessons in their order, with what was seen of them, and then the other scenarios by group.
+
+use yew::prelude::*;
+
+use crate::scenario::{GROUPS, LESSONS, Lesson, Scenario};
+
+use super::picture::picture;
+use crate::app::session::progress::Progress;
+
+/// A reader takes a quarter of a second for a word, and at least so long for a note, in seconds.
+const PER_WORD: f64 = 0.25;
+const PER_NOTE: f64 = 2.5;
+/// The stretch that is played between two notes takes about as long as this.
+const PER_STRETCH: f64 = 1.5;
+
+/// What the path needs.
+#[derive(Properties, PartialEq)]
+pub struct PathProps {
+    /// The scenarios to be shown, each with its place in the library.
+    pub found: Vec<(usize, Scenario)>,
+    /// The id of the one that is open.
+    pub open: AttrValue,
+    /// Opens the one with this place.
+    pub onopen: Callback<usize>,
+}
+
+/// The lessons with their numbers, then the other scenarios by group.
+#[component]
+pub fn Path(props: &PathProps) -> Html {
+    let progress = use_memo((), |()| Progress::read());
+    let next = progress.next();
+    let entry = |&(index, ref scenario): &(usize, Scenario)| {
+        let onclick = props.onopen.reform(move |_: MouseEvent| index);
+        let id = scenario.id.as_str();
+        let lesson = LESSONS.iter().position(|lesson| lesson.id == id);
+        let (seen, is_next) = (progress.has_seen(id), next == Some(id));
+        html! {
+            <li key={id.to_owned()}>
+                <button type="button" data-scenario={id.to_owned()} {onclick}
+                    class={classes!(seen.then_some("seen"), is_next.then_some("next"))}
+                    aria-current={(props.open == id).then_some("true")}>
+                    <Picture scenario={scenario.clone()} />
+                    <strong>{ for lesson.map(|place| format!("{}. ", place + 1)) }{ &scenario.title }</strong>
+                    <span>{ about(lesson.map(|place| &LESSONS[place]), scenario, seen) }</span>
+                    <span class="state">
+                        if is_next { <b>{ "Next" }</b>{ " · " } }
+                        if seen { <b>{ "✓ Seen" }</b>{ " · " } }
+                        { length(scenario) }
+                    </span>
+                </button>
+            </li>
+        }
+    };
+    let section = |title: &'static str, entries: Vec<Html>| match entries.is_empty() {
+        true => Html::default(),
+        false => html! {
+            <section key={title}>
+                <h3>{ title }</h3>
+                <ol>{ entries }</ol>
+            </section>
+        },
+    };
+    let find = |id: &str| props.found.iter().find(|(_, scenario)| scenario.id == id);
+    let lessons = LESSONS.iter().filter_map(|lesson| find(lesson.id));
+    let is_other = |scenario: &Scenario| LESSONS.iter().all(|lesson| lesson.id != scenario.id);
+    let mut first = 0;
+    let groups = GROUPS.iter().map(|&(title, count)| {
+        let these = first..first + count;
+        first = these.end;
+        let others = props.found.iter();
+        // Lessons have a section of their own, and are not listed twice.
+        let others = others.filter(|(index, one)| these.contains(index) && is_other(one));
+        section(title, others.map(entry).collect())
+    });
+    html! {
+        <div class="shelf">
+            { section("Lessons", lessons.map(entry).collect()) }
+            { for groups }
+        </div>
+    }
+}
+
+/// The question of a lesson, and its answer once it was seen.
+fn about(lesson: Option<&'static Lesson>, scenario: &Scenario, seen: bool) -> Html {
+    match lesson {
+        Some(lesson) if seen => html! { lesson.seen },
+        Some(lesson) => html! { lesson.question },
+        None => html! { &scenario.summary },
+    }
+}
+
+/// About how long it takes to watch and to read.
+fn length(scenario: &Scenario) -> String {
+    let notes = scenario.notes.iter().map(|note| {
+        let words = note.text.split_whitespace().count() as f64;
+        (words * PER_WORD).max(PER_NOTE) + PER_STRETCH
+    });
+    match notes.sum::<f64>() {
+        seconds if seconds < 55.0 => format!("{} seconds", (seconds / 10.0).round() * 10.0),
+        seconds if seconds < 90.0 => "a minute".into(),
+        seconds => format!("{} minutes", (seconds / 60.0).round()),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct PictureProps {
+    scenario: Scenario,
+}
+
+/// The picture, played once for as long as the path is open.
+#[component]
+fn Picture(props: &PictureProps) -> Html {
+    (*use_memo((), |()| picture(&props.scenario))).clone()
+}

@@ -1,0 +1,119 @@
+//! A small picture of a scenario, as its own run leaves the cluster.
+
+use yew::prelude::*;
+
+use crate::base::ProcessId;
+use crate::scenario::{Limit, PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario};
+use crate::simulation::{Process, ProcessSpec};
+use crate::view::arrange::arranged;
+use crate::view::geometry::{Point, hull_path, px};
+use crate::view::log_table::LogTable;
+use crate::view::partial_quorums::partial_quorums;
+
+use crate::app::look::Look;
+
+/// Its size, and the room at its edges.
+const WIDTH: f64 = 120.0;
+const HEIGHT: f64 = 84.0;
+const EDGE: f64 = 16.0;
+/// Of a log, how many slots there is room for.
+const SLOTS: usize = 4;
+/// A run that has no end by itself is played for so many events.
+const EVENTS: u64 = 3_000;
+
+/// The picture: who takes part, how acceptors have promised and voted, and the quorums that chose.
+pub fn picture(scenario: &Scenario) -> Html {
+    let played = scenario.play_within(Limit::of_events(EVENTS), |_, _| {});
+    let Ok((cluster, _)) = played else {
+        return Html::default();
+    };
+    let look = Look::new(&scenario.setup, &cluster);
+    let places = arranged(scenario);
+    let at = |id: ProcessId| point(places[usize::from(id.0)]);
+    let chosen = partial_quorums(&cluster).into_iter();
+    let quorums = chosen.filter(|quorum| quorum.chosen).map(|quorum| {
+        let members: Vec<Point> = quorum.members.into_iter().map(at).collect();
+        html! { <path d={hull_path(&members, 14.0)} /> }
+    });
+    let figures = cluster.processes().map(|(id, process)| {
+        let spec = scenario.setup.spec(id);
+        html! {
+            <g transform={format!("translate({})", at(id))} class={classes!((!process.up).then_some("down"))}>
+                { figure(&look, id, spec, process) }
+            </g>
+        }
+    });
+    let log = LogTable::of(&cluster, SLOTS).map(|table| log(&look, &table));
+    let broken = cluster
+        .invariants()
+        .any(|(_, failure)| failure.is_some())
+        .then_some("broken");
+    html! {
+        <svg class={classes!("picture", broken)} viewBox={format!("0 0 {WIDTH} {HEIGHT}")} aria-hidden="true">
+            if let Some(log) = log {
+                { log }
+            } else {
+                <g class="quorum">{ for quorums }</g>
+                { for figures }
+            }
+        </svg>
+    }
+}
+
+/// A log as on the stage, without words: a row for each server, with what it knows of each slot.
+fn log(look: &Look, table: &LogTable) -> Html {
+    let count = table.rows.len().max(2) as f64;
+    let rows = table.rows.iter().enumerate().map(|(place, row)| {
+        let y = EDGE + place as f64 * (HEIGHT - 2.0 * EDGE) / (count - 1.0);
+        let ring = row.promised.map_or("none", |ballot| look.hue(ballot));
+        let cells = row.cells.iter().enumerate().map(|(slot, cell)| {
+            let x = px(16.0 + 21.0 * slot as f64);
+            let class = match cell.vote {
+                Some(vote) => classes!("vote", look.hue(vote.ballot)),
+                None => classes!("outline"),
+            };
+            html! { <rect {class} {x} y="-6" width="17" height="12" rx="3" /> }
+        });
+        html! {
+            <g transform={format!("translate({EDGE} {})", px(y))} class={classes!((!row.up).then_some("down"))}>
+                <circle class={classes!("outline", "ring", ring)} r="7.5" />
+                { for cells }
+            </g>
+        }
+    });
+    html! { <>{ for rows }</> }
+}
+
+fn point(place: Place) -> Point {
+    let along = |part: f64, whole: f64| EDGE + part * (whole - 2.0 * EDGE);
+    Point {
+        x: along(place.x / PLANE_WIDTH, WIDTH),
+        y: along(place.y / PLANE_HEIGHT, HEIGHT),
+    }
+}
+
+/// A process as on the stage, without words: the ring of an acceptor is its promise, the disc inside
+/// its vote.
+fn figure(look: &Look, id: ProcessId, spec: &ProcessSpec, process: &Process) -> Html {
+    if spec.roles.proposer {
+        let class = classes!("outline", "owner", look.hue_of(id));
+        return html! { <rect {class} x="-10" y="-7" width="20" height="14" rx="4" /> };
+    }
+    let Some(acceptor) = process.node.acceptor() else {
+        let knows = process.node.learner().and_then(|l| l.learned()).is_some();
+        let class = classes!(knows.then_some("learned"));
+        return html! { <g {class}><rect class="outline" x="-6" y="-6" width="12" height="12" rx="2" transform="rotate(45)" /></g> };
+    };
+    let ring = acceptor
+        .promised()
+        .map_or("none", |ballot| look.hue(ballot));
+    let disc = acceptor
+        .vote()
+        .map_or("none", |vote| look.hue_of_vote(vote));
+    html! {
+        <>
+            <circle class={classes!("outline", "ring", ring)} r="8.5" />
+            <circle class={classes!("vote", disc)} r={px(4.5)} />
+        </>
+    }
+}

@@ -1,0 +1,4 @@
+//! Multi-Paxos as a table.
+
+pub mod log_clients;
+pub mod log_stage;

@@ -1,0 +1,165 @@
+//! What is said about a log.
+
+use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
+use yew::prelude::*;
+
+use crate::app::browser::dom::find;
+use crate::app::browser::focus::focus_stage;
+use crate::app::shell::buttons::button;
+use crate::app::shell::dialog;
+use crate::app::state::{
+    Action, Dialog, Dispatch, HistoryAction, Judged, LogAction, OpenAction, OwnLog, Page,
+    StoryAction, Tab, TimeAction, ViewAction,
+};
+use crate::protocol::ProtocolName;
+use crate::simulation::{Millis, visible};
+use crate::view::pseudocode;
+
+use super::judge::stop;
+
+fn close(dispatch: &Dispatch) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |_: MouseEvent| {
+        stop();
+        // The button goes with what is closed.
+        focus_stage();
+        dispatch.dispatch(Action::Open(OpenAction::Log(LogAction::Close)));
+    })
+}
+
+/// While a log is read: that it is, how far, and the way to stop that.
+pub fn reading(page: &Page, dispatch: &Dispatch) -> Html {
+    let Some(OwnLog::Read(name)) = &page.own_log else {
+        return Html::default();
+    };
+    html! {
+        <div key="reading" class="notice" data-log="reading">
+            // Nobody wants to hear how many lines there are by now: the worker's listener writes that.
+            <p>{ format!("Reading {name}… ") }<span class="lines" aria-hidden="true"></span></p>
+            <button type="button" onclick={close(dispatch)}>{ "Stop" }</button>
+        </div>
+    }
+}
+
+/// The answer about the log that is shown, if it is one.
+pub fn log_card(page: &Page, dispatch: &Dispatch) -> Html {
+    let Some(judged) = page.judged() else {
+        return way_back(page, dispatch);
+    };
+    let (sign, class) = match judged.verdict.as_str() {
+        "conforms" => ("✓", "ok"),
+        "violated" => ("✗", "bad"),
+        _ => ("?", ""),
+    };
+    let place = judged.place.as_ref().map(|place| format!("{place}: "));
+    let says = visible(&judged.says);
+    html! {
+        <section class="checker story" aria-labelledby="own-log-title" data-log={judged.verdict.clone()}>
+            <header>
+                <h2 id="own-log-title">{ &*judged.name }</h2>
+                <button type="button" class="icon" aria-label="Close the result" onclick={close(dispatch)}>{ "×" }</button>
+            </header>
+            <p class={classes!("verdict", class)} tabindex="-1">{ format!("{sign} {}: {}{says}.", judged.verdict, place.unwrap_or_default()) }</p>
+            { why(judged, dispatch) }
+            { what_is_played(judged) }
+            <div class="actions">{ for actions(judged, dispatch) }</div>
+        </section>
+    }
+}
+
+/// While another run is shown, such as the counterexample, a button that leads back to the trace.
+fn way_back(page: &Page, dispatch: &Dispatch) -> Html {
+    match page.own_log {
+        Some(OwnLog::Judged(_, Some(run))) if page.session.borrow().get(run).is_some() => {
+            let back = Action::History(HistoryAction::ShowRun(run));
+            html! { <div class="actions">{ button(dispatch, back, None, "Back to the trace".into(), None) }</div> }
+        }
+        _ => Html::default(),
+    }
+}
+
+/// What was not kept to, and what would explain it.
+fn why(judged: &Judged, dispatch: &Dispatch) -> Html {
+    let is_one = judged.scenario.is_some();
+    let roles = pseudocode::of(ProtocolName::Paxos).into_iter();
+    let mut lines = roles.flat_map(|(_, lines)| lines);
+    let rule = judged.rule.as_deref().filter(|_| is_one);
+    let line = rule.and_then(|rule| lines.find(|line| line.id == rule));
+    let soft = |text: &String| html! { <p class="soft">{ visible(text) }</p> };
+    html! {
+        <>
+            { for judged.related.iter().map(soft) }
+            if let Some(cause) = &judged.cause {
+                <p>{ visible(cause) }{ "." }</p>
+            }
+            if let Some(line) = line {
+                <p>{ "Broken rule: " }<q>{ line.text }</q>{ " " }{ show_rule(line.id, dispatch) }</p>
+            }
+            { for judged.remarks.iter().map(soft) }
+        </>
+    }
+}
+
+/// The button that shows a line of the pseudocode among the others.
+fn show_rule(id: &'static str, dispatch: &Dispatch) -> Html {
+    let dispatch = dispatch.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Mutations)));
+        // The tab is not there yet.
+        gloo_timers::callback::Timeout::new(0, move || {
+            if let Some(line) = find::<Element>(&format!("[data-line={id}]")) {
+                // No further than it takes: the stage is to stay in sight.
+                let options = ScrollIntoViewOptions::new();
+                options.set_block(ScrollLogicalPosition::Nearest);
+                line.scroll_into_view_with_scroll_into_view_options(&options);
+            }
+        })
+        .forget();
+    });
+    html! { <button type="button" {onclick} aria-label={format!("Show {id} in the pseudocode")}>{ id }</button> }
+}
+
+/// What of the log is not to be seen, and why.
+fn what_is_played(judged: &Judged) -> Html {
+    let says = match judged.scenario {
+        None => "This trace cannot be played on the stage.".into(),
+        Some(_) if judged.left_out > 0.0 => format!(
+            "The whole trace was checked. Only the latest lines are played; {} earlier lines do not affect them.",
+            judged.left_out
+        ),
+        Some(_) => "On the stage, ballots are renumbered in the same order.".into(),
+    };
+    html! { <p class="soft">{ says }</p> }
+}
+
+fn actions(judged: &Judged, dispatch: &Dispatch) -> Vec<Html> {
+    let mut actions = Vec::new();
+    if judged.scenario.is_some() {
+        let (play, is_wrong) = (dispatch.clone(), judged.place.is_some());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            play.dispatch(Action::Time(TimeAction::Seek(Millis(0))));
+            // To the note of the line, and no further; without one, to the end.
+            play.dispatch(match is_wrong {
+                true => Action::Story(StoryAction::Next),
+                false => Action::Time(TimeAction::PlayThrough),
+            });
+        });
+        actions.push(
+            html! { <button type="button" class="primary" {onclick}>{ "Play the trace" }</button> },
+        );
+    }
+    if let Some((steps, worst)) = &judged.harm {
+        let worst = Action::Open(OpenAction::Counterexample(worst.clone()));
+        let label = format!("Shortest counterexample: {steps} steps");
+        actions.push(button(dispatch, worst, None, label.into(), None));
+    }
+    let options = dialog::open(Dialog::Log);
+    actions.push(button(
+        dispatch,
+        options,
+        None,
+        "Change options".into(),
+        None,
+    ));
+    actions
+}

@@ -1,0 +1,130 @@
+//! The messages in flight as a list, with what can be done to each.
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::history::Run;
+use crate::simulation::{Cluster, Envelope, Phrase};
+
+use super::message_entries::{Entries, MOST};
+use crate::app::browser::identity::ByScenario;
+use crate::app::browser::keyed::set_all;
+use crate::app::look::Look;
+use crate::app::sandbox::cards::message_actions;
+use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
+
+/// The list, with what can be done to each message.
+pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
+    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+    let look = Look::new(setup, cluster);
+    let name = |id| setup.spec(id).name.to_string();
+    let messages = cluster.under_way().take(MOST);
+    let count = cluster.count_under_way();
+    html! {
+        <section class="in-flight" aria-labelledby="in-flight-title">
+            <h2 id="in-flight-title">{ format!("In flight: {count}") }</h2>
+            if count == 0 {
+                <p class="nothing">{ "No message is in flight." }</p>
+            } else if count > MOST {
+                <p class="nothing">{ format!("Showing the next {MOST} to arrive.") }</p>
+            }
+            // With the focus, a list that scrolls can be scrolled by keys.
+            <ul aria-label="Messages in flight" tabindex="0">
+                { for messages.map(|envelope| {
+                    let message = &envelope.message;
+                    html! {
+                        // Its buttons may have the focus, which must not pass to another message of that number.
+                        <li key={format!("{} {}", envelope.id.0, called(&look, envelope))}
+                            data-message={message.kind().name()}
+                            data-from={name(envelope.from)}
+                            data-to={name(envelope.to)}>
+                            <span class="route">{ format!("{} → {}", setup.spec(envelope.from).shown(), setup.spec(envelope.to).shown()) }</span>
+                            { look.phrase(&Phrase(vec![look.names.message(message)])) }
+                            <span class="at">
+                                { match envelope.held {
+                                    true => "held".to_owned(),
+                                    false => format!("arrives at {}", envelope.arrives),
+                                } }
+                            </span>
+                            { more(page, dispatch, cluster, envelope, &look) }
+                        </li>
+                    }
+                }) }
+            </ul>
+        </section>
+    }
+}
+
+/// Brings the list in line with what is on its way.
+pub fn sync(run: &Run, list: &Element, entries: &Entries) {
+    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+    let look = Look::new(setup, cluster);
+    let messages = cluster.by_number(MOST);
+    let of = Some((run.line_id(), ByScenario(run.scenario().clone())));
+    if *entries.of.borrow() != of {
+        entries.nodes.forget();
+        *entries.of.borrow_mut() = of;
+    }
+    let signature = |envelope: &&Envelope| (envelope.id.0, (envelope.held, envelope.arrives.0));
+    let wanted: Vec<_> = messages.iter().map(signature).collect();
+    entries.nodes.sync(list, &wanted, |document, index| {
+        let envelope = messages[index];
+        let (from, to) = (
+            &*setup.spec(envelope.from).name,
+            &*setup.spec(envelope.to).name,
+        );
+        let entry = document.create_element("li").ok()?;
+        let kind = envelope.message.kind().name();
+        set_all(
+            &entry,
+            &[("data-message", kind), ("data-from", from), ("data-to", to)],
+        );
+        let what = Phrase(vec![look.names.message(&envelope.message)]);
+        let when = match envelope.held {
+            true => "held".to_owned(),
+            false => format!("arrives at {}", envelope.arrives),
+        };
+        entry.set_text_content(Some(&format!("{from} → {to} {what} {when}")));
+        Some(entry)
+    });
+}
+
+/// A message in words that tell it from all others.
+fn called(look: &Look, envelope: &Envelope) -> Phrase {
+    let name = |id| look.names.process(id);
+    Phrase(vec![
+        look.names.message(&envelope.message),
+        ", ".into(),
+        name(envelope.from),
+        " → ".into(),
+        name(envelope.to),
+        if envelope.copy { ", a duplicate" } else { "" }.into(),
+    ])
+}
+
+/// What can be done to a message: behind a button, since there may be many.
+fn more(
+    page: &Page,
+    dispatch: &Dispatch,
+    cluster: &Cluster,
+    envelope: &Envelope,
+    look: &Look,
+) -> Html {
+    let thing = Thing::Message(envelope.id);
+    let open = page.selected == Some(thing);
+    let onclick = {
+        let dispatch = dispatch.clone();
+        let to = (!open).then_some(thing);
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::View(ViewAction::Select(to))))
+    };
+    html! {
+        <>
+            <button type="button" aria-label={format!("Actions for {}", called(look, envelope))} aria-expanded={open.to_string()} {onclick}>{ "Actions" }</button>
+            if open {
+                { message_actions(cluster, dispatch, envelope) }
+            }
+        </>
+    }
+}

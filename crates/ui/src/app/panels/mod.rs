@@ -1,0 +1,12 @@
+//! The side panels: events, messages, state, rules and settings.
+
+pub mod log;
+pub mod message_entries;
+pub mod message_list;
+pub mod network;
+pub mod panel;
+pub mod process_states;
+pub mod quorums;
+pub mod rules;
+pub mod spoken_messages;
+pub mod tabs;

@@ -1,0 +1,144 @@
+//! The network's card: how it treats messages.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::simulation::{Chance, Cluster, Command, DelayRange, NetworkChange};
+
+use crate::app::shell::buttons::command_button;
+use crate::app::state::{Action, ClusterAction, Dispatch, Page};
+
+/// The longest delay that the sliders offer, in milliseconds.
+const LONGEST: u32 = 400;
+
+/// What the card shows, and what it does.
+#[derive(Properties, PartialEq)]
+pub struct NetworkProps {
+    /// The page whose network it is.
+    pub page: Page,
+    /// Takes the gestures.
+    pub dispatch: Dispatch,
+    /// Closes the card.
+    pub onclose: Callback<()>,
+}
+
+/// The card.
+#[component]
+pub fn Network(props: &NetworkProps) -> Html {
+    let (page, dispatch) = (&props.page, &props.dispatch);
+    let session = page.session.borrow();
+    let run = session.run();
+    let cluster = run.cluster();
+    let onclose = props.onclose.reform(|_: MouseEvent| ());
+    html! {
+        <section class="card inspector network" aria-labelledby="network-title">
+            <header>
+                <h2 id="network-title">{ "Network" }</h2>
+                <button type="button" class="icon" aria-label="Close the network settings" onclick={onclose}>{ "×" }</button>
+            </header>
+            if page.is_in_hand() {
+                <p>{ "Manual delivery is on: no message arrives until you deliver it, and no time passes." }</p>
+            } else {
+                <p class="nothing">{ "These settings apply to messages sent from now on." }</p>
+                { sliders(cluster, dispatch) }
+                <div class="actions">
+                    { command_button(cluster, dispatch, Command::Hold { message: None }, "Hold all messages") }
+                    { command_button(cluster, dispatch, Command::Release { message: None }, "Release all messages") }
+                </div>
+            }
+        </section>
+    }
+}
+
+/// How many messages are lost and doubled, and how long they take.
+fn sliders(cluster: &Cluster, dispatch: &Dispatch) -> Html {
+    let network = cluster.network();
+    let (shortest, longest) = network.delay();
+    let set = |change: fn(u32, (u32, u32)) -> NetworkChange| {
+        let dispatch = dispatch.clone();
+        Callback::from(move |value: u32| {
+            let change = change(value, (shortest, longest));
+            let command = Command::Network { change };
+            dispatch.dispatch(Action::Cluster(ClusterAction::Do(command)));
+        })
+    };
+    let loss = set(|percent, _| NetworkChange {
+        loss: chance(percent),
+        ..NetworkChange::default()
+    });
+    let duplicate = set(|percent, _| NetworkChange {
+        duplicate: chance(percent),
+        ..NetworkChange::default()
+    });
+    // One end pushes the other one along.
+    let least = set(|least, (_, longest)| delay(least, longest.max(least)));
+    let most = set(|most, (shortest, _)| delay(shortest.min(most), most));
+    html! {
+        <div class="sliders">
+            <Slider label="Loss" unit="%" most={100} value={percent(network.loss)} onset={loss} />
+            <Slider label="Duplication" unit="%" most={100} value={percent(network.duplicate)} onset={duplicate} />
+            <Slider label="Shortest delay" unit="ms" most={LONGEST} value={shortest} onset={least} />
+            <Slider label="Longest delay" unit="ms" most={LONGEST} value={longest} onset={most} />
+        </div>
+    }
+}
+
+fn percent(chance: Chance) -> u32 {
+    chance.per_million() / 10_000
+}
+
+fn chance(percent: u32) -> Option<Chance> {
+    Chance::per_million_of(percent.min(100) * 10_000)
+}
+
+fn delay(shortest: u32, longest: u32) -> NetworkChange {
+    NetworkChange {
+        delay: DelayRange::new(shortest, longest).ok(),
+        ..NetworkChange::default()
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SliderProps {
+    label: &'static str,
+    unit: &'static str,
+    most: u32,
+    value: u32,
+    onset: Callback<u32>,
+}
+
+/// A slider: the number follows the thumb, and is set when it is let go.
+#[component]
+fn Slider(props: &SliderProps) -> Html {
+    let shown = use_state(|| None::<u32>);
+    let read = |event: &web_sys::Event| -> Option<u32> {
+        use wasm_bindgen::JsCast;
+        let field = event.target()?.dyn_into::<HtmlInputElement>().ok()?;
+        field.value().parse().ok()
+    };
+    let oninput = {
+        let shown = shown.clone();
+        Callback::from(move |event: InputEvent| shown.set(read(&event)))
+    };
+    let onchange = {
+        let (shown, onset) = (shown.clone(), props.onset.clone());
+        Callback::from(move |event: Event| {
+            if let Some(value) = read(&event) {
+                onset.emit(value);
+            }
+            // From now on it shows what the network has, also if the change was refused.
+            shown.set(None);
+        })
+    };
+    let value = shown.unwrap_or(props.value);
+    // A script may have set more than the slider offers.
+    let most = props.most.max(value);
+    html! {
+        <label class="slider">
+            <span>{ props.label }</span>
+            <input type="range" aria-label={props.label} min="0" max={most.to_string()} value={value.to_string()}
+                aria-valuetext={format!("{value} {}", props.unit)} {oninput} {onchange} />
+            <output>{ format!("{value} {}", props.unit) }</output>
+        </label>
+    }
+}

@@ -1,0 +1,142 @@
+//! The panel beside the stage: one at a time, so that it has room.
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use super::tabs::TABS;
+use crate::app::browser::dom::closest;
+use crate::app::browser::focus::focus_stage;
+use crate::app::session::storage::{read, write};
+use crate::app::shell::menu::opener;
+use crate::app::state::Page;
+
+/// Where the browser remembers what is open in the sandbox, as words such as `Events Diagram Check`.
+const SAVED: &str = "paxos-panels";
+
+fn was_open(word: &str) -> bool {
+    read(SAVED).is_some_and(|words| words.split(' ').any(|saved| saved == word))
+}
+
+/// Opens the details and the diagram if the user left them open.
+pub fn restore_panels(page: &mut Page) {
+    if let Some(&(tab, _)) = TABS.iter().find(|(_, name)| was_open(name)) {
+        (page.tab, page.details) = (tab, true);
+    }
+    page.diagram = was_open("Diagram");
+}
+
+/// What may be open beside the stage, apart from the card of a thing.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Panel {
+    /// What happened, the rules, the messages and what every process holds.
+    Log,
+    /// The check of every schedule.
+    Check,
+    /// The same, which begins at once.
+    Proof,
+    /// The network's card.
+    Network,
+}
+
+impl Panel {
+    /// Whether this is opened and closed by the same button.
+    fn is_like(self, other: Self) -> bool {
+        let button = |panel| match panel {
+            Self::Proof => Self::Check,
+            panel => panel,
+        };
+        button(self) == button(other)
+    }
+}
+
+/// The panel that is open, and the button that opened it.
+pub struct OpenPanel {
+    panel: UseStateHandle<Option<Panel>>,
+    opener: std::rc::Rc<std::cell::RefCell<Option<HtmlElement>>>,
+}
+
+/// Restores the model checker's panel, and remembers every change to what is open in the sandbox.
+#[hook]
+pub fn use_panel(page: &Page) -> OpenPanel {
+    let is_own = page.is_sandbox() && page.embed.is_none();
+    let panel = OpenPanel {
+        panel: use_state_eq(|| (is_own && was_open("Check")).then_some(Panel::Check)),
+        opener: use_mut_ref(|| None),
+    };
+    let tab = TABS
+        .iter()
+        .find(|(tab, _)| page.details && *tab == page.tab);
+    let words = [
+        tab.map(|(_, name)| *name),
+        page.diagram.then_some("Diagram"),
+        panel.is(Panel::Check).then_some("Check"),
+    ];
+    let is_first = use_mut_ref(|| true);
+    use_effect_with(words, move |words| {
+        if !is_first.replace(false) && is_own {
+            write(SAVED, &words.map(Option::unwrap_or_default).join(" "));
+        }
+    });
+    panel
+}
+
+impl OpenPanel {
+    /// Which one it is.
+    pub fn get(&self) -> Option<Panel> {
+        *self.panel
+    }
+
+    /// Whether it is this one.
+    pub fn is(&self, wanted: Panel) -> bool {
+        self.get().is_some_and(|open| open.is_like(wanted))
+    }
+
+    /// Opens it, or closes it if it is open.
+    pub fn toggle(&self, wanted: Panel) -> Callback<MouseEvent> {
+        self.set((!self.is(wanted)).then_some(wanted))
+    }
+
+    /// Opens it, whatever is open.
+    pub fn open(&self, wanted: Panel) -> Callback<MouseEvent> {
+        self.set(Some(wanted))
+    }
+
+    fn set(&self, next: Option<Panel>) -> Callback<MouseEvent> {
+        let (panel, opener) = (self.panel.setter(), self.opener.clone());
+        Callback::from(move |event: MouseEvent| {
+            opener.replace(pressed(&event));
+            panel.set(next);
+        })
+    }
+
+    /// Makes room for something else in its place; the check goes on beside it.
+    pub fn make_room(&self) -> Callback<()> {
+        let panel = self.panel.clone();
+        Callback::from(move |()| {
+            if *panel == Some(Panel::Network) {
+                panel.set(None);
+            }
+        })
+    }
+
+    /// Closes it: whoever does goes on where it was opened.
+    pub fn close(&self) -> Callback<()> {
+        let (panel, opener) = (self.panel.setter(), self.opener.clone());
+        Callback::from(move |()| {
+            panel.set(None);
+            // The button may have gone meanwhile, with the screen that it was on.
+            match opener.take().filter(|opener| opener.is_connected()) {
+                Some(opener) => {
+                    let _ = opener.focus();
+                }
+                None => focus_stage(),
+            }
+        })
+    }
+}
+
+/// The button that was pressed, or that of the menu which is about to hide it.
+fn pressed(event: &MouseEvent) -> Option<HtmlElement> {
+    opener(event).or_else(|| closest(event, "button")?.dyn_into().ok())
+}

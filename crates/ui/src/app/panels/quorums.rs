@@ -1,0 +1,261 @@
+//! The quorums of the cluster: their sizes, and who is in them, and whether any two of them meet.
+
+use web_sys::SubmitEvent;
+use yew::prelude::*;
+
+use crate::base::{ProcessId, ProcessSet, Quorum, Quorums};
+use crate::simulation::{Cluster, Setup, Uneven, read_quorums, read_shape, write_quorums};
+
+use crate::app::browser::dom::on_typed;
+use crate::app::shell::buttons::button;
+use crate::app::state::{Action, ClusterAction, Dispatch};
+
+/// Sizes with their buttons, whether the quorums meet, and the way to any others.
+pub fn quorums(cluster: &Cluster, setup: &Setup, dispatch: &Dispatch) -> Html {
+    let quorums = cluster.quorums();
+    let has_ballots = setup.protocol.has_ballots();
+    let sized = [quorums.promises(), quorums.votes()].map(|its| match its {
+        Quorum::Size(size) => Some(*size),
+        Quorum::Weight { .. } | Quorum::Sets(_) => None,
+    });
+    let (meet, says) = meets(quorums, setup);
+    html! {
+        <>
+            <h3>{ "Quorums" }</h3>
+            if let [Some(one), Some(two)] = sized {
+                if has_ballots {
+                    { size(quorums, "promises", one, dispatch, |to| (to, two)) }
+                }
+                { size(quorums, "votes", two, dispatch, |to| (one, to)) }
+            }
+            <p class={if meet { "fine" } else { "wrong" }}>{ says }</p>
+            if has_ballots {
+                <Others setup={setup.clone()} quorums={quorums.clone()} dispatch={dispatch.clone()} />
+            }
+        </>
+    }
+}
+
+fn size(
+    quorums: &Quorums,
+    label: &'static str,
+    now: u16,
+    dispatch: &Dispatch,
+    sizes: impl Fn(u16) -> (u16, u16),
+) -> Html {
+    let count = quorums.acceptors().len();
+    let more = (now >= count).then_some("there are no more acceptors");
+    let less = (now <= 1).then_some("a quorum needs at least one member");
+    let change = |to: u16| {
+        let (one, two) = sizes(to);
+        Action::Cluster(ClusterAction::SetQuorums(one, two))
+    };
+    html! {
+        <div class="size" role="group" aria-label={label}>
+            <span>{ label }</span>
+            { button(dispatch, change(now.saturating_sub(1)), less, "−".into(), Some(format!("Decrease the quorum of {label}").into())) }
+            <output>{ format!("{now} of {count}") }</output>
+            { button(dispatch, change(now + 1), more, "+".into(), Some(format!("Increase the quorum of {label}").into())) }
+        </div>
+    }
+}
+
+/// Whether any two that have to meet do, and which do not.
+fn meets(quorums: &Quorums, setup: &Setup) -> (bool, String) {
+    let list = |set: &ProcessSet| {
+        let names: Vec<String> = set.iter().map(|id| setup.spec(id).shown()).collect();
+        names.join(", ")
+    };
+    // With ballots, promises have to meet votes. Without them any two quorums of votes have to, as
+    // those of more than half do.
+    if !setup.protocol.has_ballots() {
+        return match 2 * quorums.phase2() > quorums.acceptors().len() {
+            true => (true, "✓ Any two quorums have an acceptor in common.".into()),
+            false => (
+                false,
+                "✗ Two quorums can have no acceptor in common, so two values can be chosen.".into(),
+            ),
+        };
+    }
+    match quorums.apart() {
+        None => (
+            true,
+            "✓ Every phase 1 quorum intersects every phase 2 quorum.".into(),
+        ),
+        Some((promise, vote)) => (
+            false,
+            format!(
+                "✗ Two quorums can have no acceptor in common, so a proposer can miss a chosen value: {} can promise after {} voted.",
+                list(&promise),
+                list(&vote)
+            ),
+        ),
+    }
+}
+
+/// What the form needs.
+#[derive(Properties, PartialEq)]
+pub struct OthersProps {
+    setup: Setup,
+    quorums: Quorums,
+    dispatch: Dispatch,
+}
+
+/// Quorums that are more than a number: a form in which they are written.
+#[component]
+fn Others(props: &OthersProps) -> Html {
+    let OthersProps {
+        setup,
+        quorums,
+        dispatch,
+    } = props;
+    let written = {
+        let name = |id: ProcessId| setup.spec(id).name.to_string();
+        let phase = |quorum: &Quorum| match quorum {
+            Quorum::Size(size) => size.to_string(),
+            Quorum::Weight { need, .. } => need.to_string(),
+            Quorum::Sets(sets) => write_quorums(sets, &name),
+        };
+        let weights = setup.uneven.weights.iter();
+        let weights = weights.map(|(id, weight)| format!("{}={weight}", name(*id)));
+        [
+            phase(quorums.promises()),
+            phase(quorums.votes()),
+            weights.collect::<Vec<_>>().join(", "),
+        ]
+    };
+    let texts = use_state_eq(|| written.clone());
+    let wrong = use_state_eq(String::new);
+    {
+        // Another cluster has other quorums.
+        let (texts, wrong) = (texts.setter(), wrong.setter());
+        use_effect_with(written, move |written| {
+            texts.set(written.clone());
+            wrong.set(String::new());
+        });
+    }
+    let onsubmit = {
+        let (setup, texts, wrong) = (setup.clone(), texts.clone(), wrong.clone());
+        let dispatch = dispatch.clone();
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            match read(&setup, &texts) {
+                Ok(action) => {
+                    wrong.set(String::new());
+                    dispatch.dispatch(Action::Cluster(action));
+                }
+                Err(why) => wrong.set(why),
+            }
+        })
+    };
+    let field = |place: usize, label: &'static str, hint: &'static str| {
+        let texts = texts.clone();
+        let value = texts[place].clone();
+        let oninput = on_typed(move |typed| {
+            let mut now = (*texts).clone();
+            now[place] = typed;
+            texts.set(now);
+        });
+        html! {
+            <label class="field above">
+                <span>{ label }</span>
+                <input {value} {oninput} placeholder={hint} spellcheck="false" autocomplete="off" />
+            </label>
+        }
+    };
+    let shapes = shapes(setup);
+    let shape = |(label, text): &(&'static str, String)| {
+        let (setup, text, texts) = (setup.clone(), text.clone(), texts.clone());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let name = |id: ProcessId| setup.spec(id).name.to_string();
+            if let Ok(both) = read_shape(&text, &|name| setup.id_of(name)) {
+                let [promises, votes] = both.map(|sets| write_quorums(&sets, &name));
+                texts.set([promises, votes, String::new()]);
+            }
+        });
+        html! { <button type="button" {onclick}>{ *label }</button> }
+    };
+    html! {
+        <details class="others">
+            <summary>{ "Weights, sets and shapes" }</summary>
+            <form {onsubmit}>
+                <p>{ "Enter a size or sets. “A,B | C,D” means either pair; “2 of A,B,C + 1 of D,E” means two from the first group and one from the second." }</p>
+                { field(0, "Phase 1 quorums", "2, or A,B | C,D") }
+                { field(1, "Phase 2 quorums", "2, or A,B | C,D") }
+                { field(2, "Weights", "A=2") }
+                if !wrong.is_empty() {
+                    <p class="wrong" role="alert">{ &*wrong }</p>
+                }
+                <p class="fields">
+                    <button type="submit" class="primary">{ "Use these quorums" }</button>
+                    { for shapes.iter().map(shape) }
+                </p>
+            </form>
+        </details>
+    }
+}
+
+/// Shapes of the acceptors as they stand in the list, where there are enough of them.
+fn shapes(setup: &Setup) -> Vec<(&'static str, String)> {
+    let acceptors = setup.ids().filter(|&id| setup.spec(id).roles.acceptor);
+    let names: Vec<String> = acceptors
+        .map(|id| setup.spec(id).name.to_string())
+        .collect();
+    let half = names.len().div_ceil(2);
+    if names.len() < 4 {
+        return Vec::new();
+    }
+    let rows: Vec<String> = names.chunks(half).map(|row| row.join(",")).collect();
+    let rows = rows.join("|");
+    let mut shapes = vec![("Grid", format!("grid: {rows}"))];
+    if names.len() >= 6 {
+        shapes.push(("Any 2 of each half", format!("2 of each: {rows}")));
+    }
+    shapes
+}
+
+/// What is written in the form, or what is wrong with it.
+fn read(setup: &Setup, texts: &[String; 3]) -> Result<ClusterAction, String> {
+    let acceptor = |name: &str| {
+        let id = setup.id_of(name)?;
+        setup.spec(id).roles.acceptor.then_some(id)
+    };
+    let phase = |text: &str, what: &str| match text.trim().parse::<u16>() {
+        Ok(size) => Ok((Some(size), Vec::new())),
+        Err(_) => match read_quorums(text, &acceptor) {
+            Ok(sets) => Ok((None, sets)),
+            Err(why) => Err(format!("{what}: {why}.")),
+        },
+    };
+    let (phase1, promises) = phase(&texts[0], "Phase 1 quorums")?;
+    let (phase2, votes) = phase(&texts[1], "Phase 2 quorums")?;
+    let mut weights = Vec::new();
+    for part in texts[2]
+        .split(',')
+        .map(str::trim)
+        .filter(|part| !part.is_empty())
+    {
+        let read = part.rsplit_once('=');
+        let read = read.and_then(|(name, weight)| {
+            Some((acceptor(name.trim())?, weight.trim().parse::<u16>().ok()?))
+        });
+        let weight = read.ok_or_else(|| {
+            format!("Weights: {part:?} must be an acceptor and a number, as in A=2.")
+        })?;
+        weights.push(weight);
+    }
+    weights.retain(|(_, weight)| *weight != 1);
+    weights.sort_unstable();
+    let uneven = Uneven {
+        weights,
+        promises,
+        votes,
+    };
+    let mut wanted = setup.clone();
+    (wanted.phase1, wanted.phase2) = (phase1, phase2);
+    wanted.uneven = uneven.clone();
+    match wanted.quorums() {
+        Ok(_) => Ok(ClusterAction::SetUneven(phase1, phase2, uneven)),
+        Err(why) => Err(format!("{why}.")),
+    }
+}

@@ -1,0 +1,68 @@
+//! The messages in flight as a list for those who listen.
+
+use std::cell::Cell;
+
+use gloo_timers::callback::Timeout;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::view::flights::CROWD;
+
+use super::message_entries::Entries;
+use super::message_list::sync;
+use crate::app::state::{Mode, Page, Playback};
+
+/// The list for those who listen.
+pub fn spoken_messages(page: &Page) -> Html {
+    html! { <SpokenMessages playback={page.playback()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct SpokenMessagesProps {
+    playback: Playback,
+}
+
+/// The list for those who listen. There may be a thousand messages, and a few of them come and go
+/// at a time: so its entries are not rendered anew but kept.
+#[component]
+fn SpokenMessages(props: &SpokenMessagesProps) -> Html {
+    let list = use_node_ref();
+    let entries = use_mut_ref(Entries::default);
+    let later = use_mut_ref(|| None);
+    let pending = use_memo((), |()| Cell::new(false));
+    let session = props.playback.session.borrow();
+    let run = session.run();
+    let cluster = run.cluster();
+    let count = cluster.count_under_way();
+    {
+        let (list, playback) = (list.clone(), props.playback.clone());
+        use_effect(move || {
+            let playing = playback.mode == Mode::Playing;
+            let write = move || {
+                if let Some(list) = list.cast::<Element>() {
+                    let session = playback.session.borrow();
+                    sync(session.run(), &list, &entries.borrow());
+                }
+            };
+            if !playing {
+                return write();
+            }
+            // While it plays the frame comes first, and a long list changes faster than anyone can listen.
+            let delay = if count > CROWD { 500 } else { 0 };
+            if !pending.replace(true) {
+                let pending = pending.clone();
+                let write = move || {
+                    pending.set(false);
+                    write();
+                };
+                later.replace(Some(Timeout::new(delay, write)));
+            }
+        });
+    }
+    html! {
+        <section class="in-flight unseen" aria-labelledby="in-flight-title">
+            <h2 id="in-flight-title">{ format!("In flight: {count}") }</h2>
+            <ul ref={list} aria-label="Messages in flight"></ul>
+        </section>
+    }
+}

@@ -1,0 +1,85 @@
+//! The tabs of the details: one is shown at a time.
+
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use super::log::Log;
+use super::message_list::in_flight;
+use super::process_states::process_states;
+use super::rules::rules;
+use super::spoken_messages::spoken_messages;
+use crate::app::browser::dom::find;
+use crate::app::shell::buttons::press;
+use crate::app::stage::plans::plan_list;
+use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
+
+/// All tabs, with their names.
+pub const TABS: [(Tab, &str); 4] = [
+    (Tab::Events, "Events"),
+    (Tab::Mutations, "Rules"),
+    (Tab::Messages, "Messages"),
+    (Tab::State, "State"),
+];
+
+/// The tabs and the panel of the one that is shown; `onshow` hears when the reader asks for one.
+pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
+    let shown = TABS.iter().position(|&(tab, _)| tab == page.tab);
+    let tab = |index: usize| {
+        let (tab, name) = TABS[index];
+        let onclick = {
+            let (dispatch, onshow) = (dispatch.clone(), onshow.clone());
+            Callback::from(move |_: MouseEvent| {
+                onshow.emit(());
+                dispatch.dispatch(Action::View(ViewAction::ShowTab(tab)));
+            })
+        };
+        let onkeydown = {
+            let dispatch = dispatch.clone();
+            Callback::from(move |event: KeyboardEvent| {
+                let count = TABS.len();
+                let to = match event.key().as_str() {
+                    "ArrowRight" => (index + 1) % count,
+                    "ArrowLeft" => (index + count - 1) % count,
+                    "Home" => 0,
+                    "End" => count - 1,
+                    _ => return,
+                };
+                event.prevent_default();
+                dispatch.dispatch(Action::View(ViewAction::ShowTab(TABS[to].0)));
+                if let Some(tab) = find::<HtmlElement>(&format!("#tab-{}", TABS[to].1)) {
+                    let _ = tab.focus();
+                }
+            })
+        };
+        let here = shown == Some(index);
+        // Tab leads into the tabs once, and the arrows from one to the next.
+        html! {
+            <button key={name} type="button" role="tab" id={format!("tab-{name}")} aria-controls="tab-panel"
+                aria-selected={here.to_string()} tabindex={if here { "0" } else { "-1" }} {onclick} {onkeydown}>
+                { name }
+            </button>
+        }
+    };
+    let close = press(dispatch, Action::View(ViewAction::ShowDetails(false)), None);
+    let name = shown.map_or("", |index| TABS[index].1);
+    html! {
+        <div class="details">
+            <div class="tabs" role="tablist" aria-label="Details">{ for (0..TABS.len()).map(tab) }</div>
+            if page.is_sandbox() {
+                <button type="button" class="icon closes" aria-label="Close the details" onclick={close}>{ "×" }</button>
+            }
+            <div class="panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{name}")}>
+                { match page.tab {
+                    Tab::Events => html! { <Log playback={page.playback()} dispatch={dispatch.clone()} /> },
+                    Tab::Mutations => rules(page, dispatch),
+                    Tab::State => process_states(page),
+                    Tab::Messages => html! { <>{ in_flight(page, dispatch) }{ plan_list(page, dispatch) }</> },
+                } }
+            </div>
+            // What flies is not only for those who see it.
+            if page.tab != Tab::Messages {
+                { spoken_messages(page) }
+            }
+        </div>
+    }
+}

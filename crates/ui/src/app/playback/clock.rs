@@ -1,0 +1,128 @@
+//! The clock: moves the picture on while time passes, and rests when it does not.
+//!
+//! One loop of animation frames, which runs only while the page plays or steps. A frame moves the
+//! instant on and has the painter set positions directly; the page itself is only rendered anew
+//! when something happens. Where the reader prefers reduced motion there are no frames at all:
+//! a timer lets one thing happen after the other, and messages stand still in between. While a note
+//! is read there is one timer and no frame.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use gloo_timers::callback::Interval;
+use wasm_bindgen::prelude::*;
+use yew::{hook, use_effect_with, use_mut_ref};
+
+use super::painter::Painter;
+use crate::app::state::{Clock, Dispatch, Page};
+
+/// A frame that comes later than this lets no more time pass: a hidden page falls behind.
+const LONGEST_FRAME: f64 = 100.0;
+
+/// Runs the clock that the page asks for. `animate` draws an instant between two events, and the painter may hold
+/// playback while the user catches a message.
+#[hook]
+pub fn use_clock(
+    page: Option<&Page>,
+    dispatch: &Dispatch,
+    painter: Option<Rc<Painter>>,
+    animate: Rc<dyn Fn(f64)>,
+) {
+    let dispatch = dispatch.clone();
+    // Each note gets its whole reading time.
+    let wanted = page.map_or((Clock::Stopped, None), |page| (page.clock(), page.note));
+    let rendered = use_mut_ref(|| None);
+    rendered.replace(page.map(|page| (Rc::new(page.clone()), wanted)));
+    let tick = move |frame: Option<f64>| {
+        let page = rendered.borrow().clone();
+        // This clock is replaced only after an action, its rendering and its effects. It can tick between any two.
+        let page = page.filter(|(page, now)| *now == wanted && page.latest_mode.get() == page.mode);
+        let Some((page, _)) = page else {
+            return;
+        };
+        let frame = frame.map(|passed| {
+            painter
+                .as_ref()
+                .map_or(passed, |painter| painter.allowed(passed))
+        });
+        match page.tick(frame) {
+            Some(action) => dispatch.dispatch(action),
+            None => animate(page.shown_instant()),
+        }
+    };
+    use_effect_with(wanted, move |&(clock, _)| {
+        let running = match clock {
+            Clock::Stopped => (None, None),
+            Clock::Timer(interval) => {
+                let timer = Interval::new(interval, move || {
+                    if !is_hidden() {
+                        tick(None);
+                    }
+                });
+                (Some(timer), None)
+            }
+            Clock::Frames => (None, Some(Frames::start(move |passed| tick(Some(passed))))),
+        };
+        move || drop(running)
+    });
+}
+
+/// Whether nobody sees the page.
+fn is_hidden() -> bool {
+    let document = window().document();
+    document.is_some_and(|document| document.hidden())
+}
+
+fn window() -> web_sys::Window {
+    web_sys::window().expect("the page runs in a window")
+}
+
+/// A running loop of animation frames; dropping it ends it.
+struct Frames(Rc<Loop>);
+
+type Callback = Closure<dyn FnMut(f64)>;
+
+struct Loop {
+    callback: RefCell<Option<Callback>>,
+    pending: Cell<i32>,
+}
+
+impl Frames {
+    /// Calls back every frame with the real milliseconds since the one before.
+    fn start(callback: impl Fn(f64) + 'static) -> Self {
+        let this = Rc::new(Loop {
+            callback: RefCell::new(None),
+            pending: Cell::new(0),
+        });
+        // The loop must not keep itself alive, for dropping it is what ends it.
+        let weak = Rc::downgrade(&this);
+        let mut before = None;
+        let closure = Closure::new(move |now: f64| {
+            let Some(this) = weak.upgrade() else { return };
+            let passed = before.map_or(0.0, |before| now - before);
+            before = Some(now);
+            this.request();
+            callback(passed.clamp(0.0, LONGEST_FRAME));
+        });
+        *this.callback.borrow_mut() = Some(closure);
+        this.request();
+        Self(this)
+    }
+}
+
+impl Loop {
+    fn request(&self) {
+        if let Some(callback) = &*self.callback.borrow() {
+            let function = callback.as_ref().unchecked_ref();
+            if let Ok(id) = window().request_animation_frame(function) {
+                self.pending.set(id);
+            }
+        }
+    }
+}
+
+impl Drop for Frames {
+    fn drop(&mut self) {
+        let _ = window().cancel_animation_frame(self.0.pending.get());
+    }
+}

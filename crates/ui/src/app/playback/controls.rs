@@ -1,0 +1,106 @@
+//! The transport bar: restart, step, play, the scrubber, undo and redo.
+
+use yew::prelude::*;
+
+use crate::decimal::{self, Decimal};
+
+use super::painter::Painter;
+use super::scrubber::scrubber;
+use crate::app::shell::buttons::{press, shape_icon as icon};
+use crate::app::shell::choice::Choice;
+use crate::app::shell::keys::SPEEDS;
+use crate::app::state::{Action, Dispatch, HistoryAction, Page, TimeAction};
+
+/// The controls.
+pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
+    let session = page.session.borrow();
+    let over = page.is_at_rest() && page.prepared().is_empty();
+    let fresh = session.run().is_fresh();
+    let start = session.run().cursor().steps == 0 && session.run().events().is_empty();
+    // A button that is off keeps the focus, and says why.
+    let send = |action: Action, off: Option<&'static str>| press(dispatch, action, off);
+    let fresh = fresh.then_some("nothing has happened yet");
+    let start = start.then_some("this is the beginning");
+    let over = over.then_some("nothing is left to happen; propose a value, or restart");
+    let playing = page.mode.is_playing();
+    let (undo, redo) = (page.undoable(), page.redoable());
+    let history = classes!(
+        "history",
+        (undo.is_none() && redo.is_none()).then_some("empty")
+    );
+    html! {
+        <div class="controls" role="group" aria-label="Time">
+            <button type="button" class="icon" aria-label="Restart" title={fresh.unwrap_or("Start over with the same proposals")}
+                aria-disabled={fresh.is_some().to_string()} onclick={send(Action::Time(TimeAction::Restart), fresh)}><svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9" /></svg></button>
+            <button type="button" class="icon" aria-label="Step back" title={start.unwrap_or("Go back one event")}
+                aria-disabled={start.is_some().to_string()} onclick={send(Action::Time(TimeAction::StepBack), start)}>{ icon("M15 4L7 10l8 6zM4 4v12") }</button>
+            if playing {
+                <button type="button" class="primary" aria-label="Pause" onclick={send(Action::Time(TimeAction::Pause), None)}>
+                    { icon("M6 4v12M14 4v12") }<span>{ "Pause" }</span>
+                </button>
+            } else {
+                <button type="button" class="primary" aria-label="Play" onclick={send(Action::Time(TimeAction::Play), over)}
+                    aria-disabled={over.is_some().to_string()} title={over}>
+                    { icon("M6 4l10 6-10 6z") }<span>{ "Play" }</span>
+                </button>
+            }
+            <button type="button" aria-label="Step" title={over.unwrap_or("Go to the next event")}
+                aria-disabled={over.is_some().to_string()} onclick={send(Action::Time(TimeAction::Step), over)}><span class="wide">{ "Step" }</span>{ icon("M5 4l8 6-8 6zM16 4v12") }</button>
+            { scrubber(page, dispatch, painter) }
+            // Read when somebody comes to it: a clock that tells every change would never be silent.
+            <output class="time" ref={painter.readout.clone()} aria-label="Virtual time" aria-live="off"></output>
+            <span class={history}>
+            { act_icon(undo, "Undo", dispatch, Action::History(HistoryAction::Undo), "M8 5L4 9l4 4M4 9h7a4 4 0 0 1 0 8h-2") }
+            { act_icon(redo, "Redo", dispatch, Action::History(HistoryAction::Redo), "M12 5l4 4-4 4M16 9H9a4 4 0 0 0 0 8h2") }
+            </span>
+            // The sandbox has it in its menu.
+            if page.tells() { { speed(page, dispatch) } }
+        </div>
+    }
+}
+
+/// The list of playback speeds.
+pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
+    let onspeed = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |speed: String| {
+            if let Some(speed) = decimal::parse(&speed) {
+                dispatch.dispatch(Action::Time(TimeAction::SetSpeed(speed)));
+            }
+        })
+    };
+    // The address or the page around may have asked for a pace that is not in the list.
+    let mut speeds = SPEEDS.to_vec();
+    if !speeds.contains(&page.speed) {
+        let at = speeds.partition_point(|&speed| speed < page.speed);
+        speeds.insert(at, page.speed);
+    }
+    html! {
+        <Choice label="Speed" value={Decimal(page.speed).to_string()} onchoose={onspeed}
+            options={speeds.iter().map(|speed| (Decimal(*speed).to_string().into(), format!("{}×", Decimal(*speed)).into())).collect::<Vec<_>>()} />
+    }
+}
+
+/// A button for undo or redo, which says of what; off, if there is nothing.
+fn act_icon(
+    what: Option<String>,
+    verb: &'static str,
+    dispatch: &Dispatch,
+    action: Action,
+    d: &'static str,
+) -> Html {
+    let off = match (&what, &action) {
+        (Some(_), _) => None,
+        (_, Action::History(HistoryAction::Undo)) => Some("there is nothing to undo"),
+        _ => Some("there is nothing to redo"),
+    };
+    let onclick = press(dispatch, action, off);
+    let title = what.map_or(off.unwrap_or_default().into(), |what| {
+        format!("{verb}: {what}")
+    });
+    html! {
+        <button type="button" class="icon" aria-label={verb} {title} aria-disabled={off.is_some().to_string()} {onclick}>
+            <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>
+        </button>
+    }
+}

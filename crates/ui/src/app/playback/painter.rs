@@ -1,0 +1,326 @@
+//! Sets what moves with every frame directly on the nodes: positions of messages, and the time.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::protocol::Kind;
+use crate::simulation::{Envelope, MessageId, Millis, Network, Phrase};
+
+use super::swarm::Swarm;
+use crate::app::browser::dom::{prefers_reduced_motion, root};
+use crate::app::browser::keyed::{Child, Keyed, Templates};
+use crate::view::area::Area;
+use crate::view::flights;
+use crate::view::geometry::{Point, Way, length, px, within};
+use crate::view::time_scale::TimeScale;
+use crate::view::traffic::{Label, choose};
+
+/// A message on the stage, with its look: its node is the child of the layer at the same position.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Flight {
+    /// The message.
+    pub flies: flights::Flight,
+    /// Whether its node has a label at all. In a crowd only one of each broadcast has.
+    pub has_label: bool,
+    /// Its accessible name and its description, while it can be focused.
+    pub says: Option<[String; 2]>,
+    /// The class of its ballot.
+    pub hue: &'static str,
+    /// Whether it is held, while others go on.
+    pub held: bool,
+    /// Whether its card is open.
+    pub selected: bool,
+    /// Whether the note that is read speaks of others.
+    pub dim: bool,
+}
+
+/// All that the node of a message shows but its number.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Signature {
+    /// Its kind.
+    pub kind: Kind,
+    /// Whether it is a copy.
+    pub copy: bool,
+    /// Whether it is held.
+    pub held: bool,
+    /// Whether its card is open.
+    pub selected: bool,
+    /// What is written on it, if there is room for that.
+    pub label: Option<Rc<Phrase>>,
+    /// Half of its width and of its height.
+    pub half: (f64, f64),
+    /// The class of its ballot.
+    pub hue: &'static str,
+}
+
+impl Flight {
+    /// Whether nothing but its kind, color and direction is shown.
+    pub fn is_plain_marker(&self) -> bool {
+        !(self.has_label || self.held || self.selected || self.dim || self.flies.envelope.held)
+    }
+
+    /// What its node shows: as long as this stays, the node does.
+    pub fn signature(&self) -> Signature {
+        let Envelope { message, copy, .. } = &self.flies.envelope;
+        Signature {
+            kind: message.kind(),
+            copy: *copy,
+            held: self.held,
+            selected: self.selected,
+            label: self.has_label.then(|| self.flies.label.clone()),
+            half: self.flies.half,
+            hue: self.hue,
+        }
+    }
+}
+
+/// How long messages glide to where they rest, in milliseconds: as `style.css` says.
+const GLIDE: u32 = 260;
+
+/// How long playback waits for a pointer that has stopped on a message, in milliseconds.
+const CAUGHT: f64 = 1_500.0;
+
+/// The rest of the stage, as far as the painter needs it.
+#[derive(Default)]
+pub struct Surroundings {
+    /// What labels must not cover.
+    pub taken: Vec<Area>,
+    /// The size of the stage.
+    pub size: (f64, f64),
+    /// When each retry timer fires.
+    pub dues: Vec<f64>,
+}
+
+/// Knows the nodes that move.
+#[derive(Default)]
+pub struct Painter {
+    /// The group whose children are the messages.
+    pub layer: NodeRef,
+    /// The group of the messages that arrive by hand.
+    pub leaving: NodeRef,
+    /// The group with a text for each retry timer.
+    pub timers: NodeRef,
+    /// The slider in the transport bar.
+    pub scrubber: NodeRef,
+    /// The rest of the stage.
+    pub around: RefCell<Surroundings>,
+    /// How much longer playback waits for the pointer, in milliseconds.
+    caught: Cell<f64>,
+    /// Where the time is written.
+    pub readout: NodeRef,
+    /// The group that stands at the instant in the space-time diagram.
+    pub cursor: NodeRef,
+    /// Where times are there.
+    pub scale: Cell<Option<TimeScale>>,
+    /// The nodes of the messages.
+    pub nodes: Keyed<(Signature, Way)>,
+    /// What they are made after.
+    pub templates: Templates<Signature>,
+    /// Says how time is counted.
+    pub network: Cell<Network>,
+    /// The group that holds the paths of `swarm`.
+    pub swarm_layer: NodeRef,
+    /// The messages that have no node while a crowd moves.
+    pub swarm: RefCell<Swarm>,
+    /// What is in the layer, in its order.
+    pub flights: RefCell<Vec<Flight>>,
+    /// While one thing is to happen: when it does. Only what arrives then flies.
+    pub until: Cell<Option<f64>>,
+    /// Hears of the message that the reader points at on the stage.
+    pub onpoint: RefCell<Callback<Option<MessageId>>>,
+    /// Hears of it too, to say what would come of its arrival.
+    pub onforesee: RefCell<Callback<Option<MessageId>>>,
+    /// Whether nothing moves; nothing yet at first.
+    posed: Cell<Option<bool>>,
+    /// Says that it does not, as soon as it is so.
+    gliding: RefCell<Option<Timeout>>,
+}
+
+impl Painter {
+    /// Draws what belongs to this instant, in virtual milliseconds, while time stands still: every
+    /// message rests where it can be read.
+    pub fn pose(&self, instant: f64) {
+        self.tell(instant, true);
+        let flights = self.flights.borrow();
+        self.nodes.each(|index, child| {
+            if let Some(Flight { flies, dim, .. }) = flights.get(index) {
+                child.dim.set(&child.node, *dim);
+                rest(child, flies, instant);
+            }
+        });
+        self.swarm.borrow_mut().draw(instant);
+        self.caught.set(0.0);
+        self.label(&flights, true);
+    }
+
+    /// Decides which messages show their labels where they are now.
+    fn label(&self, flights: &[Flight], still: bool) {
+        let is_candidate = |flight: &&Flight| {
+            if still {
+                flight.flies.labelled
+            } else {
+                flight.has_label
+            }
+        };
+        let placed = |index: usize, child: &Child| {
+            flights
+                .get(index)
+                .filter(is_candidate)
+                .zip(child.last.get())
+        };
+        let mut labels = Vec::new();
+        self.nodes.each(|index, child| {
+            labels.extend(
+                placed(index, child).map(|(Flight { flies, .. }, at)| Label {
+                    area: Area {
+                        at,
+                        w: flies.half.0,
+                        h: flies.half.1,
+                    },
+                    // At rest the layout has already decided how many of a broadcast have room.
+                    group: if still { index } else { flies.group() },
+                    shown: still || child.labelled.get(),
+                }),
+            );
+        });
+        let around = self.around.borrow();
+        choose(&mut labels, &around.taken, around.size);
+        let mut labels = labels.iter();
+        self.nodes.each(|index, child| {
+            let label = placed(index, child).and_then(|_| labels.next());
+            child
+                .labelled
+                .set(&child.node, label.is_some_and(|label| label.shown));
+        });
+    }
+
+    /// Holds playback for a moment because the pointer is on a message, or lets it go.
+    pub fn catch(&self, on: bool) {
+        self.caught.set(if on { CAUGHT } else { 0.0 });
+    }
+
+    /// Returns how much of a frame's real time counts for playback.
+    pub fn allowed(&self, passed: f64) -> f64 {
+        let caught = self.caught.replace((self.caught.get() - passed).max(0.0));
+        if caught > 0.0 { 0.0 } else { passed }
+    }
+
+    /// Returns the node of the message that is nearest to a point.
+    pub fn nearest(&self, to: Point) -> Option<Element> {
+        let mut nearest = (f64::MAX, None);
+        self.nodes.each(|_, child| {
+            let far = child
+                .last
+                .get()
+                .map_or(f64::MAX, |at| length(at.x - to.x, at.y - to.y));
+            if far < nearest.0 {
+                nearest = (far, Some(child.node.clone()));
+            }
+        });
+        nearest.1
+    }
+
+    /// Draws it while time passes.
+    pub fn animate(&self, instant: f64) {
+        self.tell(instant, false);
+        self.swarm.borrow_mut().draw(instant);
+        let flights = self.flights.borrow();
+        let until = self.until.get().unwrap_or(f64::INFINITY);
+        self.nodes.each(|index, child| {
+            let Some(Flight { flies, dim, .. }) = flights.get(index) else {
+                return;
+            };
+            // While time passes no note is read that could speak of others, but runs can differ.
+            child.dim.set(&child.node, *dim);
+            if flies.envelope.held {
+                rest(child, flies, instant);
+            } else if flies.envelope.arrives.0 as f64 <= until || child.last.get().is_none() {
+                child.put(flies.at(instant, child.from.get()));
+            }
+        });
+        self.label(&flights, false);
+    }
+
+    /// Writes the time, and whether it stands still.
+    pub fn tell(&self, instant: f64, still: bool) {
+        let whole = format!("{}", instant as u64);
+        if let Some(root) = root() {
+            set(&root, "data-time", &whole);
+            let before = self.posed.replace(Some(still));
+            if before != Some(still) {
+                let rests = move |root: &Element| drop(root.set_attribute("data-pose", "true"));
+                // What has just flown still glides to its place.
+                let glides = still && before.is_some() && !prefers_reduced_motion();
+                let later = glides.then(|| {
+                    let root = root.clone();
+                    Timeout::new(GLIDE, move || rests(&root))
+                });
+                match still {
+                    true if later.is_none() => rests(&root),
+                    true => {}
+                    false => drop(root.remove_attribute("data-pose")),
+                }
+                self.gliding.replace(later);
+            }
+        }
+        if let Some(readout) = self.readout.cast::<Element>() {
+            let says = self.network.get().moment(Millis(instant as u64));
+            readout.set_text_content(Some(&says));
+        }
+        if let Some(slider) = self.scrubber.cast::<HtmlInputElement>() {
+            slider.set_value(&whole);
+        }
+        let mut timer = self
+            .timers
+            .cast::<Element>()
+            .and_then(|timers| timers.first_element_child());
+        for due in &self.around.borrow().dues {
+            let Some(text) = timer else { break };
+            let says = format!(
+                "retry in {} ms",
+                ((due - instant).max(0.0) as u64).next_multiple_of(10)
+            );
+            if text.text_content().as_ref() != Some(&says) {
+                text.set_text_content(Some(&says));
+            }
+            timer = text.next_element_sibling();
+        }
+        self.point(instant);
+    }
+
+    /// Lights the message on the stage that the reader points at in the diagram.
+    pub fn light(&self, message: Option<MessageId>) {
+        let flights = self.flights.borrow();
+        self.nodes.each(|index, child| {
+            let is_meant =
+                flights.get(index).map(|it| it.flies.envelope.id) == message && message.is_some();
+            let _ = child.node.toggle_attribute_with_force("data-lit", is_meant);
+        });
+    }
+
+    /// Puts the cursor of the space-time diagram where this instant is.
+    pub fn point(&self, instant: f64) {
+        if let (Some(cursor), Some(scale)) = (self.cursor.cast::<Element>(), self.scale.get()) {
+            // Where its time is out of sight, the cursor waits at the edge.
+            let x = within(scale.x(instant), scale.left, scale.right);
+            set(&cursor, "transform", &format!("translate({})", px(x)));
+        }
+    }
+}
+
+/// Puts a message where it rests. When time passes again, it flies on from there.
+fn rest(child: &Child, flight: &flights::Flight, instant: f64) {
+    child.from.set(Some((instant, flight.pose.at)));
+    child.put(flight.pose.at);
+}
+
+/// Sets an attribute unless it is so already: setting makes the browser work even then.
+fn set(node: &Element, name: &str, value: &str) {
+    if node.get_attribute(name).as_deref() != Some(value) {
+        let _ = node.set_attribute(name, value);
+    }
+}

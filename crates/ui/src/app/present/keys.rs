@@ -1,0 +1,67 @@
+//! A clicker's keys, and those of whoever stands at the desk.
+
+use std::cell::Cell;
+
+use gloo_events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::app::shell::keys::are_on;
+use crate::app::state::Page;
+
+use super::screen::fill;
+
+/// Listens while the page is shown to a hall, before anything else does: there each key leads through the
+/// story, whatever has the focus.
+#[hook]
+pub fn use_clicker(page: &UseReducerHandle<Page>) {
+    let dispatch = page.dispatcher();
+    let latest = use_mut_ref(|| Page::clone(page));
+    latest.replace(Page::clone(page));
+    use_effect_with((), move |()| {
+        // Asked once: whoever has left the whole screen did not want it.
+        let filled = Cell::new(false);
+        let hears = move |event: &KeyboardEvent| {
+            let page = latest.borrow();
+            let other = event.ctrl_key() || event.meta_key() || event.alt_key();
+            if !page.teaching.presents || page.embed.is_some() || other {
+                return;
+            }
+            let key = event.key();
+            let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
+            let on_button = target.is_some_and(|it| it.matches("button").unwrap_or_default());
+            // The browser's own; but to load the page again is not what a clicker means by its F5.
+            if key.len() > 1 && key.starts_with('F') && key != "F5" {
+                return;
+            }
+            // These press what has the focus, and move on from it.
+            if key == "Tab" || key == "Shift" || on_button && matches!(&*key, " " | "Enter") {
+                return;
+            }
+            event.prevent_default();
+            event.stop_propagation();
+            let letter = key.chars().count() == 1 && key != " ";
+            if event.repeat() || letter && !are_on() {
+                return;
+            }
+            if !filled.replace(true) {
+                fill();
+            }
+            if let Some(action) = page.clicker_key(&key) {
+                dispatch.dispatch(action);
+            }
+        };
+        let window = web_sys::window();
+        let listener = window.map(|window| {
+            let options = EventListenerOptions {
+                phase: gloo_events::EventListenerPhase::Capture,
+                passive: false,
+            };
+            EventListener::new_with_options(&window, "keydown", options, move |event| {
+                hears(event.unchecked_ref());
+            })
+        });
+        move || drop(listener)
+    });
+}

@@ -1,0 +1,55 @@
+//! The page for a hall: the stage, its story and the run as one strip, as large as the window allows.
+
+mod keys;
+mod screen;
+mod strip;
+
+use yew::prelude::*;
+
+use crate::app::lessons::note::note_aloud;
+use crate::app::lessons::story::story;
+use crate::app::shell::buttons::press;
+use crate::app::shell::notices::notices;
+use crate::app::state::{Action, Dispatch, Page, TeachAction};
+
+pub use keys::use_clicker;
+pub use screen::use_full_screen;
+
+use strip::Strip;
+
+/// What the keys do, in small at the edge.
+const KEYS: [&str; 2] = ["C: jump to the choice ◆", "B: blank, F: exit"];
+
+/// The page, around its stage.
+pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
+    let blank = page.teaching.is_blank;
+    html! {
+        <main class="middle tells presents">
+            <h1 class="unseen">{ "Paxos Playground" }</h1>
+            <div class="theatre">
+                { notices(page, dispatch) }
+                { note_aloud(page) }
+                { stage.clone() }
+            </div>
+            <div class="bottom">
+                { story(page, dispatch) }
+                <div class="run">
+                    <Strip playback={page.playback()} />
+                    <p class="keys">{ for KEYS.map(|key| html! { <span>{ key }</span> }) }</p>
+                </div>
+            </div>
+            // Whoever has only a mouse brings the picture back by a click.
+            if blank {
+                <button type="button" class="blank" onclick={press(dispatch, Action::Teach(TeachAction::Blank), None)}>
+                    <span class="unseen" role="status">{ "The screen is blank. Press B to bring it back." }</span>
+                </button>
+            }
+        </main>
+    }
+}
+
+/// The button that shows the page to a hall.
+pub fn presents(dispatch: &Dispatch) -> Html {
+    let onclick = press(dispatch, Action::Teach(TeachAction::Present(true)), None);
+    html! { <button type="button" class="opens-hall" title="Presentation mode: large text, controlled with a clicker (F)" {onclick}>{ "Present" }</button> }
+}

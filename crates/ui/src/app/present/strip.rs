@@ -1,0 +1,95 @@
+//! The run as one strip: the phases of its ballots, the moment of choice, and the present.
+
+use yew::prelude::*;
+
+use crate::app::browser::size::use_size;
+use crate::app::browser::steady::use_steady;
+use crate::app::look::Look;
+use crate::app::state::Playback;
+use crate::history::{LineId, Run};
+use crate::simulation::Millis;
+use crate::view::diagram::Diagram;
+use crate::view::geometry::px;
+use crate::view::lecture::{Phase, strip};
+use crate::view::letters::width;
+
+/// The letters of the names, as a part of the strip's height.
+const LETTERS: f64 = 0.34;
+
+#[derive(Properties, PartialEq, Clone)]
+pub struct StripProps {
+    /// What is drawn.
+    pub playback: Playback,
+}
+
+/// All that has happened up to the moment that is shown.
+#[derive(Default)]
+struct Past {
+    line: Option<LineId>,
+    diagram: Diagram,
+}
+
+impl Past {
+    fn update(&mut self, run: &Run) -> &Diagram {
+        let (line, events) = (Some(run.line_id()), run.events());
+        if self.line != line || events.len() < self.diagram.events() {
+            *self = Self {
+                line,
+                diagram: Diagram::default(),
+            };
+        }
+        for event in events.iter().skip(self.diagram.events()) {
+            self.diagram.push(event);
+        }
+        &self.diagram
+    }
+}
+
+/// The strip.
+#[component]
+pub fn Strip(props: &StripProps) -> Html {
+    let playback = use_steady(&props.playback);
+    let svg = use_node_ref();
+    let size = use_size(&svg);
+    let past = use_mut_ref(Past::default);
+    let session = playback.session.borrow();
+    let run = session.run();
+    let look = Look::new(&run.scenario().setup, run.cluster());
+    let now = playback.instant.get();
+    let told = run.beats().last().map_or(0.0, |beat| beat.time.0 as f64);
+    // A little of the time after the last note, so that the present is never at the edge.
+    let end = told.max(now) * 1.04;
+    let mut past = past.borrow_mut();
+    let (phases, chosen) = strip(past.update(run), now, end);
+    let (wide, high) = (size.width, size.height);
+    let letters = high * LETTERS;
+    let phase = |phase: &Phase| {
+        let (from, to) = (phase.start * wide, phase.end * wide);
+        let ballot = look.names.ballot_text(phase.ballot);
+        let text = format!("{ballot} {}", if phase.votes { "votes" } else { "asks" });
+        let fits = width(&text, letters) + letters < to - from;
+        html! {
+            <g class={look.hue_of(phase.ballot.proposer)}>
+                <rect x={px(from)} y="0" width={px((to - from - 2.0).max(1.0))} height={px(high)} rx={px(high * 0.15)} />
+                if fits { <text x={px(from + letters * 0.5)} y={px(high * 0.44)}>{ text }</text> }
+            </g>
+        }
+    };
+    let here = wide * now / end.max(1.0);
+    let choice = chosen.map(|at| {
+        let (x, y, r) = (at * wide, high * 0.76, high * 0.16);
+        html! {
+            <>
+                <path class="since" d={format!("M{} {}H{}", px(x), px(y), px(here.max(x)))} />
+                <path class="choice" d={format!("M{x} {}l{r} {r}l-{r} {r}l-{r} -{r}z", px(y - r), x = px(x), r = px(r))} />
+            </>
+        }
+    });
+    html! {
+        <svg ref={svg} class="strip" role="img" aria-label={format!("{} of the run", run.cluster().moment(Millis(now as u64)))}>
+            { for phases.iter().map(phase) }
+            { choice }
+            <path class="now" d={format!("M{} 0V{}", px(here), px(high))} />
+        </svg>
+    }
+}

@@ -1,0 +1,292 @@
+//! The cards of a message and of a link: what they are, and what can be done to them.
+
+use yew::prelude::*;
+
+use crate::base::ProcessId;
+use crate::protocol::single::{Amnesia, Kind};
+use crate::simulation::{
+    Cluster, Command, Envelope, Link, MessageId, Names, Phrase, Refusal, Selector, Setup,
+    shorten_name,
+};
+use crate::view::acts::HeldBack;
+
+use crate::app::look::Look;
+use crate::app::shell::buttons::{button, command_button, press};
+use crate::app::state::{Action, Dispatch, HandAction, Page, ViewAction};
+
+/// How much later a message arrives when it is slowed down, in milliseconds.
+const LATER: u32 = 50;
+
+/// How many characters of a process's name are shown on its card.
+const NAME: usize = 18;
+
+/// The name of a process on its card.
+pub fn card_name(setup: &Setup, process: ProcessId) -> String {
+    shorten_name(&setup.spec(process).name, NAME)
+}
+
+/// The buttons for one process, but those that lose what it has on its disk.
+pub fn process_actions(
+    setup: &Setup,
+    cluster: &Cluster,
+    dispatch: &Dispatch,
+    process: ProcessId,
+) -> Html {
+    let name = card_name(setup, process);
+    let up = cluster.process(process).is_some_and(|process| process.up);
+    let amnesia = Amnesia::NONE;
+    let (switch, label) = match up {
+        true => (Command::Crash { process, amnesia }, format!("Crash {name}")),
+        false => (Command::Restart { process }, format!("Restart {name}")),
+    };
+    html! {
+        <>
+            { command_button(cluster, dispatch, switch, label) }
+            // Without ballots nobody tries again.
+            if setup.spec(process).roles.proposer && setup.protocol.has_ballots() {
+                { command_button(cluster, dispatch, Command::Timeout { process }, "Retry now") }
+            }
+        </>
+    }
+}
+
+/// The buttons that lose what an acceptor has on its disk.
+pub fn amnesia_actions(
+    setup: &Setup,
+    cluster: &Cluster,
+    dispatch: &Dispatch,
+    process: ProcessId,
+) -> Html {
+    let kinds = [
+        (Amnesia::ALL, "everything"),
+        (Amnesia::PROMISE, "the promise"),
+        (Amnesia::VOTE, "the vote"),
+    ];
+    let has_ballots = setup.protocol.has_ballots();
+    kinds
+        .into_iter()
+        // Without ballots nobody promises, and there is no promise to forget.
+        .filter(|(amnesia, _)| has_ballots || *amnesia == Amnesia::VOTE)
+        .map(|(amnesia, what)| {
+            let crash = Command::Crash { process, amnesia };
+            command_button(
+                cluster,
+                dispatch,
+                crash,
+                format!("Crash, forgetting {what}"),
+            )
+        })
+        .collect()
+}
+
+/// What a kind of message says.
+pub fn meaning(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Prepare => "Phase 1a: will you promise to ignore every lower ballot?",
+        Kind::Promise => "Phase 1b: I promise. Here is my last vote, if I have one.",
+        Kind::Accept => "Phase 2a: vote for this value.",
+        Kind::Accepted => "Phase 2b: I voted.",
+        Kind::Nack => "No: I have promised a higher ballot.",
+        Kind::Suggest => "Vote for this value.",
+        Kind::Voted => "I voted for this value and will not vote again.",
+        Kind::Ask => "I am missing the log from this slot on. What was chosen?",
+        Kind::Tell => "This command is chosen for this slot.",
+        Kind::Request => "Please execute this command.",
+        Kind::Reply => "Your command is done.",
+        Kind::Heartbeat => "I am the leader, and the log is chosen up to here.",
+    }
+}
+
+/// The buttons for one message.
+pub fn message_actions(cluster: &Cluster, dispatch: &Dispatch, envelope: &Envelope) -> Html {
+    let message = Selector::Id(envelope.id);
+    if cluster.is_in_hand() {
+        return html! {
+            <div class="actions">
+                { command_button(cluster, dispatch, Command::Deliver { message }, "Deliver") }
+                { command_button(cluster, dispatch, Command::Drop { message }, "Drop") }
+                { command_button(cluster, dispatch, Command::Duplicate { message }, "Duplicate") }
+            </div>
+        };
+    }
+    let held = envelope.held;
+    let hold = if held {
+        Command::Release {
+            message: Some(message),
+        }
+    } else {
+        Command::Hold {
+            message: Some(message),
+        }
+    };
+    let later = Command::Delay { message, by: LATER };
+    html! {
+        <div class="actions">
+            { command_button(cluster, dispatch, Command::Deliver { message }, "Deliver now") }
+            { command_button(cluster, dispatch, hold, if held { "Release" } else { "Hold" }) }
+            { command_button(cluster, dispatch, Command::Drop { message }, "Drop") }
+            { command_button(cluster, dispatch, Command::Duplicate { message }, "Duplicate") }
+            { command_button(cluster, dispatch, later, "Delay by 50 ms") }
+        </div>
+    }
+}
+
+/// A card with this in it, and a button that closes it.
+fn card_of(title: Html, dispatch: &Dispatch, body: Html) -> Html {
+    let close = press(dispatch, Action::View(ViewAction::Select(None)), None);
+    html! {
+        <section class="card inspector" aria-labelledby="card-title">
+            <header>
+                <h2 id="card-title">{ title }</h2>
+                <button type="button" class="icon" aria-label="Close the card" onclick={close}>{ "×" }</button>
+            </header>
+            { body }
+        </section>
+    }
+}
+
+/// The card of a message.
+pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
+    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+    let look = Look::new(setup, cluster);
+    let mut all = cluster.under_way();
+    let Some(envelope) = all.find(|envelope| envelope.id == id) else {
+        // Who steps back past its sending has its card still open.
+        let message = Selector::Id(id);
+        let says = match cluster.check(&Command::Drop { message }) {
+            Err(Refusal::NoSuchMessage) => "This message has not been sent yet.",
+            _ => "This message is no longer in flight.",
+        };
+        let gone = html! { <p class="nothing">{ says }</p> };
+        return card_of(html! { "A message" }, dispatch, gone);
+    };
+    let message = &envelope.message;
+    let name = |id| look.names.process(id);
+    let way = Phrase(vec![
+        name(envelope.from),
+        " → ".into(),
+        name(envelope.to),
+        match envelope.held {
+            true if cluster.is_in_hand() => ", waiting for you to deliver it".into(),
+            true => ", held".into(),
+            false => format!(", arrives at {}", envelope.arrives).into(),
+        },
+        if envelope.copy {
+            ", a duplicate".into()
+        } else {
+            "".into()
+        },
+    ]);
+    let title = look.phrase(&Phrase(vec![look.names.message(message)]));
+    card_of(
+        title,
+        dispatch,
+        html! {
+            <>
+                <p>{ look.phrase(&way) }</p>
+                <p class="nothing">{ meaning(message.kind()) }</p>
+                { message_actions(cluster, dispatch, envelope) }
+                if cluster.is_in_hand() { { holds_only(&look.names, dispatch, envelope) } }
+            </>
+        },
+    )
+}
+
+/// The buttons that hold some messages while all others arrive.
+fn holds_only(names: &Names, dispatch: &Dispatch, envelope: &Envelope) -> Html {
+    let (from, kind) = (envelope.from, Some(envelope.message.kind()));
+    let (alike, way) = (
+        HeldBack {
+            from,
+            kind,
+            to: None,
+        },
+        HeldBack {
+            from,
+            kind: None,
+            to: Some(envelope.to),
+        },
+    );
+    let only = |its: HeldBack| {
+        let action = Action::Hand(HandAction::HoldOnly(Some(its)));
+        let label = its.says(names).to_string();
+        button(dispatch, action, None, label.into(), None)
+    };
+    html! {
+        <>
+            <p class="nothing">{ "Hold these messages and deliver all others:" }</p>
+            <div class="actions">{ only(alike) }{ only(way) }</div>
+        </>
+    }
+}
+
+/// The buttons that cut and heal a link.
+pub fn link_actions(
+    page: &Page,
+    dispatch: &Dispatch,
+    (one, other): (ProcessId, ProcessId),
+) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
+    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+    let name = |id| shorten_name(&setup.spec(id).name, 12);
+    let (a, b) = (name(one), name(other));
+    let cut = |link, label: String| command_button(cluster, dispatch, Command::Cut { link }, label);
+    let link = Link::both_ways(one, other);
+    let heal = Command::Heal { link: Some(link) };
+    html! {
+        <div class="actions" role="group" aria-label={format!("Link between {a} and {b}")}>
+            { cut(link, format!("Cut {a} – {b}")) }
+            { cut(Link::one_way(one, other), format!("Cut {a} → {b}")) }
+            { cut(Link::one_way(other, one), format!("Cut {b} → {a}")) }
+            { command_button(cluster, dispatch, heal, format!("Heal {a} – {b}")) }
+        </div>
+    }
+}
+
+/// The card of a link.
+pub fn link_card(page: &Page, dispatch: &Dispatch, one: ProcessId, other: ProcessId) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
+    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+    let count = setup.processes.len();
+    if usize::from(one.0.max(other.0)) >= count {
+        return Html::default();
+    }
+    let look = Look::new(setup, cluster);
+    let name = |id| look.names.process(id);
+    let title = Phrase(vec![
+        "Link between ".into(),
+        name(one),
+        " and ".into(),
+        name(other),
+    ]);
+    let state = match (cluster.is_cut(one, other), cluster.is_cut(other, one)) {
+        (false, false) => Phrase(vec!["The link is up.".into()]),
+        (true, true) => Phrase(vec!["The link is cut in both directions.".into()]),
+        (true, false) => Phrase(vec![
+            name(other),
+            " receives nothing from ".into(),
+            name(one),
+            ".".into(),
+        ]),
+        (false, true) => Phrase(vec![
+            name(one),
+            " receives nothing from ".into(),
+            name(other),
+            ".".into(),
+        ]),
+    };
+    card_of(
+        look.phrase(&title),
+        dispatch,
+        html! {
+            <>
+                <p>{ look.phrase(&state) }</p>
+                { link_actions(page, dispatch, (one, other)) }
+            </>
+        },
+    )
+}

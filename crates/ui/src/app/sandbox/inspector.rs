@@ -1,0 +1,149 @@
+//! The card of one process: its roles, what it holds, and what can be done to it.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::base::ProcessId;
+use crate::simulation::{Cluster, NAME_LIMIT, Process, Roles, Setup, shorten};
+
+use super::cards::{amnesia_actions, card_name, link_actions, process_actions};
+use super::propose::propose_form;
+use super::see_as::see_as_button;
+use crate::app::look::Look;
+use crate::app::shell::buttons::{button, press};
+use crate::app::stage::links;
+use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
+
+/// No more links than this are listed.
+const PEERS: usize = 24;
+
+/// The card. An embed with minimal controls offers only to crash, restart and retry.
+pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
+    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+    let Some(process) = cluster.process(id) else {
+        return Html::default();
+    };
+    let spec = setup.spec(id);
+    let name = &card_name(setup, id);
+    let close = press(dispatch, Action::View(ViewAction::Select(None)), None);
+    let remove = Action::Cluster(ClusterAction::Remove(id));
+    let is_full = page.embed.is_none() || page.is_sandbox();
+    let peers = peers(setup, cluster, id);
+    html! {
+        <section class="card inspector" aria-labelledby="inspector-title">
+            <header>
+                <h2 id="inspector-title">{ shorten(&spec.name, NAME_LIMIT) }</h2>
+                <button type="button" class="icon" aria-label={format!("Close the card of {name}")} onclick={close}>{ "×" }</button>
+            </header>
+            // What a client was told is in the table.
+            if !spec.roles.client { { condition(&Look::new(setup, cluster), process) } }
+            if spec.roles.can_be_asked() && page.is_sandbox() { { propose_form(page, dispatch, id) } }
+            <div class="actions">
+                { process_actions(setup, cluster, dispatch, id) }
+                if page.embed.is_none() { { see_as_button(page, run, dispatch, id) } }
+                if is_full { { button(dispatch, remove, None, format!("Remove {name}").into(), None) } }
+            </div>
+            if is_full {
+                // A client is not a server, and cannot become one.
+                if !spec.roles.client { { roles(dispatch, id, spec.roles) } }
+                if spec.roles.acceptor {
+                    <details>
+                        <summary>{ "Crash with amnesia" }</summary>
+                        <p class="nothing">{ "It loses its stored state." }</p>
+                        <div class="actions">{ amnesia_actions(setup, cluster, dispatch, id) }</div>
+                    </details>
+                }
+                if !peers.is_empty() {
+                    <details>
+                        <summary>{ "Links" }</summary>
+                        { for peers.iter().map(|&other| link_actions(page, dispatch, (id, other))) }
+                    </details>
+                }
+                // With the key each process has a field of its own, and nobody gets a name that was
+                // typed for another.
+                <Rename key={id.0} {id} name={spec.name.to_string()} dispatch={dispatch.clone()} />
+            }
+        </section>
+    }
+}
+
+/// What a process holds, in a list.
+fn condition(look: &Look, process: &Process) -> Html {
+    let lines = look.condition(process);
+    if lines.is_empty() {
+        return html! { <p class="nothing">{ "It has done nothing yet." }</p> };
+    }
+    html! { <ul>{ for lines.iter().map(|line| html! { <li>{ look.phrase(line) }</li> }) }</ul> }
+}
+
+/// Whom a process talks with, the first of them.
+fn peers(setup: &Setup, cluster: &Cluster, id: ProcessId) -> Vec<ProcessId> {
+    let roles = |id| setup.spec(id).roles;
+    let peers = setup
+        .ids()
+        .filter(|&other| other != id && links::talk(roles(id), roles(other)))
+        .filter(|&other| cluster.process(other).is_some());
+    peers.take(PEERS).collect()
+}
+
+/// The roles that a process has, and could have.
+fn roles(dispatch: &Dispatch, id: ProcessId, now: Roles) -> Html {
+    let role = |label: &'static str, has: bool, with: fn(Roles, bool) -> Roles| {
+        let changed = with(now, !has);
+        let last = changed.is_empty();
+        let dispatch = dispatch.clone();
+        let onchange = Callback::from(move |_| {
+            dispatch.dispatch(Action::Cluster(ClusterAction::SetRoles(id, changed)))
+        });
+        let title = last.then_some("A process needs at least one role");
+        html! {
+            <label class="check" {title}>
+                <input type="checkbox" checked={has} disabled={last} {onchange} />
+                <span>{ label }</span>
+            </label>
+        }
+    };
+    html! {
+        <fieldset>
+            <legend>{ "Roles" }</legend>
+            { role("proposer", now.proposer, |roles, proposer| Roles { proposer, ..roles }) }
+            { role("acceptor", now.acceptor, |roles, acceptor| Roles { acceptor, ..roles }) }
+            { role("learner", now.learner, |roles, learner| Roles { learner, ..roles }) }
+        </fieldset>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct RenameProps {
+    id: ProcessId,
+    name: String,
+    dispatch: Dispatch,
+}
+
+/// A field for another name.
+#[component]
+fn Rename(props: &RenameProps) -> Html {
+    let field = use_node_ref();
+    let onsubmit = {
+        let (field, id, dispatch) = (field.clone(), props.id, props.dispatch.clone());
+        Callback::from(move |event: SubmitEvent| {
+            // The browser would load the page anew, with the field in its address.
+            event.prevent_default();
+            if let Some(field) = field.cast::<HtmlInputElement>() {
+                dispatch.dispatch(Action::Cluster(ClusterAction::Rename(id, field.value())));
+            }
+        })
+    };
+    html! {
+        <details>
+            <summary>{ "Rename" }</summary>
+            <form class="actions" {onsubmit}>
+                <input ref={field} type="text" aria-label={format!("New name for {}", props.name)}
+                    autocomplete="off" spellcheck="false" value={props.name.clone()} />
+                <button type="submit">{ "Rename" }</button>
+            </form>
+        </details>
+    }
+}

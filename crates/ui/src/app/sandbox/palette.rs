@@ -1,0 +1,208 @@
+//! The palette: puts processes on the stage, by a click or a key, or by dragging.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::scenario::Place;
+use crate::simulation::Roles;
+
+use crate::app::browser::focus::focus_soon;
+use crate::app::shell::buttons::press;
+use crate::app::stage::Standing;
+use crate::app::state::{Action, ClusterAction, Dispatch, Page};
+use crate::view::arrange::arranged;
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, length};
+
+/// Less movement than this is a click.
+const SLACK: f64 = 6.0;
+/// The size of what is dragged.
+const SIGN: f64 = 64.0;
+
+/// What the palette needs.
+#[derive(Clone, Properties, PartialEq)]
+pub struct PaletteProps {
+    /// The page.
+    pub page: Page,
+    /// Takes the gestures.
+    pub dispatch: Dispatch,
+    /// The drawing onto which things are dropped.
+    pub svg: NodeRef,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+struct Drag {
+    roles: Roles,
+    origin: (f64, f64),
+    now: (f64, f64),
+}
+
+impl Drag {
+    fn is_far(&self) -> bool {
+        let (dx, dy) = (self.now.0 - self.origin.0, self.now.1 - self.origin.1);
+        length(dx, dy) >= SLACK
+    }
+}
+
+/// What the handlers of all buttons share: events may come faster than renderings.
+struct Table {
+    drag: Rc<RefCell<Option<Drag>>>,
+    /// Whether a drag has just ended: the click that comes with that is none.
+    dropped: Rc<Cell<bool>>,
+    render: UseForceUpdateHandle,
+    props: PaletteProps,
+}
+
+impl Table {
+    fn down(&self, roles: Roles, event: &PointerEvent) {
+        self.dropped.set(false);
+        if event.button() != 0 {
+            return;
+        }
+        if let Some(target) = event.target_dyn_into::<Element>() {
+            // The pointer leaves the button at once, and what it does is still to be heard here.
+            let _ = target.set_pointer_capture(event.pointer_id());
+        }
+        let origin = screen(event);
+        let now = origin;
+        *self.drag.borrow_mut() = Some(Drag { roles, origin, now });
+    }
+
+    fn shift(&self, _: Roles, event: &PointerEvent) {
+        if let Some(drag) = &mut *self.drag.borrow_mut() {
+            drag.now = screen(event);
+            self.render.force_update();
+        }
+    }
+
+    fn up(&self, _: Roles, event: &PointerEvent) {
+        let Some(drag) = self.drag.take() else { return };
+        self.render.force_update();
+        let now = screen(event);
+        if !(Drag { now, ..drag }).is_far() {
+            return;
+        }
+        self.dropped.set(true);
+        let place = self.props.svg.cast::<Element>();
+        let place = place.and_then(|svg| over(&svg, &self.props.page, drag.roles, now));
+        // What is dropped beside the stage is not wanted after all.
+        if place.is_some() {
+            self.add(drag.roles, place);
+        }
+    }
+
+    fn cancel(&self, _: Roles, _: &PointerEvent) {
+        self.drag.take();
+        self.render.force_update();
+    }
+
+    fn add(&self, roles: Roles, place: Option<Place>) {
+        // A new proposer needs a value next. On the button, its letters would be shortcuts.
+        if roles.proposer {
+            focus_soon(".value-fields .vacant:last-child input");
+        }
+        let add = Action::Cluster(ClusterAction::Add(roles, place));
+        self.props.dispatch.dispatch(add);
+    }
+}
+
+/// The palette.
+#[component]
+pub fn Palette(props: &PaletteProps) -> Html {
+    let table = Rc::new(Table {
+        drag: use_mut_ref(|| None::<Drag>),
+        dropped: use_memo((), |()| Cell::new(false)),
+        render: use_force_update(),
+        props: props.clone(),
+    });
+    let button = |roles: Roles, name: &'static str| {
+        let hears = |what: fn(&Table, Roles, &PointerEvent)| {
+            let table = table.clone();
+            Callback::from(move |event: PointerEvent| what(&table, roles, &event))
+        };
+        let onclick = {
+            let table = table.clone();
+            Callback::from(move |event: MouseEvent| {
+                if !table.dropped.replace(false) || event.detail() == 0 {
+                    table.add(roles, None);
+                }
+            })
+        };
+        html! {
+            <button key={name} type="button" class="place" aria-label={format!("Add {name}")} title={format!("Add {name}: click, or drag it onto the stage")}
+                onpointerdown={hears(Table::down)} onpointermove={hears(Table::shift)} onpointerup={hears(Table::up)} onpointercancel={hears(Table::cancel)} {onclick}>
+                { sign(roles) }
+                <span>{ name }</span>
+            </button>
+        }
+    };
+    let ghost = table.drag.borrow().filter(Drag::is_far).map(|drag| {
+        // In its middle.
+        let (x, y) = (drag.now.0 - SIGN / 2.0, drag.now.1 - SIGN / 2.0);
+        html! { <svg class="ghost"><g transform={format!("translate({})", Point { x, y })}>{ sign(drag.roles) }</g></svg> }
+    });
+    html! {
+        <div class="palette" role="group" aria-label="Add a process">
+            { button(Roles::PROPOSER, "proposer") }
+            { button(Roles::ACCEPTOR, "acceptor") }
+            { button(Roles::LEARNER, "learner") }
+            // Always there, so that the buttons keep their nodes during a drag.
+            <div key="ghost" aria-hidden="true">{ for ghost }</div>
+        </div>
+    }
+}
+
+/// The same for a log, in whose table everybody has a place.
+pub fn to_a_log(dispatch: &Dispatch) -> Html {
+    let server = Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER);
+    let button = |roles: Roles, name: &'static str| {
+        let add = Action::Cluster(ClusterAction::Add(roles, None));
+        html! {
+            <button key={name} type="button" class="place" aria-label={format!("Add {name}")} onclick={press(dispatch, add, None)}>
+                { sign(roles) }
+                <span>{ name }</span>
+            </button>
+        }
+    };
+    html! {
+        <div class="palette" role="group" aria-label="Add a process">
+            { button(server, "server") }
+            { button(Roles::CLIENT, "client") }
+        </div>
+    }
+}
+
+/// The little picture of a role.
+pub fn sign(roles: Roles) -> Html {
+    let shape = match roles {
+        Roles::ACCEPTOR => html! { <circle r="6.5" /> },
+        Roles::LEARNER => {
+            html! { <rect x="-5.2" y="-5.2" width="10.4" height="10.4" rx="1.5" transform="rotate(45)" /> }
+        }
+        _ => html! { <rect x="-8" y="-5.5" width="16" height="11" rx="3" /> },
+    };
+    html! { <svg class="sign" viewBox="-10 -10 20 20" aria-hidden="true">{ shape }</svg> }
+}
+
+fn screen(event: &PointerEvent) -> (f64, f64) {
+    (f64::from(event.client_x()), f64::from(event.client_y()))
+}
+
+/// The place of the plane that is under the pointer, if the stage is.
+fn over(svg: &Element, page: &Page, roles: Roles, (x, y): (f64, f64)) -> Option<Place> {
+    let area = svg.get_bounding_client_rect();
+    let inside =
+        (area.left()..=area.right()).contains(&x) && (area.top()..=area.bottom()).contains(&y);
+    inside.then(|| {
+        let frame = page.frame(Frame::new(area.width(), area.height()));
+        let at = Point {
+            x: x - area.left(),
+            y: y - area.top(),
+        };
+        let standing = Standing::of(page, arranged(&page.scenario()).into());
+        standing.landing(frame, (at, frame.shape(roles)), None)
+    })
+}

@@ -1,0 +1,58 @@
+//! The bar of the partition tool: a hint, and the processes picked for one side.
+
+use yew::prelude::*;
+
+use crate::base::ProcessId;
+use crate::simulation::{Command, shorten_name};
+
+use crate::app::browser::focus::focus_soon;
+use crate::app::shell::buttons::press;
+use crate::app::state::{Action, ClusterAction, Dispatch, Page, Thing, Tool, ViewAction};
+
+/// The bar, while the tool is in use.
+pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
+    if page.tool != Tool::Partition {
+        return Html::default();
+    }
+    let session = page.session.borrow();
+    let (setup, cluster) = (&session.run().scenario().setup, session.run().cluster());
+    let ids = || cluster.processes().map(|(id, _)| id);
+    let side = |id: ProcessId| {
+        let pick = Action::View(ViewAction::Select(Some(Thing::Process(id))));
+        html! {
+            <button type="button" aria-pressed={page.picked.contains(&id).to_string()} onclick={press(dispatch, pick, None)}>
+                { shorten_name(&setup.spec(id).name, 12) }
+            </button>
+        }
+    };
+    // In the order of the stage: proposers, acceptors, learners.
+    let column = |id: ProcessId| match setup.spec(id).roles {
+        roles if roles.acceptor => 1,
+        roles if roles.can_be_asked() => 0,
+        _ => 2,
+    };
+    let listed = (0..3).flat_map(|wanted| ids().filter(move |&id| column(id) == wanted));
+    let (there, here): (Vec<_>, Vec<_>) = ids().partition(|id| page.picked.contains(id));
+    let off =
+        (here.is_empty() || there.is_empty()).then_some("pick the processes on one side first");
+    let groups = vec![here, there];
+    let split = press(
+        dispatch,
+        Action::Cluster(ClusterAction::Do(Command::Partition { groups })),
+        off,
+    );
+    let onclick = Callback::from(move |event: MouseEvent| {
+        if off.is_none() && event.detail() == 0 {
+            focus_soon(".status button");
+        }
+        split.emit(event);
+    });
+    html! {
+        <div class="sides" role="group" aria-labelledby="sides-hint">
+            // The table has nothing to draw on.
+            <p id="sides-hint">{ if page.is_log() { "Pick one side:" } else { "Draw a line across the stage, or pick one side:" } }</p>
+            { for listed.map(side) }
+            <button type="button" class="splits" aria-disabled={off.is_some().to_string()} {onclick}>{ "Split" }</button>
+        </div>
+    }
+}

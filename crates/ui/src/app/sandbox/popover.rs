@@ -1,0 +1,176 @@
+//! The card of the selected process, link or message, right beside it.
+
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::view::address::Controls;
+use crate::view::area::Area;
+use crate::view::geometry::{Point, within};
+
+use super::cards::{link_card, message_card};
+use super::inspector::inspector;
+use crate::app::browser::dom::{closest, find, set_lengths, window_size};
+use crate::app::browser::focus::{after_rendering, focus_stage};
+use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
+
+/// The gap between the card and its subject, and between the card and the edge of the window.
+const GAP: f64 = 10.0;
+/// The selected button in the Multi-Paxos table.
+const PRESSED: &str = ".log-stage [aria-pressed=true]";
+
+/// The card, if something is selected. `anchor` is where that is on the stage; the table has no such coordinates.
+pub fn popover(page: &Page, dispatch: &Dispatch, anchor: Option<Area>) -> Html {
+    let is_shown = page.has_card() && !page.teaching.presents && page.embed != Some(Controls::None);
+    let Some(thing) = page.selected.filter(|_| is_shown) else {
+        return Html::default();
+    };
+    let card = match thing {
+        Thing::Process(id) => inspector(page, dispatch, id),
+        Thing::Message(id) => message_card(page, dispatch, id),
+        Thing::Link(one, other) => link_card(page, dispatch, one, other),
+    };
+    html! { <Popover {thing} {anchor} {card} dispatch={dispatch.clone()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct PopoverProps {
+    thing: Thing,
+    anchor: Option<Area>,
+    card: Html,
+    dispatch: Dispatch,
+}
+
+#[component]
+fn Popover(props: &PopoverProps) -> Html {
+    let node = use_node_ref();
+    let anchor = props.anchor;
+    let position = {
+        let node = node.clone();
+        Rc::new(move || {
+            node.cast::<HtmlElement>()
+                .and_then(|card| place(&card, anchor))
+        })
+    };
+    {
+        let position = position.clone();
+        use_effect_with((props.thing, anchor), move |_| {
+            position();
+        });
+    }
+    // An action closes the card. A keyboard user then continues from its subject.
+    let resize = position.clone();
+    let after = Rc::new(move |by_keys: bool| {
+        let subject =
+            find::<Element>(&format!(".stage .selected[tabindex], {PRESSED}")).filter(|_| by_keys);
+        // The node of a message is replaced when it loses the selection.
+        let flight = subject
+            .as_ref()
+            .and_then(|subject| subject.get_attribute("data-flight"));
+        let position = position.clone();
+        let settle = move || {
+            let is_elsewhere = find::<Element>("input:focus, dialog[open]").is_some();
+            if position().is_none() && !is_elsewhere {
+                let again = flight.and_then(|id| find(&format!("[data-flight='{id}'][tabindex]")));
+                match again.or(subject).filter(|subject| subject.is_connected()) {
+                    Some(subject) => drop(subject.unchecked_ref::<HtmlElement>().focus()),
+                    None => focus_stage(),
+                }
+            }
+        };
+        after_rendering(Box::new(settle));
+    });
+    let onkeydown = {
+        let (after, dispatch) = (after.clone(), props.dispatch.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            if event.key() == "Escape" {
+                event.stop_propagation();
+                after(true);
+                dispatch.dispatch(Action::View(ViewAction::Select(None)));
+            }
+        })
+    };
+    let onclick = Callback::from(move |event: MouseEvent| {
+        if closest(&event, "button").is_some() {
+            after(event.detail() == 0);
+        } else if closest(&event, "summary").is_some() {
+            // A section is about to unfold.
+            let position = resize.clone();
+            Timeout::new(0, move || {
+                position();
+            })
+            .forget();
+        }
+    });
+    html! { <div ref={node} class="popover" {onkeydown} {onclick}>{ props.card.clone() }</div> }
+}
+
+/// Puts the card beside its subject, or below or above it in a narrow window.
+fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
+    let on_screen = |element: &Element| {
+        let rect = element.get_bounding_client_rect();
+        let (w, h) = (rect.width() / 2.0, rect.height() / 2.0);
+        let at = Point {
+            x: rect.left() + w,
+            y: rect.top() + h,
+        };
+        Area { at, w, h }
+    };
+    let stage = on_screen(&find("svg.stage, .log-stage")?);
+    let Area { at, w, h } = match anchor {
+        Some(area) => Area {
+            at: Point {
+                x: area.at.x + stage.at.x - stage.w,
+                y: area.at.y + stage.at.y - stage.h,
+            },
+            ..area
+        },
+        None => {
+            // The card stays open while commands fill the table, so it keeps clear of all of it.
+            let subject =
+                find::<Element>(PRESSED).and_then(|button| button.closest("table, li").ok()?);
+            subject.map_or(
+                Area {
+                    w: 0.0,
+                    h: 0.0,
+                    ..stage
+                },
+                |subject| on_screen(&subject),
+            )
+        }
+    };
+    let (width, height) = window_size();
+    // The toolbar stays within reach.
+    let ceiling = find::<Element>(".toolbar")
+        .map_or(0.0, |bar| bar.get_bounding_client_rect().bottom())
+        + GAP;
+    set_lengths(card, &[("max-height", height - ceiling - GAP)]);
+    let own = on_screen(card);
+    let (wide, high) = (2.0 * own.w, 2.0 * own.h);
+    let (right, left) = (at.x + w + GAP, at.x - w - GAP - wide);
+    let (below, above) = (at.y + h + GAP, at.y - h - GAP - high);
+    // The transport bar below the stage stays within reach if the card fits above it.
+    let floor = (stage.at.y + stage.h + 60.0).min(height - GAP);
+    let (x, y) = match () {
+        () if right + wide < width => (right, at.y - 40.0),
+        () if left > 0.0 => (left, at.y - 40.0),
+        () if below + high < floor || above < ceiling => (at.x - own.w, below),
+        () => (at.x - own.w, above),
+    };
+    let lengths = [
+        ("left", within(x, GAP, width - wide - GAP)),
+        (
+            "top",
+            within(
+                y,
+                ceiling,
+                if y == below { height - GAP } else { floor } - high,
+            ),
+        ),
+    ];
+    set_lengths(card, &lengths);
+    Some(())
+}

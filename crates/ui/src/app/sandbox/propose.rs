@@ -1,0 +1,100 @@
+//! The field for a value to propose: on the proposer itself, and in its card.
+
+use web_sys::{HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::base::ProcessId;
+use crate::view::area::Area;
+
+use crate::app::browser::dom::{on_typed, set_lengths};
+use crate::app::browser::focus::focus_stage;
+use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
+
+/// The form in the card of a process. A crowd and the Multi-Paxos table have no other.
+pub fn propose_form(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
+    let (called, example) = match page.is_log() {
+        true => ("Command", "set x 1"),
+        false => ("Value", "Type a value"),
+    };
+    let obstacle = page.proposal(id).err();
+    html! {
+        <form class="propose actions" onsubmit={submit(dispatch, id, obstacle.is_none() && !page.is_log())} aria-label="Propose a value">
+            <input type="text" aria-label={called} autocomplete="off" spellcheck="false" enterkeyhint="go" placeholder={example}
+                value={page.draft(id).to_owned()} oninput={draft(dispatch, id)} />
+            <button type="submit" aria-disabled={obstacle.is_some().to_string()} aria-describedby="propose-why">{ "Propose" }</button>
+            <p id="propose-why" class="why">{ obstacle }</p>
+        </form>
+    }
+}
+
+fn draft(dispatch: &Dispatch, id: ProcessId) -> Callback<InputEvent> {
+    let dispatch = dispatch.clone();
+    on_typed(move |text| dispatch.dispatch(Action::View(ViewAction::Draft(id, text))))
+}
+
+fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        // This uncovers the proposer, and puts a phone's keyboard away.
+        if is_done {
+            focus_stage();
+        }
+        dispatch.dispatch(Action::Cluster(ClusterAction::ProposeDraft(id)));
+    })
+}
+
+/// The field on a proposer.
+#[derive(Properties, PartialEq)]
+pub struct ValueFieldProps {
+    /// The proposer.
+    pub id: ProcessId,
+    /// Its name, which the stage's gestures look up.
+    pub owner: AttrValue,
+    /// Its name as it is shown.
+    pub name: AttrValue,
+    /// The slot that the field covers, measured from the lower left corner of the stage.
+    pub area: Area,
+    /// What is typed.
+    pub text: AttrValue,
+    /// Whether that can be proposed.
+    pub is_valid: bool,
+    /// Whether the slot is empty. Otherwise it shows through until the user types.
+    pub is_idle: bool,
+    /// Takes the input.
+    pub dispatch: Dispatch,
+}
+
+/// Enter, like Play, proposes the values of all fields together.
+#[component]
+pub fn ValueField(props: &ValueFieldProps) -> Html {
+    let ValueFieldProps { id, dispatch, .. } = props;
+    let node = use_node_ref();
+    {
+        let node = node.clone();
+        use_effect_with(props.area, move |&Area { at, w, h }| {
+            if let Some(form) = node.cast::<HtmlElement>() {
+                set_lengths(
+                    &form,
+                    &[
+                        ("left", at.x - w),
+                        ("top", at.y - h),
+                        ("width", 2.0 * w),
+                        ("height", 2.0 * h),
+                    ],
+                );
+            }
+        });
+    }
+    let onfocus = Callback::from(|event: FocusEvent| {
+        event.target_unchecked_into::<HtmlInputElement>().select()
+    });
+    let is_wrong = !props.is_valid && !props.text.is_empty();
+    html! {
+        <form ref={node} class={classes!(props.is_idle.then_some("vacant"))} onsubmit={submit(dispatch, *id, props.is_valid)}>
+            <input type="text" data-owner={&props.owner} aria-label={format!("Value for {}", props.name)} aria-invalid={is_wrong.to_string()}
+                title="Type a value and press Enter" placeholder="Type a value" autocomplete="off" autocapitalize="off" spellcheck="false"
+                enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} />
+        </form>
+    }
+}

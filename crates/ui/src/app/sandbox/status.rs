@@ -1,0 +1,186 @@
+//! Where things stand, in one line: what is chosen and who knows, or why nothing can be.
+
+use yew::prelude::*;
+
+use crate::base::{Ballot, ProcessId, Value};
+use crate::history::Run;
+use crate::protocol::single::Tally;
+use crate::simulation::{Cluster, Obstacle, Phrase, Token};
+use crate::view::log_table::LogTable;
+
+use crate::app::browser::focus::focus_soon;
+use crate::app::look::Look;
+use crate::app::shell::buttons::press;
+use crate::app::state::{Action, Advice, Dispatch, Page, Screen};
+
+/// The line has room for more of a value than a card has.
+const SHOWN: usize = 60;
+
+/// The line.
+pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
+    if let Some(id) = page.seen_as(run) {
+        return knowledge_of(run, id);
+    }
+    let cluster = run.cluster();
+    let look = Look::new(&run.scenario().setup, cluster).shortened(SHOWN);
+    let log = LogTable::of(cluster, usize::MAX);
+    let is_log = log.is_some();
+    let Advice {
+        obstacle,
+        why,
+        moves,
+    } = page.advice();
+    let obstacle = obstacle.map(|obstacle| {
+        let effect = match (cluster.chosen(), obstacle) {
+            (Some(_), _) => "No further ballot can succeed",
+            (None, Obstacle::SplitVote { .. }) => "Nothing can ever be chosen",
+            (None, Obstacle::NoAcceptor | Obstacle::TooFewAcceptors { .. }) => {
+                "Nothing can be chosen"
+            }
+            (None, Obstacle::NoProposer | Obstacle::NoProposerUp) => "Nothing can be proposed",
+        };
+        html! { <p class="obstacle" data-obstacle="">{ format!("{effect}: {obstacle}.") }</p> }
+    });
+    let line = match cluster.chosen() {
+        None if !why.is_empty() => {
+            html! { <p class="open">{ format!("Nothing is chosen yet. {why}") }</p> }
+        }
+        None if obstacle.is_some() => Html::default(),
+        None if log.is_none() => html! { <p class="open">{ "Nothing is chosen yet." }</p> },
+        _ if log.is_some() => {
+            html! { <p class="open">{ log.map(|table| table.says()) }</p> }
+        }
+        None => Html::default(),
+        Some(vote) => {
+            let tally = cluster.votes_cast().iter().find(|tally| tally.vote == vote);
+            let who = tally.map_or_else(Phrase::default, |tally| match tally.voted_by.len() {
+                // Nobody reads more names than these.
+                many if many > 8 => Phrase(vec![format!("{many} acceptors").into()]),
+                _ => look.names.list(&tally.voted_by),
+            });
+            let value = look.names.value(vote.value);
+            // The cards show the latest votes, which may be from a later ballot.
+            let votes = cluster.votes_cast().iter().map(|tally| tally.vote);
+            let later =
+                votes.filter(|other| other.value == vote.value && other.ballot > vote.ballot);
+            let again = later
+                .map(|vote| vote.ballot)
+                .max()
+                .map(|ballot| look.names.ballot(ballot));
+            html! {
+                <p class="chosen">
+                    <span class="mark" aria-hidden="true">{ "◆" }</span>
+                    <strong>{ look.phrase(&Phrase(vec![value, " is chosen".into()])) }</strong>
+                    { ": " }{ look.phrase(&who) }
+                    { look.phrase(&Phrase(voted(&look, vote.ballot))) }
+                    { again.map(|ballot| look.phrase(&Phrase(vec!["; ".into(), ballot, " carries the same value".into()]))) }
+                    { ". " }{ knowledge(cluster, &look, vote.value) }
+                </p>
+            }
+        }
+    };
+    let others = match is_log {
+        true => Vec::new(),
+        false => others(cluster, &look),
+    };
+    let mut others = others.into_iter().peekable();
+    let broken = match others.peek() {
+        Some(_) => Some(html! { <p class="obstacle">{ for others }</p> }),
+        // What else is broken only those need to know who build: a story tells of it.
+        None if page.tells() => None,
+        None => cluster.invariants().find_map(|(invariant, failure)| {
+            let at = failure?.at;
+            let says = format!(
+                "{} was violated at {}.",
+                invariant.name(),
+                cluster.moment(at)
+            );
+            Some(html! { <p class="obstacle">{ says }</p> })
+        }),
+    };
+    // In a lesson the notes say it, and are read aloud.
+    let role = (page.screen != Screen::Lesson).then_some("status");
+    let offer = |(label, action): (String, Action)| {
+        let does = press(dispatch, action, None);
+        let onclick = Callback::from(move |event: MouseEvent| {
+            // The button is about to go, and Space should then play and pause.
+            focus_soon(".controls .primary, .bar .primary, .walk .next");
+            does.emit(event);
+        });
+        html! { <button type="button" {onclick}>{ label }</button> }
+    };
+    let moves = moves.into_iter().map(offer);
+    html! { <div class="status" {role}>{ line }{ for broken }{ for obstacle }{ for moves }</div> }
+}
+
+/// Whether one process can tell that a value is chosen.
+fn knowledge_of(run: &Run, id: ProcessId) -> Html {
+    let known = run.known_by(id);
+    let look = Look::new(&run.scenario().setup, &known);
+    let mut says = vec![look.names.process(id)];
+    match known.chosen() {
+        Some(vote) => says.extend([
+            " knows that ".into(),
+            look.names.value(vote.value),
+            " is chosen.".into(),
+        ]),
+        None => says.push(" does not know yet whether a value is chosen.".into()),
+    }
+    html! { <div class="status" role="status"><p class="open">{ look.phrase(&Phrase(says)) }</p></div> }
+}
+
+/// That somebody voted, and in which ballot if there are any.
+fn voted(look: &Look, ballot: Ballot) -> Vec<Token> {
+    match ballot.is_none() {
+        true => vec![" voted for it".into()],
+        false => vec![" voted in ".into(), look.names.ballot(ballot)],
+    }
+}
+
+/// The values that are chosen beside the first one, each with who voted for it.
+fn others(cluster: &Cluster, look: &Look) -> Vec<Html> {
+    let first = cluster.chosen().map(|vote| vote.value);
+    let quorum = cluster.quorums().votes();
+    let tallies = cluster.votes_cast().iter();
+    let others =
+        // The same value may be chosen again in a later ballot, which contradicts nothing.
+        tallies.filter(|tally| {
+            quorum.is_filled_by(&tally.voted_by) && Some(tally.vote.value) != first
+        });
+    let says = |tally: &Tally| {
+        let mut phrase = vec![look.names.value(tally.vote.value)];
+        phrase.push(" is chosen too: ".into());
+        phrase.extend(look.names.list(&tally.voted_by).0);
+        phrase.extend(voted(look, tally.vote.ballot));
+        phrase.push(". ".into());
+        look.phrase(&Phrase(phrase))
+    };
+    others.map(says).collect()
+}
+
+/// Which learners know that this value is chosen.
+fn knowledge(cluster: &Cluster, look: &Look, value: Value) -> Html {
+    let learners = || {
+        cluster
+            .processes()
+            .filter_map(|(id, p)| Some((id, p.node.learner()?)))
+    };
+    let knowing: Vec<ProcessId> = learners()
+        .filter(|(_, learner)| learner.learned().is_some_and(|known| known.value == value))
+        .map(|(id, _)| id)
+        .collect();
+    if learners().next().is_none() {
+        return html! { { "This cluster has no learner." } };
+    }
+    if knowing.is_empty() {
+        return html! { { "No learner knows it yet." } };
+    }
+    let verb = if knowing.len() == 1 {
+        " has learned it."
+    } else {
+        " have learned it."
+    };
+    html! { <>{ look.phrase(&look.names.list(&knowing.into_iter().collect())) }{ verb }</> }
+}

@@ -1,0 +1,72 @@
+//! The sandbox's tools: adding processes, partitioning, and the view.
+
+use yew::prelude::*;
+
+use super::palette::{Palette, to_a_log};
+use crate::app::browser::focus::focus_soon;
+use crate::app::shell::buttons::button;
+use crate::app::state::{Action, ClusterAction, Dispatch, HandAction, Page, Tool, ViewAction};
+use crate::view::geometry::Point;
+
+/// How much closer one press brings the stage.
+pub const NEARER: f64 = 1.4;
+
+/// Closer or further by this factor, about the middle.
+pub fn zoom(page: &Page, by: f64) -> Action {
+    Action::View(ViewAction::SetView(
+        page.view.zoomed(by, Point { x: 0.5, y: 0.5 }),
+    ))
+}
+
+/// Takes the network in hand, or gives it back.
+pub fn take_or_give_back(page: &Page) -> Action {
+    Action::Hand(match page.is_in_hand() {
+        true => HandAction::GiveBack,
+        false => HandAction::Take,
+    })
+}
+
+/// The tools that are always in view: the palette and the partition tool.
+pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
+    let parting = page.tool == Tool::Partition;
+    let toggle = {
+        let dispatch = dispatch.clone();
+        let other = if parting { Tool::Hand } else { Tool::Partition };
+        Callback::from(move |event: MouseEvent| {
+            // A keyboard cannot draw a line.
+            if event.detail() == 0 {
+                focus_soon(".sides button");
+            }
+            dispatch.dispatch(Action::View(ViewAction::SetTool(other)));
+        })
+    };
+    html! {
+        <div class="build">
+            if page.is_log() {
+                { to_a_log(dispatch) }
+            } else {
+                <Palette page={page.clone()} dispatch={dispatch.clone()} svg={svg.clone()} />
+            }
+            <button type="button" aria-pressed={parting.to_string()} onclick={toggle}
+                title="Split the network in two (X)">{ "Partition" }</button>
+        </div>
+    }
+}
+
+/// Tidying up and zooming. The Multi-Paxos table has neither.
+pub fn view_tools(page: &Page, dispatch: &Dispatch) -> Html {
+    if page.is_log() {
+        return Html::default();
+    }
+    let reached = |scale: f64, why: &'static str| (page.view.scale == scale).then_some(why);
+    let whole = reached(1.0, "everything is shown");
+    let close = reached(crate::view::frame::CLOSEST, "this is the maximum zoom");
+    html! {
+        <div class="zoom" role="group" aria-label="View">
+            { button(dispatch, Action::Cluster(ClusterAction::Tidy), None, "Tidy".into(), Some("Tidy up: arrange all processes".into())) }
+            { button(dispatch, zoom(page, 1.0 / NEARER), whole, "−".into(), Some("Zoom out".into())) }
+            { button(dispatch, zoom(page, NEARER), close, "+".into(), Some("Zoom in".into())) }
+            { button(dispatch, zoom(page, 0.01), whole, "Fit".into(), Some("Fit: show everything".into())) }
+        </div>
+    }
+}

@@ -1,0 +1,202 @@
+//! Sharing what is shown: an address to pass on, or a file where that would be too long. And the run
+//! in the formats of other tools, by `www/export.js`, which is loaded when this is opened.
+
+use std::rc::Rc;
+
+use js_sys::Reflect;
+use wasm_bindgen::prelude::*;
+use web_sys::{HtmlInputElement, Url, Window};
+use yew::prelude::*;
+
+use crate::history::Run;
+use crate::simulation::Millis;
+
+use super::compared_address::address as compared;
+use super::file::{address, of_run};
+use crate::app::shell::buttons::button;
+use crate::app::shell::dialog::{coming, dialog, open};
+use crate::app::state::{Dialog, Dispatch, Page};
+
+/// Addresses up to this length pass everywhere.
+const COMFORTABLE: usize = 2_000;
+
+/// The button and what it opens.
+pub fn share(page: &Page, dispatch: &Dispatch) -> Html {
+    dialog(Dialog::Share, None, page, dispatch, || {
+        html! { <Share page={page.clone()} dispatch={dispatch.clone()} /> }
+    })
+}
+
+/// What there is to pass on.
+enum Shared {
+    /// An address.
+    Address(String),
+    /// A file, and why it is not an address.
+    File {
+        why: String,
+        name: String,
+        url: Option<String>,
+    },
+}
+
+impl Shared {
+    /// The moment that the picture shows.
+    fn of(page: &Page) -> Self {
+        if page.beside().is_some() {
+            return Self::Address(format!("{}{}", here(), compared(page)));
+        }
+        let mut run = page.session.borrow().run().clone();
+        let instant = Millis(page.instant.get() as u64);
+        // The session stands at its last event, and the picture may be further: the copy follows
+        // it.
+        if run.next_due().is_some_and(|due| due > instant) {
+            run.run_until(instant);
+        }
+        // A link has no text fields, so values that are only typed go into it as proposals.
+        for command in page.prepared().into_iter().flat_map(|id| page.proposal(id)) {
+            run.apply(command);
+        }
+        let link = run.to_link();
+        // Opened once here, since nobody should be given an address that does not open.
+        match Run::from_link(&link) {
+            Ok(_) => {
+                // Whoever opens it sees how the goal stands.
+                let goal = page
+                    .goal
+                    .as_ref()
+                    .map(|goal| format!("?goal={}", goal.goal.id));
+                Self::Address(format!("{}{}#{link}", here(), goal.unwrap_or_default()))
+            }
+            Err(why) => {
+                let (name, text) = of_run("paxos-scenario", run.alone(), run);
+                Self::File {
+                    why: why.to_string(),
+                    name,
+                    url: address("application/json", &text),
+                }
+            }
+        }
+    }
+}
+
+/// The address of this page, without what it asks for.
+fn here() -> String {
+    let href = web_sys::window().and_then(|window| window.location().href().ok());
+    let href = href.unwrap_or_default();
+    String::from(href.split(['?', '#']).next().unwrap_or_default())
+}
+
+/// Copies a text, and says whether that went well. Where there is no clipboard, as in a frame or
+/// without https, it did not.
+fn copy(text: &str, then: Callback<bool>) {
+    let clipboard = web_sys::window()
+        .map(|window: Window| window.navigator())
+        .filter(|navigator| {
+            let clipboard = Reflect::get(navigator, &"clipboard".into());
+            clipboard.is_ok_and(|clipboard| clipboard.is_object())
+        })
+        .map(|navigator| navigator.clipboard());
+    let Some(clipboard) = clipboard else {
+        return then.emit(false);
+    };
+    let refused = then.clone();
+    let done = Closure::once(move |_: JsValue| then.emit(true));
+    let refused = Closure::once(move |_: JsValue| refused.emit(false));
+    let _ = clipboard.write_text(text).then2(&done, &refused);
+    done.forget();
+    refused.forget();
+}
+
+/// What is shared.
+#[derive(Properties, PartialEq)]
+pub struct ShareProps {
+    /// The page.
+    pub page: Page,
+    /// Opens the dialog for embedding.
+    pub dispatch: Dispatch,
+}
+
+/// The address, or why there is none.
+#[component]
+pub fn Share(props: &ShareProps) -> Html {
+    // The moment at which the reader asked, also if time goes on behind this.
+    let shared = use_memo((), |()| Shared::of(&props.page));
+    let copied = use_state_eq(|| None);
+    let field = use_node_ref();
+    let again = {
+        let (shared, copied, field) = (shared.clone(), copied.setter(), field.clone());
+        Callback::from(move |()| {
+            if let Shared::Address(address) = &*shared {
+                if let Some(field) = field.cast::<HtmlInputElement>() {
+                    field.select();
+                }
+                let copied = copied.clone();
+                copy(address, Callback::from(move |well| copied.set(Some(well))));
+            }
+        })
+    };
+    {
+        let (shared, again) = (shared.clone(), again.clone());
+        use_effect_with((), move |()| {
+            // A browser allows copying only just after a click, as now.
+            again.emit(());
+            move || revoke(&shared)
+        });
+    }
+    let compares = props.page.beside().is_some();
+    let moment = match &*shared {
+        Shared::Address(address) => {
+            let length = address.len();
+            let said = match *copied {
+                None => "",
+                Some(true) => "Link copied.",
+                Some(false) => {
+                    "The browser blocked copying. The link is selected, so you can copy it yourself."
+                }
+            };
+            html! {
+                <>
+                    <p>{ match compares {
+                        true => "Anyone who opens this link sees these two runs side by side.",
+                        false => "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there.",
+                    } }</p>
+                    <p class="address">
+                        <input ref={field} type="text" readonly=true aria-label="Link" value={address.clone()} />
+                        <button type="button" onclick={again.reform(|_: MouseEvent| ())}>{ "Copy" }</button>
+                    </p>
+                    <p role="status">{ said }</p>
+                    if length > COMFORTABLE {
+                        <p>{ format!("The link has {length} characters. Some email and chat apps cut off links longer than {COMFORTABLE}, so check that it arrives intact.") }</p>
+                    }
+                </>
+            }
+        }
+        Shared::File { why, name, url } => html! {
+            <>
+                <p role="status">{ format!("This run does not fit in a link: {why}.") }</p>
+                <p><a href={url.clone()} download={name.clone()}>{ format!("Save {name}") }</a></p>
+            </>
+        },
+    };
+    html! {
+        <>
+            { moment }
+            // Formats are of one run.
+            if !compares {
+                <p>{ button(&props.dispatch, open(Dialog::Embed), None, "Embed in your page".into(), None) }</p>
+                <section aria-labelledby="take-along">
+                    <h3 id="take-along">{ "Export" }</h3>
+                    <p>{ "Export the run so far for web pages, slides and other tools." }</p>
+                    <@{"paxos-export"}>{ coming() }</@>
+                    <script type="module" src="./export.js"></script>
+                </section>
+            }
+        </>
+    }
+}
+
+fn revoke(shared: &Rc<Shared>) {
+    if let Shared::File { url: Some(url), .. } = &**shared {
+        let _ = Url::revoke_object_url(url);
+    }
+}

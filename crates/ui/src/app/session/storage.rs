@@ -1,0 +1,164 @@
+//! What the browser keeps for the page: the session, so that it survives a reload, and a few choices.
+//!
+//! A session that cannot be read is put in quarantine under another name, not lost, and so is what
+//! another page has saved meanwhile.
+
+use std::cell::RefCell;
+
+use web_sys::Storage;
+
+use crate::history::Session;
+use crate::scenario::limits::KEPT;
+
+use crate::app::browser::dom::is_framed;
+
+/// Where the session is.
+pub const SESSION: &str = "paxos-session";
+/// Where one is that could not be read; where the next ones are, with a number behind.
+const QUARANTINE: &str = "paxos-session-broken";
+/// Where the latest one is that another page had saved in its place.
+const OTHER: &str = "paxos-session-other";
+
+thread_local! {
+    /// The session as this page has saved, or loaded, it last.
+    static LAST: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// Where the session is that this page could not read.
+    static UNREADABLE: RefCell<String> = const { RefCell::new(String::new()) };
+}
+
+/// The storage, if the browser has one and lets the page use it. In a frame the page is a part of
+/// somebody else's: what the reader has saved is not shown there, and nothing is saved.
+fn storage() -> Option<Storage> {
+    if is_framed() {
+        return None;
+    }
+    // Where the reader has forbidden storage, a browser throws as soon as it is asked for.
+    web_sys::window()?.local_storage().ok().flatten()
+}
+
+/// What is saved under this name.
+pub fn read(name: &str) -> Option<String> {
+    storage()?.get_item(name).ok().flatten()
+}
+
+/// Saves a text under a name; `false` if the browser does not.
+pub fn write(name: &str, text: &str) -> bool {
+    storage().is_some_and(|storage| storage.set_item(name, text).is_ok())
+}
+
+/// Deletes what is under this name.
+pub fn delete(name: &str) {
+    if let Some(storage) = storage() {
+        let _ = storage.remove_item(name);
+    }
+}
+
+/// Loads the saved session, if there is one. If it cannot be read it is put in quarantine, and the
+/// error is two sentences: what is wrong with it, and where it is now.
+pub fn load_session() -> Option<Result<Session, String>> {
+    let text = read(SESSION)?;
+    let restored = Session::restore(&text);
+    if restored.is_ok() {
+        LAST.set(Some(text.clone()));
+    }
+    Some(restored.map_err(|error| {
+        let now = match quarantine(&text) {
+            true => "It was moved to Recovered sessions",
+            false => "There is no room for a backup, so your new changes will not be saved",
+        };
+        format!("The saved session cannot be read: {error}. {now}.")
+    }))
+}
+
+/// Moves the saved session to where none was put before; `false` if it does not fit.
+fn quarantine(text: &str) -> bool {
+    let numbered = (2..).map(|number| format!("{QUARANTINE}-{number}"));
+    let mut names = std::iter::once(QUARANTINE.to_owned()).chain(numbered);
+    // The same text may lie there already, and needs no second place.
+    let free = |name: &String| read(name).is_none_or(|before| before == text);
+    let name = names.find(free).unwrap_or_default();
+    let moved = move_session_to(&name, text);
+    UNREADABLE.set(if moved { name } else { SESSION.to_owned() });
+    moved
+}
+
+/// Moves the saved session to this name; it stays where it is, and this is `false`, if it does not fit.
+fn move_session_to(name: &str, text: &str) -> bool {
+    // A large one does not fit twice.
+    delete(SESSION);
+    let moved = write(name, text);
+    if !moved {
+        write(SESSION, text);
+    }
+    moved
+}
+
+/// The session that this page could not read, as text.
+pub fn unreadable_session() -> Option<String> {
+    UNREADABLE.with_borrow(|name| read(name))
+}
+
+/// The session that another page had saved where this one has saved its own since, as text.
+pub fn session_of_other_page() -> Option<String> {
+    read(OTHER)
+}
+
+/// The names of all sessions that gave way to others, whenever that was.
+pub fn sessions_put_aside() -> Vec<String> {
+    let Some(storage) = storage() else {
+        return Vec::new();
+    };
+    let count = storage.length().unwrap_or_default();
+    let names = (0..count).filter_map(|index| storage.key(index).ok().flatten());
+    let mut names: Vec<String> = names
+        .filter(|name| name.starts_with(QUARANTINE) || name == OTHER)
+        .collect();
+    // A browser has them in no particular order.
+    names.sort();
+    names
+}
+
+/// How saving a session went.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Saved {
+    /// It is as it was saved, or loaded, last.
+    Unchanged,
+    /// It is saved.
+    Yes,
+    /// It is saved where another page had saved its own, which was put aside.
+    OverAnother,
+    /// The browser, or the room that there is, does not allow it.
+    No,
+}
+
+/// Saves a session.
+pub fn save_session(text: String) -> Saved {
+    // A page that was only told something leaves what another one has saved.
+    if is_last(&text) {
+        return Saved::Unchanged;
+    }
+    // What could not be read and has found no other place stays where the session would go.
+    let stuck = UNREADABLE.with_borrow(|name| name == SESSION);
+    if stuck || text.len() > KEPT {
+        return Saved::No;
+    }
+    // What this page has neither saved nor loaded is another page's.
+    let other = read(SESSION).filter(|now| !is_last(now));
+    if other
+        .as_ref()
+        .is_some_and(|other| !move_session_to(OTHER, other))
+        || !write(SESSION, &text)
+    {
+        return Saved::No;
+    }
+    LAST.set(Some(text));
+    match other {
+        Some(_) => Saved::OverAnother,
+        None => Saved::Yes,
+    }
+}
+
+/// Whether this page has saved or loaded nothing else since.
+fn is_last(text: &str) -> bool {
+    LAST.with_borrow(|last| last.as_deref() == Some(text))
+}

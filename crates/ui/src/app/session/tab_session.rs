@@ -1,0 +1,74 @@
+//! Keeps edits across a reload where the URL names what to show, so that the browser's saved session is not used.
+
+use web_sys::Storage;
+
+use crate::history::Session;
+
+use crate::app::browser::dom::{get, is_framed, number};
+use crate::app::state::Page;
+
+const KEY: &str = "paxos-tab-session";
+const DRAFTS: &str = "paxos-tab-drafts";
+/// The value of `performance.navigation.type` after a reload.
+const RELOAD: f64 = 1.0;
+
+fn storage() -> Option<Storage> {
+    web_sys::window()
+        .filter(|_| !is_framed())?
+        .session_storage()
+        .ok()?
+}
+
+/// Saves the session for this tab, if it holds any of the user's work.
+pub fn save(page: &Page) {
+    let Some(storage) = storage().filter(|_| page.embed.is_none()) else {
+        return;
+    };
+    let session = page.session.borrow();
+    // If storage is full, a reload shows what the URL names.
+    let _ = storage.remove_item(KEY);
+    if session.runs().len() > 1 || page.is_own() {
+        let _ = storage.set_item(KEY, &session.save());
+    }
+}
+
+/// Returns the saved session after a reload. It is removed first, so that it cannot crash the page on every load.
+pub fn take() -> Option<Session> {
+    let storage = storage()?;
+    let saved = storage.get_item(KEY).ok()??;
+    storage.remove_item(KEY).ok()?;
+    reloaded()?;
+    Session::restore(&saved).ok()
+}
+
+fn reloaded() -> Option<f64> {
+    let navigation = get(&web_sys::window()?.performance()?.into(), "navigation");
+    number(&navigation, "type").filter(|&kind| kind == RELOAD)
+}
+
+/// Saves the values that are typed but not proposed, one line per process.
+pub fn save_drafts(page: &Page) {
+    let lines: String = page
+        .scenario()
+        .setup
+        .ids()
+        .flat_map(|id| [page.draft(id), "\n"])
+        .collect();
+    let _ = storage().map(|storage| storage.set_item(DRAFTS, &lines));
+}
+
+/// After a reload, types them again.
+pub fn restore_drafts(page: &mut Page) -> Option<()> {
+    let lines = storage()?.get_item(DRAFTS).ok()??;
+    reloaded()?;
+    for (id, line) in page
+        .scenario()
+        .setup
+        .ids()
+        .zip(lines.lines())
+        .filter(|(_, line)| !line.is_empty())
+    {
+        page.set_draft(id, line.into());
+    }
+    Some(())
+}

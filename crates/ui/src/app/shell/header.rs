@@ -1,0 +1,136 @@
+//! What stands above the stage: during a lesson what the lesson needs, and otherwise the sandbox's toolbar.
+
+use yew::prelude::*;
+
+use crate::scenario::{LESSONS, Scenario};
+
+use super::buttons::press;
+use super::dialog::open;
+use super::help::help;
+use super::menu::Menu;
+use super::theme::Theme;
+use crate::app::browser::focus::focus_stage;
+use crate::app::embed::author;
+use crate::app::lessons::goals::goals;
+use crate::app::lessons::library::{lessons_button, library, shown_title};
+use crate::app::panels::panel::{OpenPanel, Panel};
+use crate::app::panels::rules::badge;
+use crate::app::playback::controls::speed;
+use crate::app::present::presents;
+use crate::app::sandbox::tools::{build_tools, take_or_give_back, view_tools};
+use crate::app::session::share::share;
+use crate::app::state::{Action, Dialog, Dispatch, Page, Screen, ScreenAction, Tab, ViewAction};
+use crate::app::timeline::any_rule;
+
+/// The header.
+pub fn header(
+    page: &Page,
+    dispatch: &Dispatch,
+    panel: &OpenPanel,
+    theme: Option<&'static str>,
+    svg: &NodeRef,
+) -> Html {
+    let session = page.session.borrow();
+    let scenario = session.run().scenario();
+    let to = |screen: Screen| {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: MouseEvent| {
+            dispatch.dispatch(Action::Screen(ScreenAction::Enter(screen)));
+        })
+    };
+    let opens = |what: Panel, name: &'static str| {
+        let open = panel.is(what).to_string();
+        html! { <button type="button" aria-expanded={open} onclick={panel.toggle(what)}>{ name }</button> }
+    };
+    let leave = {
+        let to_tools = to(Screen::Build);
+        Callback::from(move |event: MouseEvent| {
+            // The button goes with the lesson.
+            focus_stage();
+            to_tools.emit(event);
+        })
+    };
+    let brand = html! {
+        <h1><button type="button" title="Go to the front page" onclick={to(Screen::Front)}>{ "Paxos Playground" }</button></h1>
+    };
+    let shows = |name: &'static str, open: bool, action: ViewAction| {
+        html! { <button type="button" aria-expanded={open.to_string()} onclick={press(dispatch, Action::View(action), None)}>{ name }</button> }
+    };
+    let diagram = shows(
+        "Diagram",
+        page.diagram,
+        ViewAction::ShowDiagram(!page.diagram),
+    );
+    if page.screen != Screen::Build {
+        return html! {
+            <header class="top lesson">
+                { brand }
+                <p class="crumb">{ for place(scenario) }<span>{ shown_title(page, scenario) }</span></p>
+                <Menu label="More" sign="⋯">
+                    { lessons_button(page, dispatch) }
+                    { opens(Panel::Log, "Events") }
+                    // A phone has room for the diagram only at the stage's expense.
+                    <div class="on-phone">{ diagram }</div>
+                    { opens(Panel::Check, "Check") }
+                    { any_rule(dispatch) }
+                    { share(page, dispatch) }
+                    { author(page, dispatch, false) }
+                    { presents(dispatch) }
+                    { goals(page, dispatch) }
+                    <Theme wanted={theme} />
+                    { help(page, dispatch) }
+                    <button type="button" class="leave" onclick={leave}>{ "Open in sandbox" }</button>
+                </Menu>
+            </header>
+        };
+    }
+    let tab = |name: &'static str, tab: Tab| match page.details && page.tab == tab {
+        true => shows(name, true, ViewAction::ShowDetails(false)),
+        false => shows(name, false, ViewAction::ShowTab(tab)),
+    };
+    // In the toolbar where it has room, and otherwise in the menu.
+    let panels = html! {
+        <div class="panels">
+            { tab("Events", Tab::Events) }
+            { diagram }
+            <button type="button" aria-label="Check every schedule" title="Check every schedule with the model checker"
+                aria-expanded={panel.is(Panel::Check).to_string()} onclick={panel.toggle(Panel::Check)}>{ "Check" }</button>
+        </div>
+    };
+    let skip = Callback::from(|_: MouseEvent| focus_stage());
+    html! {
+        <header class="top toolbar">
+            <button type="button" class="skip" onclick={skip}>{ "Skip to the cluster" }</button>
+            { brand }
+            { library(page, dispatch) }
+            { build_tools(page, dispatch, svg) }
+            <p class="summary"><span>{ &scenario.summary }</span></p>
+            { badge(page, dispatch) }
+            { panels.clone() }
+            { share(page, dispatch) }
+            <Menu label="More" sign="⋯" class="popup">
+                { panels }
+                { tab("Rules", Tab::Mutations) }
+                { badge(page, dispatch) }
+                <button type="button" aria-pressed={page.is_in_hand().to_string()} onclick={press(dispatch, take_or_give_back(page), None)}
+                    title="Be the network: no message arrives until you deliver it (H)">{ "Manual delivery" }</button>
+                { opens(Panel::Network, "Network") }
+                { any_rule(dispatch) }
+                { speed(page, dispatch) }
+                { view_tools(page, dispatch) }
+                { goals(page, dispatch) }
+                <button type="button" onclick={press(dispatch, open(Dialog::Log), None)}>{ "Check your implementation" }</button>
+                { author(page, dispatch, true) }
+                <Theme wanted={theme} />
+                { help(page, dispatch) }
+            </Menu>
+        </header>
+    }
+}
+
+/// Which lesson it is, if it is one.
+fn place(scenario: &Scenario) -> Option<Html> {
+    let index = LESSONS.iter().position(|lesson| lesson.id == scenario.id)?;
+    let (place, count) = (index + 1, LESSONS.len());
+    Some(html! { <b>{ format!("Lesson {place} of {count}") }</b> })
+}

@@ -1,0 +1,237 @@
+//! Keys that work wherever the focus is, unless a control has a use for them.
+
+use gloo_events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use crate::history::Run;
+use crate::simulation::{Command, Roles};
+
+use super::dialog;
+use super::first_screen;
+use crate::app::browser::dom::root;
+use crate::app::browser::focus::{focus_soon, focus_stage};
+use crate::app::sandbox::next_acts;
+use crate::app::sandbox::tools::{NEARER, take_or_give_back, zoom};
+use crate::app::session::storage::{read, write};
+use crate::app::state::{
+    Action, ClusterAction, CompareAction, Dialog, HistoryAction, Mode, Onward, Page, Screen,
+    StoryAction, Tab, TeachAction, TimeAction, Tool, ViewAction,
+};
+use crate::view::address::Controls;
+
+/// The keys with what they do, for the help.
+pub const KEYS: [(&str, &str); 19] = [
+    ("Space", "play, pause, or continue a lesson"),
+    (". and ,", "one step forward, one step back"),
+    ("Home, End", "jump to the start or the end"),
+    ("< and >", "slower, faster"),
+    ("n, p", "next note, previous note"),
+    ("u, r", "undo, redo"),
+    ("o, a, l", "add a proposer, an acceptor, a learner"),
+    ("x", "start or cancel a partition"),
+    ("m", "heal all links"),
+    ("h", "turn manual delivery on or off"),
+    (
+        "[ and ]",
+        "in manual delivery: select an action; Enter does it, Delete drops the message",
+    ),
+    ("+, −, 0", "zoom in, zoom out, fit everything"),
+    ("1 to 4", "events, rules, messages, state"),
+    (
+        "f",
+        "presentation mode: a clicker goes forward and back, 1 to 9 open a lesson",
+    ),
+    ("?", "this help"),
+    (
+        "Tab",
+        "focus a process, or a message while paused, and then:",
+    ),
+    ("Enter", "open its card; Escape closes it"),
+    ("Arrows", "move it; hold Shift for larger steps"),
+    (
+        "c, t, Delete",
+        "crash or restart it, make it retry now, remove it",
+    ),
+];
+
+/// The paces that the keys go through.
+pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
+
+/// Where it is kept that keys without Ctrl are off.
+const KEPT: &str = "paxos-keys";
+
+/// Whether letters and signs do anything by themselves: whoever speaks to the computer, or hits
+/// keys by chance, can switch them off in the help.
+pub fn are_on() -> bool {
+    read(KEPT).as_deref() != Some("off")
+}
+
+/// Switches them on or off.
+pub fn switch(on: bool) {
+    write(KEPT, if on { "on" } else { "off" });
+}
+
+/// Listens to the keys.
+#[hook]
+pub fn use_keys(page: &UseReducerHandle<Page>) {
+    let dispatch = page.dispatcher();
+    let latest = use_mut_ref(|| Page::clone(page));
+    latest.replace(Page::clone(page));
+    use_effect_with((), move |()| {
+        let hears = move |event: &KeyboardEvent| {
+            let target = event
+                .target()
+                .and_then(|t| t.dyn_into::<web_sys::Element>().ok());
+            let inside = |selector: &str| {
+                let target = target.as_ref();
+                target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
+            };
+            let command = event.ctrl_key() || event.meta_key();
+            // With Alt, browsers and systems have commands of their own; in a field a letter is a
+            // letter.
+            if event.alt_key()
+                || inside("input:not([type=checkbox], .position), select, textarea, dialog")
+            {
+                return;
+            }
+            let key = event.key();
+            if !command && key.chars().count() == 1 && key != " " && !are_on() {
+                return;
+            }
+            let page = latest.borrow();
+            // Whoever embeds it so leads alone, and by the same actions: here they can be told apart.
+            if page.embed == Some(Controls::None) {
+                return;
+            }
+            if command {
+                let action = match (key.as_str(), event.shift_key()) {
+                    ("z", false) => Action::History(HistoryAction::Undo),
+                    ("Z" | "z", true) | ("y", false) => Action::History(HistoryAction::Redo),
+                    _ => return,
+                };
+                event.prevent_default();
+                return dispatch.dispatch(action);
+            }
+            // What has the focus has its own use for these.
+            let taken = match key.as_str() {
+                " " => inside(
+                    "button, [type=checkbox], summary, [role=button], [role=slider], a[href]",
+                ),
+                "Home" | "End" => inside("input, [role=slider], [role=tab], [tabindex='0']"),
+                _ => false,
+            };
+            // A key that is held down repeats: steps may, but nobody wants a crowd of proposers.
+            if taken || (event.repeat() && !matches!(key.as_str(), "." | ",")) {
+                return;
+            }
+            // What the other keys would do is not seen there.
+            if page.screen == Screen::Front && key != "?" {
+                if key == " " {
+                    event.prevent_default();
+                    first_screen::enter(&dispatch, "play");
+                }
+                return;
+            }
+            if matches!(key.as_str(), "[" | "]") && page.is_in_hand() {
+                event.prevent_default();
+                return next_acts::walk(key == "]");
+            }
+            let Some(action) = meant(&page, &key) else {
+                return;
+            };
+            event.prevent_default();
+            match key.as_str() {
+                "x" => focus_soon(".sides button"),
+                // The Heal button goes away, and Space should play next.
+                "m" if inside(".status") => focus_stage(),
+                _ => {}
+            }
+            dispatch.dispatch(action);
+        };
+        // At the body, where a key arrives last: what has the focus can use it, and stop it before
+        // that.
+        let body = root().and_then(|root| root.owner_document()?.body());
+        let listener = body.map(|body| {
+            let options = EventListenerOptions::enable_prevent_default();
+            EventListener::new_with_options(&body, "keydown", options, move |event| {
+                hears(event.unchecked_ref());
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+/// Whether all of the story was told, and nothing is left to happen.
+fn is_over(page: &Page, run: &Run) -> bool {
+    !run.is_changed() && page.note_after(run).is_none() && run.next_due().is_none()
+}
+
+/// What a key asks for.
+fn meant(page: &Page, key: &str) -> Option<Action> {
+    let session = page.session.borrow();
+    let run = session.run();
+    let add = |roles| Action::Cluster(ClusterAction::Add(roles, None));
+    let possible = |command: Command| {
+        let may = run.cluster().check(&command).is_ok();
+        may.then_some(Action::Cluster(ClusterAction::Do(command)))
+    };
+    if let Some(action) = page.quiz_key(run, key) {
+        return Some(action);
+    }
+    Some(match key {
+        "f" => Action::Teach(TeachAction::Present(true)),
+        " " if page.mode == Mode::Playing => Action::Time(TimeAction::Pause),
+        " " if page.mode == Mode::Reading => Action::Story(StoryAction::Next),
+        // Who goes from note to note by hand goes on so.
+        " " if page.screen == Screen::Lesson
+            && !page.performs
+            && page.note_after(run).is_some() =>
+        {
+            Action::Story(StoryAction::Next)
+        }
+        // At its end, as the button does that stands where Next stood.
+        " " if page.screen == Screen::Lesson && is_over(page, run) => {
+            Onward::after(&run.scenario().id)?.action()
+        }
+        " " => Action::Time(TimeAction::Play),
+        "." => Action::Time(TimeAction::Step),
+        "," => Action::Time(TimeAction::StepBack),
+        "Home" => Action::Time(TimeAction::Seek(crate::simulation::Millis(0))),
+        "End" => Action::Time(TimeAction::SeekEvent(usize::MAX)),
+        "<" => Action::Time(TimeAction::SetSpeed(
+            *SPEEDS.iter().rev().find(|&&pace| pace < page.speed)?,
+        )),
+        ">" => Action::Time(TimeAction::SetSpeed(
+            *SPEEDS.iter().find(|&&pace| pace > page.speed)?,
+        )),
+        "n" => Action::Story(StoryAction::Next),
+        "p" => Action::Story(StoryAction::Back),
+        "u" => page
+            .undoable()
+            .map(|_| Action::History(HistoryAction::Undo))?,
+        "r" => page
+            .redoable()
+            .map(|_| Action::History(HistoryAction::Redo))?,
+        "o" => add(Roles::PROPOSER),
+        "a" => add(Roles::ACCEPTOR),
+        "l" => add(Roles::LEARNER),
+        "x" if page.tool == Tool::Partition => Action::View(ViewAction::SetTool(Tool::Hand)),
+        "x" => Action::View(ViewAction::SetTool(Tool::Partition)),
+        "m" => possible(Command::Heal { link: None })?,
+        "h" => take_or_give_back(page),
+        "+" | "=" => zoom(page, NEARER),
+        "-" | "−" => zoom(page, 1.0 / NEARER),
+        // Further away than there is: the view ends at the whole.
+        "0" => zoom(page, 0.01),
+        "1" => Action::View(ViewAction::ShowTab(Tab::Events)),
+        "2" => Action::View(ViewAction::ShowTab(Tab::Mutations)),
+        "3" => Action::View(ViewAction::ShowTab(Tab::Messages)),
+        "4" => Action::View(ViewAction::ShowTab(Tab::State)),
+        "?" => dialog::open(Dialog::Help),
+        "Escape" if page.beside().is_some() => Action::Compare(CompareAction::Close),
+        "Escape" if page.tool == Tool::Partition => Action::View(ViewAction::SetTool(Tool::Hand)),
+        "Escape" if page.selected.is_some() => Action::View(ViewAction::Select(None)),
+        _ => return None,
+    })
+}

@@ -1,0 +1,97 @@
+//! What the page has to say about itself.
+
+use yew::prelude::*;
+
+use crate::scenario::FIRST;
+
+use crate::app::browser::focus::focus_stage;
+use crate::app::own_log::reading;
+use crate::app::session::file::save;
+use crate::app::session::storage::{session_of_other_page, unreadable_session};
+use crate::app::state::{
+    Action, Dispatch, HistoryAction, Notice, NoticeAction, Offer, OpenAction, Page,
+};
+
+/// The notices: above the stage, so that nothing moves when they come and go.
+pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
+    let notice = |notice: &Notice| {
+        let (send, id) = (dispatch.clone(), notice.id);
+        let onclick = Callback::from(move |_: MouseEvent| {
+            focus_stage();
+            send.dispatch(Action::Notice(NoticeAction::Dismiss(id)));
+        });
+        let role = notice.wrong.then_some("alert");
+        // What can be acted upon stays until the reader has decided.
+        let fades = !notice.wrong && notice.offers == Offer::Nothing;
+        html! {
+            <div key={id} class={classes!("notice", notice.wrong.then_some("wrong"), fades.then_some("fades"))} {role}>
+                <p>{ &*notice.text }</p>
+                { offer(notice, dispatch) }
+                <button type="button" class="icon" aria-label="Dismiss" {onclick}>{ "×" }</button>
+            </div>
+        }
+    };
+    html! {
+        <>
+            <p class="unseen" role="status">{ &*page.live_region }</p>
+            <div class="notices">
+                // Not all are told of an element that comes with its words: this one is there before.
+                <div aria-live="polite">
+                    { reading(page, dispatch) }
+                    { for page.notices.iter().filter(|it| !it.wrong).map(notice) }
+                </div>
+                { for page.notices.iter().filter(|it| it.wrong).map(notice) }
+            </div>
+        </>
+    }
+}
+
+fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
+    match notice.offers {
+        Offer::Nothing => Html::default(),
+        Offer::Afresh => does(
+            dispatch,
+            "Start fresh",
+            Action::Open(OpenAction::BuiltIn(FIRST)),
+        ),
+        Offer::Replay(run) => does(
+            dispatch,
+            "Replay my actions",
+            Action::History(HistoryAction::Replay(run)),
+        ),
+        Offer::SaveUnreadable => {
+            let name = "paxos-session-put-aside.json";
+            let onclick = Callback::from(move |_: MouseEvent| {
+                if let Some(text) = unreadable_session() {
+                    save(name, "application/json", &text);
+                }
+            });
+            html! { <button type="button" {onclick}>{ "Save it as a file" }</button> }
+        }
+        Offer::OpenOther => {
+            let (dispatch, id) = (dispatch.clone(), notice.id);
+            let onclick = Callback::from(move |_: MouseEvent| {
+                focus_stage();
+                dispatch.dispatch(Action::Notice(NoticeAction::Dismiss(id)));
+                if let Some(text) = session_of_other_page() {
+                    let name = "The saved session".into();
+                    dispatch.dispatch(Action::Open(OpenAction::Files {
+                        files: vec![(name, Ok(text))],
+                        left: 0,
+                    }));
+                }
+            });
+            html! { <button type="button" {onclick}>{ "Open it here too" }</button> }
+        }
+    }
+}
+
+/// A button that does this.
+fn does(dispatch: &Dispatch, label: &'static str, action: Action) -> Html {
+    let dispatch = dispatch.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        focus_stage();
+        dispatch.dispatch(action.clone());
+    });
+    html! { <button type="button" {onclick}>{ label }</button> }
+}

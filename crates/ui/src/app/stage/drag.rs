@@ -1,0 +1,341 @@
+//! Dragging a process: the place changes on the stage at once, and in the page when it is dropped.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use gloo_events::{EventListener, EventListenerOptions};
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::app::browser::dom::{closest, window_size};
+use crate::app::browser::focus::focus_stage;
+use crate::app::state::{Action, ClusterAction, Dispatch, Page, Thing, ViewAction};
+use crate::base::ProcessId;
+use crate::history::{RunId, Session};
+use crate::scenario::Place;
+use crate::simulation::Process;
+use crate::view::frame::Frame;
+use crate::view::free_place::landing;
+use crate::view::geometry::{Point, Shape, length};
+use crate::view::lecture::magnification;
+
+/// Less movement than this is a click.
+const SLACK: f64 = 5.0;
+
+#[derive(Clone, Debug)]
+struct Drag {
+    id: ProcessId,
+    /// Of which run it is.
+    run: RunId,
+    /// What the process is called: another one may get its number.
+    name: Arc<str>,
+    /// Which pointer it follows.
+    pointer: i32,
+    /// Where the pointer went down, on the screen.
+    origin: Point,
+    /// From the pointer to the centre of the process.
+    offset: Point,
+    /// Where the process is now, once the pointer has moved.
+    place: Option<Place>,
+    /// Whether it began on the value field, where a click is for typing.
+    on_field: bool,
+}
+
+impl Drag {
+    fn is_by(&self, event: &PointerEvent) -> bool {
+        self.pointer == event.pointer_id()
+    }
+}
+
+/// The gestures that processes understand: their group has them.
+#[derive(Clone)]
+pub(super) struct Gestures {
+    pub(super) down: Callback<PointerEvent>,
+    pub(super) shift: Callback<PointerEvent>,
+    pub(super) up: Callback<PointerEvent>,
+    pub(super) cancel: Callback<PointerEvent>,
+    pub(super) click: Callback<MouseEvent>,
+}
+
+#[derive(Clone)]
+pub(super) struct Dragging {
+    /// What the handlers share: events may come faster than renderings.
+    drag: Rc<RefCell<Option<Drag>>>,
+    render: UseForceUpdateHandle,
+    svg: NodeRef,
+    frame: Frame,
+    dispatch: Dispatch,
+}
+
+/// Lets processes be dragged and clicked.
+#[hook]
+pub(super) fn use_drag(svg: &NodeRef, frame: Frame, dispatch: &Dispatch) -> Dragging {
+    let drag = use_mut_ref(|| None::<Drag>);
+    use_steady_page(svg, &drag);
+    Dragging {
+        drag,
+        render: use_force_update(),
+        svg: svg.clone(),
+        frame,
+        dispatch: dispatch.clone(),
+    }
+}
+
+/// A finger that moves a process does not scroll the page. The style sheet says so too, but Chromium forgets it
+/// of the parts of a drawing that have moved. In a page of somebody else the finger scrolls that.
+#[hook]
+fn use_steady_page(svg: &NodeRef, drag: &Rc<RefCell<Option<Drag>>>) {
+    let (svg, drag) = (svg.clone(), drag.clone());
+    use_effect_with((), move |()| {
+        let stage = svg.cast::<Element>();
+        let own = stage.filter(|stage| !matches!(stage.closest(".figure"), Ok(Some(_))));
+        let listener = own.map(|stage| {
+            // A browser lets a finger scroll at once, unless a listener says beforehand that it may
+            // prevent that.
+            let options = EventListenerOptions::enable_prevent_default();
+            EventListener::new_with_options(&stage, "touchmove", options, move |event| {
+                if drag.borrow().is_some() {
+                    event.prevent_default();
+                }
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+impl Dragging {
+    /// Where a process of this run is while it is dragged.
+    pub(super) fn place_of(&self, id: ProcessId, run: RunId) -> Option<Place> {
+        self.drag
+            .borrow()
+            .as_ref()
+            .filter(|drag| (drag.id, drag.run) == (id, run))?
+            .place
+    }
+
+    /// The gestures of all processes.
+    pub(super) fn gestures(&self, standing: &Standing) -> Gestures {
+        let hand = Rc::new((self.clone(), standing.clone()));
+        let hears = |what: fn(&Dragging, &Standing, &PointerEvent)| {
+            let hand = hand.clone();
+            Callback::from(move |event: PointerEvent| what(&hand.0, &hand.1, &event))
+        };
+        // Those who say or read out what they press have no pointer.
+        let click = {
+            let hand = hand.clone();
+            Callback::from(move |event: MouseEvent| {
+                // After a pointer a click has a detail above 0, and `up` has answered it.
+                let chosen = hand.1.whose(&event).filter(|_| event.detail() == 0);
+                if let Some((id, ..)) = chosen {
+                    hand.0.select(id);
+                }
+            })
+        };
+        Gestures {
+            down: hears(Self::down),
+            shift: hears(Self::shift),
+            up: hears(Self::up),
+            cancel: hears(Self::cancel),
+            click,
+        }
+    }
+
+    fn down(&self, standing: &Standing, event: &PointerEvent) {
+        // A second finger does not take it from the first one.
+        let hit = standing.whose(event);
+        let hit = hit.filter(|_| event.button() == 0 && event.is_primary());
+        let Some((id, place, group)) = hit else {
+            return;
+        };
+        // In a field that is being edited, dragging selects text.
+        if group.matches("input:focus").unwrap_or_default() {
+            return;
+        }
+        // The group itself: what is in it may be drawn anew during the drag.
+        let _ = group.set_pointer_capture(event.pointer_id());
+        let (pointer, centre) = (
+            on_stage(&self.svg, event),
+            standing.figure(self.frame, id, place).0,
+        );
+        *self.drag.borrow_mut() = Some(Drag {
+            id,
+            run: standing.run(),
+            name: standing.name(id),
+            pointer: event.pointer_id(),
+            origin: screen(event),
+            // The process stays under the pointer as it was caught, and does not jump to have its
+            // centre there.
+            offset: Point {
+                x: centre.x - pointer.x,
+                y: centre.y - pointer.y,
+            },
+            place: None,
+            on_field: group.has_attribute("data-owner"),
+        });
+    }
+
+    fn shift(&self, standing: &Standing, event: &PointerEvent) {
+        let mut drag = self.drag.borrow_mut();
+        // The process may have gone, and with its node the news that it was let go.
+        let is_over =
+            |drag: &mut Drag| drag.is_by(event) && (event.buttons() == 0 || !standing.has(drag));
+        if drag.take_if(is_over).is_some() {
+            return self.render.force_update();
+        }
+        let Some(drag) = drag.as_mut().filter(|drag| drag.is_by(event)) else {
+            return;
+        };
+        let now = screen(event);
+        let moved = length(now.x - drag.origin.x, now.y - drag.origin.y);
+        if drag.place.is_none() && moved < SLACK {
+            return;
+        }
+        let pointer = on_stage(&self.svg, event);
+        drag.place = Some(self.frame.place(Point {
+            x: pointer.x + drag.offset.x,
+            y: pointer.y + drag.offset.y,
+        }));
+        self.render.force_update();
+    }
+
+    fn up(&self, standing: &Standing, event: &PointerEvent) {
+        let drag = self.drag.borrow_mut().take_if(|drag| drag.is_by(event));
+        let Some(drag) = drag.filter(|drag| standing.has(drag)) else {
+            return;
+        };
+        match drag.place {
+            Some(place) => {
+                if drag.on_field {
+                    focus_stage();
+                }
+                let place = standing.landing(
+                    self.frame,
+                    standing.figure(self.frame, drag.id, place),
+                    Some(drag.id),
+                );
+                self.dispatch
+                    .dispatch(Action::Cluster(ClusterAction::Move(drag.id, place)));
+            }
+            None if drag.on_field => {}
+            None => self.select(drag.id),
+        }
+    }
+
+    fn cancel(&self, _: &Standing, event: &PointerEvent) {
+        // The browser has taken the pointer away, to scroll for instance: the process is back where
+        // it was.
+        self.drag.borrow_mut().take_if(|drag| drag.is_by(event));
+        self.render.force_update();
+    }
+
+    fn select(&self, id: ProcessId) {
+        let thing = Some(Thing::Process(id));
+        self.dispatch
+            .dispatch(Action::View(ViewAction::Select(thing)));
+    }
+}
+
+/// Who stands where on the stage as it is drawn. Something may have happened to the session since.
+#[derive(Clone)]
+pub struct Standing {
+    session: Rc<RefCell<Session>>,
+    places: Rc<Vec<Place>>,
+}
+
+impl Standing {
+    /// The processes of the page, at these places.
+    pub fn of(page: &Page, places: Rc<Vec<Place>>) -> Self {
+        let session = page.session.clone();
+        Self { session, places }
+    }
+
+    /// The process that something happens to, where it stands, and its node.
+    pub(super) fn whose(&self, event: &Event) -> Option<(ProcessId, Place, Element)> {
+        let group = closest(event, "[data-process], [data-owner]")?;
+        let name = group
+            .get_attribute("data-process")
+            .or_else(|| group.get_attribute("data-owner"))?;
+        let session = self.session.borrow();
+        let id = session.run().scenario().setup.id_of(&name)?;
+        let place = *self.places.get(usize::from(id.0))?;
+        Some((id, place, group))
+    }
+
+    /// Where and in which shape a process is drawn if it has this place.
+    fn figure(&self, frame: Frame, id: ProcessId, place: Place) -> (Point, Shape) {
+        let shape = frame.shape(self.session.borrow().run().scenario().setup.spec(id).roles);
+        (frame.kept_inside(frame.point(place), shape), shape)
+    }
+
+    /// Where a figure lands when it is dropped. `moved` is the process that it is, unless it is new.
+    pub fn landing(&self, frame: Frame, figure: (Point, Shape), moved: Option<ProcessId>) -> Place {
+        let others = self
+            .figures(frame)
+            .into_iter()
+            .filter(|&(id, _)| Some(id) != moved);
+        landing(
+            frame,
+            figure,
+            &others.map(|(_, other)| other).collect::<Vec<_>>(),
+        )
+    }
+
+    /// The processes that have joined, as they are drawn.
+    pub(super) fn figures(&self, frame: Frame) -> Vec<(ProcessId, (Point, Shape))> {
+        let all = (0..).map(ProcessId).zip(self.places.iter());
+        let there = all.filter(|&(id, _)| self.is(id, |_| true));
+        there
+            .map(|(id, &place)| (id, self.figure(frame, id, place)))
+            .collect()
+    }
+
+    /// The run on the stage.
+    fn run(&self) -> RunId {
+        self.session.borrow().run().id()
+    }
+
+    /// Whether what is dragged is still there.
+    fn has(&self, drag: &Drag) -> bool {
+        self.run() == drag.run && self.name(drag.id) == drag.name
+    }
+
+    /// What a process is called; nothing if it is not there.
+    fn name(&self, id: ProcessId) -> Arc<str> {
+        let session = self.session.borrow();
+        let processes = &session.run().scenario().setup.processes;
+        let spec = processes.get(usize::from(id.0));
+        spec.map_or_else(|| "".into(), |spec| spec.name.clone())
+    }
+
+    /// Whether this is so of the process.
+    pub(super) fn is(&self, id: ProcessId, so: fn(&Process) -> bool) -> bool {
+        let session = self.session.borrow();
+        session.run().cluster().process(id).is_some_and(so)
+    }
+}
+
+fn screen(event: &web_sys::MouseEvent) -> Point {
+    Point {
+        x: f64::from(event.client_x()),
+        y: f64::from(event.client_y()),
+    }
+}
+
+/// Where the pointer is on the stage.
+pub fn on_stage(svg: &NodeRef, event: &web_sys::MouseEvent) -> Point {
+    let Point { x, y } = screen(event);
+    let Some(svg) = svg.cast::<Element>() else {
+        return Point { x, y };
+    };
+    let area = svg.get_bounding_client_rect();
+    // In a hall the drawing is shown larger than it is laid out.
+    let by = match svg.has_attribute("viewBox") {
+        true => magnification(window_size()),
+        false => 1.0,
+    };
+    Point {
+        x: (x - area.left()) / by,
+        y: (y - area.top()) / by,
+    }
+}

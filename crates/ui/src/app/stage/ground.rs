@@ -1,0 +1,381 @@
+//! Gestures on the ground of the stage: it is moved and pinched, a line across it parts the
+//! network, and a click on a message or a link opens its card.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, SvgGraphicsElement, SvgTransform};
+use yew::prelude::*;
+
+use crate::app::browser::dom::closest;
+use crate::app::browser::wheel::{factor, use_wheel};
+use crate::app::playback::painter::Painter;
+use crate::app::state::{
+    Action, ClusterAction, Dispatch, NoticeAction, Page, Thing, Tool, ViewAction,
+};
+use crate::base::ProcessId;
+use crate::simulation::{Command, MessageId, Selector};
+use crate::view::area::Area;
+use crate::view::frame::{Frame, View};
+use crate::view::geometry::{Point, Shape, length};
+
+use super::drag::{Standing, on_stage};
+
+/// Less movement than this is a click.
+const SLACK: f64 = 5.0;
+/// A message that is moved further than this has left its link, in pixels.
+const FLICK: f64 = 44.0;
+/// A press this long opens a card, in milliseconds.
+const LONG: u32 = 550;
+
+/// What goes on.
+#[derive(Default)]
+struct Going {
+    /// The pointers that are down, and where they are.
+    pointers: Vec<(i32, Point)>,
+    /// Where the first one went down, and whether it has moved since.
+    origin: Option<Point>,
+    moved: bool,
+    /// What it went down on.
+    thing: Option<Thing>,
+    /// The line that is drawn.
+    line: Option<(Point, Point)>,
+    /// The message that is flicked, and where it was.
+    flicked: Option<(SvgTransform, Point)>,
+    /// Opens the card of what is pressed for long.
+    long: Option<Timeout>,
+}
+
+/// The gestures.
+pub(super) struct Ground {
+    going: Rc<RefCell<Going>>,
+    pub(super) down: Callback<PointerEvent>,
+    pub(super) shift: Callback<PointerEvent>,
+    pub(super) up: Callback<PointerEvent>,
+    pub(super) cancel: Callback<PointerEvent>,
+    pub(super) menu: Callback<MouseEvent>,
+}
+
+impl Ground {
+    /// The line that is being drawn.
+    pub(super) fn line(&self) -> Option<(Point, Point)> {
+        self.going.borrow().line
+    }
+}
+
+/// Lets the ground be moved, pinched, parted and clicked.
+#[hook]
+pub(super) fn use_ground(
+    svg: &NodeRef,
+    frame: Frame,
+    page: &Page,
+    standing: &Standing,
+    painter: &Rc<Painter>,
+    dispatch: &Dispatch,
+) -> Ground {
+    let going = use_mut_ref(Going::default);
+    let render = use_force_update();
+    {
+        // With Ctrl, which is also what a pinch on a touchpad is; without it the page scrolls as ever.
+        let (node, dispatch) = (svg.clone(), dispatch.clone());
+        use_wheel(svg, move |event| {
+            let close = event.ctrl_key() || event.meta_key();
+            if close {
+                let by = factor(-event.delta_y());
+                let at = frame.parts(on_stage(&node, event));
+                dispatch.dispatch(Action::View(ViewAction::SetView(frame.view.zoomed(by, at))));
+            }
+            close
+        });
+    }
+    let stage = Rc::new(Stage {
+        going: going.clone(),
+        render,
+        svg: svg.clone(),
+        frame,
+        tool: page.tool,
+        hand: page.is_in_hand(),
+        standing: standing.clone(),
+        painter: painter.clone(),
+        dispatch: dispatch.clone(),
+    });
+    let hears = |what: fn(&Stage, &PointerEvent)| {
+        let stage = stage.clone();
+        Callback::from(move |event: PointerEvent| what(&stage, &event))
+    };
+    Ground {
+        going,
+        down: hears(Stage::down),
+        shift: hears(Stage::shift),
+        up: hears(Stage::up),
+        cancel: hears(Stage::cancel),
+        menu: Callback::from(move |event: MouseEvent| stage.menu(&event)),
+    }
+}
+
+/// The stage as it is drawn now, with what goes on.
+struct Stage {
+    going: Rc<RefCell<Going>>,
+    render: UseForceUpdateHandle,
+    svg: NodeRef,
+    frame: Frame,
+    tool: Tool,
+    /// Whether the reader has the network in hand: then a message can be clicked and flicked.
+    hand: bool,
+    standing: Standing,
+    painter: Rc<Painter>,
+    dispatch: Dispatch,
+}
+
+impl Stage {
+    fn down(&self, event: &PointerEvent) {
+        // A process has gestures of its own, in `drag`.
+        if event.button() != 0 || closest(event, "[data-process]").is_some() {
+            return;
+        }
+        let flight = self.flight(event);
+        if flight.is_some() {
+            self.painter.catch(true);
+        }
+        let at = on_stage(&self.svg, event);
+        let parts = self.tool == Tool::Partition;
+        let mut going = self.going.borrow_mut();
+        // The first pointer decides what the gesture is about; a second one can only pinch.
+        if going.pointers.is_empty() {
+            *going = Going {
+                origin: Some(at),
+                thing: self.thing(event),
+                line: parts.then_some((at, at)),
+                ..Going::default()
+            };
+        }
+        if going.pointers.is_empty() && going.thing.is_some() && !parts {
+            going.flicked = flight
+                .filter(|_| self.hand)
+                .and_then(|flight| place_of(&flight));
+            going.long = Some(self.card_of(going.thing));
+        } else {
+            // A second finger means something else.
+            going.put_back();
+        }
+        going.pointers.push((event.pointer_id(), at));
+        // A finger that moves the page is not to be caught.
+        let catches = event.pointer_type() != "touch" || parts;
+        if let (true, Some(svg)) = (catches, self.svg.cast::<Element>()) {
+            let _ = svg.set_pointer_capture(event.pointer_id());
+        }
+    }
+
+    fn shift(&self, event: &PointerEvent) {
+        let mut going = self.going.borrow_mut();
+        let at = on_stage(&self.svg, event);
+        let id = event.pointer_id();
+        let Some(index) = going.pointers.iter().position(|&(known, _)| known == id) else {
+            return;
+        };
+        // A hand that goes after a moving message does not hold still.
+        let slack = if matches!(going.thing, Some(Thing::Message(_))) {
+            2.0 * SLACK
+        } else {
+            SLACK
+        };
+        let is_far = |from: Point| length(at.x - from.x, at.y - from.y) > slack;
+        // Whoever comes back to where the pointer went down has moved all the same: that is no
+        // click.
+        going.moved |= going.origin.is_some_and(is_far);
+        if !going.moved {
+            return;
+        }
+        going.long = None;
+        if let (Some((slide, home)), Some(origin)) = (&going.flicked, going.origin) {
+            let _ = slide.set_translate(
+                (home.x + at.x - origin.x) as f32,
+                (home.y + at.y - origin.y) as f32,
+            );
+            return;
+        }
+        let before = std::mem::replace(&mut going.pointers[index].1, at);
+        if let Some((start, _)) = going.line {
+            going.line = Some((start, at));
+            return self.render.force_update();
+        }
+        let other = going.pointers.iter().find(|&&(known, _)| known != id);
+        let view = self.moved((before, at), other.map(|&(_, other)| other));
+        // At the edge of the plane nothing moves, and nothing has to be drawn.
+        if view != self.frame.view {
+            self.dispatch
+                .dispatch(Action::View(ViewAction::SetView(view)));
+        }
+    }
+
+    /// What is seen when a pointer has moved: two of them pinch.
+    fn moved(&self, (before, at): (Point, Point), other: Option<Point>) -> View {
+        let (view, frame) = (self.frame.view, self.frame);
+        let Some(other) = other else {
+            let by = Point {
+                x: at.x - before.x,
+                y: at.y - before.y,
+            };
+            return view.panned(frame.parts(by));
+        };
+        let apart = |one: Point| length(one.x - other.x, one.y - other.y).max(1.0);
+        // The finger that rests stays on what it touches.
+        view.zoomed(apart(at) / apart(before), frame.parts(other))
+    }
+
+    fn up(&self, event: &PointerEvent) {
+        let mut going = self.going.borrow_mut();
+        let before = going.pointers.len();
+        going.pointers.retain(|&(id, _)| id != event.pointer_id());
+        // This one went down on a process, or another finger is still down.
+        if before == 0 || !going.pointers.is_empty() {
+            return;
+        }
+        let mut ended = std::mem::take(&mut *going);
+        let far = ended.origin.map_or(0.0, |from| {
+            let at = on_stage(&self.svg, event);
+            length(at.x - from.x, at.y - from.y)
+        });
+        // The card of a long press is open by now.
+        let pressed = ended.flicked.is_some() && ended.long.is_none() && !ended.moved;
+        match (ended.line, ended.moved) {
+            _ if pressed => {}
+            (Some(line), true) => part(&self.standing.figures(self.frame), line, &self.dispatch),
+            (Some((at, _)), false) => {
+                let finger = Area { at, w: 4.0, h: 4.0 };
+                let mut figures = self.standing.figures(self.frame).into_iter();
+                let hit = figures.find(|&(_, figure)| Area::around(figure).covers(&finger) > 0.0);
+                self.dispatch.dispatch(Action::View(ViewAction::Select(
+                    hit.map(|(id, _)| Thing::Process(id)),
+                )));
+            }
+            (None, moved) if ended.flicked.is_some() => match ended.thing {
+                Some(Thing::Message(id)) if !moved || far > FLICK => {
+                    let message = Selector::Id(id);
+                    let command = match moved {
+                        true => Command::Drop { message },
+                        false if event.alt_key() => Command::Duplicate { message },
+                        false => Command::Deliver { message },
+                    };
+                    self.dispatch
+                        .dispatch(Action::Cluster(ClusterAction::Do(command)));
+                }
+                _ => ended.put_back(),
+            },
+            (None, false) => {
+                let card = Action::View(ViewAction::Select(ended.thing));
+                self.dispatch.dispatch(card);
+            }
+            // A stage that was moved stays so.
+            _ => {}
+        }
+        self.render.force_update();
+    }
+
+    fn cancel(&self, event: &PointerEvent) {
+        let mut now = self.going.borrow_mut();
+        now.pointers.retain(|&(id, _)| id != event.pointer_id());
+        now.line = None;
+        now.put_back();
+        self.render.force_update();
+    }
+
+    /// The message under the pointer. Their touch targets overlap, so the nearest one wins.
+    fn flight(&self, event: &MouseEvent) -> Option<Element> {
+        let hit = closest(event, "[data-flight]")?;
+        let nearest =
+            closest(event, ".touch").and_then(|_| self.painter.nearest(on_stage(&self.svg, event)));
+        Some(nearest.unwrap_or(hit))
+    }
+
+    /// What is under the pointer. A message lies on its link, and wins over it.
+    fn thing(&self, event: &MouseEvent) -> Option<Thing> {
+        let flight = self.flight(event).and_then(|flight| message(&flight));
+        let marker = || {
+            closest(event, ".swarm")?;
+            let swarm = self.painter.swarm.borrow();
+            swarm
+                .nearest(on_stage(&self.svg, event))
+                .map(Thing::Message)
+        };
+        flight
+            .or_else(marker)
+            .or_else(|| link(&closest(event, "[data-link]")?))
+    }
+
+    /// The other button opens the card of what it is pressed on.
+    fn menu(&self, event: &MouseEvent) {
+        let process = || Some(Thing::Process(self.standing.whose(event)?.0));
+        // In a field with text, the browser's menu is needed for copying.
+        let is_editing = closest(event, "input:focus:not(:placeholder-shown)").is_some();
+        if let Some(thing) = self.thing(event).or_else(process).filter(|_| !is_editing) {
+            event.prevent_default();
+            self.dispatch
+                .dispatch(Action::View(ViewAction::Select(Some(thing))));
+        }
+    }
+
+    /// So does a finger that rests on it.
+    fn card_of(&self, thing: Option<Thing>) -> Timeout {
+        let (going, dispatch) = (self.going.clone(), self.dispatch.clone());
+        Timeout::new(LONG, move || {
+            going.borrow_mut().long = None;
+            dispatch.dispatch(Action::View(ViewAction::Select(thing)));
+        })
+    }
+}
+
+impl Going {
+    /// What was about to be flicked is where it was.
+    fn put_back(&mut self) {
+        if let Some((slide, home)) = self.flicked.take() {
+            let _ = slide.set_translate(home.x as f32, home.y as f32);
+        }
+        self.long = None;
+    }
+}
+
+/// What moves a message, and where it is.
+fn place_of(flight: &Element) -> Option<(SvgTransform, Point)> {
+    let drawn = flight.dyn_ref::<SvgGraphicsElement>()?;
+    let slide = drawn.transform().base_val().get_item(0).ok()?;
+    let matrix = slide.matrix();
+    let at = Point {
+        x: f64::from(matrix.e()),
+        y: f64::from(matrix.f()),
+    };
+    Some((slide, at))
+}
+
+/// Whoever is on one side of the line hears nobody on the other side any more.
+fn part(figures: &[(ProcessId, (Point, Shape))], (from, to): (Point, Point), dispatch: &Dispatch) {
+    let left = |point: &Point| {
+        (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x) > 0.0
+    };
+    let side = |wanted: bool| -> Vec<ProcessId> {
+        let members = figures.iter().filter(|(_, (at, _))| left(at) == wanted);
+        members.map(|&(id, _)| id).collect()
+    };
+    let groups = vec![side(true), side(false)];
+    if groups.iter().any(Vec::is_empty) {
+        let why = "all processes are on one side of that line; draw it between them";
+        return dispatch.dispatch(Action::Notice(NoticeAction::Explain(why)));
+    }
+    dispatch.dispatch(Action::Cluster(ClusterAction::Do(Command::Partition {
+        groups,
+    })));
+}
+
+pub(super) fn message(flight: &Element) -> Option<Thing> {
+    let id = flight.get_attribute("data-flight")?.parse().ok()?;
+    Some(Thing::Message(MessageId(id)))
+}
+
+fn link(way: &Element) -> Option<Thing> {
+    let ends = way.get_attribute("data-link")?;
+    let (from, to) = ends.split_once(' ')?;
+    let id = |text: &str| text.parse().ok().map(ProcessId);
+    Some(Thing::Link(id(from)?, id(to)?))
+}

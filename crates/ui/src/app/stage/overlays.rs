@@ -1,0 +1,97 @@
+//! What the sandbox adds to a proposer: the field for its value, and its retry timer.
+
+use yew::prelude::*;
+
+use crate::app::look::Look;
+use crate::app::sandbox::propose::ValueField;
+use crate::app::state::{Dispatch, Page};
+use crate::base::ProcessId;
+use crate::history::Run;
+use crate::simulation::{Cluster, Process};
+use crate::view::area::Area;
+use crate::view::face::{Tint, face};
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, Shape, px};
+
+/// Half the width and height of a timer's text.
+const TIMER: (f64, f64) = (54.0, 8.0);
+
+/// A field over the value slot of each proposer's card.
+pub(super) fn fields(
+    page: &Page,
+    run: &Run,
+    look: &Look,
+    frame: Frame,
+    figures: &[(Point, Shape)],
+    dispatch: &Dispatch,
+) -> Html {
+    let Some(cards) = frame.cards().filter(|_| page.is_sandbox()) else {
+        return Html::default();
+    };
+    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+    let field = |(id, process): (ProcessId, &Process)| {
+        let spec = Some(setup.spec(id)).filter(|spec| spec.roles.proposer && process.up)?;
+        let slots = face(&cards, &look.names, cluster.quorums(), spec, process, None).slots;
+        // Only a learner's slot comes after it.
+        let slot = slots.iter().nth_back(usize::from(spec.roles.learner))?;
+        let center = figures[usize::from(id.0)].0;
+        let mut area = Area {
+            at: Point {
+                x: center.x + slot.area.at.x * cards.scale,
+                y: center.y + slot.area.at.y * cards.scale,
+            },
+            w: slot.area.w * cards.scale,
+            h: slot.area.h * cards.scale,
+        };
+        area.is_inside((frame.width, frame.height)).then_some(())?;
+        area.at.y -= frame.height;
+        let is_idle = slot.tint == Tint::Nobody && super::plans::planned(cluster, id).is_none();
+        Some(html! {
+            <ValueField key={&*spec.name} {id} owner={spec.name.to_string()} name={spec.shown()} {area} text={page.draft(id).to_owned()}
+                is_valid={page.proposal(id).is_ok()} {is_idle} dispatch={dispatch.clone()} />
+        })
+    };
+    cluster.processes().filter_map(field).collect()
+}
+
+/// Where each running retry timer is written, and when it fires.
+pub(super) fn timers(
+    page: &Page,
+    cluster: &Cluster,
+    frame: Frame,
+    figures: &[(Point, Shape)],
+    written: &[Area],
+) -> Vec<(Area, f64)> {
+    if !page.is_sandbox() || !frame.has_captions() {
+        return Vec::new();
+    }
+    let timer = |(id, process): (ProcessId, &Process)| {
+        let due = process.retries_at()?;
+        let (at, shape) = figures[usize::from(id.0)];
+        let (w, h) = TIMER;
+        // On the side where no messages leave, and no caption is.
+        let side = if frame.upright() || frame.cards().is_none() {
+            -1.0
+        } else {
+            1.0
+        };
+        let y = at.y + side * (shape.half_height() + h + 4.0);
+        // A quorum's label may be there already. Then the timer goes beyond it, if the stage has room.
+        let places = [y, y + side * 24.0].map(|y| Area {
+            at: Point { y, ..at },
+            w,
+            h,
+        });
+        let is_free =
+            |area: &Area| area.at.y >= h && written.iter().all(|other| area.covers(other) == 0.0);
+        Some((places.into_iter().find(is_free)?, due.0 as f64))
+    };
+    cluster.processes().filter_map(timer).collect()
+}
+
+/// An empty text for each timer. The painter counts them down.
+pub(super) fn draw_timers(timers: &[(Area, f64)]) -> Html {
+    let text =
+        |(area, _): &(Area, f64)| html! { <text x={px(area.at.x)} y={px(area.at.y + 4.0)}></text> };
+    timers.iter().map(text).collect()
+}

@@ -1,0 +1,196 @@
+//! What the script is still going to do: at the process that it is done to, and as a list.
+
+use std::sync::Arc;
+
+use yew::prelude::*;
+
+use crate::app::browser::focus::focus_stage;
+use crate::app::look::Look;
+use crate::app::shell::buttons::{button, press};
+use crate::app::state::{Action, ClusterAction, Dispatch, Page};
+use crate::base::{ProcessId, ProcessSet};
+use crate::history::Run;
+use crate::simulation::{Cluster, Command, Millis, Setup};
+use crate::view::area::Area;
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, Shape, px, within};
+
+/// How far above a process its plan is.
+const ABOVE: f64 = 20.0;
+/// About the width of a character.
+const CHARACTER: f64 = 6.2;
+/// Half the height of a plan.
+const HALF: f64 = 13.0;
+/// Room at either end.
+const ENDS: f64 = 10.0;
+
+/// The action that drops an entry of the script, or all of it.
+fn drops(entry: Option<u32>) -> Action {
+    Action::Cluster(ClusterAction::Do(Command::Cancel { entry }))
+}
+
+/// What the script will have a process do next, with where that is written.
+pub struct Plan {
+    says: String,
+    /// What it does when it is pressed, in words.
+    name: String,
+    action: Action,
+    /// To whom it is done.
+    process: ProcessId,
+    /// What its label covers.
+    pub area: Area,
+}
+
+/// The next plan for each process, where it covers nothing `written`; the list in *Messages* has all. Where a story is told, it
+/// says what comes.
+pub fn plans(
+    page: &Page,
+    run: &Run,
+    frame: Frame,
+    figures: &[(Point, Shape)],
+    written: &[Area],
+) -> Vec<Plan> {
+    if page.tells() || page.seen_as(run).is_some() || !frame.has_captions() {
+        return Vec::new();
+    }
+    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+    let look = Look::new(setup, cluster).shortened(frame.shown());
+    let hand = cluster.is_in_hand();
+    let mut known = ProcessSet::new();
+    let mut plans: Vec<Plan> = Vec::new();
+    for (at, entry, command) in cluster.planned() {
+        // What comes after so many events goes only with all the rest: the list has it.
+        let Some(process) = command.process().filter(|_| entry.is_some()) else {
+            continue;
+        };
+        // A value that is typed is about to replace the script's.
+        if !known.insert(process) || !page.draft(process).is_empty() {
+            continue;
+        }
+        let Some(&(Point { x, y }, shape)) = figures.get(usize::from(process.0)) else {
+            continue;
+        };
+        let doing = look.names.doing(command);
+        let says = match frame.compact() {
+            // In hand it is done when the reader wants it, and not dropped.
+            _ if hand => format!("let it {doing}"),
+            true => format!("{doing} ×"),
+            false => format!("will {doing} at {at} ms ×"),
+        };
+        let half = says.chars().count() as f64 * CHARACTER / 2.0 + ENDS;
+        let beside = |side: f64| Area {
+            at: Point {
+                x: within(x, half + 2.0, frame.width - half - 2.0),
+                y: y + side * (shape.half_height() + ABOVE),
+            },
+            w: half,
+            h: HALF,
+        };
+        let is_free = |area: &Area| {
+            let nodes = figures.iter().map(|&figure| Area::around(figure));
+            let mut taken = nodes
+                .chain(written.iter().copied())
+                .chain(plans.iter().map(|plan| plan.area));
+            area.is_inside((frame.width, frame.height))
+                && taken.all(|other| area.covers(&other) == 0.0)
+        };
+        let Some(area) = [-1.0, 1.0].map(beside).into_iter().find(is_free) else {
+            continue;
+        };
+        plans.push(Plan {
+            name: match hand {
+                true => format!("Let {} {doing}", look.names.name(process)),
+                false => format!(
+                    "Remove from the script: {} at {at} ms",
+                    look.names.plan(command)
+                ),
+            },
+            action: match hand {
+                true => Action::Cluster(ClusterAction::Do(command.clone())),
+                false => drops(entry),
+            },
+            process,
+            area,
+            says,
+        });
+    }
+    plans
+}
+
+/// Draws them, each as a button.
+pub fn draw(plans: Vec<Plan>, setup: &Setup, dispatch: &Dispatch) -> Html {
+    let draw = |plan: Plan| {
+        let Plan {
+            says,
+            name,
+            action,
+            process,
+            area: Area { at, w, h },
+        } = plan;
+        let onclick = press(dispatch, action.clone(), None);
+        let dispatch = dispatch.clone();
+        // For a browser a group of a drawing is no button, so no key clicks it.
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            event.stop_propagation();
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                // Space would scroll the page.
+                event.prevent_default();
+                // The plan goes, and would take the focus with it.
+                focus_stage();
+                dispatch.dispatch(action.clone());
+            }
+        });
+        // The ground would catch the pointer.
+        let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
+        html! {
+            <g key={name.clone()} class="plan" role="button" tabindex="0" data-plan={setup.spec(process).name.to_string()}
+                aria-label={name} transform={format!("translate({at})")} {onclick} {onkeydown} {onpointerdown}>
+                <rect x={px(-w)} y={px(-h)} width={px(2.0 * w)} height={px(2.0 * h)} rx="13" />
+                <text y="4.5">{ says }</text>
+            </g>
+        }
+    };
+    html! { <g class="plans">{ for plans.into_iter().map(draw) }</g> }
+}
+
+/// All that the script is still going to do, each with a button that drops it.
+pub fn plan_list(page: &Page, dispatch: &Dispatch) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
+    let cluster = run.cluster();
+    let look = Look::new(&run.scenario().setup, cluster);
+    let planned: Vec<_> = cluster.planned().collect();
+    if planned.is_empty() {
+        return Html::default();
+    }
+    let row = |&(at, entry, command): &(Millis, Option<u32>, &Command)| {
+        let says = match cluster.is_in_hand() {
+            true => look.names.plan(command).to_string(),
+            false => format!("{} at {at} ms", look.names.plan(command)),
+        };
+        let name = format!("Remove: {says}");
+        html! {
+            <li>
+                <span class="route">{ says }</span>
+                if entry.is_some() {
+                    { button(dispatch, drops(entry), None, "Remove".into(), Some(name.into())) }
+                }
+            </li>
+        }
+    };
+    html! {
+        <section class="in-flight" aria-labelledby="planned-title">
+            <h2 id="planned-title">{ format!("Still in the script: {}", planned.len()) }</h2>
+            <ul aria-label="Scripted actions">{ for planned.iter().map(row) }</ul>
+            <div class="actions">{ button(dispatch, drops(None), None, "Remove all scripted actions".into(), None) }</div>
+        </section>
+    }
+}
+
+/// The value that the script is going to have a process propose next.
+pub(super) fn planned(cluster: &Cluster, id: ProcessId) -> Option<Arc<str>> {
+    cluster.planned().find_map(|(_, _, command)| match command {
+        Command::Propose { process, value } if *process == id => Some(value.clone()),
+        _ => None,
+    })
+}

@@ -1,0 +1,137 @@
+//! The branches: every future that the run has had, to be switched to, named and deleted.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::app::shell::buttons::{button, press};
+use crate::app::shell::choice::Choice;
+use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction};
+use crate::history::{Branch, Run, RunId, Session};
+use crate::view::geometry::{Point, px};
+use crate::view::time_scale::TimeScale;
+use crate::view::title::of_branch as name;
+
+/// Height of a branch in the drawing.
+pub const ROW: f64 = 6.0;
+/// No more branches than this are drawn; all have their button.
+pub const DRAWN: usize = 6;
+
+/// How many rows the drawing needs.
+pub fn rows(run: &Run) -> usize {
+    match run.branches().len() {
+        1 => 0,
+        count => count.min(DRAWN),
+    }
+}
+
+/// The branches as lines from where they left their parent to their end.
+pub fn draw(run: &Run, scale: &TimeScale) -> Html {
+    let rows = rows(run);
+    let row = |index: usize| 6.0 + index as f64 * ROW;
+    let branches = run.branches();
+    let line = |(index, branch): (usize, &Branch)| {
+        let inside = |time: f64| scale.x(time).max(scale.left).min(scale.right);
+        let from = inside(branch.fork().time.0 as f64);
+        let to = inside(branch.end().time.0 as f64);
+        let parent = branch.parent();
+        let above = branches.iter().position(|other| Some(other.id()) == parent);
+        let y = row(index);
+        let start = Point {
+            x: from,
+            y: above.map_or(y, row),
+        };
+        // A branch without any event yet is still to be seen.
+        let d = format!("M{start}V{}H{}", px(y), px(to.max(from + 3.0)));
+        let shown = branch.id() == run.branch().id();
+        html! { <path class={classes!("branch", shown.then_some("shown"))} {d} /> }
+    };
+    branches.iter().enumerate().take(rows).map(line).collect()
+}
+
+/// The buttons.
+pub fn buttons(run: &Run, dispatch: &Dispatch) -> Html {
+    if run.branches().len() < 2 {
+        return Html::default();
+    }
+    let shown = run.branch().id();
+    let choice = |branch: &Branch| {
+        let id = branch.id();
+        let dispatch = dispatch.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            dispatch.dispatch(Action::History(HistoryAction::ShowBranch(id)))
+        });
+        html! {
+            <button key={id.0} type="button" class="branch" aria-pressed={(id == shown).to_string()} {onclick}>
+                { name(branch) }<span class="from">{ format!(" from {}", run.cluster().moment(branch.fork().time)) }</span>
+            </button>
+        }
+    };
+    let rename = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |event: Event| {
+            if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+                dispatch.dispatch(Action::History(HistoryAction::NameBranch(
+                    shown,
+                    field.value(),
+                )));
+            }
+        })
+    };
+    let delete = Action::History(HistoryAction::DeleteBranch(shown));
+    html! {
+        <div class="branches" role="group" aria-label="Branches">
+            { for run.branches().iter().map(choice) }
+            <input key={format!("name-{}", shown.0)} type="text" aria-label="Name of this branch" placeholder="branch name"
+                autocomplete="off" value={run.branch().name().unwrap_or_default().to_owned()} onchange={rename} />
+            { button(dispatch, delete, None, "Delete".into(), Some(format!("Delete {}", name(run.branch())).into())) }
+        </div>
+    }
+}
+
+/// Which run is shown, once there are several.
+pub fn runs(session: &Session, dispatch: &Dispatch) -> Html {
+    let count = session.runs().len();
+    if count < 2 {
+        return Html::default();
+    }
+    let dispatch = dispatch.clone();
+    let onchoose = Callback::from(move |id: String| {
+        if let Ok(id) = id.parse() {
+            dispatch.dispatch(Action::History(HistoryAction::ShowRun(RunId(id))));
+        }
+    });
+    let option = |(index, run): (usize, &Run)| {
+        let text = format!("{} of {count}", index + 1);
+        (run.id().0.to_string().into(), text.into())
+    };
+    let options: Vec<_> = session.runs().iter().enumerate().map(option).collect();
+    let shown = session.run().id().0.to_string();
+    html! { <Choice label="Run" value={shown} {options} {onchoose} /> }
+}
+
+/// The button that shows this run beside a branch or run that differs from it, or else with and without a rule.
+pub fn compare(session: &Session, dispatch: &Dispatch) -> Html {
+    if session.runs().len() == 1 && session.run().branches().len() == 1 {
+        return any_rule(dispatch);
+    }
+    labelled(
+        dispatch,
+        Action::Compare(CompareAction::Telling),
+        "Compare with another branch or run".into(),
+    )
+}
+
+/// The button that shows the same run with and without a rule.
+pub fn any_rule(dispatch: &Dispatch) -> Html {
+    let name = "Compare: the same run with and without a rule";
+    labelled(
+        dispatch,
+        Action::Compare(CompareAction::AnyRule),
+        name.into(),
+    )
+}
+
+fn labelled(dispatch: &Dispatch, action: Action, name: String) -> Html {
+    let onclick = press(dispatch, action, None);
+    html! { <button type="button" class="compares" aria-label={name} {onclick}>{ "Compare" }</button> }
+}

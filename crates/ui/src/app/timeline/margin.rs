@@ -1,0 +1,74 @@
+//! What is beside the lanes of the diagram, and which messages can be picked out.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::app::browser::identity::ByAddress;
+use crate::base::ProcessId;
+use crate::protocol::ProtocolName;
+use crate::simulation::{Setup, shorten_name};
+use crate::view::diagram;
+use crate::view::diagram::Filter;
+use crate::view::geometry::px;
+
+/// Messages of so many processes can be picked out.
+const LISTED: usize = 40;
+
+/// So many slots of a log can be.
+const SLOTS: u32 = 12;
+
+/// The value of the choice to see all messages.
+pub(super) const ALL: &str = "a";
+
+/// What is to be seen: all, unless it is of a process that is there.
+pub(super) fn filter(chosen: &str, setup: &Setup) -> Filter {
+    let (kind, name) = chosen.split_at_checked(1).unwrap_or_default();
+    if let ("s", Ok(slot)) = (kind, name.parse()) {
+        return Filter::Slot(slot);
+    }
+    match (kind, setup.id_of(name)) {
+        ("b", Some(id)) if setup.spec(id).roles.proposer => Filter::Ballots(id),
+        ("p", Some(id)) if usize::from(id.0) < LISTED => Filter::Process(id),
+        _ => Filter::All,
+    }
+}
+
+/// What of the diagram does not change with the time.
+pub(super) struct Margin {
+    pub(super) lines: AttrValue,
+    pub(super) names: ByAddress<Html>,
+    pub(super) options: Vec<(AttrValue, AttrValue)>,
+}
+
+impl Margin {
+    pub(super) fn new(setup: &Setup, compact: bool, [left, right, top, down]: [f64; 4]) -> Self {
+        let name = |id| shorten_name(&setup.spec(id).name, if compact { 5 } else { 9 });
+        let option = |kind: &str, id: ProcessId, what: &str| {
+            let value = format!("{kind}{}", setup.spec(id).name);
+            (value.into(), format!("{what} of {}", name(id)).into())
+        };
+        let proposers = setup.ids().filter(|&id| setup.spec(id).roles.proposer);
+        let what = match setup.protocol.has_ballots() {
+            true => "ballots",
+            false => "proposals",
+        };
+        let ballots = proposers.map(|id| option("b", id, what));
+        let messages = setup.ids().take(LISTED);
+        let messages = messages.map(|id| option("p", id, "messages"));
+        let all = std::iter::once((ALL.into(), "all messages".into()));
+        let is_log = setup.protocol == ProtocolName::MultiPaxos;
+        let slots = (1..=SLOTS).filter(|_| is_log);
+        let slots = slots.map(|slot| (format!("s{slot}").into(), format!("slot {slot}").into()));
+        let y = |id| top + down * diagram::lane(id);
+        let line = |id| format!("M{} {}H{}", px(left), px(y(id)), px(right));
+        let lane = |id| {
+            html! { <text x={px(left - 10.0)} y={px(y(id) + 4.0)}>{ name(id) }</text> }
+        };
+        Self {
+            lines: setup.ids().map(line).collect::<String>().into(),
+            names: ByAddress(Rc::new(setup.ids().map(lane).collect())),
+            options: all.chain(slots).chain(ballots).chain(messages).collect(),
+        }
+    }
+}

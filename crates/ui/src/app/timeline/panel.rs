@@ -1,0 +1,344 @@
+//! The space-time diagram in the page: it shows where the cursor is, and takes it elsewhere.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::app::browser::identity::{ByAddress, ByScenario};
+use crate::app::browser::size::use_size;
+use crate::app::browser::steady::use_steady;
+use crate::app::browser::unchanged::Unchanged;
+use crate::app::browser::wheel::use_wheel;
+use crate::app::look::Look;
+use crate::app::playback::painter::Painter;
+use crate::app::shell::choice::Choice;
+use crate::app::state::{Dispatch, Playback};
+use crate::history::Run;
+use crate::simulation::{MessageId, Millis};
+use crate::view::diagram::{Filter, Stroke};
+use crate::view::frame::Frame;
+use crate::view::geometry::{px, within};
+use crate::view::time_scale::TimeScale;
+use crate::view::wrong_line::wrong_line;
+
+use super::branches;
+use super::drawing::{mark, marks, ticks};
+use super::gestures::Gestures;
+use super::height::{Edge, use_height};
+use super::margin::{ALL, Margin, filter};
+use super::time_window::TimeWindow;
+use super::writing::{ROOM, find, highlighted, phases, sentence, words};
+
+/// A lane is at least so high, and so high where the panel can grow.
+const LEAST_LANE: f64 = 12.0;
+const LANE: f64 = 15.0;
+/// The room for lanes in the sandbox, whose canvas must not shrink when a process is added.
+const SANDBOX_LANES: f64 = 9.0 * LEAST_LANE;
+/// How much of the panel is not the picture.
+const BAR: f64 = 58.0;
+/// The height of the row of branches.
+const BRANCHES: f64 = 40.0;
+/// Room for the time axis.
+const AXIS: f64 = 18.0;
+
+/// What the diagram draws, and what it does.
+#[derive(Properties, PartialEq, Clone)]
+pub struct TimelineProps {
+    /// What is drawn.
+    pub playback: Playback,
+    /// Takes the gestures.
+    pub dispatch: Dispatch,
+    /// Moves the cursor.
+    pub painter: ByAddress<Painter>,
+    /// Whether it has its own button to fold it away. The sandbox's toolbar has one instead.
+    pub folds: bool,
+}
+
+/// The diagram.
+#[component]
+pub fn Timeline(props: &TimelineProps) -> Html {
+    let playback = use_steady(&props.playback);
+    html! { <Drawn {playback} ..props.clone() /> }
+}
+
+#[component]
+fn Drawn(props: &TimelineProps) -> Html {
+    let (playback, dispatch) = (&props.playback, &props.dispatch);
+    let window = use_mut_ref(TimeWindow::default);
+    let chosen = use_state_eq(|| String::from(ALL));
+    let unfolded = use_state_eq(|| true);
+    let open = *unfolded || !props.folds;
+    let (why, height) = (use_state_eq(|| false), use_state_eq(|| None::<f64>));
+    let lit = use_lit(&props.painter.0);
+    let render = use_force_update();
+    let (section, area, svg) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let pressed = use_memo((), |()| Cell::new(None));
+    let size = use_size(&area);
+
+    let session = playback.session.borrow();
+    let run = session.run();
+    let setup = &run.scenario().setup;
+    let instant = playback.instant.get();
+    // In this order: how much time is seen follows from the run, where it begins from that, and the
+    // scale from both.
+    window.borrow_mut().update(run, playback.hides_future);
+    window.borrow_mut().keep_in_view(instant);
+    let scale = scale(run, size, &window.borrow());
+    use_cursor(&props.painter.0, scale, instant);
+    let gestures = Gestures {
+        window: window.clone(),
+        pressed,
+        svg,
+        scale,
+        lanes: setup.processes.len(),
+        filter: filter(&chosen, setup),
+        next: run.events().len(),
+        count: run.recorded().len(),
+        delayed: use_state_eq(|| None::<f64>),
+        lit: lit.clone(),
+        painter: props.painter.0.clone(),
+        dispatch: dispatch.clone(),
+    };
+    use_zoom(&area, &gestures, &render);
+    let margin = use_margin(run, size.compact(), scale.lanes());
+    let onchoose = {
+        let chosen = chosen.setter();
+        // The same callback each time: with a new one the list would be rendered anew with every
+        // event.
+        use_callback((), move |now: String, ()| chosen.set(now))
+    };
+    // Closed, it is as high as its buttons need.
+    let lanes = if props.folds {
+        setup.processes.len() as f64 * LANE
+    } else {
+        SANDBOX_LANES
+    };
+    let branches = if run.branches().len() > 1 {
+        BRANCHES
+    } else {
+        0.0
+    };
+    let least = scale.top + lanes + AXIS + BAR + branches;
+    use_height(&section, height.filter(|_| open), least);
+    let onheight = {
+        let height = height.setter();
+        use_callback((), move |now: f64, ()| height.set(Some(now)))
+    };
+    html! {
+        <section ref={section.clone()} class={classes!("timeline", (!open).then_some("closed"))} aria-label="Space-time diagram">
+            if open { <Edge {section} {onheight} /> }
+            <div class="bar">
+                if props.folds { <button type="button" aria-expanded={open.to_string()} onclick={toggle(&unfolded)}>{ "Diagram" }</button> }
+                { branches::runs(&session, dispatch) }
+                if open {
+                    <Choice class="show" label="Show" value={shown_choice(gestures.filter, &chosen)} options={margin.options.clone()} {onchoose} />
+                    <button type="button" aria-pressed={why.to_string()} onclick={toggle(&why)}
+                        title="Highlight the messages that led to the last event">{ "Why?" }</button>
+                    { branches::compare(&session, dispatch) }
+                    { zoom_buttons(&window, &render, run.end().time.0 as f64) }
+                }
+            </div>
+            { branches::buttons(run, dispatch) }
+            // Hidden and not left out: its size is watched from the first rendering on.
+            <div class="area" ref={area} hidden={!open}>
+                { picture(run, instant, &props.painter.0, &margin, &gestures, (*why, playback.round)) }
+            </div>
+        </section>
+    }
+}
+
+fn toggle(open: &UseStateHandle<bool>) -> Callback<MouseEvent> {
+    let open = open.clone();
+    Callback::from(move |_| open.set(!*open))
+}
+
+/// What is chosen of what there is to choose: the process may have gone.
+fn shown_choice(filter: Filter, chosen: &str) -> String {
+    match filter {
+        Filter::All => ALL.into(),
+        Filter::Ballots(_) | Filter::Process(_) | Filter::Slot(_) => chosen.into(),
+    }
+}
+
+/// The wheel moves and zooms what is seen.
+#[hook]
+fn use_zoom(area: &NodeRef, gestures: &Gestures, render: &UseForceUpdateHandle) {
+    let (gestures, render) = (gestures.clone(), render.clone());
+    use_wheel(area, move |event| {
+        let used = gestures.wheel(event);
+        if used {
+            render.force_update();
+        }
+        used
+    });
+}
+
+/// What is beside the lanes, which changes only with the processes and the room.
+#[hook]
+fn use_margin(run: &Run, compact: bool, lanes: [f64; 4]) -> Rc<Margin> {
+    let about = (ByScenario(run.scenario().clone()), compact, lanes);
+    use_memo(about, |(scenario, compact, lanes)| {
+        Margin::new(&scenario.0.setup, *compact, *lanes)
+    })
+}
+
+/// Puts the cursor where this instant is, after each rendering; the painter moves it on.
+#[hook]
+fn use_cursor(painter: &Rc<Painter>, scale: TimeScale, instant: f64) {
+    let painter = painter.clone();
+    use_effect(move || {
+        painter.scale.set(Some(scale));
+        painter.point(instant);
+    });
+}
+
+/// The message that the reader points at, here or on the stage.
+#[hook]
+fn use_lit(painter: &Rc<Painter>) -> UseStateHandle<Option<MessageId>> {
+    let lit = use_state_eq(|| None::<MessageId>);
+    let (painter, setter) = (painter.clone(), lit.setter());
+    use_effect_with((), move |()| {
+        painter
+            .onpoint
+            .replace(Callback::from(move |id| setter.set(id)));
+    });
+    lit
+}
+
+/// Where times and lanes are: the lanes share the height that there is, if it is enough.
+fn scale(run: &Run, size: Frame, window: &TimeWindow) -> TimeScale {
+    let lanes = run.scenario().setup.processes.len();
+    let left = if size.compact() { 48.0 } else { 84.0 };
+    let rows = branches::rows(run) as f64 * branches::ROW;
+    let top = ROOM + if rows > 0.0 { rows + 8.0 } else { 2.0 };
+    let room = size.height - top - AXIS;
+    let right = size.width - 8.0;
+    TimeScale {
+        left,
+        right,
+        start: window.start,
+        across: (right - left).max(1.0) / window.span,
+        top,
+        down: within(room / lanes.max(1) as f64, LEAST_LANE, 30.0),
+    }
+}
+
+/// The buttons that show a longer or a shorter time, or all until `end`.
+fn zoom_buttons(window: &Rc<RefCell<TimeWindow>>, render: &UseForceUpdateHandle, end: f64) -> Html {
+    let change = |how: fn(&mut TimeWindow, f64)| {
+        let (window, render) = (window.clone(), render.clone());
+        Callback::from(move |_: MouseEvent| {
+            how(&mut window.borrow_mut(), end);
+            render.force_update();
+        })
+    };
+    let longer = change(|window, _| window.zoom(2.0, window.cursor));
+    let shorter = change(|window, _| window.zoom(0.5, window.cursor));
+    let all = change(TimeWindow::fit);
+    html! {
+        <>
+            <span class="spring"></span>
+            <button type="button" aria-label="Longer time" title="Show a longer time span" onclick={longer}>{ "−" }</button>
+            <button type="button" aria-label="Shorter time" title="Show a shorter time span" onclick={shorter}>{ "+" }</button>
+            <button type="button" aria-label="All: show the whole run" onclick={all}>{ "All" }</button>
+        </>
+    }
+}
+
+/// How wide a round has to be for the words in it.
+const WORDS: f64 = 190.0;
+
+/// Where a run comes to where it was before.
+fn again((begin, end): (Millis, Millis), scale: &TimeScale, lanes: usize) -> Html {
+    let within = |time: Millis| scale.x(time.0 as f64).max(scale.left).min(scale.right);
+    let (from, to) = (within(begin), within(end));
+    let (top, height) = (scale.top, scale.down * lanes as f64);
+    if to <= from {
+        return Html::default();
+    }
+    html! {
+        <g class="round">
+            <rect x={px(from)} y={px(top)} width={px(to - from)} height={px(height)} rx="7" />
+            if to - from > WORDS {
+                <text x={px((from + to) / 2.0)} y={px(top + height - 5.0)}>{ "↻ repeats forever" }</text>
+            }
+        </g>
+    }
+}
+
+/// The lanes with all that happened, and the cursor, which is a slider.
+fn picture(
+    run: &Run,
+    instant: f64,
+    painter: &Painter,
+    margin: &Margin,
+    gestures: &Gestures,
+    (why, round): (bool, Option<(Millis, Millis)>),
+) -> Html {
+    let Gestures {
+        scale,
+        lanes,
+        filter,
+        next,
+        count,
+        ..
+    } = *gestures;
+    let mut window = gestures.window.borrow_mut();
+    let look = Look::new(&run.scenario().setup, run.cluster());
+    let strokes = window.strokes(&look, filter);
+    let diagram = &window.diagram;
+    let pointed = gestures.lit.and_then(|id| find(diagram, id));
+    // While an arrival is dragged, the line of its message follows.
+    let pointed = pointed.map(|stroke| Stroke {
+        end: gestures.delayed.map_or(stroke.end, |to| to as u64),
+        ..stroke.clone()
+    });
+    let wrong = wrong_line(run).filter(|wrong| scale.shows(wrong.mark.at as f64));
+    let end = run.end().time;
+    let (height, width) = (scale.y(lanes as f64) + AXIS, scale.right + 8.0);
+    let axis = scale.y(lanes as f64) + 13.0;
+    // Hundredths are too coarse for pixels in a millisecond.
+    let transform = format!(
+        "translate({} {}) scale(.0001 1) scale({} {})",
+        px(scale.x(0.0)),
+        px(scale.top),
+        px(scale.across * 1e4),
+        px(scale.down)
+    );
+    html! {
+        <svg ref={gestures.svg.clone()} class={classes!("diagram", (why || pointed.is_some()).then_some("dims"))} height={px(height)} role="slider" tabindex="0" aria-label="Time"
+            aria-valuemin="0" aria-valuemax={end.0.to_string()} aria-valuenow={(instant as u64).to_string()}
+            aria-valuetext={format!("{} of {}, event {next} of {count}", instant as u64, run.cluster().moment(end))}
+            onpointerdown={gestures.down()} onpointermove={gestures.shift()}
+            onpointerup={gestures.up()} onpointercancel={gestures.cancel()} onpointerleave={gestures.leave()} onkeydown={gestures.keys()}>
+            { phases(&look, diagram, &scale, filter, lanes) }
+            <path class="lanes" d={margin.lines.clone()} />
+            <g class="strokes" transform={transform.clone()}>{ strokes }</g>
+            <g class="light" {transform}>{ highlighted(&look, run, diagram, pointed.as_ref(), why) }</g>
+            { words(&look, run, diagram, &scale, filter) }
+            { for round.map(|round| again(round, &scale, lanes)) }
+            { marks(diagram, &scale, filter, lanes) }
+            { for wrong.map(|wrong| mark(&wrong.mark, &scale, lanes)) }
+            <g ref={painter.cursor.clone()} class="cursor">
+                // Over what lies ahead of this moment.
+                <rect class="veil" x="1" y="0" width={px(width)} height={px(height)} />
+                <path d={format!("M0 0V{}", px(axis - 11.0))} /><path class="handle" d="M-6 0H6L0 8Z" />
+            </g>
+            // Covers the lines that begin before what is seen, so that the names can be read.
+            <rect class="margin" x="0" y="0" width={px(scale.left)} height={px(height)} />
+            { branches::draw(run, &scale) }
+            <Unchanged shown={margin.names.clone()} />
+            <g class="ticks">{ ticks(&scale, axis) }</g>
+            if let Some(stroke) = pointed {
+                <text class="tale" x={px(scale.right)} y={px(axis)}>{ sentence(&look, &stroke) }</text>
+            }
+            if count == 0 {
+                <text class="hint" x={px((scale.left + scale.right) / 2.0)} y={px(height / 2.0)}>{ match run.next_due() {
+                    Some(_) => "Nothing has happened yet.",
+                    None => "Propose a value to begin.",
+                } }</text>
+            }
+        </svg>
+    }
+}

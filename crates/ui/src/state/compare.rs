@@ -1,0 +1,473 @@
+//! Two runs beside each other: they are looked at, at one time for both, and nothing is done to them.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use crate::compare::{Comparison, Side, Standing, differing};
+use crate::history::{Branch, Run, Session};
+use crate::protocol::Mutation;
+use crate::scenario::{About, built_in};
+use crate::simulation::Millis;
+use crate::view::address::Controls;
+use crate::view::frame::View;
+use crate::view::pace::pace;
+use crate::view::title::of_branch;
+
+use super::{
+    Action, Beside, CompareAction, Dialog, DialogAction, LineRef, Mode, Page, Screen, TimeAction,
+};
+
+/// A lesson in which breaking a rule changes the outcome.
+const EXAMPLE: &str = "late-proposer";
+/// How many other branches and runs are played to find one that differs.
+const CANDIDATES: usize = 4;
+
+impl Beside {
+    /// How both stand at the instant.
+    pub fn standings(&self) -> [Standing; 2] {
+        [0, 1].map(|side| {
+            let session = self.pages[side].session.borrow();
+            let events = session.run().events().len();
+            self.comparison.sides[side].standing(events)
+        })
+    }
+}
+
+/// The line that a run shows.
+pub fn line_of(run: &Run) -> LineRef {
+    (run.id(), run.branch().id())
+}
+
+/// What a line of a session is called, as far as that is needed to tell it from the others.
+pub fn line_name(session: &Session, run: &Run, branch: &Branch) -> String {
+    let number = session
+        .number_of(run.id())
+        .filter(|_| session.runs().len() > 1);
+    match (number, run.branches().len()) {
+        (Some(number), 1) => format!("Run {number}"),
+        (Some(number), _) => format!("Run {number}, {}", of_branch(branch)),
+        (None, _) => of_branch(branch),
+    }
+}
+
+/// A line of the session as a side, if it is there.
+fn side(session: &Session, (run, branch): LineRef) -> Option<Side> {
+    let mut run = session.get(run)?.clone();
+    run.switch(branch).ok()?;
+    let name = line_name(session, &run, run.branch());
+    let title = match session.runs().len() {
+        1 => String::new(),
+        _ => run.scenario().title.clone(),
+    };
+    Some(Side::new(run, name, title))
+}
+
+/// When the next thing that is recorded happens: a run that is played to its end does not go on.
+fn next_recorded(run: &Run) -> Option<Millis> {
+    run.next_due()
+        .filter(|_| run.cursor().steps < run.end().steps)
+}
+
+impl Page {
+    /// The two runs that are shown beside each other, if that is what is shown.
+    pub fn beside(&self) -> Option<&Rc<Beside>> {
+        self.compared
+            .as_ref()
+            .filter(|_| self.screen == Screen::Compare)
+    }
+
+    /// What an action makes of the page while two runs are compared.
+    pub(super) fn reduce_beside(self: Rc<Self>, action: Action) -> Rc<Self> {
+        let mut page = Page::clone(&self);
+        page.revision += 1;
+        match action {
+            Action::Time(action) => page.reduce_time_beside(action),
+            Action::Compare(action) => page.reduce_compare(action),
+            Action::Notice(action) => page.reduce_notice(action),
+            // Others have no place there, and would keep time from passing.
+            Action::Dialog(
+                action @ (DialogAction::Close(_) | DialogAction::Open(Dialog::Share)),
+            ) => {
+                page.mode = Mode::Paused;
+                page.reduce_dialog(action);
+            }
+            // Who goes elsewhere is done with it.
+            Action::Screen(_) | Action::Open(_) | Action::Goal(_) => {
+                page.leave_comparison();
+                return Rc::new(page).apply(action);
+            }
+            _ => return self,
+        }
+        page.latest_mode.set(page.clock_mode());
+        page.into()
+    }
+
+    pub(super) fn reduce_compare(&mut self, action: CompareAction) {
+        match action {
+            CompareAction::Rule(rule) => self.compare_rule(rule),
+            CompareAction::AnyRule => self.compare_any_rule(),
+            CompareAction::Lines(lines) => self.compare_lines(lines),
+            CompareAction::Telling => self.compare_telling(),
+            CompareAction::Swap => {
+                if let Some(beside) = self.compared.clone() {
+                    let swapped = Comparison::clone(&beside.comparison).swapped();
+                    self.put_beside(swapped, Some(beside.instant.get()));
+                }
+            }
+            CompareAction::Keep(side) => self.keep_side(side),
+            CompareAction::Close => self.leave_comparison(),
+        }
+    }
+
+    /// Shows this run beside a branch or run that differs from it, or else with and without a rule.
+    fn compare_telling(&mut self) {
+        let differing = {
+            let session = self.session.borrow();
+            let run = session.run();
+            let shown = line_of(run);
+            let branches = run.branches().iter().rev().map(|branch| branch.id());
+            let branches = run
+                .branch()
+                .parent()
+                .into_iter()
+                .chain(branches)
+                .map(|branch| (run.id(), branch));
+            let runs = session
+                .runs()
+                .iter()
+                .rev()
+                .filter(|other| !other.is_fresh());
+            let runs = runs
+                .filter(|other| other.scenario().setup.protocol == run.scenario().setup.protocol);
+            let others = branches
+                .chain(runs.map(line_of))
+                .filter(|other| *other != shown);
+            let compare = |other| {
+                Some(Comparison::new([
+                    side(&session, other)?,
+                    side(&session, shown)?,
+                ]))
+            };
+            others
+                .take(CANDIDATES)
+                .filter_map(compare)
+                .find(|both| both.parting.is_some())
+        };
+        match differing {
+            Some(comparison) => self.put_beside(comparison, None),
+            None => self.compare_any_rule(),
+        }
+    }
+
+    /// Shows the run with and without the rule that changes it most. If none does, it shows a lesson where one does.
+    fn compare_any_rule(&mut self) {
+        let telling = |run: &Run| Comparison::of_rule(run, Comparison::telling_rule(run));
+        let own = telling(self.session.borrow().run());
+        match own {
+            Ok(same) if same.parting.is_none() => {
+                let example = built_in(EXAMPLE).and_then(|scenario| Run::new(scenario.into()).ok());
+                let Some(example) = example else { return };
+                if let Ok(comparison) = telling(&example) {
+                    let text = format!(
+                        "No broken rule changes your run, so this compares the lesson “{}”.",
+                        example.scenario().title
+                    );
+                    self.put_beside(comparison, None);
+                    self.notify(text, false);
+                }
+            }
+            Ok(comparison) => self.put_beside(comparison, None),
+            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
+        }
+    }
+
+    /// Returns the example's run while it is compared in place of the user's.
+    pub fn compared_example(&self) -> Option<&Run> {
+        let comparison = &self.beside()?.comparison;
+        let is_example = |run: &&Run| {
+            run.scenario().id == EXAMPLE && run.scenario().setup.mutations == Default::default()
+        };
+        let example = comparison
+            .sides
+            .iter()
+            .map(|side| &side.run)
+            .find(is_example);
+        example.filter(|_| comparison.rule.is_some() && self.scenario().id != EXAMPLE)
+    }
+
+    /// Shows the run as it goes with a rule beside how it goes without it.
+    pub(super) fn compare_rule(&mut self, rule: Mutation) {
+        let compared = Comparison::of_rule(
+            self.compared_example()
+                .unwrap_or(self.session.borrow().run()),
+            rule,
+        );
+        match compared {
+            Ok(comparison) => {
+                if self.embed.is_some() {
+                    self.take_in(&comparison);
+                }
+                self.put_beside(comparison, None);
+            }
+            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
+        }
+    }
+
+    /// An embedded page tells the one around it what happens in the run that its author gave: that has to
+    /// be there up to its end, as it is compared.
+    fn take_in(&mut self, comparison: &Comparison) {
+        let mut session = self.session.borrow_mut();
+        let own = session.run().id();
+        if let Some(side) = comparison.sides.iter().find(|side| side.run.id() == own) {
+            *session.run_mut() = side.run.clone();
+        }
+    }
+
+    fn compare_lines(&mut self, lines: [LineRef; 2]) {
+        let sides = {
+            let session = self.session.borrow();
+            lines.map(|line| side(&session, line))
+        };
+        // One that is gone meanwhile cannot be compared.
+        if let [Some(one), Some(other)] = sides {
+            self.put_beside(Comparison::new([one, other]), None);
+        }
+    }
+
+    /// Shows the runs of two links beside each other. `false` if one is wrong: that is said.
+    pub(super) fn compare_links(&mut self, one: &str, other: &str) -> bool {
+        let other = match Run::from_link(other) {
+            Ok(other) => other,
+            Err(error) => {
+                self.notify(format!("Cannot open this run: {error}."), true);
+                return false;
+            }
+        };
+        if !self.open_link(one) {
+            return false;
+        }
+        let lines = {
+            let mut session = self.session.borrow_mut();
+            let own = line_of(session.run());
+            // Two branches of one run are two links that differ in what is shown.
+            let is_branch = session.run().is_same_choice(&other);
+            let its = match is_branch {
+                true => (own.0, other.branch().id()),
+                false => line_of(&other),
+            };
+            if !is_branch {
+                session.add(other);
+                session.show(own.0);
+            }
+            [own, its]
+        };
+        self.compare_lines(lines);
+        true
+    }
+
+    /// What the page around an embedded one asked to be compared, in what it shows now.
+    pub(super) fn compare_as_asked(&mut self) {
+        if let Some(rule) = self.asked_rule {
+            self.compare_rule(rule);
+        }
+    }
+
+    /// Shows a comparison, at this time or at its end, where both outcomes are seen.
+    fn put_beside(&mut self, comparison: Comparison, at: Option<f64>) {
+        let end = comparison.end.0 as f64;
+        let from = match &self.compared {
+            Some(before) if self.screen == Screen::Compare => before.from,
+            _ => self.screen,
+        };
+        self.screen = Screen::Compare;
+        self.mode = Mode::Paused;
+        self.dialog = None;
+        self.selected = None;
+        let instant = Rc::new(Cell::new(at.unwrap_or(end).min(end)));
+        let pages = comparison
+            .sides
+            .each_ref()
+            .map(|side| self.side_page(side.run.clone(), &instant));
+        self.compared = Some(Rc::new(Beside {
+            comparison: Rc::new(comparison),
+            pages,
+            instant,
+            next: end,
+            pace: 1.0,
+            from,
+        }));
+        self.follow_instant();
+    }
+
+    /// The page of one side: it shows its run, and takes no gestures.
+    fn side_page(&self, run: Run, instant: &Rc<Cell<f64>>) -> Page {
+        Page {
+            session: Rc::new(RefCell::new(Session::from_run(run))),
+            instant: instant.clone(),
+            view: View::default(),
+            // So it shows no plans and no notes.
+            embed: Some(Controls::None),
+            seen_as: None,
+            goal: None,
+            note: None,
+            next_stop: None,
+            notices: Vec::new(),
+            compared: None,
+            ..self.clone()
+        }
+    }
+
+    /// Both sides show what has happened at the instant. While time passes they take turns, one in a frame: to draw both
+    /// in the same one would take too long.
+    fn follow_instant(&mut self) {
+        let Some(before) = &self.compared else { return };
+        let instant = before.instant.get();
+        let now = Millis(instant as u64);
+        let due = |side: usize| {
+            let session = before.pages[side].session.borrow();
+            next_recorded(session.run()).map_or(u64::MAX, |due| due.0)
+        };
+        let plays = self.mode == Mode::Playing;
+        let turn = usize::from(due(1) < due(0));
+        let follows = |side: usize| !plays || side == turn;
+        for (side, page) in before.pages.iter().enumerate() {
+            if follows(side) {
+                page.session.borrow_mut().run_mut().seek(now);
+            }
+        }
+        let (mut pages, mut next, mut slowest) =
+            (before.pages.clone(), f64::INFINITY, f64::INFINITY);
+        {
+            let sessions = before.pages.each_ref().map(|page| page.session.borrow());
+            let runs = sessions.each_ref().map(|session| session.run());
+            for run in runs {
+                if let Some(due) = next_recorded(run) {
+                    next = next.min(due.0 as f64);
+                    slowest = slowest.min(pace(run));
+                }
+            }
+            // While one is still to follow they would seem to differ.
+            let is_level = !plays || next > instant;
+            let differs: Option<[Rc<[About]>; 2]> = is_level.then(|| differing(runs).map(Rc::from));
+            for (side, page) in pages.iter_mut().enumerate() {
+                let differs = differs.as_ref().map(|sides| sides[side].clone());
+                let differs = differs.filter(|now| page.differing.as_ref() != Some(now));
+                if follows(side) || differs.is_some() || page.mode != self.mode {
+                    page.revision = self.revision;
+                }
+                page.differing = differs.or(page.differing.take());
+                page.mode = self.mode;
+            }
+        }
+        self.compared = Some(Rc::new(Beside {
+            comparison: before.comparison.clone(),
+            instant: before.instant.clone(),
+            pages,
+            next,
+            pace: if slowest.is_finite() { slowest } else { 1.0 },
+            from: before.from,
+        }));
+        if self.embed.is_some() {
+            self.instant.set(instant);
+            self.session.borrow_mut().run_mut().seek(now);
+        }
+    }
+
+    /// Lets both play from the beginning.
+    pub(super) fn play_beside(&mut self) {
+        self.reduce_time_beside(TimeAction::Play);
+    }
+
+    fn reduce_time_beside(&mut self, action: TimeAction) {
+        let Some(beside) = self.compared.clone() else {
+            return;
+        };
+        let (now, end) = (beside.instant.get(), beside.comparison.end.0 as f64);
+        let go = |time: f64| beside.instant.set(time.clamp(0.0, end));
+        let mut mode = Mode::Paused;
+        match action {
+            TimeAction::Play | TimeAction::PlayThrough => {
+                // From the end it begins again.
+                if now >= end {
+                    go(0.0);
+                }
+                mode = Mode::Playing;
+            }
+            TimeAction::Due => {
+                if now < end && self.mode == Mode::Playing {
+                    mode = Mode::Playing;
+                }
+                go(now);
+            }
+            TimeAction::SetSpeed(speed) => {
+                self.speed = speed;
+                mode = self.mode;
+            }
+            TimeAction::Pause => {}
+            TimeAction::Step | TimeAction::FinishStep => go(beside.next),
+            TimeAction::StepBack => {
+                go(beside.comparison.moment_before(Millis(now.ceil() as u64)).0 as f64)
+            }
+            TimeAction::Restart => go(0.0),
+            TimeAction::Seek(time) | TimeAction::RunTo(time) => go(time.0 as f64),
+            TimeAction::SeekEvent(_) => go(end),
+        }
+        self.mode = mode;
+        self.follow_instant();
+        self.say_how_they_stand();
+    }
+
+    /// Who does not see the two hears how they stand, whenever time stands still.
+    fn say_how_they_stand(&mut self) {
+        let Some(beside) = self.compared.as_ref().filter(|_| self.mode == Mode::Paused) else {
+            return;
+        };
+        let sides = beside.comparison.sides.iter().zip(beside.standings());
+        let says = sides.map(|(side, standing)| format!(" {}: {}", side.name, standing.says));
+        let time = Millis(beside.instant.get() as u64);
+        let time = beside.comparison.moment(time);
+        self.live_region = format!("{time}.{}", says.collect::<String>()).into();
+    }
+
+    /// Shows one of the two alone, at the same moment. It is where it was, or new in the session.
+    fn keep_side(&mut self, side: usize) {
+        let Some(beside) = self.compared.clone() else {
+            return;
+        };
+        let Some(kept) = beside.comparison.sides.get(side) else {
+            return;
+        };
+        let now = Millis(beside.instant.get() as u64);
+        {
+            let mut session = self.session.borrow_mut();
+            match session.show(kept.run.id()) {
+                true => {
+                    // It is on that branch, or its session is another one by now.
+                    let _ = session.run_mut().switch(kept.run.branch().id());
+                }
+                false => session.add(kept.run.clone()),
+            }
+            let run = session.run_mut();
+            match run.end().time < now {
+                true => run.run_until(now),
+                false => run.seek(now),
+            }
+        }
+        self.leave_comparison();
+        self.screen = Screen::Build;
+        self.on_run_switched();
+    }
+
+    /// Back to where the reader was.
+    fn leave_comparison(&mut self) {
+        // An embedded page shows what its author chose, and has nothing else.
+        let Some(beside) = self.compared.clone() else {
+            return;
+        };
+        self.mode = Mode::Paused;
+        self.screen = beside.from;
+        self.dialog = None;
+        self.live_region = "".into();
+        self.sync_clock();
+    }
+}

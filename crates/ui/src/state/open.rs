@@ -1,0 +1,298 @@
+//! Opening what comes from elsewhere: the run of a link, a file.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use crate::goals::StartedGoal;
+use crate::history::{Run, Session};
+use crate::scenario::{Scenario, built_in, limits};
+use crate::view::address::{BETWEEN, Wanted};
+use crate::view::frame::View;
+
+use super::notices::NOTICES;
+use super::{GoalAction, Mode, Offer, OpenAction, Page, Screen, StoryAction, Unread};
+
+impl Page {
+    /// The page as its address wants it, with the session that was saved, if there is one, or why it
+    /// cannot be read.
+    pub fn open(
+        wanted: &Wanted,
+        saved: Option<Result<Session, String>>,
+        reduced_motion: fn() -> bool,
+    ) -> Self {
+        let mut page = Self::new(wanted, reduced_motion);
+        for complaint in &wanted.complaints {
+            page.notify(complaint.clone(), true);
+        }
+        if let Some(saved) = saved {
+            page.reopen(saved);
+        }
+        // The run of a link is an attempt at it, and needs no other beside it.
+        if let Some(goal) = wanted.goal.filter(|_| wanted.link.is_none()) {
+            page.reduce_goal(GoalAction::Pursue(Some(goal)));
+            page.screen = Screen::Build;
+        }
+        if wanted.framed {
+            let text = "The playground saves and restores nothing inside another page. Open it in its own tab to use your session.";
+            page.notify(text.into(), false);
+        }
+        let opened = wanted.link.as_ref().map(|link| {
+            // What is wrong beside the link stays.
+            let mut wrong = page.notices.clone();
+            wrong.retain(|notice| notice.wrong);
+            let opened = page.open_link(link);
+            if opened {
+                // The run is an attempt at it.
+                if wanted.goal.is_some() {
+                    page.screen = Screen::Build;
+                }
+                page.goal = wanted.goal.map(|goal| Rc::new(StartedGoal::begin(goal).0));
+                page.notices.splice(..0, wrong);
+            }
+            opened
+        });
+        if let Some(rule) = wanted
+            .compare
+            .filter(|_| opened != Some(false) && page.unavailable.is_none())
+        {
+            page.compare_rule(rule);
+        }
+        // What cannot be opened runs nothing.
+        if wanted.autoplay && opened != Some(false) && page.unavailable.is_none() {
+            // A shared link plays on from its own moment.
+            match page.tells() || page.has_story() && wanted.link.is_none() {
+                _ if page.beside().is_some() => page.play_beside(),
+                true => page.reduce_story(StoryAction::Begin, None),
+                false => page.mode = Mode::Playing,
+            }
+        }
+        page.latest_mode.set(page.clock_mode());
+        page.update_clock();
+        page
+    }
+
+    /// The session that was saved is opened again.
+    fn reopen(&mut self, saved: Result<Session, String>) {
+        match saved {
+            Ok(session) => {
+                self.session = Rc::new(RefCell::new(session));
+                self.on_run_switched();
+                self.notify("Restored your last session.".into(), false);
+                self.offer(Offer::Afresh);
+            }
+            Err(why) => {
+                self.notify(why, true);
+                self.offer(Offer::SaveUnreadable);
+            }
+        }
+    }
+
+    pub(super) fn reduce_open(&mut self, action: OpenAction) {
+        match action {
+            OpenAction::BuiltIn(id) => {
+                self.dialog = None;
+                self.goal = None;
+                if let Some(scenario) = built_in(id) {
+                    self.selected = None;
+                    let own = self.is_own();
+                    self.begin_and_keep(scenario, None, own);
+                }
+            }
+            OpenAction::Sandbox if !self.has_story() => {}
+            OpenAction::Sandbox => self.open_sandbox(false),
+            OpenAction::Blank => self.open_sandbox(true),
+            OpenAction::Next(id) => {
+                self.reduce_open(OpenAction::BuiltIn(id));
+                // In a hall the speaker says when it goes on.
+                if !self.teaching.presents {
+                    self.reduce_story(StoryAction::Begin, None);
+                }
+            }
+            OpenAction::Link(link) => {
+                self.open_link(&link);
+            }
+            OpenAction::Own(scenario) => {
+                self.dialog = None;
+                self.goal = None;
+                self.selected = None;
+                self.begin_and_keep(Scenario::clone(&scenario), None, true);
+                self.say_what_is_left_out();
+            }
+            OpenAction::Counterexample(scenario) => {
+                let old = self.session.borrow().number();
+                self.selected = None;
+                self.begin_and_keep(Scenario::clone(&scenario), None, true);
+                let text = format!("This is the shortest run that gets there. Run {old} is saved.");
+                self.notify(text, false);
+                self.reduce_story(StoryAction::Begin, None);
+            }
+            OpenAction::Loop(scenario, round) => {
+                self.selected = None;
+                self.begin_and_keep(Scenario::clone(&scenario), None, true);
+                let run = self.session.borrow().run().id();
+                self.round = Some((run, round));
+                self.mode = Mode::Playing;
+            }
+            OpenAction::Sent(scenario) => {
+                self.selected = None;
+                self.unavailable = None;
+                self.notices.clear();
+                self.begin_and_keep(Scenario::clone(&scenario), None, false);
+                self.compare_as_asked();
+            }
+            OpenAction::Nothing(why) => {
+                self.unavailable = Some(why.into());
+                self.mode = Mode::Paused;
+            }
+            OpenAction::Unread(brought) => {
+                self.dialog = None;
+                self.unread.set(Some(brought));
+            }
+            OpenAction::Log(action) => self.reduce_log(action),
+            OpenAction::Files { files, left } => self.open_files(files, left),
+        }
+    }
+
+    /// The author of a scenario should know which of its notes nobody will see, and why.
+    fn say_what_is_left_out(&mut self) {
+        let story = self.session.borrow().run().story().clone();
+        // One place is left for what else there is to say about the opening.
+        let sentences = story.left_out.iter().take(NOTICES - 1);
+        for left_out in sentences {
+            self.notify(format!("{left_out}."), true);
+        }
+    }
+
+    /// Whether the reader made something of the run that is shown: such a run is kept.
+    pub fn is_own(&self) -> bool {
+        let left = self.scenario();
+        let own = built_in(&left.id).is_none_or(|known| known != *left);
+        own || self.session.borrow().run().is_touched()
+    }
+
+    /// Show the run of a link, beside those that are there. One that differs from it only in what
+    /// is shown makes way for it, so that a link that is opened again and again is there once.
+    /// `false` if the link is wrong: that is said, and nothing else changes.
+    pub(super) fn open_link(&mut self, link: &str) -> bool {
+        if let Some((one, other)) = link.split_once(BETWEEN) {
+            return self.compare_links(one, other);
+        }
+        let run = match Run::from_link(link) {
+            Ok(run) => run,
+            Err(error) => {
+                self.notify(format!("Cannot open this run: {error}."), true);
+                return false;
+            }
+        };
+        // A run in which nothing has happened makes way for that of the link.
+        let kept = self.is_own() || !self.session.borrow().run().is_fresh();
+        let (new, old) = {
+            let mut session = self.session.borrow_mut();
+            let old = session.number();
+            let mut runs = session.runs().iter();
+            let same = runs.find(|known| known.is_same_choice(&run)).map(Run::id);
+            match same {
+                Some(same) => {
+                    session.show(same);
+                }
+                None if kept => session.add(run.clone()),
+                None => {}
+            }
+            // Also where the run was there: the link may show another moment of it.
+            *session.run_mut() = run;
+            (session.number(), old)
+        };
+        // Another attempt at the same exercise.
+        let goal = self.goal.take();
+        self.goal = goal.filter(|goal| {
+            goal.is_attempted(
+                self.session.borrow().run().cluster(),
+                &self.scenario().setup,
+            )
+        });
+        self.note = None;
+        self.view = View::default();
+        self.drafts.clear();
+        self.on_run_switched();
+        self.notices.clear();
+        if new != old {
+            self.notify(
+                format!("The link opened as run {new}. Run {old} is saved."),
+                false,
+            );
+        }
+        true
+    }
+
+    /// Open what is in files. All that can be opened is; what cannot, or is left alone, is said.
+    pub(super) fn open_files(&mut self, files: Vec<(String, Result<String, Unread>)>, left: u32) {
+        let count = files.len();
+        let mut wrong = Vec::new();
+        for (name, text) in files {
+            let opened = match text {
+                Ok(text) => self.open_text(&text),
+                Err(Unread::Refused) => Err("it cannot be read".into()),
+                Err(Unread::TooLarge) => {
+                    let most = limits::KEPT / 1_000_000;
+                    Err(format!("it is larger than {most} MB"))
+                }
+            };
+            if let Err(why) = opened {
+                wrong.push(format!("{name} cannot be opened: {why}."));
+            }
+        }
+        // Each opening takes away what was said before it.
+        if count > 1 && wrong.len() < count {
+            let runs = self.session.borrow().runs().len();
+            let opened = count - wrong.len();
+            self.notify(
+                format!(
+                    "Opened {opened} of {count} files. This is run {runs}; the Run menu in the diagram has the others."
+                ),
+                false,
+            );
+        }
+        if left > 0 {
+            wrong.push(format!(
+                "{left} more files were not opened: open at most {count} at a time."
+            ));
+        }
+        // There are never more notices than can be read, and nothing is left out.
+        let rest = wrong.split_off(wrong.len().min(NOTICES - 2));
+        for text in wrong.into_iter().chain([rest.join(" ")]) {
+            if !text.is_empty() {
+                self.notify(text, true);
+            }
+        }
+    }
+
+    /// Open what is in a file: a scenario, or a session, whose runs join those that are there.
+    fn open_text(&mut self, text: &str) -> Result<(), String> {
+        // Nothing but its content tells of which kind a file is.
+        let scenario = match Scenario::parse(text) {
+            Ok(scenario) => {
+                self.goal = None;
+                self.selected = None;
+                self.begin_and_keep(scenario, None, true);
+                self.say_what_is_left_out();
+                return Ok(());
+            }
+            Err(error) => error,
+        };
+        match Session::restore(text) {
+            Ok(session) => {
+                for run in session.runs() {
+                    self.session.borrow_mut().add(run.clone());
+                }
+                self.on_run_switched();
+                Ok(())
+            }
+            // Only a session has runs.
+            Err(error) if text.contains("\"runs\"") => Err(error.to_string()),
+            Err(_) if !text.contains('{') => Err(format!(
+                "{scenario}. For the format of a trace, see Check your implementation in the ⋯ menu"
+            )),
+            Err(_) => Err(scenario.to_string()),
+        }
+    }
+}

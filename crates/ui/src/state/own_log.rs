@@ -1,0 +1,63 @@
+//! A log of the reader's own Paxos: that it is being read, and what is said about it.
+
+use crate::scenario::Scenario;
+use crate::scenario::TRACE;
+use crate::view::wrong_line::wrong_line;
+
+use super::{Dialog, Judged, LogAction, OwnLog, Page, TimeAction};
+
+impl Page {
+    pub(super) fn reduce_log(&mut self, action: LogAction) {
+        match action {
+            LogAction::Begin(name) => {
+                (self.dialog, self.trace_error) = (None, None);
+                self.own_log = Some(OwnLog::Read(name));
+            }
+            LogAction::Judged(judged) => {
+                // The stage must not show an earlier trace beside this verdict, and only the sandbox has room for one.
+                if judged.scenario.is_none() && (self.scenario().id == TRACE || !self.is_sandbox())
+                {
+                    self.open_sandbox(true);
+                }
+                let run = judged.scenario.as_deref().map(|scenario| {
+                    self.show_log(scenario.clone());
+                    self.session.borrow().run().id()
+                });
+                // The note of the line is spoken by itself.
+                if !self.has_story() || run.is_none() {
+                    self.live_region = format!("{}: {}.", judged.name, judged.says).into();
+                }
+                self.own_log = Some(OwnLog::Judged(judged, run));
+            }
+            LogAction::Failed(why) => {
+                self.own_log = None;
+                (self.dialog, self.trace_error) = (Some(Dialog::Log), Some(why.into()));
+            }
+            LogAction::Close => self.own_log = None,
+        }
+    }
+
+    /// Shows a log as it was played to its end, at the line that is no step, if there is one.
+    fn show_log(&mut self, scenario: Scenario) {
+        let until = scenario.until;
+        self.goal = None;
+        self.selected = None;
+        self.begin_and_keep(scenario, None, true);
+        self.reduce_time(TimeAction::RunTo(until));
+        let wrong = wrong_line(self.session.borrow().run()).map(|wrong| wrong.mark.event);
+        if let Some(event) = wrong {
+            self.reduce_time(TimeAction::SeekEvent(event));
+        }
+    }
+
+    /// What is said about the log that the run plays which is shown, or about one that none can play.
+    pub fn judged(&self) -> Option<&Judged> {
+        match &self.own_log {
+            Some(OwnLog::Judged(judged, run)) => {
+                let shown = self.session.borrow().run().id();
+                run.is_none_or(|run| run == shown).then_some(judged)
+            }
+            _ => None,
+        }
+    }
+}

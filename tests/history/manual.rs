@@ -1,0 +1,98 @@
+//! Switching a run to manual delivery.
+
+use std::sync::Arc;
+
+use paxos_playground::export::Format;
+use paxos_playground::history::Run;
+use paxos_playground::nemesis::Nemesis;
+use paxos_playground::scenario::Scenario;
+use paxos_playground::scenario::{BUILT_IN, built_in};
+use paxos_playground::simulation::Millis;
+use paxos_playground::simulation::{Envelope, Names};
+
+/// What processes hold, and what is under way, in words.
+fn state(run: &Run) -> (Vec<String>, Vec<String>) {
+    let cluster = run.cluster();
+    let processes = cluster.processes();
+    let nodes = processes.map(|(id, process)| format!("{id:?} {} {:?}", process.up, process.node));
+    let names = Names::new(&run.scenario().setup, cluster);
+    let words = |envelope: &Envelope| {
+        let way = names.travels(envelope);
+        format!("{} {}", way, envelope.copy)
+    };
+    let mut messages: Vec<String> = cluster.under_way().map(words).collect();
+    messages.sort();
+    (nodes.collect(), messages)
+}
+
+#[test]
+fn every_scenario_can_be_taken_in_hand_at_any_moment() {
+    for (id, _) in BUILT_IN {
+        let mut run = Run::new(Arc::new(built_in(id).unwrap())).unwrap();
+        for time in [0, 60, 130, 250, 400, 700] {
+            run.run_until(Millis(time));
+            let hand = run.in_hand().unwrap();
+            assert_eq!(state(&hand), state(&run), "{id} at {time}");
+            assert!(hand.cluster().is_in_hand());
+            assert_eq!(
+                hand.cluster().next_command().is_some(),
+                hand.next_due().is_some()
+            );
+        }
+    }
+}
+
+#[test]
+fn so_can_runs_with_every_fault() {
+    for seed in 0..60 {
+        let mut scenario = built_in("duel").unwrap();
+        scenario.setup = Nemesis::setup(seed, 2, 3, 1);
+        scenario.script.clear();
+        scenario.places = paxos_playground::scenario::tidy(&scenario.setup.processes);
+        let mut run = Run::new(Arc::new(scenario)).unwrap();
+        let mut nemesis = Nemesis::with_every_fault(seed);
+        for _ in 0..40 {
+            let pause = u64::from(nemesis.between(1, 60));
+            run.run_until(run.cursor().time.after(Millis(pause)));
+            run.apply(nemesis.command(run.cluster()));
+        }
+        let hand = run.in_hand().unwrap();
+        assert_eq!(state(&hand), state(&run), "{seed}");
+    }
+}
+
+#[test]
+fn its_scenario_has_each_act_at_its_number() {
+    let mut run = Run::new(Arc::new(built_in("hello").unwrap())).unwrap();
+    run.run_until(Millis(70));
+    let mut hand = run.in_hand().unwrap();
+    hand.apply(hand.cluster().possible()[0].clone());
+    let played = hand.played().unwrap();
+    let scenario = played.scenario();
+    let times: Vec<u64> = scenario.script.iter().map(|(at, _)| at.0).collect();
+    assert_eq!(times, (1..=hand.cluster().now().0).collect::<Vec<_>>());
+    assert!(scenario.asked.is_empty());
+    let files = paxos_playground::export::export(Format::Mermaid, &played).unwrap();
+    assert!(
+        files[0].text.contains("Prepare(1.P), action 2"),
+        "{}",
+        files[0].text
+    );
+    let again = Scenario::parse(&scenario.to_json()).unwrap();
+    let mut again = Run::new(Arc::new(again)).unwrap();
+    while again.step() {}
+    assert_eq!(state(&again), state(&hand));
+    assert_eq!(again.cursor().time, hand.cursor().time);
+}
+
+#[test]
+fn a_link_keeps_it_in_hand() {
+    let run = Run::new(Arc::new(built_in("hello").unwrap())).unwrap();
+    let mut hand = run.in_hand().unwrap();
+    while let Some(act) = hand.cluster().possible().first().cloned() {
+        hand.apply(act);
+    }
+    let again = Run::from_link(&hand.to_link()).unwrap();
+    assert_eq!(state(&again), state(&hand));
+    assert_eq!(again.cursor(), hand.cursor());
+}
