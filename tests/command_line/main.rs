@@ -1,5 +1,6 @@
 //! The command `paxos`: what it prints, and how it ends.
 
+mod arguments;
 mod asked;
 mod check;
 mod conform;

@@ -1,5 +1,6 @@
 //! What editors, shells and `man` get, and the list of scenarios.
 
+use paxos_playground::protocol::multi;
 use paxos_playground::protocol::single::{Invariant, Mutation};
 use paxos_playground::scenario::BUILT_IN;
 use serde_json::Value;
@@ -104,6 +105,10 @@ fn completions_know_every_command_option_and_name() {
         if shell == "zsh" {
             // Of run, check and export: built-in scenarios and files.
             assert_eq!(text.matches(":scenario: _alternative ").count(), 3);
+            assert!(
+                !text.contains(":who:n"),
+                "a colon ends a placeholder in zsh"
+            );
         }
         let ids = BUILT_IN.iter().map(|(id, _)| *id);
         for name in Mutation::ALL
@@ -112,6 +117,18 @@ fn completions_know_every_command_option_and_name() {
             .chain(ids)
             .chain(["mermaid", "all", "acceptors"])
         {
+            assert!(text.contains(name), "{shell}: {name}");
+        }
+    }
+}
+
+#[test]
+fn completions_offer_multi_paxos_rules_and_properties() {
+    for shell in ["bash", "zsh", "fish"] {
+        let (_, text, _) = run(&["completions", shell], "");
+        let rules = multi::Mutation::ALL.map(multi::Mutation::name);
+        let properties = multi::Property::ALL.map(multi::Property::name);
+        for name in rules.into_iter().chain(properties) {
             assert!(text.contains(name), "{shell}: {name}");
         }
     }
@@ -156,6 +173,10 @@ fn bash_completes_what_is_begun() {
     assert_eq!(
         offered(&["paxos", "export", "hello", "--as", "m"]),
         ["mermaid"]
+    );
+    assert_eq!(
+        offered(&["paxos", "check", "--break", "no-ph"]),
+        ["no-phase-1"]
     );
     assert_eq!(offered(&["paxos", "completions", "f"]), ["fish"]);
 }

@@ -6,86 +6,119 @@ mod help;
 mod log;
 mod words;
 
-use std::ffi::OsString;
+use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-use lexopt::prelude::{Long, Short, Value};
 use paxos_playground::checker::{
     FORGET_LIMIT, Outcome, Patience, Property, Symmetry, Verdict, search_on,
 };
+use paxos_playground::protocol::ProtocolName;
 use paxos_playground::question::{Posed, Question, Report};
 use paxos_playground::scenario::Scenario;
 
-use super::command::Status;
 use super::file::{read, save_scenario};
-use super::model::{of_a_model, read_into};
-use super::options::{named, option, small};
+use super::model::{LOG, ModelOptions, PROTOCOLS};
+use super::options::{Parser, one_of, option, path, per_acceptor, small};
 use super::screen::print;
-use super::suggest::unexpected;
+use super::status::Status;
 use explore::{How, explore};
-pub use help::help;
-use help::{HELP, LOG, PROTOCOLS};
 use words::words;
 
-/// What was asked for.
-#[derive(Default)]
-struct Request {
-    source: Option<OsString>,
-    question: Question,
-    how: How,
-    save: Option<PathBuf>,
-    json: bool,
-    /// Another model than Lamport's.
+/// The arguments of `paxos check`.
+#[derive(clap::Args)]
+#[command(before_help = help::INTRODUCTION, override_usage = help::USAGE)]
+#[command(after_help = help::notes())]
+pub struct Request {
+    /// a scenario file, `-` for standard input, or the id of a built-in scenario
+    #[arg(id = "scenario", value_name = "file or id", value_parser = path())]
+    source: Option<PathBuf>,
+    /// paxos (single-decree) or multi-paxos (a replicated log, with its own
+    /// rules and properties)
+    #[arg(long, value_name = "name", verbatim_doc_comment)]
+    #[arg(value_parser = one_of(|name| PROTOCOLS.into_iter().find(|it| *it == name), PROTOCOLS))]
+    protocol: Option<&'static str>,
+    /// number of acceptors (default: 3)
+    #[arg(long, value_name = "n", value_parser = Parser::new(small))]
+    acceptors: Option<u32>,
+    #[command(flatten)]
+    model: ModelOptions,
+    /// with an amnesia rule, let only this acceptor lose its state, at most n
+    /// times (repeatable; default: any acceptor, any number of times)
+    #[arg(long, value_name = "who:n", verbatim_doc_comment)]
+    #[arg(value_parser = per_acceptor(FORGET_LIMIT, "B:1"))]
+    forgets: Vec<(String, u32)>,
+    /// check for livelock instead, with two proposers that retry when rejected:
+    /// duel (both retry at once), one-leader (only one retries) or patience
+    /// (each waits while the other is active)
+    #[arg(long = "model", value_name = "name", verbatim_doc_comment)]
+    #[arg(value_parser = one_of(Patience::of_model, Patience::MODELS.map(|(name, _)| name)))]
     duel: Option<Patience>,
+    /// merge states that differ only in names: none, acceptors, values or both
+    /// (default: none; with a scenario, as much as is sound)
+    #[arg(long, value_name = "name", verbatim_doc_comment)]
+    #[arg(value_parser = one_of(Symmetry::named, ["none", "acceptors", "values", "both"]))]
+    symmetry: Option<Symmetry>,
+    #[command(flatten)]
+    how: How,
+    /// save the counterexample or path, if there is one, as a scenario
+    #[arg(long, value_name = "file", value_parser = path())]
+    save: Option<PathBuf>,
+    /// print the result as one line of JSON
+    #[arg(long)]
+    json: bool,
 }
 
-/// Reads the arguments after `check` and does what they say.
-pub fn command(args: lexopt::Parser) -> Result<Status, String> {
-    // It decides what the other options mean, wherever it stands.
-    if protocol(args.clone())? == LOG || log::is_meant(args.clone()) {
-        return log::command(args, None);
+impl Request {
+    /// Returns the scenario argument as it was typed.
+    fn source(&self) -> Option<&OsStr> {
+        self.source.as_deref().map(Path::as_os_str)
     }
-    let Some(request) = request(args.clone())? else {
-        return print(&help());
-    };
-    if let Some(patience) = request.duel {
-        let Request {
-            source,
-            question,
-            save,
-            json,
-            ..
-        } = &request;
-        // Its rules are Paxos, and its ballots have no end.
-        let acceptors = Question {
-            acceptors: question.acceptors,
-            ..Question::default()
-        };
-        if *question != acceptors || source.is_some() || request.how != How::default() {
-            let with = "--model can only be combined with --acceptors, --save and --json";
-            return Err(with.into());
+}
+
+/// Checks the model that the arguments select: a duel, Multi-Paxos or single-decree Paxos.
+pub fn command(request: &Request) -> Result<Status, String> {
+    let is_log = request.protocol == Some(LOG);
+    if let Some(patience) = request.duel.filter(|_| !is_log) {
+        // A duel always follows the rules of Paxos, and its ballots are unbounded.
+        let has_others = request.source.is_some()
+            || request.model.given().next().is_some()
+            || request.symmetry.is_some()
+            || !request.forgets.is_empty()
+            || !request.how.is_default();
+        if has_others {
+            return Err("--model can only be combined with --acceptors, --save and --json".into());
         }
-        return duel::check(question.acceptors, patience, save.as_deref(), *json);
+        return duel::check(
+            request.acceptors,
+            patience,
+            request.save.as_deref(),
+            request.json,
+        );
     }
-    let scenario = match &request.source {
-        Some(source) => Some(read(Path::new(source))?),
-        None => None,
+    let scenario = request.source.as_deref().map(read).transpose()?;
+    let protocol = scenario.as_ref().map(|scenario| scenario.setup.protocol);
+    match is_log || protocol == Some(ProtocolName::MultiPaxos) {
+        true => log::check(request, scenario),
+        false => check(request, scenario),
+    }
+}
+
+/// Checks a single-decree model.
+fn check(request: &Request, scenario: Option<Scenario>) -> Result<Status, String> {
+    let question = Question {
+        acceptors: request.acceptors,
+        symmetry: request.symmetry,
+        forgets: request.forgets.clone(),
+        ..request.model.question()?
     };
-    // It came from standard input, or an option does not apply to it and has to be named.
-    if scenario
-        .as_ref()
-        .is_some_and(|scenario| scenario.setup.protocol.name() == LOG)
-    {
-        return log::command(args, scenario);
-    }
-    let mut posed = request.question.pose(scenario.as_ref()).map_err(option)?;
-    posed.about.read_from(request.source.as_deref());
-    posed.about.within(&request.how.limits);
+    let mut posed = question.pose(scenario.as_ref()).map_err(option)?;
+    posed.about.read_from(request.source());
+    posed.about.within(&request.how.limits());
     // The search alone is timed: reading the file is no part of it.
     let begun = Instant::now();
     let how = &request.how;
-    let search = search_on(how.threads(), &posed.model, how.limits).map_err(option)?;
+    let search = search_on(how.threads(), &posed.model, how.limits()).map_err(option)?;
     let outcome = explore(search, how)?;
     let seconds = begun.elapsed().as_secs_f64();
     // Before the report, which says where it is.
@@ -137,75 +170,4 @@ fn save<'a>(
 fn json(report: &Report) -> String {
     let line = serde_json::to_string(report);
     line.expect("strings and numbers are always JSON") + "\n"
-}
-
-/// Which protocol is meant.
-fn protocol(mut args: lexopt::Parser) -> Result<&'static str, String> {
-    let mut protocol = PROTOCOLS[0];
-    // Whatever else is wrong is said by whoever reads all of it.
-    while let Ok(Some(arg)) = args.next() {
-        match arg {
-            Long("protocol") => {
-                let known = PROTOCOLS;
-                let find = |name: &str| PROTOCOLS.into_iter().find(|known| *known == name);
-                protocol = named("protocol", &mut args, find, &known)?;
-            }
-            _ => drop(args.optional_value()),
-        }
-    }
-    Ok(protocol)
-}
-
-/// The arguments; `None` if they ask for help.
-fn request(mut args: lexopt::Parser) -> Result<Option<Request>, String> {
-    let mut request = Request::default();
-    let question = &mut request.question;
-    while let Some(arg) = args.next().map_err(|error| error.to_string())? {
-        if let Some(option) = of_a_model(&arg) {
-            read_into(question, option, &mut args)?;
-            continue;
-        }
-        if let Some(option) = How::option(&arg) {
-            request.how.read(option, &mut args)?;
-            continue;
-        }
-        match arg {
-            Long("protocol") => drop(args.value()),
-            Long("acceptors") => question.acceptors = Some(small("acceptors", &mut args)?),
-            Long("symmetry") => {
-                let known = ["none", "acceptors", "values", "both"];
-                let found = named("symmetry", &mut args, Symmetry::named, &known)?;
-                question.symmetry = Some(found);
-            }
-            Long("model") => {
-                let known = Patience::MODELS.map(|(name, _)| name);
-                request.duel = Some(named("model", &mut args, Patience::of_model, &known)?);
-            }
-            Long("forgets") => question.forgets.push(budget(&mut args)?),
-            Long("save") => {
-                let path = args.value().map_err(|error| error.to_string())?;
-                request.save = Some(path.into());
-            }
-            Long("json") => request.json = true,
-            Short('h') | Long("help") => return Ok(None),
-            Value(value) if request.source.is_none() => request.source = Some(value),
-            other => return Err(unexpected(other, HELP)),
-        }
-    }
-    Ok(Some(request))
-}
-
-/// Who may forget, and how often: `B:1`.
-fn budget(args: &mut lexopt::Parser) -> Result<(String, u32), String> {
-    let text = args.value().map_err(|error| error.to_string())?;
-    let text = text.to_string_lossy();
-    // A name may have a colon of its own.
-    let parts = text.rsplit_once(':');
-    let parts = parts.and_then(|(who, times)| Some((who, times.parse::<u32>().ok()?)));
-    match parts {
-        Some((who, times)) if (1..=FORGET_LIMIT).contains(&times) => Ok((who.into(), times)),
-        _ => Err(format!(
-            "--forgets is {text:?}, but must be an acceptor and a number from 1 to {FORGET_LIMIT}, as in B:1"
-        )),
-    }
 }

@@ -1,131 +1,150 @@
-//! The commands, and what is asked of all of them.
+//! Defines the commands and the global options, and runs the command that the arguments name.
 
-use std::ffi::{OsStr, OsString};
+use std::ffi::OsString;
 
 use anstream::ColorChoice;
-use lexopt::prelude::{Long, Short, Value};
+use clap::{Arg, ArgAction, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
-use super::command::{Command, Status, help};
-use super::screen::print;
-use super::suggest::{hint, unexpected};
-use super::{check, completions, conform, export, man, run, scenarios, schema};
+use super::options::{text, unknown};
+use super::screen::{print, print_file};
+use super::status::Status;
+use super::{check, completions, conform, export, man, run, scenarios, schema, usage_error};
 
-/// Every command, in the order in which the help lists them.
-const COMMANDS: [Command; 8] = [
-    Command {
-        name: "run",
-        about: "run a scenario and print its events, or summarize many seeds",
-        help: run::help,
-        run: |args, _| run::command(args),
-    },
-    Command {
-        name: "check",
-        about: "model-check every schedule and print the shortest counterexample",
-        help: check::help,
-        run: |args, _| check::command(args),
-    },
-    Command {
-        name: "conform",
-        about: "validate a trace of your own Paxos implementation",
-        help: conform::help,
-        run: |args, _| conform::command(args),
-    },
-    Command {
-        name: "export",
-        about: "export a run as Mermaid, SVG, ITF, ShiViz or TLA+",
-        help: export::help,
-        run: |args, _| export::command(args),
-    },
-    Command {
-        name: "scenarios",
-        about: "list the built-in scenarios",
-        help: scenarios::help,
-        run: |args, _| scenarios::command(args),
-    },
-    Command {
-        name: "schema",
-        about: "print the JSON Schema for scenario files",
-        help: schema::help,
-        run: |args, _| schema::command(args),
-    },
-    Command {
-        name: "completions",
-        about: "print a completion script for bash, zsh or fish",
-        help: completions::help,
-        run: completions::command,
-    },
-    Command {
-        name: "man",
-        about: "print the man page",
-        help: man::help,
-        run: man::command,
-    },
-];
+/// `about` is the line in the list of commands, so a command's own help opens with `before_help`.
+const HELP_TEMPLATE: &str = "{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
 
-/// What came out, or why nothing could be done.
+const NOTES: &str = "\
+Use `paxos <command> --help` for a command.
+
+Exit status: 0 as expected, 1 not as expected, 2 invalid input, 3 inconclusive (a limit was reached,
+or the check proves nothing).";
+
+const COLORS: [&str; 3] = ["auto", "always", "never"];
+
+/// simulate, model-check and validate Paxos and Multi-Paxos
+#[derive(Parser)]
+#[command(name = "paxos", version, override_usage = "paxos [options] <command>")]
+#[command(before_help = "Simulate, model-check and validate Paxos and Multi-Paxos.")]
+#[command(after_help = NOTES, help_template = HELP_TEMPLATE)]
+#[command(args_override_self = true, arg_required_else_help = false)]
+#[command(
+    disable_help_flag = true,
+    disable_version_flag = true,
+    disable_help_subcommand = true
+)]
+struct Cli {
+    #[command(subcommand)]
+    command: Command,
+    /// when to use color: always, never or auto (on a terminal, unless NO_COLOR
+    /// is set); allowed anywhere before `--`
+    #[arg(
+        long,
+        value_name = "when",
+        global = true,
+        display_order = 100,
+        verbatim_doc_comment
+    )]
+    #[arg(value_parser = text().offering(COLORS), hide_possible_values = true)]
+    color: Option<String>,
+    /// print this help
+    #[arg(short, long, action = ArgAction::Help, global = true, display_order = 101)]
+    help: (),
+    /// print the version
+    #[arg(short = 'V', long, action = ArgAction::Version, display_order = 102)]
+    version: (),
+}
+
+#[derive(Subcommand)]
+enum Command {
+    /// run a scenario and print its events, or summarize many seeds
+    Run(run::Request),
+    /// model-check every schedule and print the shortest counterexample
+    Check(check::Request),
+    /// validate a trace of your own Paxos implementation
+    Conform(conform::Request),
+    /// export a run as Mermaid, SVG, ITF, ShiViz or TLA+
+    Export(export::Request),
+    /// list the built-in scenarios
+    Scenarios(scenarios::Request),
+    /// print the JSON Schema for scenario files
+    Schema(schema::Request),
+    /// print a completion script for bash, zsh or fish
+    Completions(completions::Request),
+    /// print the man page
+    Man(man::Request),
+}
+
+/// Returns the whole command line, from which the parser, the help and the completions are made.
+fn definition() -> clap::Command {
+    // An option takes the next argument as its value, even one that begins with a hyphen.
+    let configure = |arg: Arg| match (arg.get_action().takes_values(), arg.is_positional()) {
+        (true, is_positional) => arg
+            .allow_hyphen_values(!is_positional)
+            .hide_possible_values(true),
+        (false, _) => arg,
+    };
+    Cli::command()
+        .mut_subcommands(|command| command.help_template(HELP_TEMPLATE).mut_args(configure))
+}
+
+/// Runs the command that the arguments name. An error is one sentence about invalid input.
 pub fn run(args: impl Iterator<Item = OsString>) -> Result<Status, String> {
-    let mut args = lexopt::Parser::from_args(without_color(args)?);
-    let first = args.next().map_err(|error| error.to_string())?;
-    match first {
-        // As others have it: `paxos help run` is `paxos run --help`.
-        Some(Value(name)) if name == "help" => match args.next() {
-            Ok(Some(Value(name))) => print(&(command(&name)?.help)()),
-            _ => print(&help(&COMMANDS)),
-        },
-        Some(Value(name)) => (command(&name)?.run)(args, &COMMANDS),
-        Some(Short('h') | Long("help")) => print(&help(&COMMANDS)),
-        Some(Short('V') | Long("version")) => {
-            print(concat!("paxos ", env!("CARGO_PKG_VERSION"), "\n"))
-        }
-        Some(other) => Err(unexpected(other, &help(&COMMANDS))),
-        None => Err("no command given; `paxos --help` lists the commands".into()),
+    let args = command_first(apply_color(args)?);
+    let parsed = definition()
+        .no_binary_name(true)
+        .try_get_matches_from(&args);
+    let cli = match parsed.and_then(|matches| Cli::from_arg_matches(&matches)) {
+        Ok(cli) => cli,
+        // clap returns the help and the version as errors.
+        Err(error) if !error.use_stderr() => return print(&error.to_string()),
+        Err(error) => return Err(usage_error::describe(&error, definition(), args.first())),
+    };
+    match cli.command {
+        Command::Run(request) => run::command(request),
+        Command::Check(request) => check::command(&request),
+        Command::Conform(request) => conform::command(&request),
+        Command::Export(request) => export::command(&request),
+        Command::Scenarios(request) => scenarios::command(request),
+        Command::Schema(_) => print_file(schema::SCHEMA),
+        Command::Completions(request) => print_file(&completions::script(request, definition())),
+        Command::Man(_) => print_file(&man::page(&definition())),
     }
 }
 
-fn command(name: &OsStr) -> Result<&'static Command, String> {
-    let found = COMMANDS.iter().find(|command| name == command.name);
-    found.ok_or_else(|| {
-        let known = COMMANDS.iter().map(|command| command.name);
-        let hint = hint(&name.to_string_lossy(), known);
-        format!("unknown command {name:?}; `paxos --help` lists the commands{hint}")
-    })
-}
-
-/// Takes `--color` out of the arguments, wherever it stands, and does what it says.
-fn without_color(args: impl Iterator<Item = OsString>) -> Result<Vec<OsString>, String> {
-    let (mut rest, mut args) = (Vec::new(), args);
-    while let Some(arg) = args.next() {
-        let text = arg.to_string_lossy();
-        // What comes after this is no option, whatever it looks like.
-        if text == "--" {
-            rest.push(arg);
-            rest.extend(args);
-            break;
-        }
-        let when = match text.strip_prefix("--color=") {
-            Some(when) => Some(when.to_owned()),
-            None if text == "--color" => {
-                let next = args.next();
-                Some(next.map_or_else(String::new, |next| next.to_string_lossy().into_owned()))
-            }
-            None => None,
+/// Applies and removes `--color` before clap parses the rest, so that it also affects usage errors.
+fn apply_color(args: impl Iterator<Item = OsString>) -> Result<Vec<OsString>, String> {
+    let (mut rest, mut args) = (Vec::new(), args.peekable());
+    while let Some(arg) = args.next_if(|arg| arg != "--") {
+        let when = match arg.to_string_lossy().strip_prefix("--color=") {
+            Some(when) => Some(when.into()),
+            None => args.next_if(|_| arg == "--color"),
         };
-        match when {
-            // Before anything is printed, mistakes in the other options included.
-            Some(when) => color(&when)?.write_global(),
+        match when.as_ref().map(|when| when.to_string_lossy()).as_deref() {
+            Some("auto") => ColorChoice::Auto.write_global(),
+            Some("always") => ColorChoice::Always.write_global(),
+            Some("never") => ColorChoice::Never.write_global(),
+            Some(other) => return Err(unknown("color", other, &COLORS)),
             None => rest.push(arg),
         }
     }
+    rest.extend(args);
     Ok(rest)
 }
 
-fn color(when: &str) -> Result<ColorChoice, String> {
-    match when {
-        "auto" => Ok(ColorChoice::Auto),
-        "always" => Ok(ColorChoice::Always),
-        "never" => Ok(ColorChoice::Never),
-        _ => Err(format!(
-            "--color is {when:?}, but must be one of auto, always, never"
-        )),
+/// Rewrites `-- run` as `run --`, and `help run` as `run --help`.
+fn command_first(mut args: Vec<OsString>) -> Vec<OsString> {
+    if args.len() > 1 && args[0] == "--" {
+        args.swap(0, 1);
     }
+    if args.first().is_none_or(|first| first != "help") {
+        return args;
+    }
+    let topic = args.into_iter().skip(1).find(|arg| arg != "--");
+    let topic = topic.filter(|topic| !topic.as_encoded_bytes().starts_with(b"-"));
+    topic.into_iter().chain(["--help".into()]).collect()
+}
+
+#[test]
+fn the_definition_is_consistent() {
+    definition().debug_assert();
 }

@@ -3,58 +3,21 @@
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 
-use lexopt::prelude::{Long, Short, Value};
 use paxos_playground::export::{ExportError, ExportFile, Format, export, log_model, model};
 use paxos_playground::protocol::ProtocolName;
-use paxos_playground::question::{LogQuestion, Question};
 use paxos_playground::scenario::Played;
 use paxos_playground::scenario::{Limit, PlayError};
 use paxos_playground::simulation::Millis;
 
-use super::command::Status;
 use super::file::read;
-use super::model::{of_a_model, read_into, read_into_log};
-use super::options::{named, option, seed, time};
+use super::model::ModelOptions;
+use super::options::{Parser, one_of, option, path, seed, time};
 use super::run::{limited, max_events};
-use super::screen::{errors, print, print_file};
-use super::suggest::unexpected;
+use super::screen::{errors, print_file};
+use super::status::Status;
 
-const HELP: &str = "\
-Run a scenario to its end and export it for another tool.
-
-Usage: paxos export <file or id> --as <format> [options]
-
-Arguments:
-  <file or id>    a scenario file, `-` for standard input, or the id of a built-in scenario
-
-Options:
-      --as <format>       one of the formats listed below
-      --out <path>        write to this file, or into this directory under a generated name
-                          (default: standard output)
-      --seed <n>          use this random seed instead of the scenario's
-      --max-events <n>    give up if the run has more events than this (default: 1000000)
-  -h, --help              print this help
-
-Options for mermaid, which rejects long diagrams by default:
-      --from <ms>         omit events before this time
-      --to <ms>           omit events after this time
-
-Options for tla (see `paxos check --help` for details):
-      --ballots <n>       number of ballots (default: one per proposal, as in `paxos check`)
-      --values <n>        number of values; any ballot may then propose any value
-      --slots <n>         number of Multi-Paxos log slots (default: 2)
-      --style <name>      how Multi-Paxos leaders fill slots: free, log or view (default: view)
-      --phase1 <quorum>   the phase 1 quorum: a size, or sets such as A,B|C,D
-      --phase2 <quorum>   the phase 2 quorum, in the same notation
-      --quorums <shape>   both quorums at once, such as 'grid: A,B|C,D'
-      --weight <who>:<n>  give an acceptor weight n instead of 1 (repeatable)
-      --break <rule>      break this rule of the protocol (repeatable)
-      --variant <name>    use this safe variant of a rule (repeatable)
-      --property <name>   the property to check, or `all` for every single-decree invariant
-                          (default: the one the scenario expects to fail, or else agreement).
-                          In Multi-Paxos, a broken rule selects the property that it threatens
-      --reach <state>     have TLC search for a state, such as 'A=1:x, B=-', or for an event
-      --fair <who>        for --property decides, assume that this process keeps running (repeatable)
+const NOTES: &str = "\
+See `paxos check --help` for details on the options for tla.
 
 The tla format has two files, a module and its configuration. --out names a directory for both and
 creates it if needed. Without --out, only the module is printed.
@@ -67,20 +30,55 @@ Exit status:
 Formats:
 ";
 
-/// What was asked for.
-#[derive(Default)]
-struct Request {
-    source: Option<PathBuf>,
-    format: Option<Format>,
+const MERMAID: &str = "Options for mermaid, which rejects long diagrams by default";
+
+/// The arguments of `paxos export`.
+#[derive(clap::Args)]
+#[command(before_help = "Run a scenario to its end and export it for another tool.")]
+#[command(override_usage = "paxos export <file or id> --as <format> [options]")]
+#[command(after_help = notes(), mut_args = describe_for_tla)]
+pub struct Request {
+    /// a scenario file, `-` for standard input, or the id of a built-in scenario
+    #[arg(id = "scenario", value_name = "file or id", value_parser = path())]
+    source: PathBuf,
+    /// one of the formats listed below
+    #[arg(long = "as", value_name = "format")]
+    #[arg(value_parser = one_of(Format::named, Format::ALL.map(Format::name)))]
+    format: Format,
+    /// write to this file, or into this directory under a generated name
+    /// (default: standard output)
+    #[arg(long, value_name = "path", value_parser = path(), verbatim_doc_comment)]
     out: Option<PathBuf>,
+    /// use this random seed instead of the scenario's
+    #[arg(long, value_name = "n", value_parser = Parser::new(seed))]
     seed: Option<u64>,
-    limit: Limit,
-    /// The options that only a model has, each with the arguments from its value on: what they mean depends on the
-    /// protocol.
-    of_a_model: Vec<(&'static str, lexopt::Parser)>,
-    /// From when to when the diagram goes.
+    /// give up if the run has more events than this (default: 1000000)
+    #[arg(long, value_name = "n", value_parser = max_events())]
+    max_events: Option<Limit>,
+    /// omit events before this time
+    #[arg(long, value_name = "ms", value_parser = Parser::new(time), help_heading = MERMAID)]
     from: Option<u64>,
+    /// omit events after this time
+    #[arg(long, value_name = "ms", value_parser = Parser::new(time), help_heading = MERMAID)]
     to: Option<u64>,
+    #[command(flatten, next_help_heading = "Options for tla")]
+    model: ModelOptions,
+}
+
+/// Replaces the help of the model options whose text in `paxos check` does not fit an export.
+fn describe_for_tla(arg: clap::Arg) -> clap::Arg {
+    let help = match arg.get_id().as_str() {
+        "ballots" => "number of ballots (default: one per proposal, as in `paxos check`)",
+        "values" => "number of values; any ballot may then propose any value",
+        "style" => "how Multi-Paxos leaders fill slots: free, log or view (default: view)",
+        "phase1" => "the phase 1 quorum: a size, or sets such as A,B|C,D",
+        "quorums" => "both quorums at once, such as 'grid: A,B|C,D'",
+        "weight" => "give an acceptor weight n instead of 1 (repeatable)",
+        "reach" => "have TLC search for a state, such as 'A=1:x, B=-', or for an event",
+        "fair" => "for --property decides, assume that this process keeps running (repeatable)",
+        _ => return arg,
+    };
+    arg.help(help)
 }
 
 impl Request {
@@ -108,25 +106,10 @@ impl Request {
 }
 
 /// The run's cluster as a model, by the options about it.
-fn modelled(
-    options: Vec<(&'static str, lexopt::Parser)>,
-    played: &Played,
-) -> Result<Vec<ExportFile>, String> {
+fn modelled(options: &ModelOptions, played: &Played) -> Result<Vec<ExportFile>, String> {
     let files = match played.scenario().setup.protocol {
-        ProtocolName::MultiPaxos => {
-            let mut question = LogQuestion::default();
-            for (option, mut args) in options {
-                read_into_log(&mut question, option, &mut args)?;
-            }
-            log_model(played, &question)
-        }
-        _ => {
-            let mut question = Question::default();
-            for (option, mut args) in options {
-                read_into(&mut question, option, &mut args)?;
-            }
-            model(played, &question)
-        }
+        ProtocolName::MultiPaxos => log_model(played, &options.log_question()?),
+        _ => model(played, &options.question()?),
     };
     files.map_err(|error| match error {
         ExportError::Model(error) => option(error),
@@ -134,17 +117,11 @@ fn modelled(
     })
 }
 
-/// Reads the arguments after `export` and does what they say.
-pub fn command(args: lexopt::Parser) -> Result<Status, String> {
-    let Some(request) = request(args)? else {
-        return print(&help());
-    };
-    let source = request.source.as_ref();
-    let source = source.ok_or("no scenario given; see `paxos export --help`")?;
+/// Runs the scenario and writes the export.
+pub fn command(request: &Request) -> Result<Status, String> {
     let format = request.format;
-    let format = format.ok_or("--as is missing; `paxos export --help` lists the formats")?;
     // Refused and not passed over: whoever gives an option expects it to do something.
-    if let Some((option, _)) = request.of_a_model.last()
+    if let Some(option) = request.model.given().next()
         && format != Format::Tla
     {
         let name = format.name();
@@ -153,11 +130,11 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
         ));
     }
     let part = request.part(format)?;
-    let mut scenario = read(source)?;
+    let mut scenario = read(&request.source)?;
     if let Some(seed) = request.seed {
         scenario.setup.seed = seed;
     }
-    let mut played = match Played::within(request.limit, scenario) {
+    let mut played = match Played::within(request.max_events.unwrap_or_default(), scenario) {
         Err(PlayError::Limit(reached)) => return limited(&reached),
         played => played.map_err(|why| why.to_string())?,
     };
@@ -165,7 +142,7 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
         played = played.part(part);
     }
     let files = match format {
-        Format::Tla => modelled(request.of_a_model, &played)?,
+        Format::Tla => modelled(&request.model, &played)?,
         _ => export(format, &played).map_err(|error| error.to_string())?,
     };
     for note in files.iter().filter_map(|file| file.note.as_ref()) {
@@ -195,38 +172,9 @@ fn write(path: &Path, files: &[ExportFile]) -> Result<Status, String> {
     Ok(Status::AsExpected)
 }
 
-pub fn help() -> String {
+/// Returns the help that follows the options.
+fn notes() -> String {
     let formats = Format::ALL.into_iter();
     let formats = formats.map(|known| format!("  {:<14}{}\n", known.name(), known.meaning()));
-    HELP.to_owned() + &formats.collect::<String>()
-}
-
-/// The arguments; `None` if they ask for help.
-fn request(mut args: lexopt::Parser) -> Result<Option<Request>, String> {
-    let mut request = Request::default();
-    while let Some(arg) = args.next().map_err(|error| error.to_string())? {
-        if let Some(option) = of_a_model(&arg) {
-            request.of_a_model.push((option, args.clone()));
-            args.value().map_err(|error| error.to_string())?;
-            continue;
-        }
-        match arg {
-            Long("as") => {
-                let known = Format::ALL.map(Format::name);
-                request.format = Some(named("as", &mut args, Format::named, &known)?);
-            }
-            Long("from") => request.from = Some(time("from", &mut args)?),
-            Long("to") => request.to = Some(time("to", &mut args)?),
-            Long("out") => {
-                let path = args.value().map_err(|error| error.to_string())?;
-                request.out = Some(path.into());
-            }
-            Long("seed") => request.seed = Some(seed("seed", &mut args)?),
-            Long("max-events") => request.limit = max_events(&mut args)?,
-            Short('h') | Long("help") => return Ok(None),
-            Value(value) if request.source.is_none() => request.source = Some(value.into()),
-            other => return Err(unexpected(other, HELP)),
-        }
-    }
-    Ok(Some(request))
+    NOTES.to_owned() + &formats.collect::<String>()
 }

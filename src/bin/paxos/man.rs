@@ -1,109 +1,95 @@
 //! `paxos man`.
 
-use lexopt::prelude::{Long, Short};
-use roff::{Inline, Roff, bold, roman};
+use clap::builder::StyledStr;
+use clap::{Args, Command};
+use clap_mangen::Man;
+use roff::{Roff, bold, roman};
 
-use super::command::{self, Command, Status};
-use super::help::{Block, blocks};
-use super::screen::{print, print_file};
-use super::suggest::unexpected;
+const USAGE: &str = "paxos man | man -l -
+       paxos man > /usr/local/share/man/man1/paxos.1";
 
-const HELP: &str = "\
-Print the man page, which combines the help of every command.
+const ENVIRONMENT: &str =
+    "  NO_COLOR  if set and not empty, disables color unless you pass `--color always`
+  CLICOLOR_FORCE  if set and not 0, enables color even when the output is not a terminal";
 
-Usage: paxos man | man -l -
-       paxos man > /usr/local/share/man/man1/paxos.1
+/// The arguments of `paxos man`.
+#[derive(Args)]
+#[command(before_help = "Print the man page, which combines the help of every command.")]
+#[command(override_usage = USAGE)]
+pub struct Request {}
 
-Options:
-  -h, --help    print this help
-";
-
-pub fn help() -> String {
-    HELP.to_owned()
-}
-
-/// Reads the arguments after `man` and does what they say.
-pub fn command(mut args: lexopt::Parser, commands: &[Command]) -> Result<Status, String> {
-    match args.next().map_err(|error| error.to_string())? {
-        None => print_file(&page(commands)),
-        Some(Short('h') | Long("help")) => print(HELP),
-        Some(other) => Err(unexpected(other, HELP)),
+/// Renders one page with a section for each command.
+pub fn page(paxos: &Command) -> String {
+    // The date is empty, so the same version always gives the same page. Roff needs the quotes.
+    let man = Man::new(paxos.clone())
+        .title("PAXOS")
+        .date("\"\"")
+        .manual("User Commands");
+    let mut page = render(
+        &man,
+        &[
+            Man::render_title,
+            Man::render_name_section,
+            Man::render_synopsis_section,
+        ],
+    );
+    let commands = paxos
+        .get_subcommands()
+        .map(|command| format!("  {}  {}\n", command.get_name(), text(command.get_about())));
+    page += &section("DESCRIPTION", &text(paxos.get_before_help()));
+    page += &prose(&text(paxos.get_after_help()));
+    page += &section("COMMANDS", &commands.collect::<String>());
+    page += &render(&man, &[Man::render_options_section]);
+    for command in paxos.get_subcommands() {
+        let title = format!("PAXOS {}", command.get_name().to_uppercase());
+        let man = Man::new(command.clone().disable_help_flag(true));
+        let usage = render(
+            &man,
+            &[Man::render_synopsis_section, Man::render_options_section],
+        );
+        page += &section(&title, &text(command.get_before_help()));
+        page += &usage.replace("\n.SH ", "\n.SS ");
+        page += &prose(&text(command.get_after_help()));
     }
+    page + &section("ENVIRONMENT", ENVIRONMENT)
 }
 
-fn page(commands: &[Command]) -> String {
+/// A method of [`Man`] that writes one part of a page.
+type Part = fn(&Man, &mut dyn std::io::Write) -> std::io::Result<()>;
+
+fn render(man: &Man, parts: &[Part]) -> String {
+    let mut bytes = Vec::new();
+    for part in parts {
+        part(man, &mut bytes).expect("writing to memory cannot fail");
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
+fn text(help: Option<&StyledStr>) -> String {
+    help.map(ToString::to_string).unwrap_or_default()
+}
+
+fn section(title: &str, text: &str) -> String {
+    Roff::new().control("SH", [title]).to_roff() + &prose(text)
+}
+
+/// Renders paragraphs, headings and two-column lists. clap_mangen would run a list's rows together.
+fn prose(text: &str) -> String {
     let mut roff = Roff::new();
-    let version = concat!("paxos ", env!("CARGO_PKG_VERSION"));
-    // Without a date, so that the same version always gives the same page.
-    roff.control("TH", ["PAXOS", "1", "", version, "User Commands"]);
-    roff.control("SH", ["NAME"]);
-    roff.text([roman(
-        "paxos - simulate, model-check and validate Paxos and Multi-Paxos",
-    )]);
-    roff.control("SH", ["SYNOPSIS"]);
-    let general = command::help(commands);
-    for command in commands
-        .iter()
-        .map(|command| (command.help)())
-        .chain([general.clone()])
-    {
-        for block in blocks(&command) {
-            if let Block::Usage(ways) = block {
-                usage(&mut roff, &ways);
+    roff.control("PP", []);
+    for line in text.lines() {
+        let row = line.strip_prefix("  ").filter(|row| !row.starts_with(' '));
+        match (row, line.strip_suffix(':')) {
+            (Some(row), _) => {
+                let (term, meaning) = row.split_once("  ").unwrap_or((row, ""));
+                roff.control("TP", [])
+                    .text([bold(term)])
+                    .text([roman(meaning.trim())])
             }
-        }
+            (None, Some(heading)) => roff.control("SS", [heading]),
+            (None, None) if line.is_empty() => roff.control("PP", []),
+            (None, None) => roff.text([roman(line.trim())]),
+        };
     }
-    roff.control("SH", ["DESCRIPTION"]);
-    // What the help says is all that there is to say, so the page cannot become out of date.
-    for block in blocks(&general) {
-        add(&mut roff, &block);
-    }
-    for command in commands {
-        let title = format!("PAXOS {}", command.name.to_uppercase());
-        roff.control("SH", [title.as_str()]);
-        for block in blocks(&(command.help)()) {
-            add(&mut roff, &block);
-        }
-    }
-    roff.control("SH", ["ENVIRONMENT"]);
-    entry(
-        &mut roff,
-        "NO_COLOR",
-        "if set and not empty, disables color unless you pass `--color always`",
-    );
-    entry(
-        &mut roff,
-        "CLICOLOR_FORCE",
-        "if set and not 0, enables color even when the output is not a terminal",
-    );
-    roff.render()
-}
-
-fn add(roff: &mut Roff, block: &Block) {
-    match block {
-        Block::Heading(heading) => {
-            roff.control("SS", [heading.as_str()]);
-        }
-        Block::Paragraph(text) => {
-            roff.control("PP", []);
-            roff.text([roman(text.as_str())]);
-        }
-        // They are all in the synopsis.
-        Block::Usage(_) => {}
-        Block::Entry { term, meaning } => entry(roff, term, meaning),
-    }
-}
-
-fn usage(roff: &mut Roff, ways: &[String]) {
-    for way in ways {
-        roff.text([roman(way.as_str())]);
-        roff.control("br", []);
-    }
-}
-
-fn entry(roff: &mut Roff, term: &str, meaning: &str) {
-    roff.control("TP", []);
-    let term: [Inline; 1] = [bold(term)];
-    roff.text(term);
-    roff.text([roman(meaning)]);
+    roff.to_roff()
 }

@@ -1,71 +1,145 @@
-//! What commands read from their arguments.
+//! Parsers for the values of options. Their errors name the option and say what it accepts.
 
-use lexopt::prelude::ValueExt as _;
+use std::ffi::OsStr;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use clap::builder::{OsStringValueParser, PossibleValue, TypedValueParser};
+use clap::error::{ContextKind, ContextValue, ErrorKind};
 use paxos_playground::checker::ModelError;
 use paxos_playground::scenario::limits;
 
 use super::suggest::hint;
 
-/// A number from 1 to `most`.
-pub fn number(option: &str, args: &mut lexopt::Parser, most: u64) -> Result<u64, String> {
-    let text = args.value().map_err(|error| error.to_string())?;
-    let shown = text.to_string_lossy().into_owned();
-    let range = format!("must be a whole number from 1 to {most}");
-    let number = text.parse::<u64>();
-    let number = number.map_err(|_| format!("--{option} is {shown:?}, but {range}"))?;
-    if number == 0 || number > most {
-        return Err(format!("--{option} is {number}, but {range}"));
+/// Reads a value, given the option's name and the value's text.
+type Read<T> = dyn Fn(&str, &str) -> Result<T, String> + Send + Sync;
+
+/// A clap value parser that words its own errors and replaces invalid UTF-8 instead of rejecting it.
+#[derive(Clone)]
+pub struct Parser<T> {
+    read: Arc<Read<T>>,
+    /// The values that shells offer as completions.
+    offered: Vec<&'static str>,
+}
+
+impl<T> Parser<T> {
+    /// Wraps a function of the option's name and the value's text.
+    pub fn new(read: impl Fn(&str, &str) -> Result<T, String> + Send + Sync + 'static) -> Self {
+        Self {
+            read: Arc::new(read),
+            offered: Vec::new(),
+        }
     }
-    Ok(number)
+
+    /// Sets the values that shells offer.
+    pub fn offering(mut self, names: impl IntoIterator<Item = &'static str>) -> Self {
+        self.offered.extend(names);
+        self
+    }
 }
 
-/// A seed.
-pub fn seed(option: &str, args: &mut lexopt::Parser) -> Result<u64, String> {
-    let text = args.value().map_err(|error| error.to_string())?;
-    let seed = text.to_str().and_then(|text| text.parse().ok());
-    seed.filter(|&seed| seed <= limits::SEED).ok_or_else(|| {
-        let (shown, most) = (text.to_string_lossy(), limits::SEED);
-        format!("--{option} is {shown:?}, but must be a whole number from 0 to {most}")
+impl<T: Clone + Send + Sync + 'static> TypedValueParser for Parser<T> {
+    type Value = T;
+
+    fn parse_ref(
+        &self,
+        _: &clap::Command,
+        arg: Option<&clap::Arg>,
+        value: &OsStr,
+    ) -> Result<T, clap::Error> {
+        let option = arg.and_then(clap::Arg::get_long).unwrap_or_default();
+        (self.read)(option, &value.to_string_lossy()).map_err(|why| {
+            let mut error = clap::Error::new(ErrorKind::ValueValidation);
+            error.insert(ContextKind::Custom, ContextValue::String(why));
+            error
+        })
+    }
+
+    fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
+        let values = self.offered.iter().map(|name| PossibleValue::new(*name));
+        (!self.offered.is_empty()).then(|| Box::new(values) as _)
+    }
+}
+
+/// Accepts any path, even an empty one.
+pub fn path() -> impl TypedValueParser<Value = PathBuf> {
+    OsStringValueParser::new().map(PathBuf::from)
+}
+
+/// Accepts any text.
+pub fn text() -> Parser<String> {
+    Parser::new(|_, text| Ok(text.to_owned()))
+}
+
+/// Accepts a number from 1 to `most`.
+pub fn number(most: u64) -> Parser<u64> {
+    Parser::new(move |option, text| {
+        let range = format!("must be a whole number from 1 to {most}");
+        match text.parse() {
+            Ok(number) if (1..=most).contains(&number) => Ok(number),
+            Ok(number) => Err(format!("--{option} is {number}, but {range}")),
+            Err(_) => Err(format!("--{option} is {text:?}, but {range}")),
+        }
     })
 }
 
-/// A time of the run, in milliseconds.
-pub fn time(option: &str, args: &mut lexopt::Parser) -> Result<u64, String> {
-    let text = args.value().map_err(|error| error.to_string())?;
-    let time = text.to_str().and_then(|text| text.parse::<u64>().ok());
-    let shown = text.to_string_lossy();
-    time.ok_or_else(|| {
-        format!("--{option} is {shown:?}, but must be a whole number of milliseconds")
+/// Accepts a number of threads.
+pub fn threads() -> impl TypedValueParser<Value = usize> {
+    number(256).map(|threads| threads as usize)
+}
+
+/// Reads a random seed.
+pub fn seed(option: &str, text: &str) -> Result<u64, String> {
+    let most = limits::SEED;
+    let seed = text.parse().ok().filter(|&seed| seed <= most);
+    seed.ok_or_else(|| {
+        format!("--{option} is {text:?}, but must be a whole number from 0 to {most}")
     })
 }
 
-/// A number of the model, which says itself what the range is.
-pub fn small(option: &'static str, args: &mut lexopt::Parser) -> Result<u32, String> {
-    let text = args.value().map_err(|error| error.to_string())?;
-    let shown = text.to_string_lossy().into_owned();
-    let number = text.parse::<u64>();
-    let number =
-        number.map_err(|_| format!("--{option} is {shown:?}, but must be a whole number"))?;
+/// Reads a time in milliseconds.
+pub fn time(option: &str, text: &str) -> Result<u64, String> {
+    let why = |_| format!("--{option} is {text:?}, but must be a whole number of milliseconds");
+    text.parse().map_err(why)
+}
+
+/// Reads a size of the model. The model checks the range itself.
+pub fn small(option: &str, text: &str) -> Result<u32, String> {
+    let why = |_| format!("--{option} is {text:?}, but must be a whole number");
+    let number: u64 = text.parse().map_err(why)?;
     u32::try_from(number).map_err(|_| format!("--{option} is {number}, which is too large"))
 }
 
-/// A word of these.
-pub fn named<T>(
-    option: &str,
-    args: &mut lexopt::Parser,
-    find: fn(&str) -> Option<T>,
-    known: &[&str],
-) -> Result<T, String> {
-    let text = args.value().map_err(|error| error.to_string())?;
-    let shown = text.to_string_lossy();
-    let found = find(&shown);
-    found.ok_or_else(|| {
-        format!(
-            "--{option} is {shown:?}, but must be one of {}{}",
-            known.join(", "),
-            hint(&shown, known.iter().copied())
-        )
+/// Accepts an acceptor and a number from 1 to `most`, written like `example`.
+pub fn per_acceptor(most: u32, example: &'static str) -> Parser<(String, u32)> {
+    Parser::new(move |option, text| {
+        // A name may contain a colon.
+        let parts = text.rsplit_once(':');
+        let parts = parts.and_then(|(who, number)| Some((who.to_owned(), number.parse().ok()?)));
+        parts
+            .filter(|(_, number)| (1..=most).contains(number))
+            .ok_or_else(|| {
+                let form = format!("an acceptor and a number from 1 to {most}, as in {example}");
+                format!("--{option} is {text:?}, but must be {form}")
+            })
     })
+}
+
+/// Accepts a name that `find` knows. Errors and completions list the `known` names.
+pub fn one_of<T: 'static>(
+    find: fn(&str) -> Option<T>,
+    known: impl IntoIterator<Item = &'static str>,
+) -> Parser<T> {
+    let known: Vec<_> = known.into_iter().collect();
+    let offered = known.clone();
+    Parser::new(move |option, text| find(text).ok_or_else(|| unknown(option, text, &known)))
+        .offering(offered)
+}
+
+/// Returns the error for a value that is not one of the `known` names.
+pub fn unknown(option: &str, text: &str, known: &[&str]) -> String {
+    let (names, hint) = (known.join(", "), hint(text, known.iter().copied()));
+    format!("--{option} is {text:?}, but must be one of {names}{hint}")
 }
 
 /// The fields of a model are the options of the same names. What a scenario says is no option.

@@ -5,38 +5,20 @@ use std::path::PathBuf;
 use std::thread::available_parallelism;
 
 use anstyle::Style;
-use lexopt::prelude::{Long, Short, Value};
+use clap::builder::TypedValueParser;
 use paxos_playground::protocol::Milestone;
 use paxos_playground::record::Record;
 use paxos_playground::scenario::{LeftOut, Limit, Reached, Scenario, Watch};
 use paxos_playground::simulation::{Cluster, Event, Fact, Millis, Names, shorten_value};
 
-use super::command::Status;
 use super::file::read;
-use super::options::{number, seed};
-use super::screen::{ASIDE, BAD, GOOD, PLAIN, Screen, WARNING, errors, output, print};
-use super::suggest::unexpected;
+use super::options::{Parser, number, path, seed, threads};
+use super::screen::{ASIDE, BAD, GOOD, PLAIN, Screen, WARNING, errors, output};
+use super::status::Status;
 use super::summary::{Log, Summary, in_words, names_one};
 use super::{scenarios, seeds};
 
-const HELP: &str = "\
-Run a scenario in the deterministic simulator and print its events.
-
-Usage: paxos run [options] <file or id>
-
-Arguments:
-  <file or id>    a scenario file, `-` for standard input, or the id of a built-in scenario
-
-Options:
-      --seed <n>        use this random seed instead of the scenario's
-      --seeds <range>   run once per seed in a range, such as 1..1000, and summarize how many runs
-                        chose a value, how long that took, and which runs failed an expectation
-      --threads <n>     number of threads for --seeds (default: one per core)
-      --max-events <n>  stop a run after this many events, since it may never end (default: 1000000)
-      --json            print one JSON object per event, then a summary; with --seeds, print only
-                        a summary of all runs
-  -h, --help            print this help
-
+const NOTES: &str = "\
 Without --json, each line shows an event's time in milliseconds and describes the event.
 Ctrl-C interrupts --seeds and summarizes the runs so far.
 
@@ -57,24 +39,37 @@ sent, a note that refers to something missing from the run, and reaching the sce
 Built-in scenarios:
 ";
 
-/// What was asked for.
-#[derive(Default)]
-struct Request {
-    source: Option<PathBuf>,
+/// The arguments of `paxos run`.
+#[derive(clap::Args)]
+#[command(before_help = "Run a scenario in the deterministic simulator and print its events.")]
+#[command(override_usage = "paxos run [options] <file or id>", after_help = notes())]
+pub struct Request {
+    /// a scenario file, `-` for standard input, or the id of a built-in scenario
+    #[arg(id = "scenario", value_name = "file or id", value_parser = path())]
+    source: PathBuf,
+    /// use this random seed instead of the scenario's
+    #[arg(long, value_name = "n", value_parser = Parser::new(seed))]
     seed: Option<u64>,
+    /// run once per seed in a range, such as 1..1000, and summarize how many runs
+    /// chose a value, how long that took, and which runs failed an expectation
+    #[arg(long, value_name = "range", verbatim_doc_comment)]
+    #[arg(value_parser = Parser::new(|_, text| seeds::range(text)))]
     seeds: Option<RangeInclusive<u64>>,
+    /// number of threads for --seeds (default: one per core)
+    #[arg(long, value_name = "n", value_parser = threads())]
     threads: Option<usize>,
-    limit: Limit,
+    /// stop a run after this many events, since it may never end (default: 1000000)
+    #[arg(long, value_name = "n", value_parser = max_events())]
+    max_events: Option<Limit>,
+    /// print one JSON object per event, then a summary; with --seeds, print only
+    /// a summary of all runs
+    #[arg(long, verbatim_doc_comment)]
     json: bool,
 }
 
-/// Reads the arguments after `run` and does what they say.
-pub fn command(args: lexopt::Parser) -> Result<Status, String> {
-    let Some(request) = request(args)? else {
-        return print(&help());
-    };
-    let source = request.source;
-    let source = source.ok_or("no scenario given; see `paxos run --help`")?;
+/// Runs the scenario, once or with many seeds.
+pub fn command(request: Request) -> Result<Status, String> {
+    let (source, limit) = (request.source, request.max_events.unwrap_or_default());
     if request.seed.is_some() && request.seeds.is_some() {
         return Err("--seed and --seeds cannot be combined".into());
     }
@@ -88,19 +83,12 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
     if let Some(seeds) = &request.seeds {
         let cores = || available_parallelism().map_or(1, usize::from);
         let threads = request.threads.unwrap_or_else(cores);
-        return seeds::command(
-            &source,
-            &scenario,
-            seeds,
-            request.limit,
-            threads,
-            request.json,
-        );
+        return seeds::command(&source, &scenario, seeds, limit, threads, request.json);
     }
     let mut screen = output();
     let end = match request.json {
-        true => play_json(&scenario, request.limit, &mut screen)?,
-        false => play_text(&scenario, request.limit, &mut screen)?,
+        true => play_json(&scenario, limit, &mut screen)?,
+        false => play_text(&scenario, limit, &mut screen)?,
     };
     // First all events, and then what is said about them on standard error.
     screen.end()?;
@@ -129,10 +117,9 @@ impl End {
     }
 }
 
-/// Reads how many events there may be. What is kept meanwhile has its own limit.
-pub fn max_events(args: &mut lexopt::Parser) -> Result<Limit, String> {
-    const MOST: u64 = 1_000_000_000_000;
-    number("max-events", args, MOST).map(Limit::of_events)
+/// Accepts a limit on the number of events. The memory that a run keeps has a separate limit.
+pub fn max_events() -> impl TypedValueParser<Value = Limit> {
+    number(1_000_000_000_000).map(Limit::of_events)
 }
 
 /// Says that a limit came before the end.
@@ -146,33 +133,11 @@ pub fn limited(reached: &Reached) -> Result<Status, String> {
     Ok(Status::Incomplete)
 }
 
-pub fn help() -> String {
+/// Returns the help that follows the options.
+fn notes() -> String {
     let lines = scenarios::all();
     let lines = lines.map(|scenario| format!("  {:<26}{}\n", scenario.id, scenario.title));
-    HELP.to_owned() + &lines.collect::<String>()
-}
-
-/// The arguments; `None` if they ask for help.
-fn request(mut args: lexopt::Parser) -> Result<Option<Request>, String> {
-    let mut request = Request::default();
-    while let Some(arg) = args.next().map_err(|error| error.to_string())? {
-        match arg {
-            Long("seed") => request.seed = Some(seed("seed", &mut args)?),
-            Long("seeds") => {
-                let text = args.value().map_err(|error| error.to_string())?;
-                request.seeds = Some(seeds::range(&text.to_string_lossy())?);
-            }
-            Long("threads") => {
-                request.threads = Some(number("threads", &mut args, 256)? as usize);
-            }
-            Long("max-events") => request.limit = max_events(&mut args)?,
-            Long("json") => request.json = true,
-            Short('h') | Long("help") => return Ok(None),
-            Value(value) if request.source.is_none() => request.source = Some(value.into()),
-            other => return Err(unexpected(other, HELP)),
-        }
-    }
-    Ok(Some(request))
+    NOTES.to_owned() + &lines.collect::<String>()
 }
 
 /// Play, and hand over each step's events.

@@ -1,26 +1,27 @@
 //! `paxos scenarios`.
 
-use lexopt::prelude::{Long, Short};
 use paxos_playground::scenario::{BUILT_IN, GROUPS, Scenario, built_in};
 use serde::Serialize;
 use serde_json::{Map, Value};
 
-use super::command::Status;
-use super::screen::{ASIDE, PLAIN, output, print};
-use super::suggest::unexpected;
+use super::screen::{ASIDE, PLAIN, output};
+use super::status::Status;
 use super::summary::{in_words, wanted};
 
-const HELP: &str = "\
-List the built-in scenarios with their ids, titles and expected outcomes.
+const NOTES: &str =
+    "Run one with `paxos run <id>`, or print its file with `paxos export <id> --as scenario`.";
 
-Usage: paxos scenarios [options]
-
-Run one with `paxos run <id>`, or print its file with `paxos export <id> --as scenario`.
-
-Options:
-      --json    print one JSON object per line for each scenario
-  -h, --help    print this help
-";
+/// The arguments of `paxos scenarios`.
+#[derive(clap::Args)]
+#[command(
+    before_help = "List the built-in scenarios with their ids, titles and expected outcomes."
+)]
+#[command(override_usage = "paxos scenarios [options]", after_help = NOTES)]
+pub struct Request {
+    /// print one JSON object per line for each scenario
+    #[arg(long)]
+    json: bool,
+}
 
 /// A scenario for programs. The names of the fields are what scripts rely on; they stay.
 #[derive(Serialize)]
@@ -32,20 +33,8 @@ struct Entry<'a> {
     expect: Map<String, Value>,
 }
 
-pub fn help() -> String {
-    HELP.to_owned()
-}
-
-/// Reads the arguments after `scenarios` and does what they say.
-pub fn command(mut args: lexopt::Parser) -> Result<Status, String> {
-    let mut json = false;
-    while let Some(arg) = args.next().map_err(|error| error.to_string())? {
-        match arg {
-            Long("json") => json = true,
-            Short('h') | Long("help") => return print(HELP),
-            other => return Err(unexpected(other, HELP)),
-        }
-    }
+/// Lists the built-in scenarios.
+pub fn command(Request { json }: Request) -> Result<Status, String> {
     let mut screen = output();
     let mut scenarios = all();
     for &(group, count) in GROUPS {

@@ -9,7 +9,7 @@ use anstream::{AutoStream, ColorChoice};
 use anstyle::{AnsiColor, Style};
 use serde::Serialize;
 
-use super::command::Status;
+use super::status::Status;
 
 /// No style at all.
 pub const PLAIN: Style = Style::new();

@@ -8,9 +8,9 @@ use std::path::Path;
 
 use paxos_playground::scenario::{Limit, Scenario, limits};
 
-use super::command::Status;
 use super::interrupt::listen;
 use super::screen::output;
+use super::status::Status;
 use report::Report;
 use tally::play;
 

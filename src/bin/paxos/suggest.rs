@@ -1,9 +1,5 @@
 //! What was probably meant.
 
-use lexopt::Arg;
-
-use super::help::options;
-
 /// Longer words are no slip of a finger.
 const LONGEST: usize = 60;
 
@@ -38,23 +34,6 @@ pub fn hint<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> String 
         Some(known) => format!("; did you mean {known}?"),
         None => String::new(),
     }
-}
-
-/// An argument that a command does not have.
-pub fn unexpected(arg: Arg, help: &str) -> String {
-    let word = match &arg {
-        Arg::Long(name) => Some(format!("--{name}")),
-        _ => None,
-    };
-    let hint = word.map(|word| {
-        let known: Vec<String> = options(help)
-            .iter()
-            .map(|option| format!("--{}", option.long))
-            .collect();
-        // In no command's help, since it may stand with all of them.
-        hint(&word, known.iter().map(String::as_str).chain(["--color"]))
-    });
-    format!("{}{}", arg.unexpected(), hint.unwrap_or_default())
 }
 
 #[cfg(test)]

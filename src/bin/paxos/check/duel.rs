@@ -7,9 +7,9 @@ use std::time::Instant;
 use paxos_playground::checker::{DUEL_ACCEPTORS, Patience, duel};
 use paxos_playground::question::{DuelReport, play_duel};
 
-use super::super::command::Status;
 use super::super::file::save_scenario;
 use super::super::screen::print;
+use super::super::status::Status;
 
 pub fn check(
     acceptors: Option<u32>,

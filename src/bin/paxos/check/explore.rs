@@ -5,41 +5,41 @@ use std::sync::atomic::Ordering;
 use std::thread::available_parallelism;
 use std::time::{Duration, Instant};
 
-use lexopt::Arg;
-use lexopt::prelude::Long;
 use paxos_playground::checker::{Limits, Outcome, Progress, Search, Stop, Verdict};
 
 use crate::interrupt::listen;
-use crate::options::number;
+use crate::options::{number, threads};
 
-/// How it is searched.
-#[derive(Default, PartialEq)]
+/// The options that control the search.
+#[derive(clap::Args)]
 pub struct How {
-    pub limits: Limits,
-    pub threads: Option<usize>,
-    /// Whether it says how far it is though nobody sits at a terminal.
-    pub progress: bool,
+    /// stop after this many distinct states
+    #[arg(long, value_name = "n", value_parser = number(Limits::default().states))]
+    max_states: Option<u64>,
+    /// stop before using more memory than this (default: 4096)
+    #[arg(long, value_name = "MiB", value_parser = number(1 << 24))]
+    max_memory: Option<u64>,
+    /// number of threads (default: one per core)
+    #[arg(long, value_name = "n", value_parser = threads())]
+    threads: Option<usize>,
+    /// print progress to standard error every second (always on in a terminal)
+    #[arg(long)]
+    progress: bool,
 }
 
 impl How {
-    /// The option of this argument, if it is about how to search.
-    pub fn option(arg: &Arg) -> Option<&'static str> {
-        let known = ["max-states", "max-memory", "threads", "progress"];
-        known.into_iter().find(|known| *arg == Long(known))
+    /// Returns the limits at which the search stops.
+    pub fn limits(&self) -> Limits {
+        let default = Limits::default();
+        Limits {
+            states: self.max_states.unwrap_or(default.states),
+            bytes: self.max_memory.map_or(default.bytes, |mib| mib << 20),
+        }
     }
 
-    /// Reads what such an option says.
-    pub fn read(&mut self, option: &str, args: &mut lexopt::Parser) -> Result<(), String> {
-        match option {
-            "max-states" => {
-                self.limits.states = number(option, args, Limits::default().states)?;
-            }
-            "max-memory" => self.limits.bytes = number(option, args, 1 << 24)? << 20,
-            "threads" => self.threads = Some(number(option, args, 256)? as usize),
-            // All others that `option` knows have their own arm.
-            _ => self.progress = true,
-        }
-        Ok(())
+    /// Returns whether the options leave the search as it is by default.
+    pub fn is_default(&self) -> bool {
+        self.limits() == Limits::default() && self.threads.is_none() && !self.progress
     }
 
     /// How many threads search: one for each core, unless somebody asks for another number.
@@ -105,7 +105,7 @@ impl ProgressLine {
             shown: now,
             terminal,
             every,
-            limit: how.limits.bytes,
+            limit: how.limits().bytes,
         }
     }
 

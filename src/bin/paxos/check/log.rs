@@ -1,81 +1,63 @@
 //! `paxos check --protocol multi-paxos`: whether a log stays one.
 
-use std::ffi::OsString;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Instant;
 
-use lexopt::prelude::{Long, Short, Value};
-use paxos_playground::checker::{LogAction, Symmetry, Verdict, search_on};
+use paxos_playground::checker::{LogAction, Verdict, search_on};
 use paxos_playground::protocol::ProtocolName;
 use paxos_playground::protocol::multi::Style;
 use paxos_playground::question::{LogQuestion, PosedLog, Report};
 use paxos_playground::scenario::Scenario;
 
-use super::super::command::Status;
-use super::super::file::{read, save_scenario};
-use super::super::help::options;
-use super::super::model::{of_a_model, of_other_protocols, read_into_log};
-use super::super::options::{named, option, small};
-use super::super::screen::print;
-use super::super::suggest::unexpected;
-use super::explore::{How, explore};
-use super::help::{HELP, help};
+use super::Request;
+use super::explore::explore;
 use super::words::{figures, helps, written};
+use crate::file::save_scenario;
+use crate::model::not_for_log;
+use crate::options::option;
+use crate::screen::print;
+use crate::status::Status;
 
-/// Whether these arguments after `check` are about a scenario that is a log.
-pub fn is_meant(args: lexopt::Parser) -> bool {
-    let source = request(args)
-        .ok()
-        .flatten()
-        .and_then(|request| request.source);
-    // What comes in can be read only once.
-    let source = source.filter(|source| source != "-");
-    let scenario = source.and_then(|source| read(Path::new(&source)).ok());
-    scenario.is_some_and(|scenario| scenario.setup.protocol == ProtocolName::MultiPaxos)
-}
-
-/// Reads the arguments after `check`, and does what they say. `loaded` is their scenario, if it was read already.
-pub fn command(args: lexopt::Parser, loaded: Option<Scenario>) -> Result<Status, String> {
-    let Some(Request {
-        source,
-        question,
-        how,
-        save,
-        json,
-    }) = request(args)?
-    else {
-        return print(&help());
+/// Checks a Multi-Paxos model.
+pub fn check(request: &Request, scenario: Option<Scenario>) -> Result<Status, String> {
+    if request.duel.is_some() {
+        return Err(not_for_log("model"));
+    }
+    if !request.forgets.is_empty() {
+        return Err(not_for_log("forgets"));
+    }
+    let question = LogQuestion {
+        acceptors: request.acceptors,
+        symmetry: request.symmetry,
+        ..request.model.log_question()?
     };
-    let scenario = match &source {
-        Some(source) if loaded.is_none() => Some(read(Path::new(source))?),
-        _ => loaded,
-    };
+    let (source, how, save) = (request.source(), &request.how, request.save.as_deref());
     let is_other = |scenario: &&Scenario| scenario.setup.protocol != ProtocolName::MultiPaxos;
-    if let (Some(source), Some(_)) = (&source, scenario.as_ref().filter(is_other)) {
+    if let (Some(source), Some(_)) = (source, scenario.as_ref().filter(is_other)) {
         let id = source.to_string_lossy();
         return Err(format!("{id} is not a multi-paxos scenario"));
     }
     let mut posed = question.pose(scenario.as_ref()).map_err(option)?;
-    posed.about.read_from(source.as_deref());
-    posed.about.within(&how.limits);
+    posed.about.read_from(source);
+    posed.about.within(&how.limits());
     let begun = Instant::now();
-    let search = search_on(how.threads(), &posed.model, how.limits).map_err(option)?;
-    let outcome = explore(search, &how)?;
+    let search = search_on(how.threads(), &posed.model, how.limits()).map_err(option)?;
+    let outcome = explore(search, how)?;
     let seconds = begun.elapsed().as_secs_f64();
     // Before the report, which says where it is.
-    let saved = match &save {
+    let saved = match save {
         Some(path) => save_found(path, &posed, &outcome.verdict),
         None => Ok(()),
     };
     let report = Report::of_log(&posed, &outcome, seconds);
-    let text = match json {
+    let text = match request.json {
         true => serde_json::to_string(&report).expect("strings and numbers are always JSON") + "\n",
         false => {
             let played = save.filter(|_| saved.is_ok() && report.steps.is_some());
             words(&report)
                 + &figures(&outcome.progress, report.seconds)
                 + &steps(&report)
-                + &played.map_or_else(String::new, |path| written(&path))
+                + &played.map_or_else(String::new, written)
         }
     };
     print(&text)?;
@@ -101,52 +83,6 @@ fn save_found(path: &Path, posed: &PosedLog, verdict: &Verdict<LogAction>) -> Re
         }
         None => Ok(()),
     }
-}
-
-/// What was asked for.
-#[derive(Default)]
-struct Request {
-    source: Option<OsString>,
-    question: LogQuestion,
-    how: How,
-    save: Option<PathBuf>,
-    json: bool,
-}
-
-/// The arguments; `None` if they ask for help.
-fn request(mut args: lexopt::Parser) -> Result<Option<Request>, String> {
-    let mut request = Request::default();
-    let question = &mut request.question;
-    while let Some(arg) = args.next().map_err(|error| error.to_string())? {
-        if let Some(option) = How::option(&arg) {
-            request.how.read(option, &mut args)?;
-            continue;
-        }
-        if let Some(option) = of_a_model(&arg) {
-            read_into_log(question, option, &mut args)?;
-            continue;
-        }
-        match arg {
-            Long("protocol") => drop(args.value()),
-            Long("acceptors") => question.acceptors = Some(small("acceptors", &mut args)?),
-            Long("symmetry") => {
-                let known = ["none", "acceptors", "values", "both"];
-                question.symmetry = Some(named("symmetry", &mut args, Symmetry::named, &known)?);
-            }
-            Long("save") => {
-                let path = args.value().map_err(|error| error.to_string())?;
-                request.save = Some(path.into());
-            }
-            Long("json") => request.json = true,
-            Short('h') | Long("help") => return Ok(None),
-            Value(source) if request.source.is_none() => request.source = Some(source),
-            Long(name) if options(HELP).iter().any(|option| option.long == name) => {
-                return Err(of_other_protocols(name));
-            }
-            other => return Err(unexpected(other, HELP)),
-        }
-    }
-    Ok(Some(request))
 }
 
 /// What was asked, and the verdict.

@@ -5,39 +5,16 @@ mod report;
 
 use std::path::PathBuf;
 
-use lexopt::prelude::{Long, Short, Value};
 use paxos_playground::conform::{Answer, Judging, Reader, Verdict};
-use paxos_playground::protocol::ProtocolName;
+use paxos_playground::protocol::{Mutation, ProtocolName};
 
-use super::command::Status;
 use super::file::save_scenario;
+use super::model::PROTOCOLS;
+use super::options::{path, text};
 use super::screen::{errors, output, print};
-use super::suggest::unexpected;
+use super::status::Status;
 
-const HELP: &str = "\
-Validate a trace of your own Paxos or Multi-Paxos implementation.
-
-Usage: paxos conform [options] <trace>...
-
-Arguments:
-  <trace>               the files of one run, such as one per node, or `-` for standard input
-
-Options:
-      --map <pairs>         map step and field names to yours, as in accept=voted,node=fields.host
-      --acceptors <names>   all acceptors, as in A,B,C, in place of a header line
-      --phase1 <quorum>     the phase 1 quorum: a size, or sets such as A,B|C,D
-      --phase2 <quorum>     the phase 2 quorum, in the same notation
-      --protocol <name>     paxos or multi-paxos; inferred from the slots by default
-      --complete            declare that no promise or vote is missing from the trace
-      --partial             assume that missing promises were made, and report how many
-      --shared-clock        declare that all timestamps come from one clock
-      --strict              allow only Lamport's exact rules and the declared variants
-      --variant <name>      declare a safe variant, such as first-ballot-skips-phase-1
-      --link                print a link that plays the likely cause's shortest counterexample
-      --save <file>         write a single-decree trace as a scenario, for the page or `paxos run`
-      --json                print the result as one JSON object
-  -h, --help                print this help
-
+const NOTES: &str = "\
 Log a header, and then each promise and vote before you send it:
 
   {\"paxos\":1,\"acceptors\":[\"A\",\"B\",\"C\"],\"complete\":true}
@@ -54,44 +31,91 @@ Exit status:
   0    conforms: the trace justifies every step; the output says what was not checked
   1    violated: a step is unsafe, regardless of any lines missing from the trace
   2    the trace cannot be read
-  3    undecided: the output says what to log or declare
-";
+  3    undecided: the output says what to log or declare";
 
-pub fn help() -> String {
-    HELP.into()
-}
-
-/// What was asked for.
-#[derive(Default)]
-struct Request {
+/// The arguments of `paxos conform`.
+#[derive(clap::Args)]
+#[command(before_help = "Validate a trace of your own Paxos or Multi-Paxos implementation.")]
+#[command(override_usage = "paxos conform [options] <trace>...", after_help = NOTES)]
+pub struct Request {
+    /// the files of one run, such as one per node, or `-` for standard input
+    #[arg(value_name = "trace", required = true, value_parser = path())]
     sources: Vec<PathBuf>,
-    words: Vec<String>,
-    /// Header fields and their text.
-    declared: Vec<(String, String)>,
-    variants: Vec<String>,
-    judging: Judging,
-    save: Option<PathBuf>,
+    /// map step and field names to yours, as in accept=voted,node=fields.host
+    #[arg(long, value_name = "pairs", value_parser = text())]
+    map: Vec<String>,
+    /// all acceptors, as in A,B,C, in place of a header line
+    #[arg(long, value_name = "names", value_parser = text())]
+    acceptors: Option<String>,
+    /// the phase 1 quorum: a size, or sets such as A,B|C,D
+    #[arg(long, value_name = "quorum", value_parser = text())]
+    phase1: Option<String>,
+    /// the phase 2 quorum, in the same notation
+    #[arg(long, value_name = "quorum", value_parser = text())]
+    phase2: Option<String>,
+    /// paxos or multi-paxos; inferred from the slots by default
+    #[arg(long, value_name = "name", value_parser = text().offering(PROTOCOLS))]
+    protocol: Option<String>,
+    /// declare that no promise or vote is missing from the trace
+    #[arg(long)]
+    complete: bool,
+    /// assume that missing promises were made, and report how many
+    #[arg(long)]
+    partial: bool,
+    /// declare that all timestamps come from one clock
+    #[arg(long)]
+    shared_clock: bool,
+    /// allow only Lamport's exact rules and the declared variants
+    #[arg(long)]
+    strict: bool,
+    /// declare a safe variant, such as first-ballot-skips-phase-1
+    #[arg(long, value_name = "name")]
+    #[arg(value_parser = text().offering(Mutation::variants().map(Mutation::name)))]
+    variant: Vec<String>,
+    /// print a link that plays the likely cause's shortest counterexample
+    #[arg(long)]
     link: bool,
+    /// write a single-decree trace as a scenario, for the page or `paxos run`
+    #[arg(long, value_name = "file", value_parser = path())]
+    save: Option<PathBuf>,
+    /// print the result as one JSON object
+    #[arg(long)]
     json: bool,
 }
 
-/// Reads the arguments after `conform` and does what they say.
-pub fn command(args: lexopt::Parser) -> Result<Status, String> {
-    let Some(request) = request(args)? else {
-        return print(&help());
+impl Request {
+    /// Returns a reader that knows the names and header fields given as options.
+    fn reader(&self) -> Result<Reader, String> {
+        let pairs = self.map.iter().flat_map(|pairs| pairs.split(','));
+        let pairs: Vec<_> = pairs.map(|pair| pair.trim().to_owned()).collect();
+        let mut reader = Reader::new(&pairs).map_err(|why| format!("--map {why}"))?;
+        let variants = (!self.variant.is_empty()).then(|| self.variant.join(","));
+        for (field, text) in [
+            ("acceptors", self.acceptors.as_deref()),
+            ("phase1", self.phase1.as_deref()),
+            ("phase2", self.phase2.as_deref()),
+            ("protocol", self.protocol.as_deref()),
+            ("complete", self.complete.then_some("true")),
+            ("strict", self.strict.then_some("true")),
+            ("clock", self.shared_clock.then_some("shared")),
+            ("variants", variants.as_deref()),
+        ] {
+            if let Some(text) = text {
+                reader.declare(field, text)?;
+            }
+        }
+        Ok(reader)
+    }
+}
+
+/// Validates the trace and prints the verdict.
+pub fn command(request: &Request) -> Result<Status, String> {
+    let judging = Judging {
+        is_partial: request.partial,
+        is_played: request.save.is_some(),
     };
-    if request.sources.is_empty() {
-        return Err("no trace given; see `paxos conform --help`".into());
-    }
-    let mut reader = Reader::new(&request.words).map_err(|why| format!("--map {why}"))?;
-    for (field, text) in &request.declared {
-        reader.declare(field, text)?;
-    }
-    if !request.variants.is_empty() {
-        reader.declare("variants", &request.variants.join(","))?;
-    }
-    let log = input::read(reader, &request.sources)?;
-    let (mut answer, protocol) = (Answer::of(&log, request.judging), log.protocol());
+    let log = input::read(request.reader()?, &request.sources)?;
+    let (mut answer, protocol) = (Answer::of(&log, judging), log.protocol());
     drop(log);
     answer.find_harm(protocol);
     match request.json {
@@ -122,45 +146,4 @@ pub fn command(args: lexopt::Parser) -> Result<Status, String> {
         Verdict::Violated => Status::NotAsExpected,
         Verdict::Undecided => Status::Incomplete,
     })
-}
-
-/// Returns the arguments, or `None` if they ask for help.
-fn request(mut args: lexopt::Parser) -> Result<Option<Request>, String> {
-    let mut request = Request::default();
-    let text = |args: &mut lexopt::Parser| {
-        Ok::<_, String>(
-            args.value()
-                .map_err(|error| error.to_string())?
-                .to_string_lossy()
-                .into_owned(),
-        )
-    };
-    while let Some(arg) = args.next().map_err(|error| error.to_string())? {
-        match arg {
-            Long("map") => request.words.extend(
-                text(&mut args)?
-                    .split(',')
-                    .map(|pair| pair.trim().to_owned()),
-            ),
-            Long(field @ ("acceptors" | "phase1" | "phase2" | "protocol")) => {
-                request.declared.push((field.into(), text(&mut args)?))
-            }
-            Long(field @ ("complete" | "strict")) => {
-                request.declared.push((field.into(), "true".into()))
-            }
-            Long("shared-clock") => request.declared.push(("clock".into(), "shared".into())),
-            Long("variant") => request.variants.push(text(&mut args)?),
-            Long("partial") => request.judging.is_partial = true,
-            Long("save") => {
-                request.save = Some(args.value().map_err(|error| error.to_string())?.into());
-                request.judging.is_played = true;
-            }
-            Long("link") => request.link = true,
-            Long("json") => request.json = true,
-            Short('h') | Long("help") => return Ok(None),
-            Value(value) => request.sources.push(value.into()),
-            other => return Err(unexpected(other, HELP)),
-        }
-    }
-    Ok(Some(request))
 }
