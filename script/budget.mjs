@@ -10,7 +10,7 @@ import { join } from 'node:path';
 const BUDGETS = [
   ['a first visit', 40_000, /^(index\.html|(style|sandbox|front)-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/],
   ['the app, loaded on first interaction', 775_000, /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
-  ['the core module, loaded on first check or export', 1_100_000, /^(paxos_core(\.js|_bg\.wasm)|(checker|check|conform|trace-input|core|team|paxos_playground)\.js)$/],
+  ['the core module, loaded on first check or export', 940_000, /^(paxos_core(\.js|_bg\.wasm)|(checker|check|conform|trace-input|core|team|paxos_playground)\.js)$/],
   ['the embed script and preview', 7_500, /^(embed\.js|preview\.svg)$/],
   ['the article', 20_000, /^paxos-explained\./],
   ['the Multi-Paxos article', 8_000, /^paxos-log\./],

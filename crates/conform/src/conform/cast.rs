@@ -47,7 +47,7 @@ impl<'a> Cast<'a> {
         let log = judge.log;
         let (ballots, wanted, others) = named(judge, about, is_played);
         let mut proposers: Vec<Proposer> = ballots.values().cloned().collect();
-        proposers.sort();
+        proposers.sort_unstable();
         proposers.dedup();
         let place = |who: &Proposer| proposers.iter().position(|its| its == who);
         // A round is gone once somebody later in the list has had it.

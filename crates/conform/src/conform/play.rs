@@ -455,7 +455,7 @@ impl<'a> Player<'a> {
             (sent.after(Millis(1)), Command::Drop { message })
         });
         self.script.extend(drops);
-        self.script.sort_by_key(|(at, _)| *at);
+        crate::base::sort_by_numbers(&mut self.script, |(at, _)| (at.0, 0));
         let log = self.picture.judge.log;
         let trouble = self.picture.trouble;
         let trouble = trouble.map(|trouble| &log.entries[trouble.entry as usize]);

@@ -116,7 +116,7 @@ pub(super) fn drop_the_rest(scenario: &mut Scenario) {
             scenario.script.push((after, Command::Drop { message }));
         }
     }
-    scenario.script.sort_by_key(|(at, _)| *at);
+    crate::base::sort_by_numbers(&mut scenario.script, |(at, _)| (at.0, 0));
 }
 
 /// A counterexample as a scenario of its own.

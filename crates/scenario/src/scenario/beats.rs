@@ -114,7 +114,8 @@ impl<'s> Watch<'s> {
                 When::On(_) => {}
             }
         }
-        ahead.sort_unstable_by(|one, other| other.cmp(one));
+        crate::base::sort_by_numbers(&mut ahead, |&(time, index)| (time.0, index as u64));
+        ahead.reverse();
         let subjects = notes.iter().flat_map(|note| &note.about);
         let mut keys: Vec<Key> = subjects.filter_map(|its| key(scenario, its)).collect();
         // Every message of the run is looked up among these.

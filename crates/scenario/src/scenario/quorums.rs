@@ -25,7 +25,9 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
             }
         }
         // However they are written, it is the same configuration.
-        uneven.weights.sort_unstable();
+        crate::base::sort_by_numbers(&mut uneven.weights, |&(id, weight)| {
+            (id.0.into(), weight.into())
+        });
     }
     if let Some(shape) = quorum.get("shape") {
         if quorum.len() > 1 {

@@ -58,8 +58,11 @@ impl<'a> Names<'a> {
             .processes
             .iter()
             .map(|ProcessSpec { name, .. }| &**name);
+        // `collect` would add a copy of the stable sort to the download.
+        let mut processes = BTreeMap::new();
+        processes.extend(names.zip(setup.ids()));
         Self {
-            processes: names.zip(setup.ids()).collect(),
+            processes,
             log: setup.protocol == ProtocolName::MultiPaxos,
         }
     }

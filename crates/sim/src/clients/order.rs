@@ -84,7 +84,10 @@ fn sorted<'a>(
     key: fn(&Operation) -> (u32, u32),
 ) -> Vec<&'a Operation> {
     let mut sorted = operations.to_vec();
-    sorted.sort_unstable_by_key(|operation| key(operation));
+    crate::base::sort_by_numbers(&mut sorted, |operation| {
+        let (first, second) = key(operation);
+        (first.into(), second.into())
+    });
     sorted
 }
 

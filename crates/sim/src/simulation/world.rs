@@ -282,7 +282,7 @@ impl<P: Protocol> Cluster<P> {
     /// The first of them, in the order of their numbers: there may be a million.
     pub fn by_number(&self, most: usize) -> Vec<&Envelope<P::Message>> {
         let mut all: Vec<&Envelope<P::Message>> = self.under_way().take(most).collect();
-        all.sort_unstable_by_key(|envelope| envelope.id);
+        crate::base::sort_by_numbers(&mut all, |envelope| (envelope.id.0, 0));
         all
     }
 

@@ -166,7 +166,7 @@ fn own_values(model: &Model, values: &[String]) -> String {
             // Whoever shares a ballot may propose in it, so it can have the value of each of them.
             let all: Vec<&String> = model.own_values.iter().flatten().map(own_value).collect();
             let mut all: Vec<String> = all.into_iter().cloned().collect();
-            all.sort();
+            all.sort_unstable();
             all.dedup();
             set(&all)
         }

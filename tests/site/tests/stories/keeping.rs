@@ -337,10 +337,7 @@ fn a_session_that_fails_whenever_it_is_opened_is_put_aside() {
         page.button("Reload").await;
         let words = "return document.querySelector('[role=alertdialog]').innerText";
         let words: String = page.ask(words).await;
-        assert!(
-            words.contains("save it from Recovered sessions"),
-            "{words}"
-        );
+        assert!(words.contains("save it from Recovered sessions"), "{words}");
         assert!(!page.has_button("Reload with the last session").await);
 
         let report = "return window.copied ?? document.activeElement.value ?? ''";

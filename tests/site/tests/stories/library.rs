@@ -147,10 +147,7 @@ fn the_title_says_what_is_shown() {
         page.open("").await;
         assert_eq!(page.title().await, "Hello – Paxos Playground");
         page.open("?scenario=duel").await;
-        assert_eq!(
-            page.title().await,
-            "Dueling proposers – Paxos Playground"
-        );
+        assert_eq!(page.title().await, "Dueling proposers – Paxos Playground");
         page.open_scenario("Dueling proposers", "hello").await;
         page.wait_until("it is the other one", async |page| {
             page.title().await == "Hello – Paxos Playground"

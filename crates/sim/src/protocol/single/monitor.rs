@@ -405,7 +405,13 @@ impl Monitor {
         });
         let mut again: Vec<Open> = again.collect();
         // Votes and unanswered Accepts are each in order, but came one after the other.
-        again.sort_unstable_by_key(|open| (open.vote.ballot, open.vote.value));
+        crate::base::sort_by_numbers(&mut again, |open| {
+            let Vote { ballot, value } = open.vote;
+            (
+                u64::from(ballot.round.0) << 16 | u64::from(ballot.proposer.0),
+                value.0.into(),
+            )
+        });
         self.looks += looked;
         for open in &again {
             self.count(open.vote.value, 1);

@@ -114,7 +114,7 @@ pub fn sessions_put_aside() -> Vec<String> {
         .filter(|name| name.starts_with(QUARANTINE) || name == OTHER)
         .collect();
     // A browser has them in no particular order.
-    names.sort();
+    names.sort_unstable();
     names
 }
 

@@ -11,7 +11,9 @@ use super::{Fate, Stroke};
 /// Ordering of Events in a Distributed System, 1978), of messages alone.
 pub fn past(strokes: &[Stroke], process: ProcessId, event: usize) -> Vec<&Stroke> {
     // Up to which event each process matters.
-    let mut until = BTreeMap::from([(process, event)]);
+    // `BTreeMap::from` would add a copy of the stable sort to the download.
+    let mut until = BTreeMap::new();
+    until.insert(process, event);
     let mut arrived: Vec<&Stroke> = strokes
         .iter()
         .filter(|its| its.fate == Fate::Arrived)
