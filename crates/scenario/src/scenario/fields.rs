@@ -288,6 +288,11 @@ impl<'a> Object<'a> {
         self.fields.len()
     }
 
+    /// Whether it has no fields.
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
     /// A field that may be left out.
     pub fn get(&self, name: &'static str) -> Option<Field<'a>> {
         let (_, node) = self.fields.iter().find(|(known, _)| known == name)?;

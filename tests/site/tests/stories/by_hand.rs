@@ -129,7 +129,7 @@ fn a_click_on_a_message_delivers_it_and_a_flick_drops_it() {
         };
         page.drag(Pointer::Mouse, at, away).await;
         page.wait_until("it is dropped", async |page| {
-            page.log_says("is dropped").await
+            page.log_says("you dropped it").await
         })
         .await;
     });
@@ -150,7 +150,7 @@ fn everything_is_done_by_keys_and_the_focus_stays() {
             .await;
         page.strike(key::DELETE).await;
         page.wait_until("one is dropped", async |page| {
-            time(page).await == 3 && page.log_says("is dropped").await
+            time(page).await == 3 && page.log_says("you dropped it").await
         })
         .await;
         let inside = "return !!document.activeElement.closest('.acts')";

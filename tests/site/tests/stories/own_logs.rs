@@ -141,7 +141,7 @@ fn what_is_wrong_with_a_log_is_named_and_nothing_is_lost() {
         give(&page, "odd.txt", &odd).await;
         page.wait_until("line and field are named", async |page| {
             let said = page.alerts().await.join(" ");
-            said.contains("odd.txt cannot be read as a trace: line 9: node is missing")
+            said.contains("odd.txt cannot be read: line 9: node is missing")
         })
         .await;
         assert_eq!(page.runs().await, 1);

@@ -30,7 +30,7 @@ fn a_message_is_touched_and_dropped() {
         page.press("Drop").await;
         page.wait_until("it is gone", async |page| page.messages().await.len() == 2)
             .await;
-        assert!(page.log_says("is dropped").await);
+        assert!(page.log_says("you dropped it").await);
     });
 }
 

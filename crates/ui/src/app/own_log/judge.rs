@@ -76,7 +76,7 @@ pub fn judge(source: Source, dispatch: &Dispatch) {
     let hears = move |data: JsValue| {
         let said = |name| Some(get(&data, name)).filter(|value| !value.is_undefined());
         if let Some(why) = text(&data, "error") {
-            let why = format!("{} cannot be read as a trace: {why}.", source.name);
+            let why = format!("{} cannot be read: {why}.", source.name);
             end(LogAction::Failed(why));
         } else if let Some(progress) = said("progress") {
             let lines = number(&progress, "lines").unwrap_or_default();
