@@ -442,7 +442,7 @@ export interface Scenario {
   protocol?: Protocol;
   /** The random seed for delays and losses. Default: 0. */
   seed?: number;
-  /** Ballots are compared by round first. In a tie, the proposer that comes later in this list wins. */
+  /** Ballots are compared by round first. In a tie, the proposer with the later place in this list wins. */
   processes: ScenarioProcess[];
   /** The quorums for the two phases. Default: majorities. */
   quorum?: {

@@ -4,77 +4,26 @@ mod duel;
 mod explore;
 mod help;
 mod log;
+mod request;
 mod words;
 
-use std::ffi::OsStr;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Instant;
 
-use paxos_playground::checker::{
-    FORGET_LIMIT, Outcome, Patience, Property, Symmetry, Verdict, search_on,
-};
+use paxos_playground::checker::{Outcome, Property, Verdict, search_on};
 use paxos_playground::protocol::ProtocolName;
 use paxos_playground::question::{Posed, Question, Report};
 use paxos_playground::scenario::Scenario;
 
 use super::file::{read, save_scenario};
-use super::model::{LOG, ModelOptions, PROTOCOLS};
-use super::options::{Parser, one_of, option, path, per_acceptor, small};
+use super::model::LOG;
+use super::options::option;
 use super::screen::print;
 use super::status::Status;
-use explore::{How, explore};
+use explore::explore;
 use words::words;
 
-/// The arguments of `paxos check`.
-#[derive(clap::Args)]
-#[command(before_help = help::INTRODUCTION, override_usage = help::USAGE)]
-#[command(after_help = help::notes())]
-pub struct Request {
-    /// a scenario file, `-` for standard input, or the id of a built-in scenario
-    #[arg(id = "scenario", value_name = "file or id", value_parser = path())]
-    source: Option<PathBuf>,
-    /// paxos (single-decree) or multi-paxos (a replicated log, with its own
-    /// rules and properties)
-    #[arg(long, value_name = "name", verbatim_doc_comment)]
-    #[arg(value_parser = one_of(|name| PROTOCOLS.into_iter().find(|it| *it == name), PROTOCOLS))]
-    protocol: Option<&'static str>,
-    /// number of acceptors (default: 3)
-    #[arg(long, value_name = "n", value_parser = Parser::new(small))]
-    acceptors: Option<u32>,
-    #[command(flatten)]
-    model: ModelOptions,
-    /// with an amnesia rule, let only this acceptor lose its state, at most n
-    /// times (repeatable; default: any acceptor, any number of times)
-    #[arg(long, value_name = "who:n", verbatim_doc_comment)]
-    #[arg(value_parser = per_acceptor(FORGET_LIMIT, "B:1"))]
-    forgets: Vec<(String, u32)>,
-    /// check for livelock instead, with two proposers that retry when rejected:
-    /// duel (both retry at once), one-leader (only one retries) or patience
-    /// (each waits while the other is active)
-    #[arg(long = "model", value_name = "name", verbatim_doc_comment)]
-    #[arg(value_parser = one_of(Patience::of_model, Patience::MODELS.map(|(name, _)| name)))]
-    duel: Option<Patience>,
-    /// merge states that differ only in names: none, acceptors, values or both
-    /// (default: none; with a scenario, as much as is sound)
-    #[arg(long, value_name = "name", verbatim_doc_comment)]
-    #[arg(value_parser = one_of(Symmetry::named, ["none", "acceptors", "values", "both"]))]
-    symmetry: Option<Symmetry>,
-    #[command(flatten)]
-    how: How,
-    /// save the counterexample or path, if there is one, as a scenario
-    #[arg(long, value_name = "file", value_parser = path())]
-    save: Option<PathBuf>,
-    /// print the result as one line of JSON
-    #[arg(long)]
-    json: bool,
-}
-
-impl Request {
-    /// Returns the scenario argument as it was typed.
-    fn source(&self) -> Option<&OsStr> {
-        self.source.as_deref().map(Path::as_os_str)
-    }
-}
+pub use request::Request;
 
 /// Checks the model that the arguments select: a duel, Multi-Paxos or single-decree Paxos.
 pub fn command(request: &Request) -> Result<Status, String> {

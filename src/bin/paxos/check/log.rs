@@ -9,8 +9,8 @@ use paxos_playground::protocol::multi::Style;
 use paxos_playground::question::{LogQuestion, PosedLog, Report};
 use paxos_playground::scenario::Scenario;
 
-use super::Request;
 use super::explore::explore;
+use super::request::Request;
 use super::words::{figures, helps, written};
 use crate::file::save_scenario;
 use crate::model::not_for_log;

@@ -1,0 +1,62 @@
+//! The arguments of `paxos check`.
+
+use std::ffi::OsStr;
+use std::path::{Path, PathBuf};
+
+use paxos_playground::checker::{FORGET_LIMIT, Patience, Symmetry};
+
+use super::explore::How;
+use super::help;
+use crate::model::{ModelOptions, PROTOCOLS};
+use crate::options::{Parser, one_of, path, per_acceptor, small};
+
+/// The arguments of `paxos check`.
+#[derive(clap::Args)]
+#[command(before_help = help::INTRODUCTION, override_usage = help::USAGE)]
+#[command(after_help = help::notes())]
+pub struct Request {
+    /// a scenario file, `-` for standard input, or the id of a built-in scenario
+    #[arg(id = "scenario", value_name = "file or id", value_parser = path())]
+    pub(super) source: Option<PathBuf>,
+    /// paxos (single-decree) or multi-paxos (a replicated log, with its own
+    /// rules and properties)
+    #[arg(long, value_name = "name", verbatim_doc_comment)]
+    #[arg(value_parser = one_of(|name| PROTOCOLS.into_iter().find(|it| *it == name), PROTOCOLS))]
+    pub(super) protocol: Option<&'static str>,
+    /// number of acceptors (default: 3)
+    #[arg(long, value_name = "n", value_parser = Parser::new(small))]
+    pub(super) acceptors: Option<u32>,
+    #[command(flatten)]
+    pub(super) model: ModelOptions,
+    /// with an amnesia rule, let only this acceptor lose its state, at most n
+    /// times (repeatable; default: any acceptor, any number of times)
+    #[arg(long, value_name = "who:n", verbatim_doc_comment)]
+    #[arg(value_parser = per_acceptor(FORGET_LIMIT, "B:1"))]
+    pub(super) forgets: Vec<(String, u32)>,
+    /// check for livelock instead, with two proposers that retry when rejected:
+    /// duel (both retry at once), one-leader (only one retries) or patience
+    /// (each waits while the other is active)
+    #[arg(long = "model", value_name = "name", verbatim_doc_comment)]
+    #[arg(value_parser = one_of(Patience::of_model, Patience::MODELS.map(|(name, _)| name)))]
+    pub(super) duel: Option<Patience>,
+    /// merge states that differ only in names: none, acceptors, values or both
+    /// (default: none; with a scenario, as much as is sound)
+    #[arg(long, value_name = "name", verbatim_doc_comment)]
+    #[arg(value_parser = one_of(Symmetry::named, ["none", "acceptors", "values", "both"]))]
+    pub(super) symmetry: Option<Symmetry>,
+    #[command(flatten)]
+    pub(super) how: How,
+    /// save the counterexample or path, if there is one, as a scenario
+    #[arg(long, value_name = "file", value_parser = path())]
+    pub(super) save: Option<PathBuf>,
+    /// print the result as one line of JSON
+    #[arg(long)]
+    pub(super) json: bool,
+}
+
+impl Request {
+    /// Returns the scenario argument as it was typed.
+    pub(super) fn source(&self) -> Option<&OsStr> {
+        self.source.as_deref().map(Path::as_os_str)
+    }
+}
