@@ -77,7 +77,7 @@ test("a run without an end stops at a limit, says so, and no other cluster is ha
   const { time } = cluster.state();
   assert.ok(time > 249_999, String(time));
   for (const asks of [() => cluster.run(), () => cluster.step(), () => cluster.propose("P", "y")]) {
-    assert.throws(asks, /is the limit.* then call forget\(\) to continue$/);
+    assert.throws(asks, /the limit is 1000000.* then call forget\(\) to continue$/);
   }
   assert.deepEqual(cluster.events(999_999, 1_000_000).map(({ at }) => at), [time]);
   cluster.forget();
@@ -314,7 +314,7 @@ test("a log is judged as the command line judges it, in whatever pieces it comes
   assert.deepEqual([split.verdict, split.file, split.line, split.related[0].line], ["violated", "file 1", 3, 2]);
   const foreign = text.replaceAll('"node"', '"host"');
   assert.equal((await conform(foreign, { map: { node: "host" } })).line, 6);
-  await assert.rejects(conform(foreign), { message: "line 2: node is missing" });
+  await assert.rejects(conform(foreign), { message: "line 2: node is missing; if it has another name, pass --map node=NAME" });
   await assert.rejects(conform(text, { map: { nodes: "host" } }), { message: /^map has "nodes", but the standard names are / });
   await assert.rejects(conform(5), { message: "log must be a string, bytes, a file, a response, or lines" });
 });
