@@ -5,14 +5,14 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 const GROUPS = [
-  ['the program of the page: wasm', /^playground-[0-9a-f]+_bg\.wasm$/],
-  ['its glue', /^playground-[0-9a-f]+\.js$/],
+  ['the playground: WebAssembly', /^playground-[0-9a-f]+_bg\.wasm$/],
+  ['its JavaScript bindings', /^playground-[0-9a-f]+\.js$/],
   ['styles', /^(style|sandbox|front)-.+\.css$/],
   ['rescue.js, offline.js, sw.js, index.html, icon', /^((rescue|offline|sw)\.js|index\.html|icon\.svg)$/],
   ['everything on a first visit', /^(index\.html|(style|sandbox|front)-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/],
-  ['at the first move: the program of the page', /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
-  ['at the first check or export: the core as a module, its glue, the worker', /^(paxos_core(\.js|_bg\.wasm)|(checker|check|conform|trace-input|core|team|paxos_playground)\.js)$/],
-  ['for other pages: embed.js, preview.svg', /^(embed\.js|preview\.svg)$/],
+  ['on first interaction: the playground', /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
+  ['on the first check or export: the module and its worker', /^(paxos_core(\.js|_bg\.wasm)|(checker|check|conform|trace-input|core|team|paxos_playground)\.js)$/],
+  ['for embedding: embed.js, preview.svg', /^(embed\.js|preview\.svg)$/],
   ['the article', /^paxos-explained\./],
 ];
 

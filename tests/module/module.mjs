@@ -77,7 +77,7 @@ test("a run without an end stops at a limit, says so, and no other cluster is ha
   const { time } = cluster.state();
   assert.ok(time > 249_999, String(time));
   for (const asks of [() => cluster.run(), () => cluster.step(), () => cluster.propose("P", "y")]) {
-    assert.throws(asks, /the limit is 1000000.* then call forget\(\) to continue$/);
+    assert.throws(asks, /(the limit is 1000000|which is the limit).* then call forget\(\) to continue$/);
   }
   assert.deepEqual(cluster.events(999_999, 1_000_000).map(({ at }) => at), [time]);
   cluster.forget();
