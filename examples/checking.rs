@@ -10,7 +10,7 @@ mod plain;
 use std::thread::available_parallelism;
 use std::time::Instant;
 
-use paxos_playground::checker::{Limits, Model, Property, Verdict, search_on};
+use paxos_playground::checker::{Limits, LogModel, Model, Property, Verdict, check, search_on};
 use stateright::{Checker as _, Model as _};
 
 fn main() {
@@ -59,6 +59,10 @@ fn main() {
         broken: Vec::new(),
         agreement: true,
     };
+    time("Multi-Paxos", || {
+        let outcome = check(&LogModel::new(3, 3, 2, 2), Limits::default());
+        outcome.expect("a sound model").progress.distinct as usize
+    });
     time("stateright", || {
         let checker = model().checker().threads(1).spawn_bfs().join();
         checker.unique_state_count()

@@ -9,12 +9,12 @@ const checks = `
   (async () => {
     const { check } = await import(new URL('paxos_playground.js', document.baseURI));
     const results = [];
-    for (const options of [{ ballots: 3 }, { ballots: 4 }, { ballots: 3, property: 'all' }]) {
+    for (const options of [{ ballots: 3 }, { ballots: 4 }, { ballots: 3, property: 'all' }, { protocol: 'multi-paxos', values: 3, threads: 1 }]) {
       const runs = [];
       for (let time = 0; time < 3; time += 1) runs.push(await check(null, options));
       runs.sort((a, b) => a.seconds - b.seconds);
       const { distinct, depth, seconds, bytes, property } = runs[0];
-      results.push({ property, distinct, depth, seconds, bytes });
+      results.push({ property: options.protocol ?? property, distinct, depth, seconds, bytes });
     }
     done(results);
   })();`;

@@ -76,6 +76,20 @@ try {
   took.sort((a, b) => a - b);
   console.log(`the first of ten is there after ${took[2].toFixed(0)} ms (median of 5, from ${took[0].toFixed(0)} to ${took[4].toFixed(0)})`);
   await inWindow(async window => {
+    await cdp(window, 'Network.enable');
+    await cdp(window, 'Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 });
+    await ask('POST', `${window}/url`, { url: `${blogAddress}?n=1` });
+    const ready = await run(window, first);
+    const [begun, id] = await run(window, `arguments[0]([performance.timeOrigin, document.querySelector('paxos-playground').shadowRoot.querySelector('iframe')])`);
+    await ask('POST', `${window}/frame`, { id });
+    const shown = await run(window, `
+      const still = performance.getEntriesByType('resource').find(({ name }) => name.endsWith('-still.svg'));
+      const [paint] = performance.getEntriesByName('first-contentful-paint');
+      arguments[0](still ? performance.timeOrigin + Math.max(still.responseEnd, paint.startTime) : null)`);
+    if (shown) console.log(`at 1.6 Mbit/s, still picture after ${(shown - begun).toFixed(0)} ms`);
+    console.log(`at 1.6 Mbit/s, ready after ${ready.toFixed(0)} ms`);
+  });
+  await inWindow(async window => {
     await ask('POST', `${window}/timeouts`, { script: 60_000 });
     const sizes = {};
     for (const count of [0, 1, 10]) {

@@ -11,7 +11,9 @@ const GROUPS = [
   ['rescue.js, offline.js, sw.js, index.html, icon', /^((rescue|offline|sw)\.js|index\.html|icon\.svg)$/],
   ['everything on a first visit', /^(index\.html|(style|sandbox|front)-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/],
   ['on first interaction: the playground', /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
-  ['on the first check or export: the module and its worker', /^(paxos_core(\.js|_bg\.wasm)|(checker|check|conform|trace-input|core|team|paxos_playground)\.js)$/],
+  ['a minimal embed, until ready', /^(index\.html|(style|sandbox|front)-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/],
+  ['on the first check: the model checker and its worker', /^(paxos_check(\.js|_bg\.wasm)|(checker|check|loader|search|team)\.js)$/],
+  ['on the first export or trace: the core module', /^(paxos_core(\.js|_bg\.wasm)|(conform|trace-input|core|loader|paxos_playground)\.js)$/],
   ['for embedding: embed.js, preview.svg', /^(embed\.js|preview\.svg)$/],
   ['the article', /^paxos-explained\./],
 ];

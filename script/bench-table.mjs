@@ -28,7 +28,7 @@ const LINES = {
       ([, a, v, b, property, count, states, depth, seconds, rate, bytes]) =>
         row(`${a}, ${v}, ${b}: ${grouped(states)} states, depth ${depth}, ${property}, ${threads(count)}`,
           { seconds, 'million states/s': rate, 'bytes a state': bytes })],
-    [/^ *(a plain search|stateright) \| +(\d+) +\| +([\d.]+) +([\d.]+)/,
+    [/^ *(a plain search|Multi-Paxos|stateright) \| +(\d+) +\| +([\d.]+) +([\d.]+)/,
       ([, who, states, seconds, rate]) => row(`${who}: ${grouped(states)} states`, { seconds, 'million states/s': rate })],
   ],
   simulation: [
@@ -79,6 +79,7 @@ const LINES = {
       ([, what, frames, median, p95, longest]) => row(what, { 'frames/s': frames, 'median, ms': median, 'p95, ms': p95, 'longest, ms': longest })],
   ],
   embeds: [
+    [/^at 1.6 Mbit\/s, (.*) after (\d+) ms/, ([, what, took]) => row(`at 1.6 Mbit/s and 150 ms latency: ${what}`, { measured: `${took} ms` })],
     [/^the first of ten is there after (\d+) ms/, ([, took]) => row('the first of ten is there', { measured: `${took} ms` })],
     [/^with ten (.*): tasks ([\d.]+) %, script ([\d.]+) %/,
       ([, when, tasks, script]) => row(`ten ${when}: main thread at work; of that script`, { measured: `${tasks} %; ${script} %` })],

@@ -16,7 +16,7 @@ import { folder } from './folder.mjs';
 /** What the page's own files may use: newer syntax is written in older, and none that is newer comes in. */
 const TARGET = 'es2022';
 /** Files that others read: their names are what a stack trace shows, and a bundler makes them small itself. */
-const MODULE = /^(paxos_playground|check|checker|core)\.js$/;
+const MODULE = /^(paxos_playground|check|checker|core|loader|search)\.js$/;
 
 const esbuild = process.env.NPM_BUILD
   ? createRequire(join(process.env.NPM_BUILD, 'package.json'))('esbuild')

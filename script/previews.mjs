@@ -120,11 +120,15 @@ for (const [index, scenario] of scenarios.entries()) {
   const { id, title, summary: text, json } = scenario;
   const svg = core.picture(json);
   write(`scenario/${id}.svg`, light(svg));
+  write(`scenario/${id}-still.svg`, core.still(json));
   const image = draw && `scenario/${id}.png`;
   if (image) write(image, draw(card({ title, text, picture: diagram(svg) })));
   const data = about({ title: `${title} · ${PLACE}`, text, kind: 'article', file: `scenario/${id}.html`, image, below: '../' });
   write(`scenario/${id}.html`, scenarioPage(scenario, data, scenarios[index - 1], scenarios[index + 1]));
 }
+
+// The page asks for a still picture only if there is one.
+write('index.html', read('index.html').replace("['%SCENARIOS%']", JSON.stringify(scenarios.map(({ id }) => id))));
 
 // The article has figures that are in no library.
 for (const [, json] of read('paxos-explained.html').matchAll(/<script type="application\/json">([^]*?)<\/script>/g)) {

@@ -50,9 +50,12 @@ const start = `<script type="module" async>
     requestAnimationFrame(() => setTimeout(then, 500));
     setTimeout(then, 2000);
   });
-  const wasm = fetch('${wasm}', { credentials: 'same-origin' });
+  const asked = new URLSearchParams(location.search);
+  const needsTools = asked.getAll('controls').includes('full') || ['compare', 'goal', 'present'].some(name => asked.has(name));
+  const isSmall = asked.has('embed') && !needsTools && !location.hash.includes('~');
+  const wasm = fetch(isSmall ? './playground_embed_bg.wasm' : '${wasm}', { credentials: 'same-origin' });
   wasm.catch(() => {});
-  const { default: init } = await import('${glue}');
+  const { default: init } = await import(isSmall ? './playground_embed.js' : '${glue}');
   if (document.readyState === 'loading') await new Promise(then => addEventListener('DOMContentLoaded', then));
   await init({ module_or_path: wasm });
   await given;

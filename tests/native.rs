@@ -11,6 +11,7 @@ mod colours;
 mod conform;
 mod exports;
 mod faults;
+mod features;
 mod history;
 mod knowledge;
 mod library;

@@ -123,7 +123,7 @@ function inSlices(scenario, options, tell) {
   let ended = false;
   let stop;
   let stopped = false;
-  import("./core.js").then(
+  import("./search.js").then(
     ({ search }) => {
       stop = search(scenario, options, SLICE, (news) => ended || tell(news));
       if (stopped) stop();

@@ -15,7 +15,7 @@
 //
 // crates/ui/src/app/check.rs and check.js speak with it.
 
-import { search, tryDuel } from "./core.js";
+import { search, tryDuel } from "./search.js";
 import { serve, team, usual } from "./team.js";
 
 /** How long a slice is, in milliseconds. */

@@ -1,6 +1,7 @@
 // Whether a log of somebody's Paxos is one. Types and meanings stand in paxos_playground.d.ts.
 
-import { guarded, load, turn } from "./core.js";
+import { guarded, load } from "./core.js";
+import { turn } from "./loader.js";
 import { LogReader } from "./paxos_core.js";
 import { decoded, headerFields, readFlags } from "./trace-input.js";
 

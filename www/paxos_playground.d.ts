@@ -45,9 +45,12 @@ export type LogRule =
   | "ack-at-first-vote"
   | "gap-left-open"
   | "gap-gets-command"
-  | "ack-when-chosen";
+  | "ack-when-chosen"
+  | "amnesia"
+  | "amnesia-promise"
+  | "amnesia-vote";
 
-/** A safe alternative to a standard rule of Paxos. */
+/** A safe alternative to a standard rule of Paxos or Multi-Paxos. */
 export type Variant =
   | "strict-accept"
   | "keeps-highest-vote"
@@ -70,10 +73,7 @@ export type Invariant =
   | "acked-is-chosen"
   | "real-time-order";
 
-/**
- * Options for the model checker, all optional. Multi-Paxos does not support `quorums`, `weights`, `variants`,
- * `forgets`, `reach` or `fair`.
- */
+/** Options for the model checker, all optional. */
 export interface CheckOptions {
   /** The protocol to check when there is no scenario. Default: `paxos`. */
   protocol?: "paxos" | "multi-paxos";
@@ -123,7 +123,8 @@ export interface CheckOptions {
   /**
    * A state to search for instead of checking a property. `A=1:x, B=-, C^2, chosen=-` means that A's latest vote is for
    * x in ballot 1, B has no vote, C has promised ballot 2, and nothing is chosen. You can also name an event:
-   * `chosen-twice`, `gives-way`, `split` or `stuck`.
+   * `chosen-twice`, `gives-way`, `split` or `stuck`. In Multi-Paxos, a term or event may name a slot (default: 1), as in
+   * `A[2]=1:x` or `chosen[2]=no-op`.
    */
   reach?: string;
   /** Merges states that differ only in these names. Default: `none`; with a scenario, as much as is sound. */
@@ -304,7 +305,10 @@ export interface CheckResult {
   /** Suggestions for finishing an incomplete check. */
   advice: string[];
   about: CheckModel;
-  /** A scenario that replays the counterexample or the path to the requested state, or null. */
+  /**
+   * A scenario that replays the counterexample or the path to the requested state. It is null if there is none, or if
+   * the simulator cannot follow it, as with some traces of the Multi-Paxos styles `free` and `log`.
+   */
   counterexample: Scenario | null;
 }
 

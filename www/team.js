@@ -1,8 +1,8 @@
 // Other workers for a check that takes long. They share no memory, so that no page has to be isolated for them:
 // each owns a share of the states, and what it finds for another one is sent there.
 
-import { CheckPart } from "./paxos_core.js";
-import { guarded, load } from "./core.js";
+import { CheckPart } from "./paxos_check.js";
+import { guarded, load } from "./search.js";
 
 /** As many as there are cores, and not so many that the rest of the machine notices. */
 const USUAL = 4;

@@ -1,6 +1,6 @@
 //! The picture of a scenario, for who shows it before anything is played.
 
-use paxos_playground::export::{Format, export};
+use paxos_playground::export::{Film, Format, export};
 use paxos_playground::scenario::Played;
 use paxos_playground::scenario::Scenario;
 use wasm_bindgen::prelude::*;
@@ -11,4 +11,14 @@ pub fn picture(scenario: &str) -> Result<String, JsError> {
     let played = Played::of(Scenario::from_bytes(scenario.as_bytes())?)?;
     let files = export(Format::Svg, &played)?;
     Ok(files.into_iter().map(|file| file.text).collect())
+}
+
+/// The SVG that an embed shows while it loads: the stage before the first event, or the diagram of a replicated log.
+#[wasm_bindgen]
+pub fn still(scenario: &str) -> Result<String, JsError> {
+    let played = Played::of(Scenario::from_bytes(scenario.as_bytes())?)?;
+    match played.scenario().setup.protocol.has_log() {
+        true => picture(scenario),
+        false => Ok(Film::of("a still picture", &played, usize::MAX)?.still(0)),
+    }
 }

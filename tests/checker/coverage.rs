@@ -115,7 +115,10 @@ fn no_single_decree_check_passes_with_an_unsafe_rule_or_a_foreign_property() {
 #[test]
 fn a_multi_paxos_check_passes_only_without_unsafe_rules() {
     for rule in multi::Mutation::ALL.map(Some).into_iter().chain([None]) {
-        for property in multi::Property::ALL {
+        for property in multi::Property::ALL
+            .into_iter()
+            .filter(|its| *its != multi::Property::Reach)
+        {
             let question = LogQuestion {
                 acceptors: Some(1),
                 mutations: multi::Mutations::of(rule),
@@ -124,7 +127,8 @@ fn a_multi_paxos_check_passes_only_without_unsafe_rules() {
                 ..LogQuestion::default()
             };
             let found = ask_log(&question, None, 100_000);
-            let safe = rule.is_none_or(|rule| rule == multi::Mutation::GapGetsCommand);
+            let safe = rule
+                .is_none_or(|rule| rule.is_variant() || rule == multi::Mutation::GapGetsCommand);
             assert_ne!(found, Incomplete, "{rule:?} {property:?}");
             match found {
                 Passed(_) => assert!(safe, "{rule:?} {property:?}"),

@@ -347,7 +347,7 @@ fn bad_input_names_the_option_and_the_limit() {
         assert_eq!(refused(args), sentence);
     }
     let wide = refused(&["--acceptors", "32", "--ballots", "16"]);
-    let sentence = "a state of this model needs 1072 bits, which is too many: use fewer ballots, values or acceptors";
+    let sentence = "a state of this model needs 1072 bits, which is too many: use fewer ballots, values, slots or acceptors";
     assert_eq!(wide, sentence);
     let mutation = refused(&["--break", "gravity"]);
     assert!(mutation.starts_with("--break is \"gravity\", but must be one of shared-ballots, "));

@@ -93,8 +93,18 @@ fn the_options_of_a_model_mean_what_its_protocol_says() {
     assert_eq!(status, 0);
     assert!(module.contains("\nNotThere == ~ ("), "{module}");
     for (id, option, value, protocols) in [
-        ("hello", "slots", "3", "requires --protocol multi-paxos"),
-        ("log-gap", "reach", "A=1:x", "does not apply to multi-paxos"),
+        (
+            "hello",
+            "slots",
+            "3",
+            "does not apply to the protocol paxos",
+        ),
+        (
+            "hello",
+            "style",
+            "log",
+            "does not apply to the protocol paxos",
+        ),
     ] {
         let args = ["export", id, "--as", "tla", &format!("--{option}"), value];
         let why = format!("paxos: --{option} {protocols}\n");

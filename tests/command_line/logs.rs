@@ -41,7 +41,7 @@ fn what_a_log_says_is_about_slots() {
     for says in [
         "multi-paxos: acceptors 3, commands 2, slots 2, ballots 2, quorums 2 and 2",
         "broken rule: gap-left-open",
-        "violated: decides, in 12 steps (the shortest counterexample)",
+        "violated: decides; after 12 steps the log is empty or has a gap",
         "and promises for all slots",
         "Accept(1.Q, slot 2, “set x 2”)",
     ] {
@@ -67,10 +67,12 @@ fn where_nothing_could_go_wrong_that_is_said() {
 #[test]
 fn options_of_one_protocol_are_refused_by_the_other() {
     let log = |options: &[&str]| refused(&[&LOG, options].concat());
-    let of_another = "a rule of another protocol: use --protocol paxos";
+    let of_another = "belongs to another protocol: use --protocol paxos";
     assert!(log(&["--break", "shared-ballots"]).contains(of_another));
-    assert!(log(&["--reach", "A=-"]).contains("--reach does not apply to multi-paxos"));
-    assert!(log(&["hello"]).contains("is not a multi-paxos scenario"));
+    assert!(
+        log(&["--model", "duel"]).contains("--model does not apply to the protocol multi-paxos")
+    );
+    assert!(log(&["hello"]).contains("but the scenario uses paxos"));
     assert!(log(&["--slots", "7"]).contains("--slots is 7, but must be from 1 to 6"));
     assert!(log(&["--style", "raft"]).contains("must be one of free, log, view"));
     let why = log(&["--break", "accept-ignores-promise", "--property", "decides"]);
@@ -81,7 +83,7 @@ fn options_of_one_protocol_are_refused_by_the_other() {
     assert!(why.contains("must be one of paxos, multi-paxos"), "{why}");
     let why = refused(&["--slots", "2"]);
     assert!(
-        why.contains("--slots requires --protocol multi-paxos"),
+        why.contains("--slots does not apply to the protocol paxos"),
         "{why}"
     );
 }
@@ -124,20 +126,52 @@ fn what_is_found_in_a_log_is_saved_and_plays_to_the_violation() {
         &[&["check"][..], &LOG, &unseen, &["--save", path]].concat(),
         "",
     );
-    assert_eq!(status, 2, "{out}");
+    assert_eq!(status, 1, "{err}");
     assert!(out.contains("violated: decides"), "{out}");
-    assert!(
-        err.contains("a violation of decides cannot be replayed"),
-        "{err}"
-    );
-    assert!(!file.exists());
+    let (status, out, _) = run(&["run", path], "");
+    std::fs::remove_file(&file).unwrap();
+    assert!(status == 0 && out.contains("slot 2: “set x"), "{out}");
 }
 
 #[test]
 fn the_scenario_decides_the_protocol_of_a_check() {
-    let (status, _, error) = run(&["check", "log-one-leader", "--property", "all"], "");
+    let (status, _, error) = run(&["check", "log-one-leader", "--property", "validity"], "");
     assert!(status == 2 && error.contains("--property"), "{error}");
     let scenario = include_str!("../../crates/scenario/src/scenario/library/log-one-leader.json");
     let (status, out, _) = run(&["check", "-"], scenario);
     assert!(status == 0 && out.starts_with("multi-paxos"), "{out}");
+}
+
+#[test]
+fn ignored_options_and_unplayable_traces_are_explained() {
+    let output = |options: &[&str]| {
+        run(
+            &[&["check", "--slots", "1"][..], &LOG, options].concat(),
+            "",
+        )
+    };
+    assert!(output(&["--fair", "A"]).1.contains("note: fair is ignored"));
+    assert!(
+        output(&["--reach", "chosen=x", "--property", "all"])
+            .1
+            .contains("note: property is ignored")
+    );
+    assert!(
+        output(&["--fair", "A", "--property", "decides"])
+            .1
+            .contains("but for no proposer")
+    );
+    let (status, out, err) = output(&[
+        "--break",
+        "no-phase-1",
+        "--variant",
+        "strict-accept",
+        "--save",
+        "/nowhere/x.json",
+    ]);
+    assert!(status == 2 && out.contains("violated: agreement"), "{out}");
+    assert!(
+        err.contains("the simulator cannot follow step") && err.contains("slot 1"),
+        "{err}"
+    );
 }

@@ -35,21 +35,23 @@ fn summary(scenario: &str) -> Value {
 const CHECK: &str = "check - --protocol multi-paxos";
 
 #[test]
-fn every_kind_of_amnesia_is_reported_as_not_modeled() {
+fn every_kind_of_amnesia_in_a_script_is_modeled() {
     for kind in ["all", "promise", "vote"] {
         let crash = json!({"at": 0, "do": "crash", "process": "S0", "amnesia": kind});
-        let file = scenario(2, 0, json!({"script": [crash]}));
+        let file = scenario(3, 0, json!({"script": [crash]}));
+        assert_says(CHECK, &file, 1, "violated: agreement, in 13 steps");
         assert_says(
-            CHECK,
+            &format!("{CHECK} --forgets S2:1"),
             &file,
-            3,
-            "proves nothing: an acceptor crashes with amnesia",
+            1,
+            "S2 crashes, forgets",
         );
+        assert_says("export - --as tla", &file, 0, "Acceptors : Forget(a, ");
         assert_says(
-            "export - --as tla",
+            "export - --as tla --forgets S2:1",
             &file,
             0,
-            "amnesia, which is not modeled",
+            "a = \"S2\" -> 1",
         );
     }
 }
@@ -91,8 +93,8 @@ fn a_run_does_not_count_against_a_cluster_with_repaired_quorums() {
 #[test]
 fn errors_name_the_field_of_the_file() {
     let sets = scenario(2, 0, json!({"quorum": {"phase1": "S0", "phase2": "S1"}}));
+    assert_says(CHECK, &sets, 1, "{S0} and {S1} do not intersect");
     for command in [CHECK, "export - --as tla"] {
-        assert_says(command, &sets, 2, "paxos: quorum: ");
         assert_says(
             command,
             &scenario(7, 0, json!({})),

@@ -259,9 +259,13 @@ test("a log is checked as a value is", async () => {
   assert.match(log.vacuous, /^there is only one ballot/);
   const whole = await check(scenario("log-whole-log"));
   assert.deepEqual([whole.steps, whole.property, whole.counterexample.protocol], [14, "agreement", "multi-paxos"]);
-  await assert.rejects(check(null, { protocol: "multi-paxos", reach: "A=-" }), { message: "options.reach is not a known option" });
+  const found = await check(null, { protocol: "multi-paxos", reach: "A[2]=1:x", weights: { A: 2 }, variants: ["strict-accept"] });
+  assert.deepEqual([found.verdict, found.counterexample.rules.variants], ["reachable", ["strict-accept"]]);
+  const unplayable = await check(null, { protocol: "multi-paxos", break: ["no-phase-1"], variants: ["strict-accept"] });
+  assert.deepEqual([unplayable.verdict, unplayable.counterexample], ["violated", null]);
+  await assert.rejects(check(null, { protocol: "first-vote" }), /can only be checked with a scenario/);
   await assert.rejects(check(scenario("hello"), { protocol: "multi-paxos" }), {
-    message: "options.protocol does not match the scenario’s, which is paxos",
+    message: "options.protocol is multi-paxos, but the scenario uses paxos",
   });
 });
 

@@ -128,7 +128,7 @@ const logRule = word<LogRule>({
   "ack-at-first-vote": true,
   "gap-left-open": true,
   "gap-gets-command": true,
-  "ack-when-chosen": true,
+  "ack-when-chosen": true, amnesia: true, "amnesia-promise": true, "amnesia-vote": true,
 });
 const variant = word<Variant>({
   "strict-accept": true,

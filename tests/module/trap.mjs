@@ -19,7 +19,7 @@ WebAssembly.instantiate = async (...all) => {
 };
 const { check, Cluster } = await import("paxos-playground");
 
-test("a trap ends the check with an error, and so does all else that asks the same core", async () => {
+test("a trap ends the check with an error, and every other check, but not the simulator", async () => {
   const large = { ballots: 4 };
   const cluster = new Cluster({ version: 1, processes: [{ id: "A", roles: ["acceptor"] }] });
   // One of them traps; the other goes on in the same core.
@@ -29,6 +29,6 @@ test("a trap ends the check with an error, and so does all else that asks the sa
   assert.equal(trapped, "Error: the WebAssembly core crashed: unreachable");
   await assert.rejects(check(null, large), /^Error: the WebAssembly core crashed earlier/);
   assert.equal(advanced, 2);
-  assert.throws(() => cluster.state(), /^Error: the WebAssembly core crashed earlier/);
+  assert.equal(cluster.state().time, 0);
   cluster.free();
 });

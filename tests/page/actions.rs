@@ -218,9 +218,11 @@ fn edit(dice: &mut Dice, user: &User) -> ClusterAction {
         0 | 1 => Remove(id),
         2 => SetRoles(id, roles),
         3 => Rename(id, pick(dice, ["Zoe", "Max", "A", ""]).into()),
-        4 | 5 if protocol == ProtocolName::Paxos => SetMutation(pick(dice, Mutation::ALL), true),
+        4 | 5 if protocol == ProtocolName::Paxos => {
+            SetMutation(pick(dice, Mutation::ALL).into(), true)
+        }
         4 | 5 if protocol == ProtocolName::MultiPaxos => {
-            SetLogMutation(pick(dice, multi::Mutation::ALL), true)
+            SetMutation(pick(dice, multi::Mutation::ALL).into(), true)
         }
         6 => SetQuorums(dice.below(4) as u16, dice.below(4) as u16),
         7 => pick(dice, [Move(id, place), Tidy, ProposeDraft(id)]),

@@ -4,8 +4,6 @@
 
 pub mod compare;
 mod compat;
-#[doc(hidden)]
-pub mod decimal;
 pub mod goals;
 pub mod history;
 pub mod prediction;

@@ -13,6 +13,6 @@ use paxos_view::view;
 use {
     paxos_checker::checker,
     paxos_conform::conform,
-    paxos_scenario::{decimal, question, record},
+    paxos_scenario::{question, record},
     paxos_sim::clients,
 };

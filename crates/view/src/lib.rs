@@ -7,5 +7,5 @@ pub mod export;
 pub mod view;
 
 use paxos_checker::checker;
-use paxos_scenario::{decimal, goals, history, question, record, scenario};
+use paxos_scenario::{goals, history, question, record, scenario};
 use paxos_sim::{base, protocol, simulation};

@@ -3,8 +3,7 @@
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 
-use paxos_playground::export::{ExportError, ExportFile, Format, export, log_model, model};
-use paxos_playground::protocol::ProtocolName;
+use paxos_playground::export::{ExportError, ExportFile, Format, export, specification};
 use paxos_playground::scenario::Played;
 use paxos_playground::scenario::{Limit, PlayError};
 use paxos_playground::simulation::Millis;
@@ -74,6 +73,7 @@ fn describe_for_tla(arg: clap::Arg) -> clap::Arg {
         "phase1" => "the phase 1 quorum: a size, or sets such as A,B|C,D",
         "quorums" => "both quorums at once, such as 'grid: A,B|C,D'",
         "weight" => "give an acceptor weight n instead of 1 (repeatable)",
+        "forgets" => "with an amnesia rule, let only this acceptor lose its state, at most n times",
         "reach" => "have TLC search for a state, such as 'A=1:x, B=-', or for an event",
         "fair" => "for --property decides, assume that this process keeps running (repeatable)",
         _ => return arg,
@@ -107,11 +107,7 @@ impl Request {
 
 /// The run's cluster as a model, by the options about it.
 fn modelled(options: &ModelOptions, played: &Played) -> Result<Vec<ExportFile>, String> {
-    let files = match played.scenario().setup.protocol {
-        ProtocolName::MultiPaxos => log_model(played, &options.log_question()?),
-        _ => model(played, &options.question()?),
-    };
-    files.map_err(|error| match error {
+    specification(played, &options.query()?).map_err(|error| match error {
         ExportError::Model(error) => option(error),
         other => other.to_string(),
     })

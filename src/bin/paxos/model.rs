@@ -1,16 +1,18 @@
 //! The options that describe a model, which `check` explores and `export --as tla` writes for TLC.
 
-use paxos_playground::checker::Property;
-use paxos_playground::protocol::{Invariant, Mutation, multi};
-use paxos_playground::question::{LogQuestion, Question};
+use paxos_playground::checker::FORGET_LIMIT;
+use paxos_playground::protocol::{AnyMutation, ProtocolName, multi};
+use paxos_playground::question::{Query, properties};
 use paxos_playground::simulation::WEIGHT_LIMIT;
 
-use super::options::{Parser, one_of, per_acceptor, small, text, unknown};
+use super::options::{Parser, one_of, per_acceptor, small, text};
 
-/// The name of the replicated log protocol.
-pub const LOG: &str = "multi-paxos";
-/// The values of `--protocol`.
-pub const PROTOCOLS: [&str; 2] = ["paxos", LOG];
+/// The protocols that can be checked without a scenario.
+pub fn protocols() -> impl Iterator<Item = ProtocolName> {
+    ProtocolName::ALL
+        .into_iter()
+        .filter(|protocol| protocol.has_ballots())
+}
 
 /// The model options. Quorums, rules and properties stay text until the protocol is known.
 #[derive(clap::Args)]
@@ -51,23 +53,30 @@ pub struct ModelOptions {
     style: Option<multi::Style>,
     /// break this rule of the protocol (repeatable)
     #[arg(long = "break", value_name = "rule")]
-    #[arg(value_parser = text().offering(union(rules(), log_rules())))]
+    #[arg(value_parser = text().offering(of_all(|protocol| rule_names(protocol, false))))]
     broken: Vec<String>,
     /// use this safe variant of a rule (repeatable)
     #[arg(long, value_name = "name")]
-    #[arg(value_parser = one_of(Mutation::variant, Mutation::variants().map(Mutation::name)))]
-    variant: Vec<Mutation>,
-    /// the property to check, or `all` for every single-decree invariant
+    #[arg(value_parser = text().offering(of_all(|protocol| rule_names(protocol, true))))]
+    variant: Vec<String>,
+    /// with an amnesia rule, let only this acceptor lose its state, at most n
+    /// times (repeatable; default: any acceptor, any number of times)
+    #[arg(long, value_name = "who:n", verbatim_doc_comment)]
+    #[arg(value_parser = per_acceptor(FORGET_LIMIT, "B:1"))]
+    forgets: Vec<(String, u32)>,
+    /// the property to check, or `all` for every invariant of the protocol
     /// (default: the one the scenario expects to fail, or else agreement).
     /// In Multi-Paxos, a broken rule selects the property that it threatens
     #[arg(long, value_name = "name", verbatim_doc_comment)]
-    #[arg(value_parser = text().offering(union(properties(), log_properties())))]
+    #[arg(value_parser = text().offering(of_all(property_names)))]
     property: Option<String>,
     /// find the shortest path to a state, or to an event listed below. A state
     /// is a comma-separated list of terms that must all hold: A=1:x (A's latest
     /// vote is for x in ballot 1), A=- (A has no vote), A^2 (A has promised
     /// ballot 2), chosen=x, chosen=- (nothing is chosen). x, y and z are the
-    /// first three values, and ballots are numbered in order
+    /// first three values, and ballots are numbered in order. In Multi-Paxos, a
+    /// term or event may name a slot (default: 1), as in `A[2]=1:x` or
+    /// `chosen[2]=no-op`
     #[arg(long, value_name = "state", value_parser = text(), verbatim_doc_comment)]
     reach: Vec<String>,
     /// for --property decides, assume that this acceptor, or this ballot's
@@ -91,6 +100,7 @@ impl ModelOptions {
             ("style", self.style.is_some()),
             ("break", !self.broken.is_empty()),
             ("variant", !self.variant.is_empty()),
+            ("forgets", !self.forgets.is_empty()),
             ("property", self.property.is_some()),
             ("reach", !self.reach.is_empty()),
             ("fair", !self.fair.is_empty()),
@@ -100,72 +110,24 @@ impl ModelOptions {
             .filter_map(|(name, is_given)| is_given.then_some(name))
     }
 
-    /// Interprets the options for single-decree Paxos.
-    pub fn question(&self) -> Result<Question, String> {
-        if let Some(option) = self.given().find(|name| ["slots", "style"].contains(name)) {
-            return Err(format!("--{option} requires --protocol {LOG}"));
-        }
+    /// Turns the options into a query. The protocol resolves the names in it.
+    pub fn query(&self) -> Result<Query, String> {
+        let mut query = Query::default();
+        (query.values, query.ballots) = (self.values, self.ballots);
+        (query.slots, query.style) = (self.slots, self.style);
+        (query.phase1, query.quorums.phase1) = quorum("phase1", self.phase1.as_deref())?;
+        (query.phase2, query.quorums.phase2) = quorum("phase2", self.phase2.as_deref())?;
+        query.quorums.shape = self.quorums.clone();
+        query.quorums.weights = self.weight.clone();
+        query.broken = self.broken.clone();
+        query.variants = self.variant.clone();
+        query.forgets = self.forgets.clone();
+        query.property = self.property.clone();
+        query.reach = (!self.reach.is_empty()).then(|| self.reach.join(", "));
         let fair = self.fair.iter().flat_map(|names| names.split(','));
-        let mut question = Question {
-            values: self.values,
-            ballots: self.ballots,
-            property: self.property(Property::named, &properties())?,
-            reach: (!self.reach.is_empty()).then(|| self.reach.join(", ")),
-            fair: fair.map(|name| name.trim().to_owned()).collect(),
-            ..Question::default()
-        };
-        (question.phase1, question.quorums.phase1) = quorum("phase1", self.phase1.as_deref())?;
-        (question.phase2, question.quorums.phase2) = quorum("phase2", self.phase2.as_deref())?;
-        question.quorums.shape = self.quorums.clone();
-        question.quorums.weights = self.weight.clone();
-        for name in &self.broken {
-            let unknown = || unknown_rule(name, &rules(), &log_rules(), LOG);
-            question
-                .mutations
-                .push(Mutation::broken_rule(name).ok_or_else(unknown)?);
-        }
-        question.mutations.extend(&self.variant);
-        Ok(question)
+        query.fair = fair.map(|name| name.trim().to_owned()).collect();
+        Ok(query)
     }
-
-    /// Interprets the options for Multi-Paxos.
-    pub fn log_question(&self) -> Result<LogQuestion, String> {
-        let single_decree = ["quorums", "weight", "variant", "reach", "fair"];
-        if let Some(option) = self.given().find(|name| single_decree.contains(name)) {
-            return Err(not_for_log(option));
-        }
-        let size = |option, text: Option<&str>| text.map(|text| small(option, text)).transpose();
-        let mut question = LogQuestion {
-            values: self.values,
-            ballots: self.ballots,
-            slots: self.slots,
-            phase1: size("phase1", self.phase1.as_deref())?,
-            phase2: size("phase2", self.phase2.as_deref())?,
-            style: self.style.unwrap_or_default(),
-            property: self.property(multi::Property::named, &log_properties())?,
-            ..LogQuestion::default()
-        };
-        for name in &self.broken {
-            let unknown = || unknown_rule(name, &log_rules(), &rules(), "paxos");
-            let rule = multi::Mutation::named(name).ok_or_else(unknown)?;
-            question.mutations = question.mutations.with(rule);
-        }
-        Ok(question)
-    }
-
-    fn property<T>(
-        &self,
-        find: fn(&str) -> Option<T>,
-        known: &[&str],
-    ) -> Result<Option<T>, String> {
-        let find = |name| find(name).ok_or_else(|| unknown("property", name, known));
-        self.property.as_deref().map(find).transpose()
-    }
-}
-
-/// Returns the error for an option that Multi-Paxos does not have.
-pub fn not_for_log(option: &str) -> String {
-    format!("--{option} does not apply to {LOG}")
 }
 
 /// Reads a quorum as either a size or sets of acceptors.
@@ -177,37 +139,32 @@ fn quorum(option: &str, text: Option<&str>) -> Result<(Option<u32>, Option<Strin
     }
 }
 
-/// Returns the error for an unknown rule, which may be one of the `others` that `protocol` has.
-fn unknown_rule(name: &str, known: &[&str], others: &[&str], protocol: &str) -> String {
-    match others.contains(&name) {
-        true => format!(
-            "--break is {name:?}, which is a rule of another protocol: use --protocol {protocol}"
-        ),
-        false => unknown("break", name, known),
+/// A protocol's broken rules, or its variants.
+pub fn rules(protocol: ProtocolName, variants: bool) -> impl Iterator<Item = AnyMutation> {
+    protocol
+        .mutations()
+        .into_iter()
+        .filter(move |rule| rule.is_variant() == variants)
+}
+
+fn rule_names(protocol: ProtocolName, variants: bool) -> Vec<&'static str> {
+    rules(protocol, variants).map(AnyMutation::name).collect()
+}
+
+fn property_names(protocol: ProtocolName) -> Vec<&'static str> {
+    properties(protocol)
+        .into_iter()
+        .map(|(name, _)| name)
+        .collect()
+}
+
+/// The names that any protocol has, each once.
+fn of_all(names: impl Fn(ProtocolName) -> Vec<&'static str>) -> Vec<&'static str> {
+    let mut all = Vec::new();
+    for name in protocols().flat_map(names) {
+        if !all.contains(&name) {
+            all.push(name);
+        }
     }
-}
-
-fn rules() -> Vec<&'static str> {
-    Mutation::broken_rules().map(Mutation::name).collect()
-}
-
-fn log_rules() -> Vec<&'static str> {
-    multi::Mutation::ALL.map(multi::Mutation::name).into()
-}
-
-fn properties() -> Vec<&'static str> {
-    [
-        &Invariant::ALL.map(Invariant::name)[..],
-        &["all", "decides"],
-    ]
-    .concat()
-}
-
-fn log_properties() -> Vec<&'static str> {
-    multi::Property::ALL.map(multi::Property::name).into()
-}
-
-fn union(first: Vec<&'static str>, mut second: Vec<&'static str>) -> Vec<&'static str> {
-    second.retain(|name| !first.contains(name));
-    [first, second].concat()
+    all
 }

@@ -144,8 +144,30 @@ pub fn unknown(option: &str, text: &str, known: &[&str]) -> String {
 
 /// The fields of a model are the options of the same names. What a scenario says is no option.
 pub fn option(error: ModelError) -> String {
-    match error.names_an_option() {
-        true => format!("--{error}"),
-        false => error.to_string(),
+    let flag = |field| {
+        if field == "variants" {
+            "variant"
+        } else {
+            field
+        }
+    };
+    match error {
+        ModelError::Unknown {
+            field,
+            name,
+            elsewhere: Some(protocol),
+            ..
+        } => {
+            format!(
+                "--{} is {name:?}, which belongs to another protocol: use --protocol {}",
+                flag(field),
+                protocol.name()
+            )
+        }
+        ModelError::Unknown {
+            field, name, known, ..
+        } => unknown(flag(field), &name, &known),
+        _ if error.names_an_option() => format!("--{error}"),
+        _ => error.to_string(),
     }
 }

@@ -32,7 +32,7 @@ const WITNESS: &str = r"
     if (schedule) window[name] = (...args) => {
       // WebKit's driver has a timer for each script; it has no address.
       if (new Error().stack.split('\n')[1] !== '@') witness.scheduled += 1;
-      if (name !== 'setTimeout' || args[1] !== 0 || !/playground-[0-9a-f]+\.js/.test(new Error().stack)) return schedule(...args);
+      if (name !== 'setTimeout' || args[1] !== 0 || !/playground(-[0-9a-f]+|_embed)\.js/.test(new Error().stack)) return schedule(...args);
       const id = schedule(() => { witness.deferred.delete(id); args[0](); }, 0);
       witness.deferred.set(id, args[0]);
       return id;

@@ -1,6 +1,6 @@
 //! From a model to a search: the smallest states that do, and who walks them.
 
-use crate::protocol::{Invariant, ProtocolName};
+use crate::protocol::Invariant;
 
 use super::full::Full;
 use super::key::Wide;
@@ -16,15 +16,70 @@ pub trait Bounded {
     /// What a step of it is called.
     type Action: Copy + Send + 'static;
 
-    /// Has somebody begin a search of it.
-    ///
-    /// # Errors
-    /// If the model is out of range or its states are too wide.
-    fn begin<B: Begin<Self::Action>>(&self, how: &B) -> Result<B::Searcher, ModelError>;
+    /// Starts a search on this many threads; in wasm, always on one.
+    #[doc(hidden)]
+    fn search(
+        &self,
+        threads: usize,
+        limits: Limits,
+    ) -> Result<Box<dyn Search<Self::Action>>, ModelError>;
+
+    /// Starts one of several searchers that share no memory.
+    #[doc(hidden)]
+    fn part(&self, limits: Limits, me: usize, parts: usize) -> Result<Box<dyn Part>, ModelError>;
+
+    /// Starts the coordinator of these searchers.
+    #[doc(hidden)]
+    fn lead(&self, limits: Limits, parts: usize)
+    -> Result<Box<dyn Lead<Self::Action>>, ModelError>;
 }
 
+/// These functions are not generic, so the searchers are compiled in this crate, at its optimization level.
+macro_rules! bounded {
+    ($model:ty, $action:ty) => {
+        impl Bounded for $model {
+            type Action = $action;
+
+            #[inline(never)]
+            fn search(
+                &self,
+                threads: usize,
+                limits: Limits,
+            ) -> Result<Box<dyn Search<$action>>, ModelError> {
+                match threads {
+                    #[cfg(not(target_arch = "wasm32"))]
+                    2.. => self.begin(&ManyThreads(limits, threads)),
+                    _ => self.begin(&OneThread(limits)),
+                }
+            }
+
+            #[inline(never)]
+            fn part(
+                &self,
+                limits: Limits,
+                me: usize,
+                parts: usize,
+            ) -> Result<Box<dyn Part>, ModelError> {
+                self.begin(&OnePart(limits, me, parts))
+            }
+
+            #[inline(never)]
+            fn lead(
+                &self,
+                limits: Limits,
+                parts: usize,
+            ) -> Result<Box<dyn Lead<$action>>, ModelError> {
+                self.begin(&TheLead(limits, parts))
+            }
+        }
+    };
+}
+
+bounded!(Model, Action);
+bounded!(LogModel, LogAction);
+
 /// How a search of some space begins.
-pub trait Begin<A> {
+trait Begin<A> {
     /// What searches.
     type Searcher;
 
@@ -32,7 +87,7 @@ pub trait Begin<A> {
     fn begin<S: Space<Action = A> + Send + 'static>(&self, space: S) -> Self::Searcher;
 }
 
-pub(super) struct OneThread(pub(super) Limits);
+struct OneThread(Limits);
 
 impl<A: 'static> Begin<A> for OneThread {
     type Searcher = Box<dyn Search<A>>;
@@ -43,7 +98,7 @@ impl<A: 'static> Begin<A> for OneThread {
 }
 
 #[cfg(not(target_arch = "wasm32"))]
-pub(super) struct ManyThreads(pub(super) Limits, pub(super) usize);
+struct ManyThreads(Limits, usize);
 
 #[cfg(not(target_arch = "wasm32"))]
 impl<A: 'static> Begin<A> for ManyThreads {
@@ -54,7 +109,7 @@ impl<A: 'static> Begin<A> for ManyThreads {
     }
 }
 
-pub(super) struct OnePart(pub(super) Limits, pub(super) usize, pub(super) usize);
+struct OnePart(Limits, usize, usize);
 
 impl<A: 'static> Begin<A> for OnePart {
     type Searcher = Box<dyn Part>;
@@ -64,7 +119,7 @@ impl<A: 'static> Begin<A> for OnePart {
     }
 }
 
-pub(super) struct TheLead(pub(super) Limits, pub(super) usize);
+struct TheLead(Limits, usize);
 
 impl<A: 'static> Begin<A> for TheLead {
     type Searcher = Box<dyn Lead<A>>;
@@ -76,12 +131,10 @@ impl<A: 'static> Begin<A> for TheLead {
 
 // From the narrowest key to the widest: the smaller a state, the more of them fit the caches.
 
-impl Bounded for Model {
-    type Action = Action;
-
+impl Model {
     fn begin<B: Begin<Action>>(&self, how: &B) -> Result<B::Searcher, ModelError> {
         self.validate()?;
-        if self.protocol == ProtocolName::FirstVote {
+        if !self.protocol.has_ballots() {
             return Votes::<u64>::new(self)
                 .map(|space| how.begin(space))
                 .or_else(|_| Votes::<u128>::new(self).map(|space| how.begin(space)))
@@ -105,19 +158,12 @@ impl Bounded for Model {
     }
 }
 
-impl Bounded for LogModel {
-    type Action = LogAction;
-
+impl LogModel {
     fn begin<B: Begin<LogAction>>(&self, how: &B) -> Result<B::Searcher, ModelError> {
         self.validate()?;
-        let middle = |how: &B| Log::<u128>::new(self).map(|space| how.begin(space));
-        // A page would have to load a searcher for each size. States that are larger are also far too many for a tab.
-        if cfg!(target_arch = "wasm32") {
-            return middle(how);
-        }
         Log::<u64>::new(self)
             .map(|space| how.begin(space))
-            .or_else(|_| middle(how))
+            .or_else(|_| Log::<u128>::new(self).map(|space| how.begin(space)))
             .or_else(|_| Log::<Wide>::new(self).map(|space| how.begin(space)))
     }
 }

@@ -44,6 +44,7 @@ mod action;
 mod begin;
 mod describe;
 mod duel;
+mod error;
 mod estimate;
 mod full;
 mod key;
@@ -89,10 +90,6 @@ pub use search::{Limits, Outcome, Progress, Search, Stop, Verdict};
 pub use vacuous::Vacuous;
 pub use wanted::{Fair, Term, Wanted};
 
-#[cfg(not(target_arch = "wasm32"))]
-use begin::ManyThreads;
-use begin::{OnePart, OneThread, TheLead};
-
 /// A search of this model that has not begun, on one thread.
 ///
 /// # Errors
@@ -101,7 +98,7 @@ pub fn search<M: Bounded>(
     model: &M,
     limits: Limits,
 ) -> Result<Box<dyn Search<M::Action>>, ModelError> {
-    model.begin(&OneThread(limits))
+    model.search(1, limits)
 }
 
 /// The same on so many threads, which finds the same states and violations of as few steps.
@@ -114,10 +111,7 @@ pub fn search_on<M: Bounded>(
     model: &M,
     limits: Limits,
 ) -> Result<Box<dyn Search<M::Action>>, ModelError> {
-    match threads {
-        0 | 1 => search(model, limits),
-        _ => model.begin(&ManyThreads(limits, threads)),
-    }
+    model.search(threads, limits)
 }
 
 /// One of so many searchers of this model that share no memory, by its place from 0.
@@ -130,7 +124,7 @@ pub fn part<M: Bounded>(
     me: usize,
     parts: usize,
 ) -> Result<Box<dyn Part>, ModelError> {
-    model.begin(&OnePart(limits, me, parts))
+    model.part(limits, me, parts)
 }
 
 /// Who leads so many parts.
@@ -142,7 +136,7 @@ pub fn lead<M: Bounded>(
     limits: Limits,
     parts: usize,
 ) -> Result<Box<dyn Lead<M::Action>>, ModelError> {
-    model.begin(&TheLead(limits, parts))
+    model.lead(limits, parts)
 }
 
 /// Searches this model to the end.

@@ -1,15 +1,12 @@
 //! What is checked: how many acceptors, values and ballots, which rules, which property.
 
-use std::fmt;
-
 use crate::base::Amnesia;
-use crate::protocol::{Invariant, InvariantSet, Mutation, Mutations, NoSuchRule, ProtocolName};
+use crate::protocol::{Invariant, InvariantSet, Mutation, Mutations, ProtocolName};
 
+pub use super::error::{ACCEPTOR_LIMIT, ModelError};
 use super::quorums::Sets;
 use super::wanted::Wanted;
 
-/// The most acceptors of a model.
-pub const ACCEPTOR_LIMIT: u32 = 32;
 /// The most values of a model.
 pub const VALUE_LIMIT: u32 = 16;
 /// The most ballots of a model.
@@ -162,151 +159,6 @@ impl Symmetry {
     }
 }
 
-/// Why a model cannot be checked.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ModelError {
-    /// A number is out of range.
-    OutOfRange {
-        /// The field, which is also the option of the command line.
-        field: &'static str,
-        /// What was asked for.
-        value: u64,
-        /// The most that is possible; the least is 1.
-        most: u32,
-    },
-    /// A state does not fit the widest key.
-    TooWide {
-        /// How many bits a state needs.
-        bits: u32,
-    },
-    /// A number that a scenario says itself.
-    Given {
-        /// The field.
-        field: &'static str,
-    },
-    /// A scenario has more acceptors than can be checked, or none.
-    Acceptors {
-        /// How many.
-        acceptors: u32,
-    },
-    /// The protocol has no ballots, and this is about them.
-    NoBallots {
-        /// The field.
-        field: &'static str,
-        /// The protocol.
-        protocol: ProtocolName,
-    },
-    /// A rule is broken that the protocol does not have.
-    NoSuchRule(NoSuchRule),
-    /// It is said how often acceptors may forget, and no storage is broken.
-    NobodyForgets,
-    /// Quorums, or another setting, that the model cannot represent.
-    Quorums {
-        /// The command-line option, or the field of the scenario file.
-        field: &'static str,
-        /// Why.
-        why: String,
-    },
-    /// What is to be reached cannot be, as it is written.
-    Reach {
-        /// Why: it names the term.
-        why: String,
-    },
-    /// Somebody is to go on who is neither an acceptor nor a ballot.
-    Fair {
-        /// The name that nobody has.
-        name: String,
-    },
-    /// Whether a value is chosen in the end cannot be told from where runs come to rest.
-    NeverRests {
-        /// The broken rule that lets runs go round.
-        mutation: &'static str,
-    },
-    /// The scenario is a log, and this is about one value.
-    OfALog,
-    /// It is said how often somebody may forget who is no acceptor.
-    NoSuchAcceptor {
-        /// The name that nobody has.
-        name: String,
-    },
-}
-
-impl ModelError {
-    /// Whether the sentence begins with the option that is wrong.
-    pub fn names_an_option(&self) -> bool {
-        match self {
-            // These two are fields of the scenario file.
-            ModelError::Quorums { field, .. } => !matches!(*field, "quorum" | "processes"),
-            ModelError::OutOfRange { .. }
-            | ModelError::Given { .. }
-            | ModelError::NoBallots { .. }
-            | ModelError::NobodyForgets
-            | ModelError::Reach { .. }
-            | ModelError::Fair { .. }
-            | ModelError::NoSuchAcceptor { .. } => true,
-            ModelError::TooWide { .. }
-            | ModelError::Acceptors { .. }
-            | ModelError::NeverRests { .. }
-            | ModelError::OfALog
-            | ModelError::NoSuchRule(_) => false,
-        }
-    }
-}
-
-impl fmt::Display for ModelError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            ModelError::OutOfRange { field, value, most } => {
-                write!(f, "{field} is {value}, but must be from 1 to {most}")
-            }
-            ModelError::TooWide { bits } => write!(
-                f,
-                "a state of this model needs {bits} bits, which is too many: use fewer ballots, values or acceptors"
-            ),
-            ModelError::Given { field } => {
-                write!(
-                    f,
-                    "{field} cannot be combined with a scenario, which sets its own"
-                )
-            }
-            ModelError::Acceptors { acceptors } => write!(
-                f,
-                "processes: {acceptors} acceptors, but the model checker supports 1 to {ACCEPTOR_LIMIT}"
-            ),
-            ModelError::NoBallots { field, protocol } => write!(
-                f,
-                "{field} does not apply: the protocol {} has no ballots",
-                protocol.name()
-            ),
-            ModelError::NoSuchRule(why) => why.fmt(f),
-            ModelError::NobodyForgets => f.write_str(
-                "forgets requires a broken storage rule: break amnesia, amnesia-promise or amnesia-vote",
-            ),
-            ModelError::Quorums { field, why } => write!(f, "{field}: {why}"),
-            ModelError::Reach { why } => write!(f, "reach: {why}"),
-            ModelError::Fair { name } => write!(
-                f,
-                "fair names {name:?}, which is neither an acceptor nor a ballot; write a ballot as 2 or 1.Q, \
-                 or as 2:starts if its proposer may stop after phase 1"
-            ),
-            ModelError::NeverRests { mutation } => write!(
-                f,
-                "decides is checked in terminal states, but with {} a run can loop forever",
-                mutation
-            ),
-            ModelError::OfALog => f.write_str(
-                "this is a Multi-Paxos scenario, but the model is single-decree; use `paxos check --protocol \
-                 multi-paxos`",
-            ),
-            ModelError::NoSuchAcceptor { name } => {
-                write!(f, "forgets names {name:?}, which is not an acceptor")
-            }
-        }
-    }
-}
-
-impl std::error::Error for ModelError {}
-
 impl Model {
     /// Majorities, all rules kept, any value in any ballot; agreement is to hold.
     ///
@@ -452,6 +304,12 @@ impl Model {
     #[doc(hidden)]
     pub fn chooses(&self, voted: u64) -> bool {
         self.vote_sets.has(self.phase2, voted)
+    }
+
+    /// Whether these acceptors are a quorum of both phases.
+    #[doc(hidden)]
+    pub fn has_quorums(&self, acceptors: u64) -> bool {
+        self.promise_sets.has(self.phase1, acceptors) && self.chooses(acceptors)
     }
 
     /// Whether all ballots belong to one proposer, which leaves a ballot behind for a higher one.

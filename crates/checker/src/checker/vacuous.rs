@@ -107,7 +107,7 @@ fn harms(rule: &Mutation) -> bool {
 
 /// Whether only a replicated log has this invariant.
 fn needs_log(invariant: Invariant) -> bool {
-    !ProtocolName::Paxos.invariants().contains(invariant)
+    !ProtocolName::default().invariants().contains(invariant)
 }
 
 /// What it takes for a broken rule to break an invariant.

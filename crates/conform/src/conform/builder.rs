@@ -213,7 +213,7 @@ impl Builder {
         if !header.is_protocol_declared && (promises_span_slots || self.reports_slots) {
             header.protocol = ProtocolName::MultiPaxos;
         }
-        let is_multi = header.protocol == ProtocolName::MultiPaxos;
+        let is_multi = header.protocol.has_log();
         if let Some(line) = named_slot.filter(|_| is_multi) {
             return Err((line, "slot must be a whole number in Multi-Paxos".into()));
         }

@@ -170,7 +170,7 @@ impl Log {
     }
 
     pub(super) fn is_multi(&self) -> bool {
-        self.header.protocol == ProtocolName::MultiPaxos
+        self.header.protocol.has_log()
     }
 
     /// Whether the acceptors are known and stay the same throughout.

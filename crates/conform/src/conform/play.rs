@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
 use crate::base::{Amnesia, Ballot, ProcessId, ProcessSet, Value, Vote};
-use crate::protocol::{Kind, Mutation, Mutations, ProtocolName};
+use crate::protocol::{Kind, Mutation, Mutations};
 use crate::scenario::{Expected, Note, Scenario, Subject, When};
 use crate::simulation::{Cluster, Command, Event, Fact, Millis, Nth, Selector, Setup};
 
@@ -41,7 +41,7 @@ impl Picture<'_> {
     /// Whether the simulator has the trace's protocol and variants.
     pub fn is_playable(&self) -> bool {
         let mut variants = self.judge.findings.variants.iter();
-        self.judge.log.header.protocol == ProtocolName::Paxos
+        !self.judge.log.is_multi()
             && variants.all(|(variant, _)| Mutation::variant(variant.name()).is_some())
     }
 

@@ -33,7 +33,6 @@ mod read;
 mod wire;
 mod write;
 
-use crate::protocol::ProtocolName;
 use crate::scenario::ScenarioError;
 
 use super::Run;
@@ -55,9 +54,9 @@ impl Run {
         bytes.extend(checksum(&bytes));
         // Paxos stays version 1, so that links made before there was another protocol are still the
         // same.
-        let version = match self.scenario().setup.protocol {
-            ProtocolName::Paxos => Version::One,
-            _ => Version::Two,
+        let version = match wire::is_version_one(self.scenario().setup.protocol) {
+            true => Version::One,
+            false => Version::Two,
         };
         let mut link = String::from(version.character());
         bytes::to_characters(&bytes, &mut link);

@@ -9,7 +9,11 @@ mod question;
 mod watch;
 mod words;
 
-use crate::protocol::ProtocolName;
+use paxos_sim::with_protocol;
+
+use crate::protocol::multi::Multi;
+use crate::protocol::naive::Naive;
+use crate::protocol::single::Single;
 use crate::scenario::{Beat, Limit, Meter, Scenario, limits};
 
 pub use question::{Answer, Prediction, Subject, Verdict};
@@ -24,10 +28,35 @@ const WITHOUT_NOTES: usize = 3;
 ///
 /// This plays the scenario as far as its last note, or for as long as its notes are looked for.
 pub fn predictions(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
-    // The questions are about one value.
-    if scenario.setup.protocol == ProtocolName::MultiPaxos {
-        return Vec::new();
-    }
+    with_protocol!(scenario.setup.protocol, P => P::QUESTIONS)
+        .map_or_else(Vec::new, |find| find(scenario, beats))
+}
+
+/// Whether quiz mode has questions about runs of this protocol.
+pub fn has_quiz(protocol: crate::protocol::ProtocolName) -> bool {
+    with_protocol!(protocol, P => P::QUESTIONS).is_some()
+}
+
+type FindQuestions = fn(&Scenario, &[Beat]) -> Vec<Prediction>;
+
+/// What each protocol supplies to quiz mode.
+trait Quiz {
+    const QUESTIONS: Option<FindQuestions>;
+}
+
+impl Quiz for Single {
+    const QUESTIONS: Option<FindQuestions> = Some(about_one_value);
+}
+
+impl Quiz for Naive {
+    const QUESTIONS: Option<FindQuestions> = Some(about_one_value);
+}
+
+impl Quiz for Multi {
+    const QUESTIONS: Option<FindQuestions> = None;
+}
+
+fn about_one_value(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
     let Ok(mut cluster) = scenario.cluster() else {
         return Vec::new();
     };

@@ -157,6 +157,40 @@ impl About {
         let all = model.protocol.invariants();
         let not_asked = all.iter().filter(|one| !model.property.asks(*one));
         let mut about = Self {
+            broken: mutations(false),
+            variants: mutations(true),
+            property: model.property.name(),
+            reach: question.reach.clone(),
+            property_because: because(question.property.is_some(), scenario),
+            not_asked: not_asked.map(Invariant::name).collect(),
+            proposals: ballots(model, names, &proposals.ballots),
+            added: proposals.added.iter().map(AboutProposal::of).collect(),
+            left_out: proposals.left_out.iter().map(AboutProposal::of).collect(),
+            takes_more_ballots: model.takes_more_ballots().map(|(_, ballots)| ballots),
+            ..Self::of_cluster(scenario, model, names)
+        };
+        // Last, since the sentences are made of what is known by now.
+        let mut says = match model.protocol.has_ballots() {
+            true => about.ballots_say(&proposals.ballots),
+            false => about.votes_say(&proposals.ballots),
+        };
+        says.extend(about.quorums_say(model, names));
+        says.extend(about.additions_say(model, proposals));
+        says.extend(about.property_says(model));
+        says.extend(about.symmetry_says(question, model));
+        says.extend(about.forgets_say(model));
+        about.says = says;
+        about
+    }
+
+    /// The fields that describe the cluster, which are the same for every protocol.
+    #[cold]
+    pub(super) fn of_cluster(
+        scenario: Option<&Scenario>,
+        model: &Model,
+        names: &ModelNames,
+    ) -> Self {
+        Self {
             scenario: scenario.map(AboutScenario::of),
             protocol: model.protocol.name(),
             acceptors: model.acceptors,
@@ -167,37 +201,25 @@ impl About {
             phase1: model.phase1,
             phase2: model.phase2,
             quorums: quorums(model, names),
-            broken: mutations(false),
-            variants: mutations(true),
-            property: model.property.name(),
-            reach: question.reach.clone(),
-            property_because: because(question.property.is_some(), scenario),
-            not_asked: not_asked.map(Invariant::name).collect(),
+            broken: Vec::new(),
+            variants: Vec::new(),
+            property: "",
+            reach: None,
+            property_because: "",
+            not_asked: Vec::new(),
             symmetry: model.symmetry.name(),
             proposers: texts(&names.proposers),
-            proposals: ballots(model, names, &proposals.ballots),
+            proposals: Vec::new(),
             value_names: texts(&names.values[..model.values as usize]),
             acceptor_names: texts(&names.acceptors),
-            added: proposals.added.iter().map(AboutProposal::of).collect(),
-            left_out: proposals.left_out.iter().map(AboutProposal::of).collect(),
+            added: Vec::new(),
+            left_out: Vec::new(),
             forgets: forgets(model, names),
-            takes_more_ballots: model.takes_more_ballots().map(|(_, ballots)| ballots),
+            takes_more_ballots: None,
             max_states: None,
             max_memory: None,
             says: Vec::new(),
-        };
-        // Last, since the sentences are made of what is known by now.
-        let mut says = match model.protocol.has_ballots() {
-            true => about.ballots_say(&proposals.ballots),
-            false => about.votes_say(&proposals.ballots),
-        };
-        says.extend(about.quorums_say(model, names));
-        says.extend(about.additions_say(proposals));
-        says.extend(about.property_says(model));
-        says.extend(about.symmetry_says(question, model));
-        says.extend(about.forgets_say(model));
-        about.says = says;
-        about
+        }
     }
 
     /// Adds where the scenario was read: who asks knows that.
@@ -249,10 +271,8 @@ impl About {
     /// The same of a protocol without ballots, and what it is.
     #[cold]
     fn votes_say(&self, slots: &[Slot]) -> Vec<String> {
-        let protocol = ProtocolName::ALL.into_iter();
-        let mut protocol = protocol.filter(|protocol| protocol.name() == self.protocol);
-        let meaning = protocol.next().map_or("", ProtocolName::meaning);
-        let meaning = meaning.trim_end_matches('.').to_lowercase();
+        let meaning = ProtocolName::named(self.protocol).map_or("", ProtocolName::meaning);
+        let meaning = meaning.trim_end_matches('.').to_ascii_lowercase();
         let mut says = vec![format!("protocol {}: {meaning}", self.protocol)];
         let proposals = self.proposals.iter().zip(slots);
         says.extend(proposals.map(|(proposal, slot)| {
@@ -275,13 +295,13 @@ impl About {
 
     /// Which quorums there are, and whether they meet.
     #[cold]
-    fn quorums_say(&self, model: &Model, names: &ModelNames) -> Option<String> {
+    pub(super) fn quorums_say(&self, model: &Model, names: &ModelNames) -> Option<String> {
         let [promises, votes] = self.quorums.as_ref()?;
         let list = |set: &ProcessSet| {
             let members = set
                 .iter()
                 .map(|id| names.acceptors[usize::from(id.0)].to_string());
-            listed("and", members.collect())
+            format!("{{{}}}", members.collect::<Vec<_>>().join(", "))
         };
         let meet = match as_quorums(model).and_then(|quorums| quorums.apart()) {
             None => "they always intersect".into(),
@@ -293,7 +313,7 @@ impl About {
     }
 
     #[cold]
-    fn additions_say(&self, proposals: &Proposals) -> Vec<String> {
+    fn additions_say(&self, model: &Model, proposals: &Proposals) -> Vec<String> {
         let mut says = Vec::new();
         if !self.added.is_empty() {
             let mut added = Vec::new();
@@ -325,7 +345,7 @@ impl About {
                 out.push(format!("{} more", self.left_out.len() - NAMED));
             }
             let out = listed("and", out);
-            if self.protocol != ProtocolName::Paxos.name() {
+            if !model.protocol.has_ballots() {
                 says.push(format!(
                     "left out: {out}, since at most {BALLOT_LIMIT} proposals can be checked"
                 ));
@@ -365,7 +385,7 @@ impl About {
 
     /// Who has to go on for a value to be chosen.
     #[cold]
-    fn fair_says(&self, fair: Fair) -> String {
+    pub(super) fn fair_says(&self, fair: Fair) -> String {
         let bits = |set: u32, names: &[String]| {
             let all = names.iter().enumerate();
             let meant = all.filter(|(place, _)| set >> place & 1 == 1);
@@ -384,6 +404,10 @@ impl About {
             .collect();
         match all.is_empty() {
             true => "fairness: none; any process may stop".into(),
+            false if fair.starts == 0 => format!(
+                "fairness: assumed for {}, but for no proposer, so no ballot has to start",
+                listed("and", all)
+            ),
             false => format!(
                 "fairness: assumed for {}; any other process may stop",
                 listed("and", all)
@@ -414,12 +438,17 @@ impl About {
     }
 
     #[cold]
-    fn forgets_say(&self, model: &Model) -> Option<String> {
+    pub(super) fn forgets_say(&self, model: &Model) -> Option<String> {
         let lost = model.mutations.amnesia();
+        let votes = if self.slots.is_some() {
+            "its votes"
+        } else {
+            "its vote"
+        };
         let what = match (lost.promise && model.protocol.has_ballots(), lost.vote) {
-            (true, true) => "its promise and its vote",
-            (true, false) => "its promise",
-            (false, _) => "its vote",
+            (true, true) => format!("its promise and {votes}"),
+            (true, false) => "its promise".into(),
+            (false, _) => votes.into(),
         };
         Some(match self.forgets.as_ref()? {
             Forgets::Any => {
@@ -427,11 +456,11 @@ impl About {
             }
             Forgets::Times(times) => {
                 let who = times.iter().map(|(who, times)| match times {
-                    1 => format!("{who} once"),
-                    _ => format!("{who} {times} times"),
+                    1 => format!("{who} at most once"),
+                    _ => format!("{who} at most {times} times"),
                 });
                 format!(
-                    "forgetting: {what}, at most {}; no other acceptor forgets",
+                    "forgetting: an acceptor may forget {what}: {}, and no other",
                     listed("and", who.collect())
                 )
             }

@@ -8,7 +8,7 @@ use crate::simulation::{Command, Millis, Nth, Selector};
 use super::evidence;
 use super::pose::Posed;
 use super::replay::{Replay, ReplayError, replay};
-use super::wanted::EVENTS;
+use super::wanted;
 
 impl Posed {
     /// What was found as a scenario, if that was a way to somewhere: to a violation, to the state that was
@@ -40,31 +40,34 @@ impl Posed {
         let played = replay(&self.model, trace, Invariant::Agreement, &self.names)?;
         let mut scenario = Scenario::new(played.setup, played.script);
         drop_the_rest(&mut scenario);
-        let steps = trace.len();
-        let there = match &self.about.reach {
-            Some(state) => match EVENTS.iter().find(|(name, _)| name == state) {
-                Some((_, what)) => (*what).into(),
-                None => format!("the state is “{state}”"),
-            },
-            None => "the run is stuck with nothing chosen".into(),
-        };
-        let goal = self.about.reach.as_deref().unwrap_or("stuck");
-        scenario.id = format!("there-in-{steps}-steps");
-        scenario.title = format!("Shortest path to “{goal}”: {steps} steps");
-        scenario.summary =
-            String::from("No schedule gets there sooner. Each ballot has its own proposer.");
-        scenario.notes = evidence::notes_of_way(&scenario, &there, steps);
         scenario.until = played.end;
-        // With a broken rule the way there may break something, which is to be no surprise.
-        if let Ok(cluster) = scenario.play(|_, _| ()) {
-            let failed = cluster.invariants();
-            let failed =
-                failed.filter_map(|(invariant, failure)| Some((failure?.event, invariant)));
-            if let Some((_, first)) = failed.min_by_key(|(event, _)| *event) {
-                scenario.expect.violation = Expected::Just(first);
-            }
-        }
+        tell_way(
+            &mut scenario,
+            self.about.reach.as_deref(),
+            "nothing chosen",
+            trace.len(),
+        );
         Ok(scenario)
+    }
+}
+
+/// Gives a title and notes to a run that leads to a state, or else gets stuck with this `lack`.
+pub(super) fn tell_way(scenario: &mut Scenario, reach: Option<&str>, lack: &str, steps: usize) {
+    let there = reach.map_or_else(|| format!("the run is stuck with {lack}"), wanted::describe);
+    scenario.id = format!("there-in-{steps}-steps");
+    scenario.title = format!(
+        "Shortest path to “{}”: {steps} steps",
+        reach.unwrap_or("stuck")
+    );
+    scenario.summary = "No schedule gets there sooner. Each ballot has its own proposer.".into();
+    scenario.notes = evidence::notes_of_way(scenario, &there, steps);
+    // With a broken rule, the run may violate an invariant on the way.
+    if let Ok(cluster) = scenario.play(|_, _| ()) {
+        let failed = cluster.invariants();
+        let failed = failed.filter_map(|(invariant, failure)| Some((failure?.event, invariant)));
+        if let Some((_, first)) = failed.min_by_key(|(event, _)| *event) {
+            scenario.expect.violation = Expected::Just(first);
+        }
     }
 }
 

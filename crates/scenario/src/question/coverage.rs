@@ -3,9 +3,8 @@
 //! A model is bounded and checks one property, so a search can pass although the scenario is unsafe. A warning
 //! recorded here makes such a result vacuous.
 
-use crate::protocol::{Invariant, ProtocolName};
+use crate::protocol::Invariant;
 use crate::scenario::{Limit, Scenario};
-use crate::simulation::Command;
 
 use super::about::{About, listed};
 
@@ -13,23 +12,6 @@ use super::about::{About, listed};
 const WARNING: &str = "warning: ";
 
 impl Scenario {
-    /// Describes a fault in this scenario that the model of its protocol has no action for.
-    #[cold]
-    #[doc(hidden)]
-    pub fn unmodeled_fault(&self) -> Option<String> {
-        let setup = &self.setup;
-        let loses_state = |(_, command): (_, &Command)| match command {
-            Command::Crash { process, amnesia } => {
-                let spec = setup.processes.get(usize::from(process.0));
-                !amnesia.is_none() && spec.is_some_and(|spec| spec.roles.acceptor)
-            }
-            _ => false,
-        };
-        (setup.protocol == ProtocolName::MultiPaxos && self.commands().any(loses_state)).then(
-            || "an acceptor crashes with amnesia, which is not modeled for Multi-Paxos".into(),
-        )
-    }
-
     /// The invariants that its own run violates, within the default limit of `paxos run`.
     #[cold]
     fn violations(&self) -> Vec<String> {
@@ -68,9 +50,6 @@ impl About {
             self.says.push(format!(
                 "{level}the scenario's own run violates {violated}; the model only checks property {property}, {scope}"
             ));
-        }
-        if let Some(fault) = scenario.unmodeled_fault() {
-            self.says.push(format!("{WARNING}{fault}"));
         }
     }
 }

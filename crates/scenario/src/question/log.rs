@@ -1,12 +1,13 @@
 //! What is asked of the checker about a log.
 
-use crate::base::Quorum;
 use crate::checker::{LOG_LIMIT, LogModel, Model, ModelError, ModelNames, Symmetry};
 use crate::protocol::Invariant;
 use crate::protocol::multi::{Mutation, Mutations, Property, Style};
 use crate::scenario::Scenario;
 
-use super::About;
+use super::about::About;
+use super::cluster::{QuorumSets, budgets};
+use super::wanted;
 
 /// A question about a log. What is not said is as usual.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,9 +24,11 @@ pub struct LogQuestion {
     pub phase1: Option<u32>,
     /// How many votes a command needs; a majority.
     pub phase2: Option<u32>,
+    /// Quorum sets or weights, instead of sizes.
+    pub quorums: QuorumSets,
     /// How much a leader keeps to.
     pub style: Style,
-    /// Which rules are broken.
+    /// The broken rules and variants, in addition to a scenario's.
     pub mutations: Mutations,
     /// The property to check. Defaults to the one that the scenario expects to fail, then to one that a broken rule
     /// threatens, then to agreement.
@@ -33,6 +36,12 @@ pub struct LogQuestion {
     /// Which states count as one. Unless given, every state counts; of a scenario, all that differ only in names do
     /// as one.
     pub symmetry: Option<Symmetry>,
+    /// As in [`Question`](super::Question).
+    pub forgets: Vec<(String, u32)>,
+    /// As in [`Question`](super::Question). A term may name a slot, as in `A[2]=1:x`; the default is slot 1.
+    pub reach: Option<String>,
+    /// As in [`Question`](super::Question).
+    pub fair: Vec<String>,
 }
 
 /// A question about a log that can be put to the checker.
@@ -47,67 +56,19 @@ pub struct PosedLog {
 }
 
 impl LogQuestion {
-    /// The same about the cluster of a scenario, whose rules are broken too: what it expects to fail, unless something
-    /// else is asked.
-    fn with(&self, scenario: &Scenario) -> Result<Self, ModelError> {
-        let setup = &scenario.setup;
-        let unsupported = |field, why| Err(ModelError::Quorums { field, why });
-        let acceptors = setup
-            .processes
-            .iter()
-            .filter(|spec| spec.roles.acceptor)
-            .count() as u32;
-        if !(1..=LOG_LIMIT).contains(&acceptors) {
-            let why = format!(
-                "{acceptors} acceptors, but the Multi-Paxos model supports 1 to {LOG_LIMIT}"
-            );
-            return unsupported("processes", why);
-        }
-        if self.acceptors.is_some_and(|asked| asked != acceptors) {
-            return Err(ModelError::Given { field: "acceptors" });
-        }
-        let Some((phase1, phase2)) = quorum_sizes(scenario) else {
-            let why = "the Multi-Paxos model supports only quorum sizes, not sets or weights";
-            return unsupported("quorum", why.into());
-        };
-        let rules = self.mutations.iter().chain(setup.log_mutations.iter());
-        let mutations = Mutations::of(rules);
-        let expected = scenario.expected_violation().map(Invariant::name);
-        let expected = expected.and_then(Property::named);
-        // As many ballots as a broken rule takes.
-        let takes = mutations.iter().filter_map(Mutation::breaks);
-        let ballots = takes.map(|(_, ballots, _)| ballots).max().unwrap_or(2);
-        Ok(Self {
-            acceptors: Some(acceptors),
-            phase1: self.phase1.or(Some(phase1)),
-            phase2: self.phase2.or(Some(phase2)),
-            ballots: self.ballots.or(Some(ballots.max(2))),
-            mutations,
-            property: self.property.or(expected),
-            symmetry: self.symmetry.or(Symmetry::named("both")),
-            ..self.clone()
-        })
-    }
-
     /// The model that answers it, about the cluster of a scenario if there is one.
     ///
     /// # Errors
-    /// The first number that is out of range; or what cannot be told, such as quorums that are more than numbers.
+    /// If a number is out of range, or a name is not in the model.
     #[cold]
     pub fn pose(&self, scenario: Option<&Scenario>) -> Result<PosedLog, ModelError> {
-        let model = self.model(scenario)?;
-        // The names of one decree with as many of everything. There are two replicas at least.
-        let decree = Model::new(model.acceptors, model.commands, model.ballots.max(2));
-        let mut names = ModelNames {
-            values: (1..=model.commands)
-                .map(|n| format!("set x {n}").into())
-                .collect(),
-            ..ModelNames::default()
-        };
-        names.fill(&decree);
+        let (model, names) = self.answered_by(scenario)?;
         let mut about = About::of_log(self, scenario, &model, &names);
         if let Some(scenario) = scenario {
-            let same_cluster = quorum_sizes(scenario) == Some((model.phase1, model.phase2));
+            let own = scenario.quorum_model(model.commands, model.ballots);
+            let same_cluster = (own.phase1, own.phase2) == (model.phase1, model.phase2)
+                && (&own.promise_sets, &own.vote_sets) == (&model.promise_sets, &model.vote_sets)
+                && model.forgets.is_none();
             about.compare_with(scenario, same_cluster);
         }
         Ok(PosedLog {
@@ -121,37 +82,134 @@ impl LogQuestion {
     ///
     /// # Errors
     /// As [`LogQuestion::pose`].
-    #[cold]
     pub fn model(&self, scenario: Option<&Scenario>) -> Result<LogModel, ModelError> {
-        let question = match scenario {
-            Some(scenario) => self.with(scenario)?,
-            None => self.clone(),
+        Ok(self.answered_by(scenario)?.0)
+    }
+
+    #[cold]
+    fn answered_by(
+        &self,
+        scenario: Option<&Scenario>,
+    ) -> Result<(LogModel, ModelNames), ModelError> {
+        let (mut model, mut names) = match scenario {
+            Some(scenario) => scenario.log_model(self.mutations)?,
+            None => {
+                let model = LogModel::new(self.acceptors.unwrap_or(3), 2, 2, 2);
+                (
+                    LogModel {
+                        mutations: self.mutations,
+                        ..model
+                    },
+                    ModelNames::default(),
+                )
+            }
         };
-        let mut model = LogModel::new(
-            question.acceptors.unwrap_or(3),
-            2,
-            question.slots.unwrap_or(2),
-            question.ballots.unwrap_or(2),
-        );
-        model.phase1 = question.phase1.unwrap_or(model.phase1);
-        model.phase2 = question.phase2.unwrap_or(model.phase2);
-        model.style = question.style;
-        model.mutations = question.mutations;
-        model.property = question.property.unwrap_or(model.default_property());
-        // Two commands are of one client there, and it takes another one to leave a gap.
-        let usual = 2 + u32::from(model.is_sequential());
-        model.commands = question.values.unwrap_or(usual);
-        model.symmetry = question.symmetry.unwrap_or_default();
+        if self.acceptors.is_some_and(|asked| asked != model.acceptors) {
+            return Err(ModelError::Given { field: "acceptors" });
+        }
+        let reach = self.reach.as_deref();
+        let named = reach
+            .and_then(wanted::highest_slot)
+            .filter(|slot| (3..=LOG_LIMIT).contains(slot));
+        model.slots = self.slots.or(named).unwrap_or(model.slots);
+        model.ballots = wanted::ballots(self.ballots, reach, LOG_LIMIT).unwrap_or(model.ballots);
+        model.style = self.style;
+        let sizes = [self.phase1, self.phase2];
+        let mut one_slot = model.one_slot();
+        self.quorums.set_sizes(sizes, &mut one_slot);
+        take_quorums(&mut model, &one_slot);
+        // Names are made only for sizes that are in range.
         model.validate()?;
-        Ok(model)
+        fill(&mut names, &model);
+        self.quorums.set_sets(sizes, &mut one_slot, &names)?;
+        take_quorums(&mut model, &one_slot);
+        let asked = reach.map(|_| Property::Reach).or(self.property);
+        model.property = asked.unwrap_or_else(|| default_property(scenario, &model));
+        // One client's two commands and another client's command, if their order is checked.
+        model.commands = 3;
+        model.commands = self.values.unwrap_or(2 + u32::from(model.is_sequential()));
+        model.forgets = budgets(&self.forgets, &one_slot, &names)?;
+        model.validate()?;
+        fill(&mut names, &model);
+        let one_slot = model.one_slot();
+        model.fair = wanted::fair(&self.fair, &one_slot, &names)?;
+        if model.property == Property::Reach {
+            model.wanted =
+                wanted::state_of_log(reach.unwrap_or_default(), model.slots, &one_slot, &names)?;
+        }
+        let both = Symmetry {
+            acceptors: true,
+            values: true,
+        };
+        model.symmetry = self.symmetry.or(scenario.map(|_| both)).unwrap_or_default();
+        model.symmetry = model.alike();
+        Ok((model, names))
     }
 }
 
-/// The quorum sizes of both phases, unless the scenario uses sets or weights.
-fn quorum_sizes(scenario: &Scenario) -> Option<(u32, u32)> {
-    let quorums = scenario.setup.quorums().ok()?;
-    match (quorums.promises(), quorums.votes()) {
-        (&Quorum::Size(phase1), &Quorum::Size(phase2)) => Some((phase1.into(), phase2.into())),
-        _ => None,
+impl Scenario {
+    /// The Multi-Paxos model of its cluster with these rules added, and as many ballots as they need.
+    #[cold]
+    pub(super) fn log_model(&self, added: Mutations) -> Result<(LogModel, ModelNames), ModelError> {
+        let one_slot = self.quorum_model(2, 2);
+        let acceptors = one_slot.acceptors;
+        if !(1..=LOG_LIMIT).contains(&acceptors) {
+            let why = format!(
+                "{acceptors} acceptors, but the Multi-Paxos model supports 1 to {LOG_LIMIT}"
+            );
+            return Err(ModelError::Quorums {
+                field: "processes",
+                why,
+            });
+        }
+        let faults = self
+            .storage_faults()
+            .filter_map(|rule| Mutation::named(rule.name()));
+        let mutations = Mutations::of(
+            added
+                .iter()
+                .chain(self.setup.log_mutations.iter())
+                .chain(faults),
+        );
+        let needs = mutations.iter().filter_map(Mutation::breaks);
+        let ballots = needs.fold(2, |most, (_, ballots, _)| most.max(ballots));
+        let mut model = LogModel {
+            mutations,
+            ..LogModel::new(acceptors, 2, 2, ballots)
+        };
+        take_quorums(&mut model, &one_slot);
+        let names = ModelNames {
+            acceptors: self.names(|roles| roles.acceptor),
+            ..ModelNames::default()
+        };
+        Ok((model, names))
     }
+}
+
+/// The property that a scenario expects to fail, or else the first that the model's rules and quorums threaten.
+pub(super) fn default_property(scenario: Option<&Scenario>, model: &LogModel) -> Property {
+    let expected = scenario
+        .and_then(Scenario::expected_violation)
+        .map(Invariant::name);
+    expected
+        .and_then(Property::named)
+        .unwrap_or_else(|| model.default_property())
+}
+
+/// Names whatever in the model has no name yet. There are at least two replicas.
+pub(super) fn fill(names: &mut ModelNames, model: &LogModel) {
+    names.values = (1..=model.commands)
+        .map(|n| format!("set x {n}").into())
+        .collect();
+    names.fill(&Model::new(
+        model.acceptors,
+        model.commands,
+        model.ballots.max(2),
+    ));
+}
+
+fn take_quorums(model: &mut LogModel, from: &Model) {
+    (model.phase1, model.phase2) = (from.phase1, from.phase2);
+    model.promise_sets = from.promise_sets.clone();
+    model.vote_sets = from.vote_sets.clone();
 }

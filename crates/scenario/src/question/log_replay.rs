@@ -6,74 +6,98 @@ use std::sync::Arc;
 
 use crate::base::{ProcessId, Value};
 use crate::checker::{LOG_LIMIT, LogAction, Verdict};
-use crate::protocol::multi::{Mutation, Property, Slot};
-use crate::protocol::{Kind, ProtocolName};
+use crate::protocol::multi::{Mutation, Mutations, Property, Slot};
+use crate::protocol::{Invariant, Kind, ProtocolName};
 use crate::scenario::{Expected, Scenario};
 use crate::simulation::{
-    Cluster, Command, Envelope, Millis, Network, Nth, ProcessSpec, Roles, Selector, Setup,
+    Cluster, Command, Envelope, Millis, Network, Nth, ProcessSpec, Roles, Selector, Setup, Uneven,
 };
 
-use super::counterexample::drop_the_rest;
+use super::counterexample::{drop_the_rest, tell_way};
 use super::evidence;
 use super::log::PosedLog;
-use super::replay::{ReplayError, STEP, WAY};
+use super::replay::{ReplayError, STEP, WAY, sets};
 
 impl PosedLog {
-    /// What was found as a scenario; nothing if that is a rest, which breaks nothing at any moment.
+    /// The trace of a verdict as a scenario, if it has a trace.
     pub fn played(
         &self,
         verdict: &Verdict<LogAction>,
     ) -> Option<Result<Scenario, ReplayError<LogAction>>> {
-        let (Verdict::Found { trace } | Verdict::Violated { trace, .. }) = verdict else {
-            return None;
-        };
-        (self.model.property != Property::Decides).then(|| self.counterexample(trace))
+        Some(match verdict {
+            Verdict::Violated { invariant, trace } => self.counterexample(trace, Some(*invariant)),
+            Verdict::Found { trace } => {
+                self.counterexample(trace, Invariant::named(self.model.property.name()))
+            }
+            Verdict::Holds | Verdict::Incomplete(_) => return None,
+        })
     }
 
-    fn counterexample(&self, trace: &[LogAction]) -> Result<Scenario, ReplayError<LogAction>> {
-        let played = self.play(trace);
-        // By this rule the model lets a leader send a no-op wherever its one log has nothing. A cluster has a command
-        // for that slot, which is as wrong.
-        match self.model.mutations.has(Mutation::TakesOneWholeLog) {
-            true => played.or_else(|_| self.play(&without_noops(trace, self.model.commands))),
-            false => played,
+    /// The model's leaders have more freedom than the simulator's, so this tries several ways to brief them.
+    fn counterexample(
+        &self,
+        trace: &[LogAction],
+        violated: Option<Invariant>,
+    ) -> Result<Scenario, ReplayError<LogAction>> {
+        let mut traces = vec![begun_late(trace)];
+        // Under this rule the model's leader may send a no-op where its one log is empty. A real one has a command for
+        // that slot, which is just as wrong.
+        if self.model.mutations.has(Mutation::TakesOneWholeLog) && self.about.reach.is_none() {
+            traces.push(without_noops(&traces[0], self.model.commands));
         }
+        let prefers_keys = violated == Some(Invariant::Agreement);
+        let mut failure = None;
+        for (key_per_slot, pads) in [
+            (prefers_keys, false),
+            (!prefers_keys, false),
+            (prefers_keys, true),
+            (!prefers_keys, true),
+        ] {
+            // A command in two slots must keep its name.
+            if key_per_slot && self.model.property == Property::CommandsOnce {
+                continue;
+            }
+            for trace in &traces {
+                let player = Player {
+                    key_per_slot,
+                    pads,
+                    ..Player::new(self, trace)
+                };
+                match player.play_all(violated) {
+                    Ok(scenario) => return Ok(self.told(scenario, violated, trace.len())),
+                    Err(why) => failure = failure.or(Some(why)),
+                }
+            }
+        }
+        Err(failure.expect("there was an attempt"))
     }
 
-    fn play(&self, trace: &[LogAction]) -> Result<Scenario, ReplayError<LogAction>> {
-        let trace = &begun_late(trace);
-        let mut player = Player::new(self, trace);
-        for (index, &action) in trace.iter().enumerate() {
-            let failed = ReplayError {
-                step: index + 1,
-                action,
-            };
-            player.play(index, action).ok_or(failed)?;
-        }
-        let steps = trace.len();
-        let mut scenario = Scenario::new(player.setup, player.script);
+    /// Adds a title, notes and the expected violation.
+    fn told(&self, mut scenario: Scenario, violated: Option<Invariant>, steps: usize) -> Scenario {
         drop_the_rest(&mut scenario);
-        let name = self.model.property.name();
+        if matches!(self.model.property, Property::Reach | Property::Decides) {
+            tell_way(
+                &mut scenario,
+                self.about.reach.as_deref(),
+                "an empty log or a gap",
+                steps,
+            );
+            return scenario;
+        }
+        let name = violated.map_or(self.model.property.name(), Invariant::name);
         scenario.id = format!("{name}-in-{steps}-steps");
         scenario.title = format!("Shortest counterexample to {name}: {steps} steps");
         scenario.summary = format!(
             "Checked with {} acceptors, {} commands, {} slots and {} ballots. Each ballot has its own leader.",
             self.model.acceptors, self.model.commands, self.model.slots, self.model.ballots
         );
-        let mut watched = ProtocolName::MultiPaxos.invariants().iter();
-        match watched.find(|invariant| invariant.name() == name) {
-            Some(invariant) => {
-                scenario.notes = evidence::notes(&scenario, invariant, steps);
-                scenario.expect.violation = Expected::Just(invariant);
-            }
-            // That a command stands in the log once is no invariant: with three ballots it may be there twice.
-            None => {
-                let there = "a command is chosen in two slots";
-                scenario.notes = evidence::notes_of_way(&scenario, there, steps);
-            }
-        }
-        scenario.until = player.now;
-        Ok(scenario)
+        scenario.notes = match violated {
+            Some(invariant) => evidence::notes(&scenario, invariant, steps),
+            // The simulator does not watch this: correct Multi-Paxos does it with three ballots.
+            None => evidence::notes_of_way(&scenario, "a command is chosen in two slots", steps),
+        };
+        scenario.expect.violation = violated.map_or(scenario.expect.violation, Expected::Just);
+        scenario
     }
 }
 
@@ -124,9 +148,10 @@ fn can_wait(step: LogAction, next: LogAction) -> bool {
     match (step, next) {
         (LogAction::Phase1a { ballot }, _) => !needs(ballot),
         // What else an acceptor does depends on its promise; of several promises the lower ballot comes first.
-        (LogAction::Phase1b { acceptor, .. }, LogAction::Phase2b { acceptor: who, .. }) => {
-            who != acceptor
-        }
+        (
+            LogAction::Phase1b { acceptor, .. },
+            LogAction::Phase2b { acceptor: who, .. } | LogAction::Forget { acceptor: who, .. },
+        ) => who != acceptor,
         (
             LogAction::Phase1b { acceptor, ballot },
             LogAction::Phase1b {
@@ -151,6 +176,10 @@ struct Player<'a> {
     cluster: Cluster,
     script: Vec<(Millis, Command)>,
     now: Millis,
+    /// Whether commands in different slots use different keys. A real leader proposes each command only once.
+    key_per_slot: bool,
+    /// Whether a leader gets filler commands for the slots that the trace skips.
+    pads: bool,
 }
 
 impl<'a> Player<'a> {
@@ -163,7 +192,29 @@ impl<'a> Player<'a> {
             setup,
             script: Vec::new(),
             now: Millis(0),
+            key_per_slot: false,
+            pads: false,
         }
+    }
+
+    /// Plays the whole trace, and verifies that it violates the invariant.
+    fn play_all(mut self, violated: Option<Invariant>) -> Result<Scenario, ReplayError<LogAction>> {
+        for (index, &action) in self.trace.iter().enumerate() {
+            let failed = ReplayError {
+                step: index + 1,
+                action,
+            };
+            let is_played = self.play(index, action).is_some();
+            let is_last = index + 1 == self.trace.len();
+            if !is_played
+                || is_last && violated.is_some_and(|its| self.cluster.failure(its).is_none())
+            {
+                return Err(failed);
+            }
+        }
+        let mut scenario = Scenario::new(self.setup, self.script);
+        scenario.until = self.now.max(STEP);
+        Ok(scenario)
     }
 
     /// One step of the trace; `None` if the cluster cannot take it.
@@ -178,7 +229,8 @@ impl<'a> Player<'a> {
                 };
                 // Who asks for no promises gets none, and goes on all the same.
                 let skipped = self.breaks(Mutation::NoPhase1);
-                self.receive(false, asks).or(skipped.then_some(()))?;
+                let again = self.trace[index + 1..].contains(&action);
+                self.receive(again, asks).or(skipped.then_some(()))?;
             }
             LogAction::Phase2a {
                 ballot,
@@ -226,6 +278,16 @@ impl<'a> Player<'a> {
                 let waits = node.leader.as_ref()?.waiting().contains(&value);
                 (!waits).then_some(())
             })?,
+            LogAction::Forget { acceptor, lost } => {
+                let process = self.acceptor(acceptor);
+                self.command(Command::Crash {
+                    process,
+                    amnesia: lost,
+                });
+                self.now = self.now.after(WAY);
+                self.cluster.run_before(self.now, &mut Vec::new());
+                self.command(Command::Restart { process });
+            }
         }
         self.settle();
         Some(())
@@ -238,7 +300,16 @@ impl<'a> Player<'a> {
         if wanted.is_empty() {
             wanted.push((0, Some(0)));
         }
+        let mut next = 0;
         for (slot, command) in wanted {
+            for skipped in (next..slot).filter(|_| self.pads).collect::<Vec<_>>() {
+                let value = format!("get {}", KEYS[skipped as usize]).into();
+                self.command(Command::Propose {
+                    process: leader(ballot),
+                    value,
+                });
+            }
+            next = slot + 1;
             self.propose(ballot, slot, command);
         }
     }
@@ -266,7 +337,14 @@ impl<'a> Player<'a> {
         });
         let promises: Vec<Nth> = promises.map(Nth::of).collect();
         let mut all = vec![Vec::new()];
-        for _ in 0..self.posed.model.phase1 {
+        let largest = self
+            .posed
+            .model
+            .electorates()
+            .into_iter()
+            .map(u32::count_ones)
+            .max();
+        for _ in 0..largest? {
             let longer = all.iter().flat_map(|order: &Vec<Nth>| {
                 let others = promises.iter().filter(|nth| !order.contains(nth));
                 others.map(|nth| [order.as_slice(), &[*nth]].concat())
@@ -372,9 +450,9 @@ impl<'a> Player<'a> {
             return "no-op".into();
         };
         let text = &self.posed.names.values[command as usize];
-        match self.posed.model.property {
-            Property::Agreement if slot > 0 => text.replacen('x', KEYS[slot as usize], 1).into(),
-            _ => text.clone(),
+        match self.key_per_slot {
+            true => text.replacen('x', KEYS[slot as usize], 1).into(),
+            false => text.clone(),
         }
     }
 
@@ -417,11 +495,22 @@ fn setup(posed: &PosedLog, trace: &[LogAction]) -> Setup {
         processes,
         phase1: Some(model.phase1 as u16),
         phase2: Some(model.phase2 as u16),
+        uneven: Uneven {
+            weights: Vec::new(),
+            promises: sets(&model.promise_sets, leaders as u16),
+            votes: sets(&model.vote_sets, leaders as u16),
+        },
         network: Network {
             hold: true,
             ..Network::with_delay(WAY.0 as u32, WAY.0 as u32).expect("a range of one number")
         },
-        log_mutations: model.mutations,
+        // Each crash in the script says what it loses.
+        log_mutations: Mutations::of(
+            model
+                .mutations
+                .iter()
+                .filter(|rule| Mutations::of([*rule]).amnesia().is_none()),
+        ),
         // The specification has no refusals.
         nack: false,
         ..Setup::default()
@@ -432,8 +521,6 @@ fn setup(posed: &PosedLog, trace: &[LogAction]) -> Setup {
 mod tests {
     use super::*;
     use crate::checker::{Limits, check, search_on};
-    use crate::protocol::Invariant;
-    use crate::protocol::multi::Mutations;
     use crate::question::LogQuestion;
 
     /// Which of the shortest ways is found depends on who searches.
@@ -493,14 +580,14 @@ mod tests {
             };
             let posed = question.pose(None).unwrap();
             let outcome = check(&posed.model, Limits::default()).unwrap();
-            let Some(scenario) = posed.played(&outcome.verdict) else {
-                assert_eq!(property, Property::Decides, "{}", mutation.name());
-                continue;
-            };
+            let scenario = posed.played(&outcome.verdict).unwrap();
             let scenario = scenario.unwrap_or_else(|why| panic!("{}: {why}", mutation.name()));
             let cluster = scenario.play(|_, _| ()).unwrap();
             let is_broken = match watched.iter().find(|it| it.name() == property.name()) {
                 Some(invariant) => cluster.failure(invariant).is_some(),
+                None if property == Property::Decides => {
+                    cluster.chosen_in(1).is_none() && cluster.chosen_in(2).is_some()
+                }
                 None => is_chosen_twice(&cluster),
             };
             assert!(is_broken, "{}", mutation.name());

@@ -1,60 +1,71 @@
 //! What the checker answers about a log, in the words of every [`Report`].
 
-use crate::checker::{LogAction, LogModel, ModelNames, Outcome, Stop, Symmetry, Verdict};
+use crate::checker::{
+    LogAction, LogModel, Model, ModelNames, Outcome, Progress, Stop, Symmetry, Verdict,
+};
 use crate::protocol::multi::{Mutation, Property};
 use crate::protocol::{Invariant, ProtocolName};
 use crate::scenario::Scenario;
 
-use super::about::{AboutScenario, because, listed, texts};
-use super::coverage::no_effect;
-use super::report::more_room;
+use super::about::{because, listed};
+use super::report::{PosedModel, more_room};
 use super::{About, AboutBallot, LogQuestion, PosedLog, Report, Step};
 
 impl<'a> Report<'a> {
-    /// The result of a check of a log.
+    /// [`Report::new`] for Multi-Paxos.
     pub fn of_log(posed: &'a PosedLog, outcome: &Outcome<LogAction>, seconds: f64) -> Self {
-        let PosedLog {
-            model,
-            names,
-            about,
-        } = posed;
-        let progress = outcome.progress;
-        let (verdict, limit, trace) = match &outcome.verdict {
-            Verdict::Holds => ("holds", None, None),
-            // A log is searched for what breaks the property.
-            Verdict::Violated { trace, .. } | Verdict::Found { trace } => {
-                ("violated", None, Some(trace))
-            }
-            Verdict::Incomplete(stop) => ("incomplete", Some(stop.name()), None),
-        };
-        let masked = || Some(no_effect(model.threat_to(model.property)?, about.property));
-        let vacuous = model.vacuous().or_else(|| about.warning()).or_else(masked);
-        Self {
-            verdict,
-            property: model.property.name(),
-            distinct: progress.distinct,
-            generated: progress.generated,
-            depth: progress.depth,
-            frontier: progress.frontier,
-            steps: trace.map(Vec::len),
-            seconds,
-            bytes: progress.bytes,
-            trace: trace
-                .into_iter()
-                .flatten()
-                .map(|action| step(names, action))
-                .collect(),
-            // There is always a higher ballot, and always another slot.
-            stuck: None,
-            limit,
-            symmetry: model.symmetry.name(),
-            vacuous: vacuous.filter(|_| verdict == "holds"),
-            advice: match outcome.verdict {
-                Verdict::Incomplete(stop) => advice(model, stop),
-                _ => Vec::new(),
-            },
-            about,
-        }
+        Self::new(posed, outcome, seconds)
+    }
+}
+
+impl PosedModel for PosedLog {
+    type Model = LogModel;
+
+    fn model(&self) -> &LogModel {
+        &self.model
+    }
+
+    fn about(&self) -> &About {
+        &self.about
+    }
+
+    fn about_mut(&mut self) -> &mut About {
+        &mut self.about
+    }
+
+    fn step(&self, action: &LogAction) -> Step {
+        step(&self.names, action)
+    }
+
+    fn vacuous(&self) -> Option<String> {
+        self.model.vacuous()
+    }
+
+    fn threat(&self) -> Option<&'static str> {
+        self.model.threat_to(self.model.property)
+    }
+
+    fn more_ballots(&self) -> Option<(&'static str, u32)> {
+        let (rule, ballots, _) = self.model.takes_more()?;
+        (ballots > self.model.ballots).then_some((rule.name(), ballots))
+    }
+
+    fn advice(&self, stop: Stop, _: &Progress) -> Vec<String> {
+        advice(&self.model, stop)
+    }
+
+    fn replay(
+        &self,
+        verdict: &Verdict<LogAction>,
+        _: Option<&Scenario>,
+    ) -> Option<Result<Scenario, String>> {
+        Some(self.played(verdict)?.map_err(|why| {
+            format!(
+                "the simulator cannot follow step {}, “{}”, because its leaders have less freedom than the model's",
+                why.step,
+                says(&self.names, &why.action)
+            )
+        }))
     }
 }
 
@@ -66,88 +77,137 @@ impl About {
         model: &LogModel,
         names: &ModelNames,
     ) -> Self {
-        let leaders = texts(&names.proposers[..model.ballots as usize]);
-        let commands = texts(&names.values[..model.commands as usize]);
+        let one_slot = Model {
+            protocol: ProtocolName::MultiPaxos,
+            symmetry: model.symmetry,
+            ..model.one_slot()
+        };
+        let rules = |variants| {
+            let rules = model
+                .mutations
+                .iter()
+                .filter(|rule| rule.is_variant() == variants);
+            rules.map(Mutation::name).collect()
+        };
         let property = model.property.name();
-        let watched = ProtocolName::MultiPaxos.invariants().iter();
-        let more = model.takes_more().map(|(_, ballots, _)| ballots);
-        let quoted = commands.iter().map(|command| format!("“{command}”"));
-        let not_asked: Vec<_> = watched
-            .map(Invariant::name)
-            .filter(|name| *name != property)
-            .collect();
-        let others = Property::ALL
-            .iter()
-            .map(|other| other.name())
-            .filter(|name| *name != property);
-        let not_checked = format!("not checked: {}", others.collect::<Vec<_>>().join(", "));
+        let is_skipped = |name: &&str| !Property::named(name).is_some_and(|its| model.checks(its));
+        let invariants = one_slot.protocol.invariants().iter().map(Invariant::name);
         // A scenario may expect a violation that Multi-Paxos has no property for.
         let expecting =
             scenario.filter(|its| its.expected_violation().map(Invariant::name) == Some(property));
-        Self {
-            scenario: scenario.map(AboutScenario::of),
-            protocol: ProtocolName::MultiPaxos.name(),
-            acceptors: model.acceptors,
-            values: model.commands,
-            ballots: model.ballots,
+        let more = model.takes_more().map(|(_, ballots, _)| ballots);
+        let mut about = Self {
             slots: Some(model.slots),
             style: Some(model.style.name()),
-            phase1: model.phase1,
-            phase2: model.phase2,
-            quorums: None,
-            broken: model.mutations.iter().map(Mutation::name).collect(),
-            variants: Vec::new(),
+            broken: rules(false),
+            variants: rules(true),
             property,
-            reach: None,
+            reach: question.reach.clone(),
             property_because: because(question.property.is_some(), expecting),
-            not_asked,
-            symmetry: model.symmetry.name(),
-            proposals: (0..)
-                .zip(&leaders)
-                .map(|(ballot, leader)| AboutBallot {
-                    ballot,
-                    proposer: leader.clone(),
-                    stands_for: None,
-                    proposes: None,
-                })
-                .collect(),
-            added: Vec::new(),
-            left_out: Vec::new(),
-            forgets: None,
+            not_asked: invariants.filter(is_skipped).collect(),
             takes_more_ballots: more.filter(|more| *more > model.ballots),
-            max_states: None,
-            max_memory: None,
-            says: vec![
-                format!("leaders, one for each ballot: {}", leaders.join(", ")),
-                format!("commands: {}", listed("and", quoted.collect())),
-                format!("style {}: {}", model.style.name(), model.style.meaning()),
-                format!("property {property}: {}", meaning(model.property)),
-                not_checked,
-            ],
-            proposers: leaders,
-            value_names: commands,
-            acceptor_names: texts(&names.acceptors),
+            ..Self::of_cluster(scenario, &one_slot, names)
+        };
+        about.proposers.truncate(model.ballots as usize);
+        let leads = |(ballot, leader): (u32, &String)| AboutBallot {
+            ballot,
+            proposer: leader.clone(),
+            stands_for: None,
+            proposes: None,
+        };
+        about.proposals = (0..).zip(&about.proposers).map(leads).collect();
+        let stand_ins = if scenario.is_some() {
+            ", which stand for any commands"
+        } else {
+            ""
+        };
+        let commands = about
+            .value_names
+            .iter()
+            .map(|command| format!("“{command}”"));
+        let mut says = vec![
+            format!(
+                "leaders, one for each ballot: {}",
+                about.proposers.join(", ")
+            ),
+            format!("commands: {}{stand_ins}", listed("and", commands.collect())),
+            format!("style {}: {}", model.style.name(), model.style.meaning()),
+        ];
+        says.extend(about.quorums_say(&one_slot, names));
+        says.extend(property_says(model));
+        if model.property == Property::Decides {
+            says.push(about.fair_says(model.fair));
         }
+        says.extend(about.forgets_say(&one_slot));
+        about.says = says;
+        about
     }
+}
+
+/// What is checked, and what is not.
+fn property_says(model: &LogModel) -> Vec<String> {
+    let named = |checked: bool| {
+        let all = Property::ALL
+            .into_iter()
+            .filter(|its| !matches!(its, Property::All | Property::Reach));
+        all.filter(|its| model.checks(*its) == checked)
+            .map(|its| its.name().to_owned())
+            .collect::<Vec<_>>()
+    };
+    let (what, why) = match model.property {
+        Property::Reach => return Vec::new(),
+        Property::All if !model.executes() => (
+            listed("and", named(true)),
+            "; with one slot, agreement implies the other invariants",
+        ),
+        Property::All if !model.is_sequential() => (
+            listed("and", named(true)),
+            "; real-time-order needs 3 commands and 2 slots",
+        ),
+        Property::All => (listed("and", named(true)), ""),
+        property => (meaning(property), ""),
+    };
+    let mut says = vec![
+        format!("property {}: {what}", model.property.name()),
+        format!("not checked: {}{why}", named(false).join(", ")),
+    ];
+    if model.is_sequential() && model.commands > 1 {
+        says.push("order: a client issues the second command after the reply to the first".into());
+    }
+    says
 }
 
 /// What a property says, as a part of a sentence.
 fn meaning(property: Property) -> String {
     let meaning = property.meaning().trim_end_matches('.');
     let (first, rest) = meaning.split_at(1);
-    first.to_lowercase() + rest
+    first.to_ascii_lowercase() + rest
 }
 
 /// What makes a check of this end sooner, the most helpful first.
 fn advice(model: &LogModel, stop: Stop) -> Vec<String> {
     let mut advice = Vec::new();
-    if model.symmetry == Symmetry::NONE {
-        advice.push("symmetry both merges states that differ only in names".into());
+    let most = LogModel {
+        symmetry: Symmetry {
+            acceptors: true,
+            values: true,
+        },
+        ..model.clone()
+    }
+    .alike();
+    if most != model.alike() {
+        advice.push(format!(
+            "symmetry {} merges states that differ only in names",
+            most.name()
+        ));
     }
     let bounds = [("ballots", model.ballots), ("slots", model.slots)];
-    for (what, many) in bounds.into_iter().filter(|(_, many)| *many > 1) {
+    for (what, many) in bounds.into_iter().filter(|(_, many)| *many > 2) {
         let fewer = many - 1;
         advice.push(format!("{fewer} {what} give far fewer states than {many}"));
+    }
+    if model.property == Property::All && model.executes() {
+        advice.push("checking only agreement gives far fewer states".into());
     }
     advice.extend(more_room(stop));
     advice
@@ -201,6 +261,7 @@ fn step(names: &ModelNames, action: &LogAction) -> Step {
             Some(slot),
             Some(command),
         ),
+        LogAction::Forget { acceptor, .. } => of("Forget", Some(acceptor), None, None, None, None),
     }
 }
 
@@ -262,5 +323,16 @@ fn says(names: &ModelNames, action: &LogAction) -> String {
             leader(ballot),
             what(Some(command))
         ),
+        LogAction::Forget {
+            acceptor: who,
+            lost,
+        } => {
+            let what = match (lost.promise, lost.vote) {
+                (true, true) => "its promise and its votes",
+                (true, false) => "its promise",
+                _ => "its votes",
+            };
+            format!("{} crashes, forgets {what} and restarts", acceptor(who))
+        }
     }
 }

@@ -1,11 +1,16 @@
 //! Questions to the checker about a scenario's cluster, and its answers in the terms of that cluster.
 //!
-//! A [`Question`] becomes a model; a counterexample becomes commands to a cluster, which then goes the
-//! same way, or a scenario of its own.
+//! A [`Query`] is the same for every protocol. Each protocol's [`Checkable`] turns it into a model, and a [`Check`]
+//! searches that model, reports the result and replays a counterexample as a scenario. [`Question`] and [`LogQuestion`]
+//! are the typed forms of a query for single-decree Paxos and Multi-Paxos.
 
 mod about;
+mod check;
+mod checkable;
+mod cluster;
 mod counterexample;
 mod coverage;
+mod decree_report;
 mod duel;
 mod evidence;
 mod log;
@@ -13,36 +18,28 @@ mod log_replay;
 mod log_report;
 mod pose;
 mod proposals;
+mod query;
 mod replay;
 mod report;
 mod steps;
 mod wanted;
 
 pub use about::{About, AboutBallot, AboutProposal, AboutScenario, Forgets};
+pub use check::Check;
+pub use checkable::{Checkable, Outline, outline, properties};
+pub use cluster::QuorumSets;
 pub use counterexample::counterexample;
 pub use duel::{DuelReport, play as play_duel};
 pub use log::{LogQuestion, PosedLog};
 pub use pose::Posed;
 pub use proposals::most_ballots;
+pub use query::Query;
 pub use replay::{Replay, ReplayError, replay};
-pub use report::{Report, Step};
+pub use report::{ActionOf, PosedModel, Report, Step};
 pub use wanted::EVENTS;
 
 use crate::checker::{Property, Symmetry};
 use crate::protocol::Mutation;
-
-/// Quorums that are more than a number, as somebody writes them.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct QuorumSets {
-    /// The sets of which one has to promise, as in `A,B|C,D` or `2 of A,B,C`.
-    pub phase1: Option<String>,
-    /// The same of votes.
-    pub phase2: Option<String>,
-    /// Both at once, as in `grid: A,B|C,D` or `2 of each: A,B,C|D,E,F`.
-    pub shape: Option<String>,
-    /// How much acceptors weigh who do not weigh 1, by their names. Sizes are then what quorums weigh.
-    pub weights: Vec<(String, u32)>,
-}
 
 /// What is asked of the checker. What is not given is a scenario's, or else usual.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -501,7 +501,7 @@ fn setup(
 }
 
 /// Sets of a model's acceptors as those of a cluster in which they begin here.
-fn sets(sets: &Sets, first: u16) -> Vec<ProcessSet> {
+pub(super) fn sets(sets: &Sets, first: u16) -> Vec<ProcessSet> {
     let members = |set: &u32| {
         let places = (0..32).filter(|place| set >> place & 1 == 1);
         places.map(|place| ProcessId(first + place)).collect()

@@ -2,13 +2,57 @@
 
 use serde::Serialize;
 
-use crate::checker::{Action, ModelNames, Outcome, Progress, Property, Stop, Symmetry, Verdict};
-
-use crate::protocol::Mutation;
+use crate::checker::{Bounded, Outcome, Progress, Stop, Verdict};
+use crate::scenario::Scenario;
 
 use super::about::About;
 use super::coverage::no_effect;
-use super::pose::Posed;
+
+/// A protocol's model with everything that is needed to explain the result of its search.
+pub trait PosedModel {
+    /// The state space.
+    type Model: Bounded;
+
+    /// The model to search.
+    fn model(&self) -> &Self::Model;
+
+    /// What is checked.
+    fn about(&self) -> &About;
+
+    /// The same, for adding the limits and the source file.
+    fn about_mut(&mut self) -> &mut About;
+
+    /// Describes one step of a trace.
+    fn step(&self, action: &ActionOf<Self>) -> Step;
+
+    /// Why the property cannot fail within these bounds, if that is known in advance.
+    fn vacuous(&self) -> Option<String>;
+
+    /// A broken rule or quorum choice that should make the property fail.
+    fn threat(&self) -> Option<&'static str>;
+
+    /// A broken rule that needs more ballots to cause a violation, and how many.
+    fn more_ballots(&self) -> Option<(&'static str, u32)>;
+
+    /// Whether a terminal state without a choice is permanent, rather than an effect of the bounds.
+    fn can_get_stuck(&self) -> bool {
+        false
+    }
+
+    /// Suggestions for a search that hit a limit, the most helpful first.
+    fn advice(&self, stop: Stop, found: &Progress) -> Vec<String>;
+
+    /// Turns the trace of a verdict, if it has one, into a scenario for the simulator. Processes keep their places from
+    /// the checked scenario.
+    fn replay(
+        &self,
+        verdict: &Verdict<ActionOf<Self>>,
+        scenario: Option<&Scenario>,
+    ) -> Option<Result<Scenario, String>>;
+}
+
+/// A step of a posed model.
+pub type ActionOf<P> = <<P as PosedModel>::Model as Bounded>::Action;
 
 /// The result of a check: one JSON object of the command line, or of the JavaScript module.
 #[derive(Clone, Debug, Serialize)]
@@ -47,6 +91,9 @@ pub struct Report<'a> {
     pub advice: Vec<String>,
     /// What was checked.
     pub about: &'a About,
+    /// If the property holds, a broken rule that needs more ballots to violate it, and how many.
+    #[serde(skip)]
+    pub more_ballots: Option<(&'static str, u32)>,
 }
 
 /// One step of a trace. Everything is numbered from 0; of a log, a value that is none is the no-op.
@@ -74,19 +121,16 @@ pub struct Step {
 }
 
 impl<'a> Report<'a> {
-    /// The result of this check.
+    /// The result of a search of any protocol's model.
     #[cold]
-    pub fn of(posed: &'a Posed, outcome: &Outcome, seconds: f64) -> Self {
-        let Posed {
-            model,
-            names,
-            about,
-        } = posed;
-        let progress = outcome.progress;
-        let votes_once = model.mutations.has(Mutation::FirstVoteOnly);
+    pub fn new<P: PosedModel>(posed: &'a P, outcome: &Outcome<ActionOf<P>>, seconds: f64) -> Self {
+        let (about, progress) = (posed.about(), outcome.progress);
+        let is_reach = about.property == "reach";
+        let steps = |trace: &[ActionOf<P>]| trace.iter().map(|action| posed.step(action)).collect();
+        let stuck = outcome.stuck.as_deref().filter(|_| posed.can_get_stuck());
         let mut report = Self {
-            verdict: "holds",
-            property: model.property.name(),
+            verdict: "violated",
+            property: about.property,
             distinct: progress.distinct,
             generated: progress.generated,
             depth: progress.depth,
@@ -95,51 +139,37 @@ impl<'a> Report<'a> {
             seconds,
             bytes: progress.bytes,
             trace: Vec::new(),
-            // With more ballots than a model has, Paxos may go on.
-            stuck: match model.wanted.is_some() || model.protocol.has_ballots() && !votes_once {
-                true => None,
-                false => outcome.stuck.as_ref().map(|way| steps(way, names)),
-            },
+            stuck: stuck.map(steps),
             limit: None,
-            symmetry: model.symmetry.name(),
+            symmetry: about.symmetry,
             vacuous: None,
             advice: Vec::new(),
             about,
+            more_ballots: None,
         };
+        if let Verdict::Violated { trace, .. } | Verdict::Found { trace } = &outcome.verdict {
+            report.steps = Some(trace.len());
+            report.trace = steps(trace);
+        }
         match &outcome.verdict {
-            Verdict::Holds if model.property == Property::Reach => report.verdict = "unreachable",
-            // Only what holds can hold for no reason; a counterexample speaks for itself.
+            Verdict::Holds if is_reach => report.verdict = "unreachable",
             Verdict::Holds => {
-                let known = model.vacuous().map(|why| why.to_string());
-                let masked = || Some(no_effect(model.unsafe_rule()?.name(), about.property));
-                report.vacuous = known.or_else(|| about.warning()).or_else(masked);
+                report.verdict = "holds";
+                let masked = || Some(no_effect(posed.threat()?, about.property));
+                report.vacuous = posed.vacuous().or_else(|| about.warning()).or_else(masked);
+                report.more_ballots = posed.more_ballots();
             }
-            Verdict::Violated { invariant, trace } => {
-                report.verdict = "violated";
-                report.property = invariant.name();
-                report.steps = Some(trace.len());
-                report.trace = steps(trace, names);
-            }
-            Verdict::Found { trace } => {
-                report.verdict = match model.property {
-                    Property::Reach => "reachable",
-                    _ => "violated",
-                };
-                report.steps = Some(trace.len());
-                report.trace = steps(trace, names);
-            }
+            Verdict::Violated { invariant, .. } => report.property = invariant.name(),
+            Verdict::Found { .. } if is_reach => report.verdict = "reachable",
+            Verdict::Found { .. } => {}
             Verdict::Incomplete(stop) => {
                 report.verdict = "incomplete";
                 report.limit = Some(stop.name());
-                report.advice = advice(posed, *stop, &progress);
+                report.advice = posed.advice(*stop, &progress);
             }
         }
         report
     }
-}
-
-fn steps(trace: &[Action], names: &ModelNames) -> Vec<Step> {
-    trace.iter().map(|action| Step::of(action, names)).collect()
 }
 
 /// What helps against the limit itself.
@@ -150,63 +180,4 @@ pub(super) fn more_room(stop: Stop) -> Option<String> {
         Stop::Asked => return None,
     };
     Some(advice.into())
-}
-
-/// What makes a check of this end sooner, the most helpful first.
-#[cold]
-fn advice(Posed { model, about, .. }: &Posed, stop: Stop, found: &Progress) -> Vec<String> {
-    let mut advice = Vec::new();
-    let usual = Symmetry::usual(model);
-    let more = Symmetry {
-        acceptors: usual.acceptors || model.symmetry.acceptors,
-        values: usual.values || model.symmetry.values,
-    };
-    if more != model.symmetry {
-        let name = more.name();
-        advice.push(format!(
-            "symmetry {name} merges states that differ only in names"
-        ));
-    }
-    let has_ballots = model.protocol.has_ballots();
-    if model.ballots > 2 && has_ballots {
-        let fewer = model.ballots - 1;
-        advice.push(format!(
-            "{fewer} ballots give far fewer states than {}",
-            model.ballots
-        ));
-    }
-    if model.property == Property::All && has_ballots {
-        advice.push("checking only agreement needs less memory per state".into());
-    }
-    advice.extend(more_room(stop));
-    // The module for TLC is made of a scenario, and there is none of bare numbers.
-    if about.scenario.is_some() && has_ballots {
-        // TLC keeps a fingerprint of 8 bytes for each state.
-        let size = found.expected.map_or(String::new(), |all| {
-            format!(
-                " ({} MiB for about {} million states)",
-                all >> 17,
-                all / 1_000_000
-            )
-        });
-        advice.push(format!(
-            "export the scenario to TLC (`paxos export FILE --as tla`), which stores states on disk or \
-             across machines{size}"
-        ));
-    }
-    advice
-}
-
-impl Step {
-    fn of(action: &Action, names: &ModelNames) -> Self {
-        let (acceptor, ballot, value) = action.numbers();
-        Self {
-            action: action.name(),
-            acceptor,
-            ballot,
-            value,
-            says: names.describe(action),
-            ..Self::default()
-        }
-    }
 }

@@ -1,6 +1,6 @@
 //! What is looked for, as somebody writes it: `A=1:x, B=2:y, C=-`.
 
-use crate::checker::{BALLOT_LIMIT, Fair, Model, ModelError, ModelNames, Term, Wanted};
+use crate::checker::{BALLOT_LIMIT, Fair, LOG_LIMIT, Model, ModelError, ModelNames, Term, Wanted};
 use crate::simulation::shorten_value;
 
 /// Values without their names, in their order.
@@ -28,9 +28,95 @@ fn event(name: &str, model: &Model) -> Option<Wanted> {
     })
 }
 
+/// The number of ballots that was asked for, or else as many as a state's terms need.
+pub(super) fn ballots(asked: Option<u32>, reach: Option<&str>, most: u32) -> Option<u32> {
+    // A ballot out of range is reported when its term is read.
+    asked.or_else(|| highest_ballot(reach?).filter(|named| (3..=most).contains(named)))
+}
+
+/// Splits a term like `A[2]=1:x` into its slot and the rest, `A=1:x`.
+fn without_slot(term: &str) -> Option<(u32, String)> {
+    let end = term.find(['=', '^']).unwrap_or(term.len());
+    let (name, slot) = term[..end].trim_end().strip_suffix(']')?.rsplit_once('[')?;
+    Some((
+        slot.trim().parse().ok()?,
+        [name.trim(), &term[end..]].concat(),
+    ))
+}
+
+/// The highest slot that a term names.
+pub(super) fn highest_slot(text: &str) -> Option<u32> {
+    text.split(',')
+        .filter_map(|term| Some(without_slot(term)?.0))
+        .max()
+}
+
+/// A state of a log, slot by slot. A term without a slot is about slot 1.
+///
+/// # Errors
+/// If a term names a slot out of range, or as [`state`].
+#[cold]
+pub(super) fn state_of_log(
+    text: &str,
+    slots: u32,
+    model: &Model,
+    names: &ModelNames,
+) -> Result<Vec<(u32, Wanted)>, ModelError> {
+    let mut terms = vec![Vec::new(); slots as usize];
+    for written in text.split(',').map(str::trim) {
+        let is_name = |name: &std::sync::Arc<str>| {
+            written
+                .strip_prefix(&**name)
+                .is_some_and(|rest| rest.starts_with(['=', '^']))
+        };
+        let split = without_slot(written).filter(|_| !names.acceptors.iter().any(is_name));
+        let (slot, term) = split.unwrap_or((1, written.into()));
+        let Some(terms) = slot
+            .checked_sub(1)
+            .and_then(|place| terms.get_mut(place as usize))
+        else {
+            return Err(wrong(format!(
+                "{written:?} names slot {slot}, but this model has slots 1 to {slots}; the limit is {LOG_LIMIT}"
+            )));
+        };
+        // Read alone first, so that an error quotes the term as it was written.
+        state(&term, model, names, true).map_err(|error| match error {
+            ModelError::Reach { why } => {
+                wrong(why.replacen(&format!("{term:?}"), &format!("{written:?}"), 1))
+            }
+            other => other,
+        })?;
+        terms.push(term);
+    }
+    let mut wanted = Vec::new();
+    for (slot, terms) in (0..).zip(terms).filter(|(_, terms)| !terms.is_empty()) {
+        wanted.push((slot, state(&terms.join(", "), model, names, true)?));
+    }
+    let is_alone = |(_, one): &(u32, Wanted)| {
+        matches!(one, Wanted::Rest(_)) || *one == Wanted::State(vec![Term::GaveWay])
+    };
+    match wanted.len() > 1 && wanted.iter().any(is_alone) {
+        true => Err(wrong(
+            "stuck and gives-way cannot be combined with other terms".into(),
+        )),
+        false => Ok(wanted),
+    }
+}
+
+/// Says in words what a search for this state or event looks for.
+pub(super) fn describe(text: &str) -> String {
+    let (slot, name) =
+        without_slot(text).map_or((None, text.into()), |(slot, name)| (Some(slot), name));
+    match (EVENTS.iter().find(|(known, _)| *known == name.trim()), slot) {
+        (Some((_, what)), Some(slot)) => format!("in slot {slot}, {what}"),
+        (Some((_, what)), None) => (*what).into(),
+        (None, _) => format!("the state is “{text}”"),
+    }
+}
+
 /// The highest ballot that is named by its number, so that there are as many.
-pub(super) fn highest_ballot(text: &str) -> Option<u32> {
-    if text.trim() == "split" {
+fn highest_ballot(text: &str) -> Option<u32> {
+    if text.split('[').next()?.trim() == "split" {
         // Of three acceptors with two ballots, two have the same vote.
         return Some(3);
     }
@@ -49,7 +135,12 @@ pub(super) fn highest_ballot(text: &str) -> Option<u32> {
 /// # Errors
 /// If a term names nothing that there is, or two of them cannot both be so.
 #[cold]
-pub(super) fn state(text: &str, model: &Model, names: &ModelNames) -> Result<Wanted, ModelError> {
+pub(super) fn state(
+    text: &str,
+    model: &Model,
+    names: &ModelNames,
+    has_noop: bool,
+) -> Result<Wanted, ModelError> {
     let event = event(text.trim(), model);
     if !model.protocol.has_ballots() && !matches!(event, Some(Wanted::Rest(_))) {
         let (field, protocol) = ("reach", model.protocol);
@@ -63,7 +154,11 @@ pub(super) fn state(text: &str, model: &Model, names: &ModelNames) -> Result<Wan
     if let Some(event) = event {
         return Ok(event);
     }
-    let reader = Reader { model, names };
+    let reader = Reader {
+        model,
+        names,
+        has_noop,
+    };
     let mut terms: Vec<(Term, &str)> = Vec::new();
     for written in text.split(',').map(str::trim) {
         let term = reader.term(written)?;
@@ -83,15 +178,15 @@ pub(super) fn state(text: &str, model: &Model, names: &ModelNames) -> Result<Wan
 /// # Errors
 /// If one of them is neither.
 #[cold]
-pub(super) fn fair(
-    all: &[String],
-    model: &Model,
-    names: &ModelNames,
-) -> Result<Wanted, ModelError> {
+pub(super) fn fair(all: &[String], model: &Model, names: &ModelNames) -> Result<Fair, ModelError> {
     if all.is_empty() {
-        return Ok(Wanted::Rest(usual(model)));
+        return Ok(usual(model));
     }
-    let reader = Reader { model, names };
+    let reader = Reader {
+        model,
+        names,
+        has_noop: false,
+    };
     let mut fair = Fair {
         acceptors: 0,
         starts: 0,
@@ -107,13 +202,19 @@ pub(super) fn fair(
             Some(ballot) => (ballot, true),
             None => (name.as_str(), false),
         };
-        let Some(ballot) = reader.ballot(ballot) else {
+        let mut proposers = names.proposers.iter().take(model.ballots as usize);
+        let last_of = || {
+            proposers
+                .rposition(|its| **its == *ballot)
+                .map(|place| place as u32)
+        };
+        let Some(ballot) = reader.ballot(ballot).or_else(last_of) else {
             return Err(ModelError::Fair { name: name.clone() });
         };
         fair.starts |= 1 << ballot;
         fair.proposes |= u32::from(!only_starts) << ballot;
     }
-    Ok(Wanted::Rest(fair))
+    Ok(fair)
 }
 
 /// The fewest that are enough: the proposer of the highest ballot, which nobody can outbid, and as many
@@ -123,7 +224,10 @@ fn usual(model: &Model) -> Fair {
         return Fair::ALL;
     }
     let last = 1 << (model.ballots - 1);
-    let acceptors = model.phase1.max(model.phase2);
+    let is_enough = |count: &u32| model.has_quorums((1 << count) - 1);
+    let acceptors = (1..model.acceptors)
+        .find(is_enough)
+        .unwrap_or(model.acceptors);
     Fair {
         acceptors: (1_u64 << acceptors).wrapping_sub(1) as u32,
         starts: last,
@@ -161,6 +265,8 @@ fn wrong(why: String) -> ModelError {
 struct Reader<'a> {
     model: &'a Model,
     names: &'a ModelNames,
+    /// Whether `no-op` names the value after the last one.
+    has_noop: bool,
 }
 
 impl Reader<'_> {
@@ -219,14 +325,18 @@ impl Reader<'_> {
             let known =
                 ballots.map(|number| format!("{number} ({})", self.names.ballot(number - 1)));
             let known = known.collect::<Vec<_>>().join(", ");
+            let limit = if self.has_noop { LOG_LIMIT } else { BALLOT_LIMIT };
             wrong(format!(
-                "{written:?} names ballot {text:?}, but the ballots are {known}; the limit is {BALLOT_LIMIT}"
+                "{written:?} names ballot {text:?}, but the ballots are {known}; the limit is {limit}"
             ))
         })
     }
 
     /// A value by its name, or by its letter.
     fn value(&self, written: &str, text: &str) -> Result<u32, ModelError> {
+        if self.has_noop && text == "no-op" {
+            return Ok(self.model.values);
+        }
         let values = &self.names.values[..self.model.values as usize];
         let named = values.iter().position(|value| **value == *text);
         let lettered = || LETTERS.iter().position(|letter| *letter == text);

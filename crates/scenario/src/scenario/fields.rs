@@ -4,7 +4,7 @@
 use std::fmt::{Display, Write as _};
 use std::ops::RangeInclusive;
 
-use crate::decimal::{self, Decimal};
+use crate::base::hundredths;
 use crate::simulation::shorten;
 
 use super::json::{Json, Node, Position};
@@ -174,12 +174,12 @@ impl<'n> Field<'n> {
         let Json::Number(number) = self.node.json else {
             return self.must_be("a number");
         };
-        match decimal::parse(number) {
-            Some(number) if range.contains(&number) => Ok(number),
+        match number.parse() {
+            Ok(number) if range.contains(&number) => Ok(number),
             _ => self.must_be(format_args!(
                 "from {} to {}",
-                Decimal(*range.start()),
-                Decimal(*range.end())
+                hundredths(*range.start()),
+                hundredths(*range.end())
             )),
         }
     }

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::base::ProcessId;
-use crate::protocol::single::{Invariant, Kind, Mutation, Mutations};
-use crate::protocol::{ProtocolName, multi};
+use crate::protocol::ProtocolName;
+use crate::protocol::single::{Invariant, Kind};
 use crate::simulation::{
     Backoff, Command, Millis, PrepareTo, ProcessSpec, Roles, Setup, as_read, is_name,
 };
@@ -320,28 +320,22 @@ fn roles(list: &Field) -> Read<Roles> {
 
 fn rules(field: &Field, setup: &mut Setup) -> Read<()> {
     let rules = field.object(&["break", "variants", "nack", "prepareTo"])?;
-    let mut mutations = Vec::new();
     for (name, is_variant) in [("break", false), ("variants", true)] {
         let Some(list) = rules.get(name) else {
             continue;
         };
-        if setup.protocol == ProtocolName::MultiPaxos {
-            setup.log_mutations = rules_of_a_log(&list, is_variant)?;
-            continue;
-        }
-        let known = Mutation::ALL.into_iter();
+        let known = setup.protocol.mutations().into_iter();
         let known = known.filter(|its| its.is_variant() == is_variant);
         let known: Vec<_> = known.map(|its| (its.name(), its)).collect();
         for item in list.items(known.len())? {
             let field = item.of(&list);
             let rule = field.word(&known)?;
-            if mutations.contains(&rule) {
+            if setup.has_rule(rule) {
                 return field.wrong("is listed twice");
             }
-            mutations.push(rule);
+            setup.set_rule(rule, true);
         }
     }
-    setup.mutations = Mutations::of(mutations);
     if let Some(nack) = rules.get("nack") {
         setup.nack = nack.bool()?;
     }
@@ -349,22 +343,6 @@ fn rules(field: &Field, setup: &mut Setup) -> Read<()> {
         setup.prepare_to = to.word(&PREPARE_TO)?;
     }
     Ok(())
-}
-
-/// Which rules of a log are broken. None is kept in another way.
-fn rules_of_a_log(list: &Field, are_variants: bool) -> Read<multi::Mutations> {
-    let known = multi::Mutation::ALL.map(|its| (its.name(), its));
-    let most = if are_variants { 0 } else { known.len() };
-    let mut mutations = multi::Mutations::default();
-    for item in list.items(most)? {
-        let field = item.of(list);
-        let rule = field.word(&known)?;
-        if mutations.has(rule) {
-            return field.wrong("is listed twice");
-        }
-        mutations = mutations.with(rule);
-    }
-    Ok(mutations)
 }
 
 fn note(field: &Field, demand: Demand) -> Read<Note> {

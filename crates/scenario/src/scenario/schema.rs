@@ -132,7 +132,11 @@ fn limits_and_defaults_are_those_of_the_code() {
         ("/properties/notes/maxItems", limits::NOTES as u64),
         (
             "/properties/rules/properties/break/maxItems",
-            Mutation::broken_rules().count() as u64,
+            ProtocolName::MultiPaxos
+                .mutations()
+                .iter()
+                .filter(|its| !its.is_variant())
+                .count() as u64,
         ),
         (
             "/properties/rules/properties/variants/maxItems",

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::base::{Amnesia, ProcessId};
+use crate::protocol::Kind;
 use crate::protocol::multi::Request;
-use crate::protocol::{Kind, ProtocolName};
 use crate::simulation::{
     Command, Link, MessageId, Millis, NetworkChange, Nth, ProcessSpec, Selector, Setup, is_blank,
 };
@@ -63,7 +63,7 @@ impl<'a> Names<'a> {
         processes.extend(names.zip(setup.ids()));
         Self {
             processes,
-            log: setup.protocol == ProtocolName::MultiPaxos,
+            log: setup.protocol.has_log(),
         }
     }
 

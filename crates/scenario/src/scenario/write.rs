@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::decimal::Decimal;
+use crate::base::hundredths;
 use crate::protocol::ProtocolName;
 use crate::simulation::{Backoff, Chance, Command, Network, PrepareTo, Retry, Setup};
 
@@ -163,8 +163,8 @@ fn whole(out: &mut Out, scenario: &Scenario) {
         if setup.late.contains(*id) {
             out.raw("late", true);
         }
-        out.raw("x", Decimal(place.x));
-        out.raw("y", Decimal(place.y));
+        out.raw("x", hundredths(place.x));
+        out.raw("y", hundredths(place.y));
     });
     settings(out, setup);
     out.lines("script", &scenario.script, |out, (at, command)| {
@@ -235,15 +235,8 @@ fn settings(out: &mut Out, setup: &Setup) {
         }
     });
     out.line_object("rules", |out| {
-        let of_a_log: Vec<_> = setup.log_mutations.iter().collect();
-        if !of_a_log.is_empty() {
-            out.name("break");
-            list(&mut out.text, of_a_log, |text, rule| {
-                quote(text, rule.name())
-            });
-        }
         for (name, is_variant) in [("break", false), ("variants", true)] {
-            let rules = setup.mutations.iter();
+            let rules = setup.rules().into_iter();
             let rules: Vec<_> = rules.filter(|its| its.is_variant() == is_variant).collect();
             if !rules.is_empty() {
                 out.name(name);

@@ -25,5 +25,5 @@ pub use roles::Roles;
 #[doc(hidden)]
 pub use sort::sort_by_numbers;
 #[doc(hidden)]
-pub use text::{is_blank, is_showable};
+pub use text::{hundredths, is_blank, is_showable};
 pub use text::{shorten, shorten_name, visible};

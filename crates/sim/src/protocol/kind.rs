@@ -42,7 +42,7 @@ impl Kind {
     /// Its name as the papers write it: `Prepare`.
     pub fn title(self) -> String {
         let (first, rest) = self.name().split_at(1);
-        first.to_uppercase() + rest
+        first.to_ascii_uppercase() + rest
     }
 
     /// Whether it belongs to the first phase, in which nobody votes.

@@ -5,12 +5,17 @@
 //! enough. [`Protocol`] is what the simulation needs of any of them, and [`Any`] is one of them, decided
 //! when a run begins: everything above the simulation sees `Cluster<Any>`.
 //!
-//! A protocol does not know time, network, names or pages. A handler takes a message, changes one node
-//! and returns a *step*: what it did and why, as data. The message to be sent follows from the step, and
-//! to whom it goes from the message.
+//! A handler takes a message, changes one node and returns a *step*: what it did and why, as data. The message to be
+//! sent follows from the step, and its recipients from the message. For local time, further messages and timers,
+//! [`Protocol::on_start`], [`Protocol::on_step`] and [`Protocol::on_timer`] get a [`Context`].
 
 mod any;
+mod any_mutation;
 mod audiences;
+mod by_name;
+mod context;
+mod election;
+mod forward;
 mod invariants;
 mod kind;
 pub mod multi;
@@ -29,6 +34,10 @@ use std::fmt::Debug;
 use crate::base::{Durable, Phrase, Roles, Token, Vocabulary};
 
 pub use any::{Any, AnyConfig, AnyMessage, AnyNode, AnyObserver, AnyStep};
+pub use any_mutation::AnyMutation;
+pub use context::{Context, TimerName, Timing, Unfinished};
+pub(crate) use context::{Effect, Running};
+pub use election::Pulse;
 pub use invariants::{Invariant, InvariantSet};
 pub use kind::Kind;
 pub use mutations::{Mutation, Mutations};
@@ -123,6 +132,42 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         None
     }
 
+    /// A process has started, restarted or joined. By default, a server starts its election timeout.
+    ///
+    /// No events are recorded while a cluster is created, so send first messages from a timer of 0 ms.
+    fn on_start(_: &Self::Config, node: &mut Self::Node, context: &mut Context<Self::Message>) {
+        election::start(Self::unfinished(node), context);
+    }
+
+    /// A process has made a step. By default, its timers follow [`Protocol::pulse`] or else [`Protocol::timer`].
+    fn on_step(
+        _: &Self::Config,
+        node: &mut Self::Node,
+        step: &Self::Step,
+        context: &mut Context<Self::Message>,
+    ) {
+        match Self::pulse(node, step) {
+            Some(pulse) => election::keep(pulse, context),
+            None => context.retry(Self::timer(step)),
+        }
+    }
+
+    /// A timer has fired. By default, this calls [`Protocol::retry`].
+    ///
+    /// # Errors
+    /// Why the node makes no step. The context's effects are then discarded.
+    fn on_timer(
+        config: &Self::Config,
+        node: &mut Self::Node,
+        _: TimerName,
+        context: &mut Context<Self::Message>,
+    ) -> Tried<Self::Step> {
+        let left = Self::unfinished(node).ok_or(CannotTry::NothingToTry)?;
+        let step = Self::retry(config, node)?;
+        election::expire(left, context);
+        Ok(step)
+    }
+
     /// Somebody asks for this value.
     fn saw_proposal(observer: &mut Self::Observer, value: Value);
 
@@ -201,19 +246,6 @@ pub trait HasKind {
     fn kind(&self) -> Kind;
 }
 
-/// What a node tries again if it takes too long.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unfinished {
-    /// The ballot of a proposer.
-    Ballot(Ballot),
-    /// The command for which a client waits.
-    Command(Value),
-    /// A server waits to hear from who leads.
-    Leader,
-    /// It leads, and the others wait to hear from it.
-    Heartbeat,
-}
-
 /// A step, or why it could not be made.
 pub type Tried<Step> = Result<Step, CannotTry>;
 
@@ -237,32 +269,6 @@ pub struct Received<Step> {
     pub step: Step,
     /// How many small things were looked at for that: what takes long is charged to a run.
     pub looks: usize,
-}
-
-/// What a step means for the time that an attempt has.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timing {
-    /// The time goes on as before.
-    Unchanged,
-    /// An attempt began: so does its time.
-    Begins,
-    /// It is finished.
-    Ends,
-    /// It cannot succeed any more but by what is on its way already.
-    Hopeless(Ballot),
-}
-
-/// What a step means for the time of a server, where leaders send heartbeats.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pulse {
-    /// It leads: its time is that until the next heartbeat.
-    Leads,
-    /// It has just heard from who leads, and waits anew.
-    Hears,
-    /// A ballot has just begun, its own or one that it has promised: that gets as much time.
-    Begins,
-    /// It goes on waiting.
-    Waits,
 }
 
 /// What an observer saw in a step.

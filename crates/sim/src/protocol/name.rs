@@ -1,8 +1,11 @@
-//! Which protocols there are, and what each of them has: rules, invariants, ballots, messages.
+//! The registry of protocols, and what each of them has: rules, invariants, ballots, messages.
+//!
+//! Other code never compares a [`ProtocolName`] with a constant. It asks one of the questions here, or reaches the
+//! protocol's implementation of a trait through [`with_protocol`](crate::with_protocol).
 
 use std::fmt;
 
-use super::{Invariant, InvariantSet, Kind, Mutation, Mutations};
+use super::{AnyMutation, Invariant, InvariantSet, Kind, Mutation, Mutations, multi};
 
 /// The name of a protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -41,6 +44,11 @@ impl ProtocolName {
         }
     }
 
+    /// Looks up a protocol by its name in scenario files.
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|known| known.name() == name)
+    }
+
     /// What it is, in one sentence.
     pub fn meaning(self) -> &'static str {
         match self {
@@ -49,6 +57,24 @@ impl ProtocolName {
             ProtocolName::MultiPaxos => {
                 "Multi-Paxos: a replicated log, with one phase 1 for all slots."
             }
+        }
+    }
+
+    /// The table that its rules come from, in the order that links rely on. See [`ProtocolName::has`].
+    pub fn mutations(self) -> Vec<AnyMutation> {
+        match self {
+            ProtocolName::Paxos | ProtocolName::FirstVote => {
+                Mutation::ALL.map(AnyMutation::Single).into()
+            }
+            ProtocolName::MultiPaxos => multi::Mutation::ALL.map(AnyMutation::Multi).into(),
+        }
+    }
+
+    /// Whether it has this broken rule or variant.
+    pub fn has(self, mutation: AnyMutation) -> bool {
+        match mutation {
+            AnyMutation::Single(mutation) => self.has_rule_of(mutation),
+            AnyMutation::Multi(_) => self == ProtocolName::MultiPaxos,
         }
     }
 
@@ -98,6 +124,15 @@ impl ProtocolName {
         match self {
             ProtocolName::Paxos | ProtocolName::MultiPaxos => true,
             ProtocolName::FirstVote => false,
+        }
+    }
+
+    /// Whether it decides a replicated log instead of a single value. A log has slots, clients and a leader that can send
+    /// heartbeats.
+    pub fn has_log(self) -> bool {
+        match self {
+            ProtocolName::MultiPaxos => true,
+            ProtocolName::Paxos | ProtocolName::FirstVote => false,
         }
     }
 

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use crate::base::{Amnesia, ProcessId};
 use crate::protocol::Protocol;
+use crate::protocol::TimerName;
 
 use super::links::Links;
 use super::{
@@ -113,7 +114,7 @@ impl<P: Protocol> Cluster<P> {
         self.check(command)?;
         match *command {
             Command::Propose { process, ref value } => self.propose(process, value, events)?,
-            Command::Timeout { process } => self.time_out(process, true, events)?,
+            Command::Timeout { process } => self.fire(process, TimerName::RETRY, true, events)?,
             Command::Crash { process, amnesia } => self.crash(process, amnesia, events),
             Command::Restart { process } => {
                 let machine = self.process_mut(process);
@@ -121,12 +122,12 @@ impl<P: Protocol> Cluster<P> {
                 // What the crash has left matters from now on, so the event says it again.
                 let stored = machine.stored.clone();
                 self.record(events, Fact::Restarted { process, stored });
-                self.begin_to_wait(process);
+                self.start(process, events);
             }
             Command::Join { process } => {
                 self.process_mut(process).joined = true;
                 self.record(events, Fact::Joined { process });
-                self.begin_to_wait(process);
+                self.start(process, events);
             }
             Command::Cancel { entry } => self.cancel(entry, events),
             Command::Cut { link } => {
@@ -223,11 +224,11 @@ impl<P: Protocol> Cluster<P> {
     fn crash(&mut self, process: ProcessId, amnesia: Amnesia, events: &mut Vec<Event<P>>) {
         // Only acceptors store something that a crash may take: a proposer's last round is never lost.
         let lost = match self.roles(process).acceptor {
-            true => amnesia.or(self.setup.mutations.amnesia()),
+            true => amnesia.or(self.setup.amnesia),
             false => Amnesia::NONE,
         };
         // The ballot that it timed is forgotten, and after a restart nobody asks for it.
-        self.stop_timer(process);
+        self.cancel_timers(process);
         let setup = self.setup.clone();
         let machine = self.process_mut(process);
         machine.crash(&setup.protocol, lost);

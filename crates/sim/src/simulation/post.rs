@@ -1,7 +1,7 @@
 //! What follows from a step: it is recorded, watched, and its message is sent.
 
 use crate::base::ProcessId;
-use crate::protocol::{HasKind as _, Protocol, Timing};
+use crate::protocol::{HasKind as _, Protocol};
 
 use super::{Cluster, Envelope, Event, Fact, LossReason, MessageId, Millis};
 
@@ -18,36 +18,15 @@ impl<P: Protocol> Cluster<P> {
     /// A process made a step: it is recorded, watched, and its message is sent.
     pub(super) fn did(&mut self, process: ProcessId, step: P::Step, events: &mut Vec<Event<P>>) {
         let message = P::message(&self.setup.protocol, &step);
-        let pulse = P::pulse(&self.process_mut(process).node, &step);
-        let timing = match pulse {
-            Some(pulse) => {
-                self.keep_pulse(process, pulse);
-                Timing::Unchanged
-            }
-            None => P::timer(&step),
-        };
-        let gave_up = match timing {
-            Timing::Unchanged => None,
-            Timing::Begins => {
-                self.start_timer(process);
-                None
-            }
-            Timing::Ends => {
-                // It has got what it wanted, so its next request begins with short times.
-                self.process_mut(process).retries = 0;
-                self.stop_timer(process);
-                None
-            }
-            Timing::Hopeless(ballot) => self.give_up_early(process, ballot),
-        };
+        let ((), effects) = self.handle(process, |config, node, context| {
+            P::on_step(config, node, &step, context)
+        });
         // The observer sees the step before anybody is told of it: a value is chosen when the vote is cast,
         // not when its message arrives.
         let seen = self.observe(process, &step);
         self.record(events, Fact::Step { process, step });
-        // Behind the step, since the refusal in it is the reason.
-        if let Some(fact) = gave_up {
-            self.record(events, fact);
-        }
+        // After the step, which is the reason for them.
+        self.apply_effects(process, effects, false, events);
         self.note(seen, events);
         if let Some(message) = message {
             self.send(process, message, events);
@@ -68,7 +47,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Sends a message to one process. To oneself it takes no time and cannot go wrong.
-    fn post(
+    pub(super) fn post(
         &mut self,
         from: ProcessId,
         to: ProcessId,

@@ -1,7 +1,7 @@
 //! A machine that takes part in a protocol.
 
 use crate::base::Amnesia;
-use crate::protocol::{Any, Nodes, One, Protocol};
+use crate::protocol::{Any, Nodes, One, Protocol, Running, TimerName};
 
 use super::{Millis, Stored};
 
@@ -14,32 +14,14 @@ pub struct Process<P: Protocol = Any> {
     pub up: bool,
     /// Its state.
     pub node: P::Node,
-    /// The retry timer of its attempt, if it runs. Volatile.
-    pub(super) timer: Option<Timer>,
+    /// Its running timers. Volatile.
+    pub(super) timers: Vec<Running>,
+    /// Whether the retry timer was shortened because the ballot became hopeless. Volatile.
+    pub(super) backs_off: bool,
     /// How many attempts in a row it has started because one before timed out. Volatile.
     pub(super) retries: u32,
     /// What the last crash did to the storage.
     pub(super) stored: Stored,
-}
-
-/// A running retry timer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Timer {
-    /// When it fires, and its place among what happens at that instant.
-    pub(super) due: (Millis, u64),
-    /// What it is for.
-    pub(super) purpose: Purpose,
-}
-
-/// What a timer is for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Purpose {
-    /// What is unfinished has so much time.
-    Retry,
-    /// It was set anew because the ballot has become hopeless.
-    EarlyRetry,
-    /// The next heartbeat of a leader.
-    Heartbeat,
 }
 
 impl<P: Protocol> Process<P> {
@@ -49,7 +31,8 @@ impl<P: Protocol> Process<P> {
             joined: true,
             up: true,
             node,
-            timer: None,
+            timers: Vec::new(),
+            backs_off: false,
             retries: 0,
             stored: Stored::default(),
         }
@@ -57,8 +40,8 @@ impl<P: Protocol> Process<P> {
 
     /// When it starts the next attempt unless this one is finished by then, or it hears from who leads.
     pub fn retries_at(&self) -> Option<Millis> {
-        let timer = self.timer.filter(|its| its.purpose != Purpose::Heartbeat);
-        timer.map(|timer| timer.due.0)
+        let mut timers = self.timers.iter();
+        timers.find_map(|&(name, (at, _))| (name == TimerName::RETRY).then_some(Millis(at)))
     }
 
     /// Stops: what is durable stays, except for what of it is lost; the rest goes.

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::base::{ProcessId, ProcessSet, Quorums, Roles, is_blank, is_showable, shorten};
-use crate::protocol::{Mutations, Parameters, PrepareTo, ProtocolName, multi};
+use crate::base::{Amnesia, ProcessId, ProcessSet, Quorums, Roles, is_blank, is_showable, shorten};
+use crate::protocol::{AnyMutation, Mutations, Parameters, PrepareTo, ProtocolName, multi};
 
 use super::setup_error::{NAME_LIMIT, PROCESS_LIMIT, SetupError};
 use super::uneven::Uneven;
@@ -158,6 +158,37 @@ impl Setup {
             && roles(self) == roles(other)
     }
 
+    /// Whether this broken rule or variant is switched on.
+    pub fn has_rule(&self, rule: AnyMutation) -> bool {
+        match rule {
+            AnyMutation::Single(rule) => self.mutations.has(rule),
+            AnyMutation::Multi(rule) => self.log_mutations.has(rule),
+        }
+    }
+
+    /// The broken rules and variants that are switched on.
+    pub fn rules(&self) -> Vec<AnyMutation> {
+        let mut rules = self.protocol.mutations();
+        rules.retain(|rule| self.has_rule(*rule));
+        rules
+    }
+
+    /// Switches a broken rule or variant on or off.
+    pub fn set_rule(&mut self, rule: AnyMutation, on: bool) {
+        match rule {
+            AnyMutation::Single(rule) => self.mutations = self.mutations.with(rule, on),
+            AnyMutation::Multi(rule) => {
+                let others = self.log_mutations.iter().filter(|other| *other != rule);
+                self.log_mutations = multi::Mutations::of(others.chain(on.then_some(rule)));
+            }
+        }
+    }
+
+    /// What an acceptor loses in every crash because a storage rule is broken.
+    pub fn amnesia(&self) -> Amnesia {
+        self.mutations.amnesia().or(self.log_mutations.amnesia())
+    }
+
     /// The quorums of this configuration.
     ///
     /// # Errors
@@ -234,7 +265,7 @@ impl Setup {
             if roles.is_empty() {
                 return Err(SetupError::NoRole { index });
             }
-            if roles.client && self.protocol != ProtocolName::MultiPaxos {
+            if roles.client && !self.protocol.has_log() {
                 return Err(SetupError::NoClients { index });
             }
             if roles.client && *roles != Roles::CLIENT {
@@ -268,7 +299,7 @@ impl Setup {
         let timeout = self.retry.timeout;
         match self.heartbeat {
             None => Ok(()),
-            Some(_) if self.protocol != ProtocolName::MultiPaxos => Err(SetupError::NoLeaders),
+            Some(_) if !self.protocol.has_log() => Err(SetupError::NoLeaders),
             // Without a time between them no time would pass.
             Some(every) if every == Millis(0) || every >= timeout => {
                 Err(SetupError::Heartbeat { every, timeout })

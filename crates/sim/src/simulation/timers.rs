@@ -1,152 +1,171 @@
-//! Progress: when a proposer tries again.
+//! Runs handlers with a [`Context`] and applies their effects: timers, backoff and extra messages.
 //!
-//! Safety never depends on any of this (PMS §2.4): a retry is one more ballot. Where leaders send heartbeats, so is an
-//! election: a server has one timer, for its next heartbeat if it leads, and otherwise for its patience.
+//! Safety never depends on timers (PMS §2.4): a retry is just one more ballot.
 
 use crate::base::{Ballot, ProcessId};
+use crate::protocol::{CannotTry, Context, Effect, Protocol, TimerName, Timing};
 
-use crate::protocol::{CannotTry, Protocol, Pulse, Unfinished};
-
-use super::process::{Purpose, Timer};
 use super::{Backoff, Cluster, Command, Event, Fact, Millis, Refusal};
 
 /// How often the random time is doubled at most.
 const DOUBLINGS: u32 = 6;
 
 impl<P: Protocol> Cluster<P> {
-    /// A ballot began: its time begins. One draw, whatever the setting.
-    pub(super) fn start_timer(&mut self, process: ProcessId) {
-        self.stop_timer(process);
-        // Drawn even where the setting does not need it: another back-off must not change the delays that
-        // are drawn next.
-        let extra = self.draw_extra(process);
-        let timeout = self.setup.retry.timeout;
-        // Servers that wait for heartbeats always wait for a random time: otherwise all would begin together.
-        let is_client = self.roles(process).client;
-        let listens = self.setup.heartbeat.is_some() && !is_client;
-        let backoff = match self.setup.retry.backoff {
-            _ if listens => Backoff::Random,
-            // Nobody else would ever ask for what a client wants, so it asks again whatever servers do.
-            Backoff::None if is_client => Backoff::Fixed,
-            backoff => backoff,
-        };
-        let due = match backoff {
-            // In hand nobody loses patience by themselves.
-            _ if self.network.hand => return,
-            Backoff::None => return,
-            Backoff::Fixed => self.now.after(timeout),
-            Backoff::Random => self.now.after(timeout).after(extra),
-        };
-        self.set_timer(process, due, Purpose::Retry);
+    /// Calls a handler of a process, and returns its result and the effects that it asked for.
+    pub(super) fn handle<T>(
+        &mut self,
+        process: ProcessId,
+        handler: impl FnOnce(&P::Config, &mut P::Node, &mut Context<P::Message>) -> T,
+    ) -> (T, Vec<Effect<P::Message>>) {
+        let machine = &mut self.processes[usize::from(process.0)];
+        let heartbeat = self.setup.heartbeat.map(|every| every.0);
+        let mut context = Context::new(self.now.0, heartbeat, &machine.timers);
+        let result = handler(&self.setup.protocol, &mut machine.node, &mut context);
+        (result, context.into_effects())
     }
 
-    /// A ballot cannot succeed any more: with random back-off the random time begins now. One
-    /// draw, whatever the setting.
-    pub(super) fn give_up_early(&mut self, process: ProcessId, ballot: Ballot) -> Option<Fact<P>> {
-        let extra = self.draw_extra(process);
-        let timer = self.process_mut(process).timer?;
-        // Once for a ballot: further refusals find the timer set early, and do not put it off
-        // again.
-        let until = self.now.after(extra);
-        let random = self.setup.retry.backoff == Backoff::Random;
-        // At a fixed time both would retry together again, which is the duel that random times are there to
-        // end.
-        if !random || timer.purpose != Purpose::Retry || until >= timer.due.0 {
-            return None;
-        }
-        self.stop_timer(process);
-        self.set_timer(process, until, Purpose::EarlyRetry);
-        Some(Fact::BacksOff {
-            process,
-            ballot,
-            until,
-        })
-    }
-
-    /// Somebody is there from now on. Where leaders send heartbeats, servers wait for them.
-    pub(super) fn begin_to_wait(&mut self, process: ProcessId) {
-        let waits = P::unfinished(&self.process_mut(process).node).is_some();
-        if waits && self.setup.heartbeat.is_some() {
-            self.start_timer(process);
-        }
-    }
-
-    /// Where leaders send heartbeats, the time of a server goes by who leads.
-    pub(super) fn keep_pulse(&mut self, process: ProcessId, pulse: Pulse) {
-        let machine = self.process_mut(process);
-        let timer = machine.timer.map(|timer| timer.purpose);
-        let leads = timer == Some(Purpose::Heartbeat);
-        if matches!(pulse, Pulse::Leads | Pulse::Hears) {
-            machine.retries = 0;
-        }
-        match pulse {
-            Pulse::Leads if leads => {}
-            // The others are to know at once.
-            Pulse::Leads => self.beat_at(process, self.now),
-            Pulse::Waits if !leads => {}
-            Pulse::Waits | Pulse::Hears | Pulse::Begins => self.start_timer(process),
+    /// Applies a handler's effects in order. `by_hand` says that a command fired the timer, if one fired.
+    pub(super) fn apply_effects(
+        &mut self,
+        process: ProcessId,
+        effects: Vec<Effect<P::Message>>,
+        by_hand: bool,
+        events: &mut Vec<Event<P>>,
+    ) {
+        for effect in effects {
+            match effect {
+                Effect::Send(to, message) if self.process(to).is_some() => {
+                    self.post(process, to, message, events)
+                }
+                Effect::Send(..) | Effect::Retry(Timing::Unchanged) => {}
+                Effect::SetTimer(name, after) => self.set_timer(process, name, Millis(after)),
+                Effect::CancelTimer(name) => self.cancel_timer(process, name),
+                Effect::Retry(Timing::Begins) => {
+                    let backoff = match self.setup.retry.backoff {
+                        // No other process asks for a client's command, so a client always retries.
+                        Backoff::None if self.roles(process).client => Backoff::Fixed,
+                        backoff => backoff,
+                    };
+                    self.start_retry(process, backoff);
+                }
+                Effect::Retry(Timing::Ends) => {
+                    self.process_mut(process).retries = 0;
+                    self.cancel_timer(process, TimerName::RETRY);
+                }
+                Effect::Retry(Timing::Hopeless(ballot)) => {
+                    self.give_up_early(process, ballot, events)
+                }
+                Effect::RetryAtRandom => self.start_retry(process, Backoff::Random),
+                Effect::ResetBackoff => self.process_mut(process).retries = 0,
+                Effect::TimedOut(left) => {
+                    let retries = &mut self.process_mut(process).retries;
+                    *retries = retries.saturating_add(1);
+                    self.record(
+                        events,
+                        Fact::TimedOut {
+                            process,
+                            left,
+                            by_hand,
+                        },
+                    );
+                }
+            }
         }
     }
 
-    /// Sets the time of a leader's next heartbeat. In hand none comes by itself.
-    fn beat_at(&mut self, process: ProcessId, at: Millis) {
-        self.stop_timer(process);
-        if !self.network.hand {
-            self.set_timer(process, at, Purpose::Heartbeat);
-        }
+    /// A process has started, restarted or joined.
+    pub(super) fn start(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
+        let ((), effects) = self.handle(process, P::on_start);
+        self.apply_effects(process, effects, false, events);
     }
 
-    pub(super) fn stop_timer(&mut self, process: ProcessId) {
-        if let Some(timer) = self.process_mut(process).timer.take() {
-            self.timers.remove(&timer.due);
-        }
-    }
-
-    /// The timer, already taken off the list, has run out.
-    pub(super) fn timer_fires(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
-        self.process_mut(process).timer = None;
-        // A timer runs only while a ballot is unfinished, so what can be in the way is that the
-        // rounds are used up.
-        if let Err(why) = self.time_out(process, false, events) {
+    /// A timer has run out.
+    pub(super) fn timer_fires(
+        &mut self,
+        process: ProcessId,
+        name: TimerName,
+        events: &mut Vec<Event<P>>,
+    ) {
+        self.cancel_timer(process, name);
+        if let Err(why) = self.fire(process, name, false, events) {
             let command = Command::Timeout { process };
             self.record(events, Fact::Refused { command, why });
         }
     }
 
-    /// Leaves the unfinished ballot behind and starts the next one with the same value of its own; or lets a leader send
-    /// its next heartbeat.
-    pub(super) fn time_out(
+    /// Calls the handler of a timer, whether or not it was running.
+    pub(super) fn fire(
         &mut self,
         process: ProcessId,
+        name: TimerName,
         by_hand: bool,
         events: &mut Vec<Event<P>>,
     ) -> Result<(), Refusal> {
-        let machine = &mut self.processes[usize::from(process.0)];
-        // Asked for before the next attempt begins, which leaves this one behind.
-        let left = P::unfinished(&machine.node).ok_or(Refusal::NothingToRetry)?;
-        let step = P::retry(&self.setup.protocol, &mut machine.node)?;
-        if let (Unfinished::Heartbeat, Some(every)) = (left, self.setup.heartbeat) {
-            self.beat_at(process, self.now.after(every));
-            self.did(process, step, events);
-            return Ok(());
-        }
-        let retries = &mut self.process_mut(process).retries;
-        *retries = retries.saturating_add(1);
-        let timed_out = Fact::TimedOut {
-            process,
-            left,
-            by_hand,
-        };
-        self.record(events, timed_out);
+        let (step, effects) = self.handle(process, |config, node, context| {
+            P::on_timer(config, node, name, context)
+        });
+        let step = step?;
+        self.apply_effects(process, effects, by_hand, events);
         self.did(process, step, events);
         Ok(())
     }
 
-    fn set_timer(&mut self, process: ProcessId, at: Millis, purpose: Purpose) {
-        // With its own place among what happens at that instant: two timers never fire as one.
-        let due = (at, self.next_order());
-        self.timers.insert(due, process);
-        self.process_mut(process).timer = Some(Timer { due, purpose });
+    /// Stops every timer of a process.
+    pub(super) fn cancel_timers(&mut self, process: ProcessId) {
+        while let Some(&(name, _)) = self.process_mut(process).timers.last() {
+            self.cancel_timer(process, name);
+        }
+    }
+
+    fn cancel_timer(&mut self, process: ProcessId, name: TimerName) {
+        let machine = self.process_mut(process);
+        machine.backs_off &= name != TimerName::RETRY;
+        if let Some(place) = machine.timers.iter().position(|(its, _)| *its == name) {
+            let (_, (at, order)) = machine.timers.remove(place);
+            self.timers.remove(&(Millis(at), order));
+        }
+    }
+
+    fn set_timer(&mut self, process: ProcessId, name: TimerName, after: Millis) {
+        self.cancel_timer(process, name);
+        if !self.network.hand {
+            // Each timer has its own rank within its instant, so two timers never fire as one.
+            let (at, order) = (self.now.after(after), self.next_order());
+            self.timers.insert((at, order), (process, name));
+            self.process_mut(process).timers.push((name, (at.0, order)));
+        }
+    }
+
+    fn start_retry(&mut self, process: ProcessId, backoff: Backoff) {
+        // Always drawn, so that changing the backoff does not change the message delays that follow.
+        let extra = self.draw_extra(process);
+        let timeout = self.setup.retry.timeout;
+        match backoff {
+            Backoff::None => self.cancel_timer(process, TimerName::RETRY),
+            Backoff::Fixed => self.set_timer(process, TimerName::RETRY, timeout),
+            Backoff::Random => self.set_timer(process, TimerName::RETRY, timeout.after(extra)),
+        }
+    }
+
+    /// A ballot has become hopeless. With random backoff, the random wait starts now, once per ballot. A fixed wait would
+    /// make two proposers retry together again.
+    fn give_up_early(&mut self, process: ProcessId, ballot: Ballot, events: &mut Vec<Event<P>>) {
+        let extra = self.draw_extra(process);
+        let until = self.now.after(extra);
+        let is_random = self.setup.retry.backoff == Backoff::Random;
+        let machine = self.process_mut(process);
+        if is_random && !machine.backs_off && machine.retries_at().is_some_and(|due| until < due) {
+            self.set_timer(process, TimerName::RETRY, extra);
+            self.process_mut(process).backs_off = true;
+            self.record(
+                events,
+                Fact::BacksOff {
+                    process,
+                    ballot,
+                    until,
+                },
+            );
+        }
     }
 
     /// From nothing to one timeout, twice as much with each retry.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::base::{ProcessId, Quorums, Roles, Value, Vote};
 use crate::protocol::multi::Operation;
-use crate::protocol::{Any, AnyObserver, Mutations, Obstacle, Protocol, Sent, Tally};
+use crate::protocol::{Any, AnyObserver, Mutations, Obstacle, Protocol, Sent, Tally, TimerName};
 
 use super::links::Links;
 use super::plan::{Plan, Scheduled};
@@ -42,8 +42,8 @@ pub struct Cluster<P: Protocol = Any> {
     pub(super) script: Plan<Scheduled>,
     /// Commands that come after so many events, in their order.
     pub(super) asked: Plan<Asked>,
-    /// Whose retry timer runs.
-    pub(super) timers: BTreeMap<Due, ProcessId>,
+    /// The running timers, and whose they are.
+    pub(super) timers: BTreeMap<Due, (ProcessId, TimerName)>,
     /// Commands whose message is to come.
     pub(super) waiting: Waiting,
     /// How much was put on a date so far: the order of what happens at the same instant.
@@ -65,6 +65,8 @@ pub(super) struct Config<P: Protocol> {
     roles: Vec<Roles>,
     pub(super) quorums: Quorums,
     pub(super) mutations: Mutations,
+    /// What every crash of an acceptor loses.
+    pub(super) amnesia: crate::base::Amnesia,
     pub(super) retry: super::Retry,
     /// The time between two heartbeats of a leader, if leaders send any.
     pub(super) heartbeat: Option<Millis>,
@@ -154,6 +156,7 @@ impl<P: Protocol> Cluster<P> {
                 roles: setup.processes.iter().map(|spec| spec.roles).collect(),
                 quorums,
                 mutations: setup.mutations,
+                amnesia: setup.amnesia(),
                 retry: setup.retry,
                 heartbeat: setup.heartbeat,
                 protocol,
@@ -163,7 +166,7 @@ impl<P: Protocol> Cluster<P> {
             cluster.intern(&value.into());
         }
         for id in setup.ids().filter(|id| !setup.late.contains(*id)) {
-            cluster.begin_to_wait(id);
+            cluster.start(id, &mut Vec::new());
         }
         cluster.initial_timers = cluster.next_order as u32;
         Ok(cluster)
@@ -449,8 +452,8 @@ impl<P: Protocol> Cluster<P> {
                 }
             }
             Next::Timer => {
-                if let Some((_, process)) = self.timers.pop_first() {
-                    self.timer_fires(process, events);
+                if let Some((_, (process, name))) = self.timers.pop_first() {
+                    self.timer_fires(process, name, events);
                 }
                 self.run_ready_commands(events);
             }

@@ -12,12 +12,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::protocol::ProtocolName;
+use crate::question::outline;
 
 use super::state::{Action, Dispatch, GoalAction, Page};
+use crate::app::browser::dom::reveal;
 use crate::app::browser::layout_effect::use_layout_effect;
 use about::about;
-use ask::Questions;
+use ask::questions;
 use choices::choices;
 use ending::{Covered, Ending, progress, result};
 use worker::{Bounds, Running, Status, start};
@@ -70,7 +71,8 @@ pub fn Check(props: &CheckProps) -> Html {
         })
     };
     let onclose = props.onclose.reform(|_: MouseEvent| ());
-    let is_log = page.session.borrow().run().scenario().setup.protocol == ProtocolName::MultiPaxos;
+    let scenario = page.as_played();
+    let outline = outline(&scenario);
     let state = match &*course {
         // That it failed is an alert, and would be said twice here.
         Status::Idle | Status::Failed(_) => Html::default(),
@@ -87,17 +89,17 @@ pub fn Check(props: &CheckProps) -> Html {
                 <h2 id="check-title" ref={title} tabindex="-1">{ "Check every schedule" }</h2>
                 <button type="button" class="icon" aria-label="Close the model checker" onclick={onclose}>{ "×" }</button>
             </header>
-            <p>{ about(&page.scenario(), &bounds) }</p>
+            <p>{ about(&scenario, &outline, &bounds) }</p>
             <div class="fields">
-                { choices(&page.scenario(), &bounds) }
+                { choices(scenario.setup.protocol, outline.as_ref().ok(), &bounds) }
                 if matches!(*course, Status::Running(_)) {
                     <button type="button" class="primary" onclick={stop}>{ "Stop" }</button>
                 } else {
                     <button type="button" class="primary" {onclick}>{ "Check" }</button>
                 }
             </div>
-            if !is_log {
-                <Questions page={page.clone()} begin={begin.clone()} />
+            if let Some(outline) = outline.as_ref().ok().filter(|_| scenario.setup.protocol.has_ballots()) {
+                { questions(outline, &begin) }
             }
             <div role="status" ref={says}>{ state }</div>
             if let Status::Failed(why) = &*course {
@@ -117,6 +119,10 @@ fn use_verdict_in_view(course: &Status) -> NodeRef {
             && !matches!(name.as_str(), "idle" | "running")
         {
             verdict.scroll_into_view_with_bool(false);
+            // If the result is taller than the panel, its first line matters most.
+            if let Some(first) = verdict.first_element_child() {
+                reveal(&first);
+            }
         }
     });
     says

@@ -37,4 +37,4 @@ mod shell;
 mod stage;
 mod state;
 mod timeline;
-pub use shell::root::run;
+pub use shell::root::{run, run_embed};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::base::ProcessId;
 use crate::goals::Goal;
 use crate::history::{BranchId, RunId};
-use crate::protocol::multi;
+use crate::protocol::AnyMutation;
 use crate::protocol::single::Mutation;
 use crate::scenario::{Place, Scenario};
 use crate::simulation::{Command, Millis, Roles, Setup, Uneven};
@@ -120,9 +120,7 @@ pub enum ClusterAction {
     /// Give a process another name.
     Rename(ProcessId, String),
     /// Break a rule, or keep it again.
-    SetMutation(Mutation, bool),
-    /// The same of a log.
-    SetLogMutation(multi::Mutation, bool),
+    SetMutation(AnyMutation, bool),
     /// Take quorums of these sizes, for promises and for votes.
     SetQuorums(u16, u16),
     /// The same where it matters who is in them: sizes if they decide, and what else does.

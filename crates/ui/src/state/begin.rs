@@ -2,8 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::protocol::multi;
-use crate::protocol::single::Mutation;
+use crate::protocol::AnyMutation;
 use crate::scenario::Scenario;
 use crate::simulation::{Command, Fact, Names, Uneven};
 
@@ -182,18 +181,9 @@ impl Page {
         scenario
     }
 
-    pub(super) fn set_mutation(&mut self, mutation: Mutation, broken: bool) {
+    pub(super) fn set_mutation(&mut self, mutation: AnyMutation, broken: bool) {
         let mut scenario = self.repeated();
-        scenario.setup.mutations = scenario.setup.mutations.with(mutation, broken);
-        self.begin_by_rules(scenario, mutation.name(), broken);
-    }
-
-    pub(super) fn set_log_mutation(&mut self, mutation: multi::Mutation, broken: bool) {
-        let mut scenario = self.repeated();
-        let all = scenario.setup.log_mutations.iter();
-        let others = all.filter(|other| *other != mutation);
-        let mutations = others.chain(broken.then_some(mutation));
-        scenario.setup.log_mutations = multi::Mutations::of(mutations);
+        scenario.setup.set_rule(mutation, broken);
         self.begin_by_rules(scenario, mutation.name(), broken);
     }
 

@@ -3,6 +3,7 @@
 use crate::history::Run;
 use crate::simulation::{Command, Refusal, Uneven, refusal};
 
+use super::edition::has_tools;
 use super::undo_step::Target;
 use super::{ClusterAction, Mode, NoticeAction, Page, Tool};
 
@@ -11,18 +12,16 @@ impl Page {
         match action {
             ClusterAction::Do(command) => self.do_command(command),
             ClusterAction::Apply(command) => self.run_to_command().apply(command),
-            ClusterAction::Add(roles, place) => self.add(roles, place),
-            ClusterAction::ProposeDraft(id) => self.propose_draft(id),
             ClusterAction::Move(id, place) => {
                 self.rearrange("move", &|run| run.move_process(id, place))
             }
+            _ if !has_tools() => {}
+            ClusterAction::Add(roles, place) => self.add(roles, place),
+            ClusterAction::ProposeDraft(id) => self.propose_draft(id),
             ClusterAction::Remove(id) => self.remove(id),
             ClusterAction::SetRoles(id, roles) => self.set_roles(id, roles),
             ClusterAction::Rename(id, name) => self.rename(id, name.trim()),
             ClusterAction::SetMutation(mutation, broken) => self.set_mutation(mutation, broken),
-            ClusterAction::SetLogMutation(mutation, broken) => {
-                self.set_log_mutation(mutation, broken)
-            }
             ClusterAction::SetQuorums(phase1, phase2) => {
                 let why = match self.scenario().setup.protocol.has_ballots() {
                     true => format!("Quorums of {phase1} promises and {phase2} votes."),

@@ -13,6 +13,7 @@ use crate::view::frame::View;
 use crate::view::pace::pace;
 use crate::view::title::of_branch;
 
+use super::edition::has_tools;
 use super::{
     Action, Beside, CompareAction, Dialog, DialogAction, LineRef, Mode, Page, Screen, TimeAction,
 };
@@ -70,10 +71,12 @@ fn next_recorded(run: &Run) -> Option<Millis> {
 
 impl Page {
     /// The two runs that are shown beside each other, if that is what is shown.
+    #[inline(always)]
     pub fn beside(&self) -> Option<&Rc<Beside>> {
-        self.compared
-            .as_ref()
-            .filter(|_| self.screen == Screen::Compare)
+        match has_tools() && self.screen == Screen::Compare {
+            true => self.compared.as_ref(),
+            false => None,
+        }
     }
 
     /// What an action makes of the page while two runs are compared.

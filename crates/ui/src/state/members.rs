@@ -2,7 +2,6 @@
 
 use crate::base::ProcessId;
 use crate::history::RunId;
-use crate::protocol::ProtocolName;
 use crate::scenario::{Place, Scenario, built_in, tidy};
 use crate::simulation::{Backoff, Command, Names, Roles, refusal};
 use crate::view::arrange::{arranged, is_tidy};
@@ -23,8 +22,9 @@ impl Page {
         scenario.places = arranged(&scenario);
         // A lesson turns retries off to keep its story short. The user's own cluster should not get stuck.
         let is_lesson = !scenario.notes.is_empty() && built_in(&scenario.id).is_some();
+        let protocol = scenario.setup.protocol;
         let retry = &mut scenario.setup.retry.backoff;
-        if is_lesson && *retry == Backoff::None && scenario.setup.protocol == ProtocolName::Paxos {
+        if is_lesson && *retry == Backoff::None && protocol.has_ballots() && !protocol.has_log() {
             *retry = Backoff::Random;
         }
         let session = self.session.borrow();

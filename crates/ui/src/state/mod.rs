@@ -18,6 +18,7 @@ mod clicker;
 mod clock;
 mod cluster;
 mod compare;
+mod edition;
 mod full;
 mod history;
 mod judged;
@@ -46,6 +47,7 @@ pub use action::{
 pub use choices::{Dialog, LineRef, Mode, Screen, Stop, Tab, Thing, Tool};
 pub use clock::Clock;
 pub use compare::{line_name, line_of};
+pub use edition::{enable_tools, has_tools};
 pub use judged::{Judged, LogAction, OwnLog};
 pub use next_move::Advice;
 pub use notices::{Notice, Offer};

@@ -9,6 +9,7 @@ use crate::scenario::{Scenario, built_in, limits};
 use crate::view::address::{BETWEEN, Wanted};
 use crate::view::frame::View;
 
+use super::edition::has_tools;
 use super::notices::NOTICES;
 use super::{GoalAction, Mode, Offer, OpenAction, Page, Screen, StoryAction, Unread};
 
@@ -24,11 +25,16 @@ impl Page {
         for complaint in &wanted.complaints {
             page.notify(complaint.clone(), true);
         }
-        if let Some(saved) = saved {
+        if let Some(saved) = saved
+            && has_tools()
+        {
             page.reopen(saved);
         }
         // The run of a link is an attempt at it, and needs no other beside it.
-        if let Some(goal) = wanted.goal.filter(|_| wanted.link.is_none()) {
+        if let Some(goal) = wanted.goal
+            && has_tools()
+            && wanted.link.is_none()
+        {
             page.reduce_goal(GoalAction::Pursue(Some(goal)));
             page.screen = Screen::Build;
         }
@@ -46,14 +52,17 @@ impl Page {
                 if wanted.goal.is_some() {
                     page.screen = Screen::Build;
                 }
-                page.goal = wanted.goal.map(|goal| Rc::new(StartedGoal::begin(goal).0));
+                if has_tools() {
+                    page.goal = wanted.goal.map(|goal| Rc::new(StartedGoal::begin(goal).0));
+                }
                 page.notices.splice(..0, wrong);
             }
             opened
         });
-        if let Some(rule) = wanted
-            .compare
-            .filter(|_| opened != Some(false) && page.unavailable.is_none())
+        if let Some(rule) = wanted.compare
+            && has_tools()
+            && opened != Some(false)
+            && page.unavailable.is_none()
         {
             page.compare_rule(rule);
         }
@@ -89,6 +98,23 @@ impl Page {
 
     pub(super) fn reduce_open(&mut self, action: OpenAction) {
         match action {
+            OpenAction::Link(link) => {
+                self.open_link(&link);
+            }
+            OpenAction::Sent(scenario) => {
+                self.selected = None;
+                self.unavailable = None;
+                self.notices.clear();
+                self.begin_and_keep(Scenario::clone(&scenario), None, false);
+                if has_tools() {
+                    self.compare_as_asked();
+                }
+            }
+            OpenAction::Nothing(why) => {
+                self.unavailable = Some(why.into());
+                self.mode = Mode::Paused;
+            }
+            _ if !has_tools() => {}
             OpenAction::BuiltIn(id) => {
                 self.dialog = None;
                 self.goal = None;
@@ -107,9 +133,6 @@ impl Page {
                 if !self.teaching.presents {
                     self.reduce_story(StoryAction::Begin, None);
                 }
-            }
-            OpenAction::Link(link) => {
-                self.open_link(&link);
             }
             OpenAction::Own(scenario) => {
                 self.dialog = None;
@@ -132,17 +155,6 @@ impl Page {
                 let run = self.session.borrow().run().id();
                 self.round = Some((run, round));
                 self.mode = Mode::Playing;
-            }
-            OpenAction::Sent(scenario) => {
-                self.selected = None;
-                self.unavailable = None;
-                self.notices.clear();
-                self.begin_and_keep(Scenario::clone(&scenario), None, false);
-                self.compare_as_asked();
-            }
-            OpenAction::Nothing(why) => {
-                self.unavailable = Some(why.into());
-                self.mode = Mode::Paused;
             }
             OpenAction::Unread(brought) => {
                 self.dialog = None;
@@ -174,7 +186,9 @@ impl Page {
     /// is shown makes way for it, so that a link that is opened again and again is there once.
     /// `false` if the link is wrong: that is said, and nothing else changes.
     pub(super) fn open_link(&mut self, link: &str) -> bool {
-        if let Some((one, other)) = link.split_once(BETWEEN) {
+        if let Some((one, other)) = link.split_once(BETWEEN)
+            && has_tools()
+        {
             return self.compare_links(one, other);
         }
         let run = match Run::from_link(link) {

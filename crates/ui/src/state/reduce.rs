@@ -6,6 +6,7 @@ use crate::base::ProcessId;
 use crate::goals::StartedGoal;
 use crate::view::address::Controls;
 
+use super::edition::has_tools;
 use super::notices::NOTICES;
 use super::{
     Action, ClusterAction, GoalAction, Mode, Notice, NoticeAction, Offer, Page, StoryAction, Thing,
@@ -18,7 +19,7 @@ impl Page {
         match action {
             action if self.beside().is_some() => self.reduce_beside(action),
             // Dialogs may be opened anywhere, since nothing in the session changes by that.
-            Action::Dialog(action) => self.with_dialog(action),
+            Action::Dialog(action) if has_tools() => self.with_dialog(action),
             action if self.allows(&action) => self.apply(action),
             _ => self,
         }
@@ -92,6 +93,12 @@ impl Page {
             return;
         }
         match action {
+            Action::Screen(_)
+            | Action::History(_)
+            | Action::Compare(_)
+            | Action::Goal(_)
+            | Action::Dialog(_)
+                if !has_tools() => {}
             Action::Screen(action) => self.reduce_screen(action),
             Action::Time(action) => self.reduce_time(action),
             Action::History(action) => self.reduce_history(action),

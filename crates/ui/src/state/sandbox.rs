@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use crate::base::ProcessId;
-use crate::protocol::ProtocolName;
 use crate::protocol::multi::Request;
 use crate::scenario::{Scenario, first, limits};
 use crate::simulation::{Backoff, Command, Refusal, Setup, refusal};
@@ -11,20 +10,23 @@ use crate::view::address::Controls;
 use crate::view::arrange::arranged;
 use crate::view::frame::Frame;
 
+use super::edition::has_tools;
 use super::{Page, Screen, Tab, Thing};
 
 impl Page {
     /// Whether the page shows the tools for building a cluster.
+    #[inline(always)]
     pub fn is_sandbox(&self) -> bool {
-        match self.embed {
-            Some(controls) => controls == Controls::Full && self.screen != Screen::Compare,
-            None => self.screen == Screen::Build && !self.teaching.presents,
-        }
+        has_tools()
+            && match self.embed {
+                Some(controls) => controls == Controls::Full && self.screen != Screen::Compare,
+                None => self.screen == Screen::Build && !self.teaching.presents,
+            }
     }
 
     /// Whether the cluster runs Multi-Paxos, which is drawn as a table.
     pub fn is_log(&self) -> bool {
-        self.scenario().setup.protocol == ProtocolName::MultiPaxos
+        self.scenario().setup.protocol.has_log()
     }
 
     /// Whether the selection has a card of its own. The list of messages, if open, has their actions instead.

@@ -75,13 +75,17 @@ impl Format {
 
     /// Whether it can say what this run does.
     pub(super) fn check(self, played: &Played) -> Result<(), ExportError> {
-        let protocol = played.scenario().setup.protocol;
-        match self.speaks_of(protocol) {
+        match self.speaks_of(played.scenario().setup.protocol) {
             true => Ok(()),
-            false => Err(ExportError::Protocol {
-                format: self.name(),
-                protocol,
-            }),
+            false => Err(self.refusal(played)),
+        }
+    }
+
+    /// The error for a run whose protocol it cannot describe.
+    pub(super) fn refusal(self, played: &Played) -> ExportError {
+        ExportError::Protocol {
+            format: self.name(),
+            protocol: played.scenario().setup.protocol,
         }
     }
 

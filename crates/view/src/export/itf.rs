@@ -5,7 +5,6 @@
 
 use std::fmt::Write as _;
 
-use crate::protocol::ProtocolName;
 use crate::scenario::Played;
 use crate::scenario::json::quote;
 
@@ -20,13 +19,14 @@ use log::Log;
 pub use writer::NO_VALUE;
 use writer::{Variables, Writer};
 
-#[inline(never)]
-pub fn write(played: &Played) -> Result<String, ExportError> {
+pub fn of_decree(played: &Played) -> Result<String, ExportError> {
     let writer = Writer::of(played);
-    match played.scenario().setup.protocol {
-        ProtocolName::MultiPaxos => trace(&writer, &mut Log::at_start(&writer)),
-        _ => trace(&writer, &mut Decree::at_start(&writer)),
-    }
+    trace(&writer, &mut Decree::at_start(&writer))
+}
+
+pub fn of_log(played: &Played) -> Result<String, ExportError> {
+    let writer = Writer::of(played);
+    trace(&writer, &mut Log::at_start(&writer))
 }
 
 fn trace(writer: &Writer, variables: &mut dyn Variables) -> Result<String, ExportError> {

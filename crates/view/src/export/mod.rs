@@ -10,17 +10,20 @@ pub mod lamport;
 mod mermaid;
 mod names;
 mod shiviz;
+mod specified;
 mod svg;
 mod tla;
 mod told;
 
-use crate::protocol::ProtocolName;
-use crate::question::{LogQuestion, Question};
+use paxos_sim::with_protocol;
+
+use crate::question::{Checkable, LogQuestion, Query, Question};
 use crate::scenario::{Played, Scenario, limits};
 
 pub use film::Film;
 pub use format::{ExportError, Format};
 pub use names::stem;
+use specified::Specified;
 
 impl tla::Module {
     fn files(self) -> Vec<ExportFile> {
@@ -78,14 +81,24 @@ pub fn export(format: Format, played: &Played) -> Result<Vec<ExportFile>, Export
             let film = Film::of(format.name(), played, usize::MAX)?;
             one("-animated.svg", "image/svg+xml", film.animated())
         }
-        Format::Itf => one(".itf.json", "application/json", itf::write(played)?),
+        Format::Itf => one(
+            ".itf.json",
+            "application/json",
+            with_protocol!(played.scenario().setup.protocol, P => P::trace(played))?,
+        ),
         Format::ShiViz => one(".log", "text/plain", shiviz::write(played)?),
         Format::Scenario => one(".json", "application/json", scenario(played.scenario())?),
-        Format::Tla => match played.scenario().setup.protocol {
-            ProtocolName::MultiPaxos => log_model(played, &LogQuestion::default()),
-            _ => model(played, &Question::default()),
-        },
+        Format::Tla => specification(played, &Query::default()),
     }
+}
+
+/// The cluster of a run as a TLA+ module and its configuration, for the same query that `paxos check` answers.
+///
+/// # Errors
+/// If the protocol has no specification, or does not accept the query.
+pub fn specification(played: &Played, query: &Query) -> Result<Vec<ExportFile>, ExportError> {
+    let protocol = query.protocol_of(Some(played.scenario()))?;
+    Ok(with_protocol!(protocol, P => P::module(played, &P::question(query)?))?.files())
 }
 
 /// The cluster of a run as a model that answers this question, as `paxos check` does.

@@ -6,7 +6,6 @@
 use std::fmt::Write as _;
 
 use crate::base::ProcessId;
-use crate::protocol::ProtocolName;
 use crate::record::{CONFIGURATION_MARK, Configuration};
 use crate::scenario::json::quote;
 use crate::simulation::{Envelope, Fact, MessageId};
@@ -31,8 +30,7 @@ pub fn write(played: &Played) -> Result<String, ExportError> {
     let mut log = format!("{PARSER}\n\n");
     // What all clocks of messages under way take, in bytes.
     let mut kept = 0;
-    let mut configuration =
-        Configuration::of(setup).filter(|_| setup.protocol != ProtocolName::FirstVote);
+    let mut configuration = Configuration::of(setup).filter(|_| setup.protocol.has_ballots());
     for event in played.events() {
         match &event.fact {
             Fact::Duplicated { envelope, of, .. } => {

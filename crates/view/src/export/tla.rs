@@ -117,18 +117,7 @@ fn module(model: &Model, names: &ModelNames) -> String {
     if mutations.has(Mutation::CountsMessages) {
         say("\\* The proposer counts messages, so one duplicated promise can pass for a quorum.");
     }
-    let quorums = |size, sets: &Sets| match sets.is_empty() {
-        true => module::quorums(size),
-        false => {
-            let sets = sets.0.iter().map(|members| {
-                let names = acceptors.iter().enumerate();
-                let names = names.filter(|(place, _)| members >> place & 1 == 1);
-                set(&names.map(|(_, name)| name.clone()).collect::<Vec<_>>())
-            });
-            let sets = sets.collect::<Vec<_>>().join(", ");
-            format!("{{Q \\in SUBSET Acceptors : \\E S \\in {{{sets}}} : S \\subseteq Q}}")
-        }
-    };
+    let quorums = |size, sets: &Sets| module::quorums(size, sets, &acceptors);
     let promises = match mutations.has(Mutation::CountsMessages) {
         true => quorums(1, &Sets::default()),
         false => quorums(model.phase1, &model.promise_sets),
@@ -143,16 +132,20 @@ fn module(model: &Model, names: &ModelNames) -> String {
     if !definitions.crashes.is_empty() {
         say(FORGET);
     }
-    say(NEXT);
-    for action in &definitions.crashes {
-        say(&format!("    \\/ \\E a \\in Acceptors : {action}"));
-    }
-    say("\nSpec == Init /\\ [][Next]_vars\n");
+    let crashes: Vec<String> = definitions
+        .crashes
+        .iter()
+        .map(|action| (*action).into())
+        .collect();
+    say(&format!(
+        "{NEXT}\n{}",
+        module::specification(&crashes, model.forgets.as_deref(), &acceptors)
+    ));
     say(INVARIANTS);
     say(definitions.can_be_learned);
     say("LearnedImpliesChosen == \\A v \\in Values : CanBeLearned(v) => IsChosen(v)");
     if let Some(wanted) = &model.wanted {
-        let definition = wanted::definition(wanted, &acceptors, &values, model.ballots);
+        let definition = wanted::definition(&[(None, wanted)], &acceptors, &values, model.ballots);
         say(&format!("\n{definition}"));
     }
     text

@@ -1,6 +1,6 @@
 //! What the page's address asks for.
 
-use crate::decimal::{self, Decimal};
+use crate::base::hundredths;
 use crate::goals::{GOALS, Goal};
 use crate::protocol::Mutation;
 use crate::scenario::{Scenario, built_in, first};
@@ -180,12 +180,12 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
                     _ => wanted.presents = is,
                 }
             }
-            "speed" => match decimal::parse(&value) {
+            "speed" => match value.parse::<f64>().ok() {
                 Some(speed) if (SLOWEST..=FASTEST).contains(&speed) => wanted.speed = speed,
                 _ => wanted.complaints.push(format!(
                     "Invalid speed=“{shown}” in the URL: use a number from {} to {}.",
-                    Decimal(SLOWEST),
-                    Decimal(FASTEST)
+                    hundredths(SLOWEST),
+                    hundredths(FASTEST)
                 )),
             },
             _ => {}

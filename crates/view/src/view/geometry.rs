@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::decimal::Decimal;
+use crate::base::hundredths;
 use crate::simulation::Envelope;
 
 /// A point of the stage.
@@ -17,7 +17,7 @@ pub struct Point {
 /// As in a path: `12.5 40`.
 impl fmt::Display for Point {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", Decimal(self.x), Decimal(self.y))
+        write!(f, "{} {}", hundredths(self.x), hundredths(self.y))
     }
 }
 
@@ -29,7 +29,7 @@ pub fn within(number: f64, low: f64, high: f64) -> f64 {
 
 /// A length as an attribute.
 pub fn px(length: f64) -> String {
-    Decimal(length).to_string()
+    hundredths(length).to_string()
 }
 
 /// The outline of a process.
@@ -138,16 +138,16 @@ pub fn hull_path(points: &[Point], room: f64) -> String {
     let (Some(&first), true) = (hull.first(), room > 0.0) else {
         return String::new();
     };
-    let radius = Decimal(room);
+    let radius = hundredths(room);
     // An arc that ends where it begins is not drawn at all, so a circle takes two of them.
     if hull.len() == 1 {
         let (x, y) = (first.x, first.y);
         return format!(
             "M{} {}a{radius} {radius} 0 1 1 {} 0a{radius} {radius} 0 1 1 {} 0Z",
-            Decimal(x - room),
-            Decimal(y),
-            Decimal(2.0 * room),
-            Decimal(-2.0 * room)
+            hundredths(x - room),
+            hundredths(y),
+            hundredths(2.0 * room),
+            hundredths(-2.0 * room)
         );
     }
     let mut path = String::new();
@@ -164,10 +164,10 @@ pub fn hull_path(points: &[Point], room: f64) -> String {
         };
         path += &format!(
             "{command}{} {}L{} {}",
-            Decimal(from.x + nx),
-            Decimal(from.y + ny),
-            Decimal(to.x + nx),
-            Decimal(to.y + ny)
+            hundredths(from.x + nx),
+            hundredths(from.y + ny),
+            hundredths(to.x + nx),
+            hundredths(to.y + ny)
         );
         // The path began behind its first corner, and the arc around that one closes it.
         if index + 1 == hull.len() {
@@ -176,8 +176,8 @@ pub fn hull_path(points: &[Point], room: f64) -> String {
             let long = length(dx, dy).max(1e-9);
             path += &format!(
                 "A{radius} {radius} 0 0 1 {} {}Z",
-                Decimal(first.x + dy / long * room),
-                Decimal(first.y - dx / long * room)
+                hundredths(first.x + dy / long * room),
+                hundredths(first.y - dx / long * room)
             );
         }
     }

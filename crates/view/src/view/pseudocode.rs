@@ -25,10 +25,10 @@ type Written = (&'static str, u8, &'static str);
 
 /// Returns the roles of a protocol with what each of them does.
 pub fn of(protocol: ProtocolName) -> Vec<(&'static str, Vec<Line>)> {
-    let (proposer, acceptor, learner): (&[Written], &[Written], &[Written]) = match protocol {
-        ProtocolName::Paxos => (&PROPOSER, &ACCEPTOR, &LEARNER),
-        ProtocolName::FirstVote => (&ASKER, &VOTER, &COUNTER),
-        ProtocolName::MultiPaxos => (&log::LEADER, &log::ACCEPTOR, &log::REPLICA),
+    let roles: &[&[Written]] = match protocol {
+        ProtocolName::Paxos => &[&PROPOSER, &ACCEPTOR, &LEARNER],
+        ProtocolName::FirstVote => &[&ASKER, &VOTER, &COUNTER],
+        ProtocolName::MultiPaxos => &[&log::LEADER, &log::ACCEPTOR, &log::REPLICA, &log::CLIENT],
     };
     let lines = |written: &[Written]| {
         let lines = written.iter().map(|&(id, indent, text)| Line {
@@ -41,15 +41,11 @@ pub fn of(protocol: ProtocolName) -> Vec<(&'static str, Vec<Line>)> {
         });
         lines.collect()
     };
-    let mut roles = vec![
-        ("Proposer", lines(proposer)),
-        ("Acceptor", lines(acceptor)),
-        ("Learner", lines(learner)),
-    ];
-    if protocol == ProtocolName::MultiPaxos {
-        roles.push(("Client", lines(&log::CLIENT)));
-    }
-    roles
+    let names = ["Proposer", "Acceptor", "Learner", "Client"].into_iter();
+    names
+        .zip(roles)
+        .map(|(name, written)| (name, lines(written)))
+        .collect()
 }
 
 /// What a proposer of Paxos does.

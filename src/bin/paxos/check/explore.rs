@@ -5,7 +5,8 @@ use std::sync::atomic::Ordering;
 use std::thread::available_parallelism;
 use std::time::{Duration, Instant};
 
-use paxos_playground::checker::{Limits, Outcome, Progress, Search, Stop, Verdict};
+use paxos_playground::checker::{Limits, Progress};
+use paxos_playground::question::Check;
 
 use crate::interrupt::listen;
 use crate::options::{number, threads};
@@ -55,19 +56,21 @@ const TURN: Duration = Duration::from_millis(50);
 /// to expand them, and the slower it gets the fewer it would get.
 const LEAST: usize = 2_048;
 
-pub fn explore<A>(mut search: Box<dyn Search<A>>, how: &How) -> Result<Outcome<A>, String> {
+/// Runs a check to its end, or until Ctrl-C.
+pub fn explore(check: &mut dyn Check, how: &How) -> Result<(), String> {
     let interrupted = listen()?;
     let mut progress_line = ProgressLine::new(how);
     let least = LEAST * how.threads();
     let mut states = least.max(10_000);
-    let verdict = loop {
+    loop {
         let begun = Instant::now();
-        if let Some(verdict) = search.advance(states) {
-            break verdict;
+        if check.advance(states) {
+            break;
         }
         // A verdict that came first counts: somebody who presses Ctrl-C too late has still found it.
         if interrupted.load(Ordering::Relaxed) {
-            break Verdict::Incomplete(Stop::Asked);
+            check.stop();
+            break;
         }
         // As many states as take about a turn on this machine, so that it soon hears Ctrl-C and
         // seldom stops to listen.
@@ -75,10 +78,10 @@ pub fn explore<A>(mut search: Box<dyn Search<A>>, how: &How) -> Result<Outcome<A
         states = ((states as f64 * factor) as usize)
             .min(1_000_000)
             .max(least);
-        progress_line.show(|| search.progress());
-    };
+        progress_line.show(|| check.progress());
+    }
     progress_line.end();
-    Ok(search.outcome(verdict))
+    Ok(())
 }
 
 /// Says how far the search is: on a terminal in one line that changes, else line by line, if asked.

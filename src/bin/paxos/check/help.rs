@@ -1,10 +1,8 @@
 //! The text around the options in `paxos check --help`.
 
-use paxos_playground::checker::Property;
-use paxos_playground::protocol::{Mutation, ProtocolName, multi};
-use paxos_playground::question::EVENTS;
+use paxos_playground::question::{EVENTS, properties};
 
-use crate::model::LOG;
+use crate::model::{protocols, rules};
 
 pub const USAGE: &str = "paxos check --acceptors <n> --values <n> --ballots <n> [options]
        paxos check <file or id> [options]";
@@ -29,31 +27,31 @@ Exit status:
   0    the property holds in every schedule within these bounds, or the state is reachable
   1    the property is violated (the shortest counterexample is printed), or the state is unreachable
   2    invalid input
-  3    inconclusive: a limit was reached, or the check proves nothing, for example because the model
-       omits one of the scenario's faults or the property does not apply to the protocol
-
+  3    inconclusive: a limit was reached, or the check proves nothing, for example because the bounds
+       are too small or the property does not apply to the protocol
 ";
 
 /// Returns the help that follows the options.
 pub fn notes() -> String {
-    let line = |its: Mutation| format!("  {:<26}{}\n", its.name(), its.meaning());
-    let rules: String = Mutation::broken_rules().map(line).collect();
-    let variants: String = Mutation::variants().map(line).collect();
-    let invariants = ProtocolName::Paxos.invariants().iter();
-    let invariants = invariants.map(|known| format!("  {:<26}{}\n", known.name(), known.meaning()));
-    let invariants: String = invariants.collect();
-    let decides = "Liveness: a value is eventually chosen if the --fair processes keep running.";
-    let invariants = format!("{invariants}  {:<26}{decides}\n", Property::Decides.name());
-    let events = EVENTS.iter();
-    let events: String = events
-        .map(|(name, what)| format!("  {name:<26}{what}\n"))
-        .collect();
-    let line = |its: multi::Mutation| format!("  {:<29}{}\n", its.name(), its.meaning());
-    let log_rules: String = multi::Mutation::ALL.into_iter().map(line).collect();
-    let line = |its: multi::Property| format!("  {:<29}{}\n", its.name(), its.meaning());
-    let log_properties: String = multi::Property::ALL.into_iter().map(line).collect();
-    format!(
-        "{NOTES}Rules for --break:\n{rules}\nVariants:\n{variants}\nProperties:\n{invariants}\nEvents for \
-         --reach:\n{events}\nRules of {LOG}:\n{log_rules}\nProperties of {LOG}:\n{log_properties}"
-    )
+    let mut text = NOTES.to_owned();
+    let mut section = |title: String, rows: Vec<(&str, &str)>| {
+        text += &format!("\n{title}:\n");
+        text.extend(
+            rows.iter()
+                .map(|(name, meaning)| format!("  {name:<29}{meaning}\n")),
+        );
+    };
+    section("Events for --reach".into(), EVENTS.into());
+    for protocol in protocols() {
+        let name = protocol.name();
+        let described = |variants| {
+            rules(protocol, variants)
+                .map(|rule| (rule.name(), rule.meaning()))
+                .collect()
+        };
+        section(format!("Rules of {name}, for --break"), described(false));
+        section(format!("Variants of {name}"), described(true));
+        section(format!("Properties of {name}"), properties(protocol));
+    }
+    text
 }

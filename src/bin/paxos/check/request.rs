@@ -3,12 +3,13 @@
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
-use paxos_playground::checker::{FORGET_LIMIT, Patience, Symmetry};
+use paxos_playground::checker::{Patience, Symmetry};
+use paxos_playground::protocol::ProtocolName;
 
 use super::explore::How;
 use super::help;
-use crate::model::{ModelOptions, PROTOCOLS};
-use crate::options::{Parser, one_of, path, per_acceptor, small};
+use crate::model::{ModelOptions, protocols};
+use crate::options::{Parser, one_of, path, small};
 
 /// The arguments of `paxos check`.
 #[derive(clap::Args)]
@@ -21,18 +22,13 @@ pub struct Request {
     /// paxos (single-decree) or multi-paxos (a replicated log, with its own
     /// rules and properties)
     #[arg(long, value_name = "name", verbatim_doc_comment)]
-    #[arg(value_parser = one_of(|name| PROTOCOLS.into_iter().find(|it| *it == name), PROTOCOLS))]
-    pub(super) protocol: Option<&'static str>,
+    #[arg(value_parser = one_of(ProtocolName::named, protocols().map(ProtocolName::name)))]
+    pub(super) protocol: Option<ProtocolName>,
     /// number of acceptors (default: 3)
     #[arg(long, value_name = "n", value_parser = Parser::new(small))]
     pub(super) acceptors: Option<u32>,
     #[command(flatten)]
     pub(super) model: ModelOptions,
-    /// with an amnesia rule, let only this acceptor lose its state, at most n
-    /// times (repeatable; default: any acceptor, any number of times)
-    #[arg(long, value_name = "who:n", verbatim_doc_comment)]
-    #[arg(value_parser = per_acceptor(FORGET_LIMIT, "B:1"))]
-    pub(super) forgets: Vec<(String, u32)>,
     /// check for livelock instead, with two proposers that retry when rejected:
     /// duel (both retry at once), one-leader (only one retries) or patience
     /// (each waits while the other is active)

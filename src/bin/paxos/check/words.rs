@@ -1,153 +1,142 @@
-//! The result for people.
+//! The result of a check as text.
 
 use std::path::Path;
 
-use paxos_playground::checker::{Model, Outcome, Progress, Property, Stop, Vacuous, Verdict};
-use paxos_playground::question::{Posed, Report};
+use paxos_playground::protocol::ProtocolName;
+use paxos_playground::question::{About, Report, Step};
 
-pub fn words(posed: &Posed, outcome: &Outcome, report: &Report, saved: Option<&Path>) -> String {
-    let mut text = asked(posed);
-    text += &verdict(&posed.model, outcome, report);
-    text += &figures(&outcome.progress, report.seconds);
-    match &outcome.verdict {
-        Verdict::Violated { trace, .. } | Verdict::Found { trace } => {
-            text.push('\n');
-            for (number, action) in (1..).zip(trace) {
-                text += &format!("{number:>4}  {}\n", posed.names.describe(action));
-            }
-        }
-        Verdict::Holds => {
-            // Where somebody has asked for one value, more ballots would say no more. Where the
-            // ballots are a scenario's, more of them bring a second value.
-            let helps = posed.model.own_values.is_some()
-                || matches!(posed.model.vacuous(), None | Some(Vacuous::Ballots(..)));
-            if let Some((mutation, more)) = posed.model.takes_more_ballots().filter(|_| helps) {
-                let mutation = mutation.name();
-                text += &format!(
-                    "\n{mutation} needs {more} ballots to cause a violation: try --ballots {more}\n"
-                );
-            }
-        }
-        Verdict::Incomplete(_) => text += &helps(&report.advice),
+/// Describes the model, the verdict and the trace, and where that was `saved`.
+pub fn words(report: &Report, saved: Option<&Path>) -> String {
+    let mut text = asked(report.about) + &verdict(report) + &figures(report);
+    if report.steps.is_some() {
+        text += &format!("\n{}", numbered(&report.trace));
     }
-    // That the property holds is safety alone, which is also kept by a cluster that never chooses.
-    if let Some(steps) = &report.stuck {
-        let count = steps.len();
+    if let Some((rule, ballots)) = report.more_ballots {
         text += &format!(
-            "\nbut it can get stuck: after {count} steps nothing is chosen and no further step is possible\n"
+            "\n{rule} needs {ballots} ballots to cause a violation: try --ballots {ballots}\n"
         );
-        for (number, step) in (1..).zip(steps) {
-            text += &format!("{number:>4}  {}\n", step.says);
-        }
     }
-    if let Some(path) = saved {
-        text += &written(path);
+    if report.limit.is_some() {
+        text += "\nsuggestions:\n";
+        text.extend(report.advice.iter().map(|advice| format!("  {advice}\n")));
+    }
+    // A cluster that never chooses is still safe.
+    if let Some(steps) = &report.stuck {
+        text += &format!(
+            "\nbut it can get stuck: after {} steps nothing is chosen and no further step is possible\n{}",
+            steps.len(),
+            numbered(steps)
+        );
+    }
+    if let Some(path) = saved.map(Path::display) {
+        text += &format!("\nsaved: {path}; replay it with `paxos run {path}`\n");
     }
     text
 }
 
-/// What would let a search end that a limit has stopped.
-pub fn helps(advice: &[String]) -> String {
-    let mut text = "\nsuggestions:\n".to_owned();
-    for advice in advice {
-        text += &format!("  {advice}\n");
-    }
-    text
+fn numbered(steps: &[Step]) -> String {
+    let lines = (1..)
+        .zip(steps)
+        .map(|(number, step)| format!("{number:>4}  {}\n", step.says));
+    lines.collect()
 }
 
-/// Where the way that was found is, and what to do with it.
-pub fn written(path: &Path) -> String {
-    let path = path.display();
-    format!("\nsaved: {path}; replay it with `paxos run {path}`\n")
+fn has_ballots(about: &About) -> bool {
+    ProtocolName::named(about.protocol).is_some_and(ProtocolName::has_ballots)
 }
 
-/// What is asked.
-fn asked(Posed { model, about, .. }: &Posed) -> String {
-    let Model {
+fn asked(about: &About) -> String {
+    let About {
+        protocol,
         acceptors,
         values,
         ballots,
         phase1,
         phase2,
         ..
-    } = *model;
+    } = about;
     let quorums = match &about.quorums {
         Some(_) => String::new(),
         None => format!(", quorums {phase1} and {phase2}"),
     };
-    let mut text = match model.protocol.has_ballots() {
-        true => format!("acceptors {acceptors}, values {values}, ballots {ballots}{quorums}\n"),
-        false => format!("acceptors {acceptors}, values {values}, quorums {phase2}\n"),
+    let mut text = match (about.slots, has_ballots(about)) {
+        (Some(slots), _) => format!(
+            "{protocol}: acceptors {acceptors}, commands {values}, slots {slots}, ballots {ballots}{quorums}\n"
+        ),
+        (None, true) => {
+            format!("acceptors {acceptors}, values {values}, ballots {ballots}{quorums}\n")
+        }
+        (None, false) => format!("acceptors {acceptors}, values {values}, quorums {phase2}\n"),
     };
-    for mutation in &about.broken {
-        text += &format!("broken rule: {mutation}\n");
-    }
-    for variant in &about.variants {
-        text += &format!("variant: {variant}\n");
-    }
-    for says in &about.says {
-        text += says;
-        text.push('\n');
-    }
+    text.extend(
+        about
+            .broken
+            .iter()
+            .map(|rule| format!("broken rule: {rule}\n")),
+    );
+    text.extend(
+        about
+            .variants
+            .iter()
+            .map(|variant| format!("variant: {variant}\n")),
+    );
+    text.extend(about.says.iter().map(|says| format!("{says}\n")));
     text
 }
 
-fn verdict(model: &Model, outcome: &Outcome, report: &Report) -> String {
-    let Progress {
-        distinct, depth, ..
-    } = outcome.progress;
-    let (property, ballots) = (model.property.name(), model.ballots);
-    match (&outcome.verdict, &report.vacuous) {
-        (Verdict::Holds, _) if model.property == Property::Reach => {
-            format!("unreachable: no schedule of up to {ballots} ballots reaches this state\n")
-        }
-        (Verdict::Holds, Some(why)) => format!("holds, but that proves nothing: {why}\n"),
-        (Verdict::Holds, None) => {
-            let what = match model.protocol.has_ballots() {
-                true => format!("up to {ballots} ballots"),
-                false => format!("{ballots} proposals"),
+fn verdict(report: &Report) -> String {
+    let (about, property) = (report.about, report.property);
+    let count =
+        |count: u32, what: &str| format!("{count} {what}{}", if count == 1 { "" } else { "s" });
+    let ballots = count(about.ballots, "ballot");
+    let (bounds, lack) = match (about.slots, has_ballots(about)) {
+        (Some(slots), _) => (
+            format!("up to {ballots} and {}", count(slots, "slot")),
+            "the log is empty or has a gap",
+        ),
+        (None, true) => (format!("up to {ballots}"), "nothing is chosen"),
+        (None, false) => (count(about.ballots, "proposal"), "nothing is chosen"),
+    };
+    let steps = report.steps.unwrap_or_default();
+    match (report.verdict, &report.vacuous, report.limit) {
+        ("holds", Some(why), _) => format!("holds, but that proves nothing: {why}\n"),
+        ("holds", ..) => format!("holds: {property}, in every schedule of {bounds}\n"),
+        ("unreachable", ..) => format!("unreachable: no schedule of {bounds} reaches this state\n"),
+        ("reachable", ..) => format!("reachable: in {steps} steps (the shortest path)\n"),
+        (.., Some(limit)) => {
+            let why = match limit {
+                "stopped" => "interrupted".into(),
+                limit => format!("{limit} was reached"),
             };
-            format!("holds: {property}, in every schedule of {what}\n")
-        }
-        (Verdict::Found { trace }, _) => {
-            let steps = trace.len();
-            match model.property {
-                Property::Reach => format!("reachable: in {steps} steps (the shortest path)\n"),
-                _ => format!(
-                    "violated: {property}; after {steps} steps nothing is chosen and no fair process can take a step\n"
-                ),
-            }
-        }
-        (Verdict::Violated { invariant, trace }, _) => {
-            let name = invariant.name();
-            format!(
-                "violated: {name}, in {} steps (the shortest counterexample)\n",
-                trace.len()
-            )
-        }
-        (Verdict::Incomplete(stop), _) => {
-            let why = match stop {
-                Stop::Asked => String::from("interrupted"),
-                limit => format!("{} was reached", limit.name()),
+            let what = match property {
+                "reach" => "the state is not among".into(),
+                property => format!("{property} holds in"),
             };
             format!(
-                "incomplete: {why}; {property} holds in the {distinct} states found, which include every \
-                 state within {} steps\n",
-                depth - 1
+                "incomplete: {why}; {what} the {} states found, which include every state within {} steps\n",
+                report.distinct,
+                report.depth - 1
             )
         }
+        _ if property == "decides" => {
+            format!(
+                "violated: {property}; after {steps} steps {lack} and no fair process can take a step\n"
+            )
+        }
+        _ => format!("violated: {property}, in {steps} steps (the shortest counterexample)\n"),
     }
 }
 
-pub fn figures(progress: &Progress, seconds: f64) -> String {
-    let Progress {
+fn figures(report: &Report) -> String {
+    let Report {
         distinct,
         generated,
         depth,
         frontier,
+        seconds,
         bytes,
         ..
-    } = *progress;
+    } = *report;
     format!(
         "{distinct} distinct states, {generated} generated, depth {depth}, {frontier} left to explore\n\
          {seconds:.3} s, {:.2} million distinct states/s, {} MiB\n",

@@ -6,10 +6,10 @@ mod report;
 use std::path::PathBuf;
 
 use paxos_playground::conform::{Answer, Judging, Reader, Verdict};
-use paxos_playground::protocol::{Mutation, ProtocolName};
+use paxos_playground::protocol::Mutation;
 
 use super::file::save_scenario;
-use super::model::PROTOCOLS;
+use super::model::protocols;
 use super::options::{path, text};
 use super::screen::{errors, output, print};
 use super::status::Status;
@@ -54,7 +54,7 @@ pub struct Request {
     #[arg(long, value_name = "quorum", value_parser = text())]
     phase2: Option<String>,
     /// paxos or multi-paxos; inferred from the slots by default
-    #[arg(long, value_name = "name", value_parser = text().offering(PROTOCOLS))]
+    #[arg(long, value_name = "name", value_parser = text().offering(protocols().map(|its| its.name())))]
     protocol: Option<String>,
     /// declare that no promise or vote is missing from the trace
     #[arg(long)]
@@ -131,7 +131,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
         let saved = match (&answer.scenario, protocol) {
             _ if is_input => Err("--save wrote nothing: that would overwrite the trace".into()),
             (Some(scenario), _) => save_scenario(path, scenario),
-            (None, ProtocolName::MultiPaxos) => {
+            (None, protocol) if protocol.has_log() => {
                 Err("--save wrote nothing: a Multi-Paxos trace cannot be played".into())
             }
             (None, _) => Err("--save wrote nothing: the simulator cannot play this trace".into()),

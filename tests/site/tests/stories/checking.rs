@@ -376,7 +376,7 @@ fn the_module_checks_for_other_pages() {
                 setTimeout(() => abort.abort(), 300);
                 out.stopped = (await stopped).limit;
                 out.errors = [];
-                for (const [scenario, options] of [[null, { acceptors: 0 }], [{ version: 1 }, {}], [null, { speed: 1 }], [null, { break: ["gravity"] }]])
+                for (const [scenario, options] of [[null, { acceptors: 0 }], [{ version: 1 }, {}], [null, { speed: 1 }], [null, { symmetry: 'gravity' }]])
                     await check(scenario, options).catch(error => out.errors.push(error.message));
                 return out;
             })().then(out => { window.checked = out; }, error => { window.checked = { failed: String(error) }; });
@@ -415,7 +415,7 @@ fn the_module_checks_for_other_pages() {
                 "options.acceptors is 0, but must be from 1 to 32",
                 "processes is missing",
                 "options.speed is not a known option",
-                "options.break is \"gravity\", which is not a known value",
+                "options.symmetry is \"gravity\", which is not a known value",
             ]
         );
     });
@@ -435,7 +435,7 @@ fn safe_is_withdrawn_after_a_crash_with_amnesia() {
         page.press("Check").await;
         page.wait_until("the new result names amnesia", async |page| {
             let (status, words) = standing(page).await;
-            status == "vacuous" && words.contains("amnesia") && !words.contains("Safe")
+            status == "violated" && words.contains("amnesia") && !words.contains("Safe")
         })
         .await;
     });

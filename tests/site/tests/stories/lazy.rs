@@ -149,3 +149,46 @@ async fn has_begun(page: &Page) -> bool {
     page.ask("return document.documentElement.dataset.door === 'help'")
         .await
 }
+
+#[test]
+fn an_embed_loads_the_tools_only_if_it_shows_them() {
+    story(async |page| {
+        for (address, has_tools) in [
+            ("?embed", false),
+            ("?embed&controls=none&scenario=log-gap", false),
+            ("?embed&controls=full", true),
+            ("?embed&compare=amnesia", true),
+        ] {
+            page.open(address).await;
+            let files = fetched(&page).await;
+            let is_small = files.contains(&"playground_embed_bg.wasm".into());
+            assert_eq!(
+                (files.contains(&program()), !is_small),
+                (has_tools, has_tools),
+                "{address}: {files:?}"
+            );
+        }
+    });
+}
+
+#[test]
+fn an_embed_shows_a_still_picture_until_its_program_has_loaded() {
+    story(async |page| {
+        let host = Host::serve().await;
+        let page = page.at(&host);
+        host.never_ends("playground_embed_bg.wasm");
+        for (address, picture) in [
+            ("scenario=duel", "duel-still.svg"),
+            ("scenario=unknown", "preview.svg"),
+        ] {
+            page.visit(&format!("{}?embed&{address}", host.base()))
+                .await;
+            let shown = "const still = document.querySelector('.still');
+                return still?.naturalWidth && still.offsetHeight > 100 ? still.src : ''";
+            page.wait_until("the picture is shown", async |page| {
+                page.ask::<String>(shown).await.ends_with(picture)
+            })
+            .await;
+        }
+    });
+}

@@ -208,13 +208,38 @@ fn a_log_that_keeps_its_rules_is_safe_within_the_bounds_that_are_chosen() {
         page.open("?scenario=log-gap").await;
         page.press("Check every schedule").await;
         page.choose("Slots", 1).await;
-        page.choose("Property", 1).await;
+        page.choose("Property", 2).await;
         page.press("Check").await;
         let panel = "return document.querySelector('.checker').innerText";
         page.wait_until("all schedules are tried", async |page| {
             let says: String = page.ask(panel).await;
             says.contains("✓ prefix-consistency holds")
                 && says.contains("up to 2 ballots and 1 slot.")
+        })
+        .await;
+    });
+}
+
+#[test]
+fn a_state_of_a_later_slot_is_found_and_played() {
+    story(async |page| {
+        page.open("?scenario=log-one-leader&speed=50").await;
+        page.press("Check every schedule").await;
+        page.ask::<()>("document.querySelector('.checker .asks').open = true; return null")
+            .await;
+        page.choose("Slot 1: Chosen value", 4).await;
+        page.choose("Slot 2: Chosen value", 3).await;
+        page.press("Is this possible?").await;
+        let panel = "return document.querySelector('.checker').innerText";
+        page.wait_until("the state is found", async |page| {
+            let says: String = page.ask(panel).await;
+            says.contains("chosen[1]=no-op, chosen[2]=y") && says.contains("✓ Possible")
+        })
+        .await;
+        page.press("Play it").await;
+        page.wait_until("the gap is filled", async |page| {
+            page.ask::<bool>("return document.documentElement.dataset.chosen === 'no-op'")
+                .await
         })
         .await;
     });

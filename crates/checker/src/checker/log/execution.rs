@@ -3,7 +3,7 @@
 use crate::protocol::multi::{Mutation, Property};
 
 use super::super::key::{Key, each_bit};
-use super::model::replicas;
+use super::layout::replicas;
 use super::state::{MOST, State, bit};
 use super::{Log, LogAction};
 
@@ -41,7 +41,7 @@ impl<K: Key> Log<K> {
 
     /// Commands that were answered, as bits; nothing if nobody is.
     fn answered(&self, key: K) -> u8 {
-        match self.model.property.is_about_execution() {
+        match self.executes {
             true => key.field(self.layout.answered, self.model.commands) as u8,
             false => 0,
         }
@@ -50,7 +50,7 @@ impl<K: Key> Log<K> {
     /// The values that leaders may know of, as bits. Where the order counts, the first two commands are of one client,
     /// which issues the second when the first was answered.
     pub(super) fn issued(&self, key: K) -> u8 {
-        match self.model.is_sequential() && self.answered(key) & bit(1) == 0 {
+        match self.is_sequential && self.answered(key) & bit(1) == 0 {
             true => self.values & !bit(2),
             false => self.values,
         }
@@ -75,7 +75,7 @@ impl<K: Key> Log<K> {
                 }
                 let at = self.layout.executed(replica, place);
                 let entry = key.with(at, if out_of_order { slot.into() } else { 0 });
-                for value in each_bit(state.chosen(slot as usize, self.model.phase2).into()) {
+                for value in each_bit(self.chosen_in(state, slot as usize).into()) {
                     let next = entry.with(at + self.layout.slot, u64::from(value) + 1);
                     let command = self.command(value as u8 + 1);
                     let action = LogAction::Execute {
@@ -104,11 +104,11 @@ impl<K: Key> Log<K> {
         let answered = self.answered(key);
         for slot in 0..self.model.slots {
             let value = state.sent[ballot as usize][slot as usize];
-            let votes = state.voted[ballot as usize][slot as usize].count_ones();
+            let votes = state.voted[ballot as usize][slot as usize];
             if bit(value) & self.commands & !answered == 0 {
                 continue;
             }
-            let chosen = votes >= self.model.phase2;
+            let chosen = self.chooses >> votes & 1 == 1;
             let may = if self.has(Mutation::AckAtFirstVote) {
                 votes > 0
             } else if self.has(Mutation::AckWhenChosen) {
@@ -130,16 +130,22 @@ impl<K: Key> Log<K> {
     }
 
     /// Whether what was executed and answered breaks the property.
-    pub(super) fn is_executed_wrongly(&self, key: K, state: &State) -> bool {
+    pub(super) fn is_executed_wrongly(&self, property: Property, key: K, state: &State) -> bool {
         let replicas = 0..replicas(&self.model);
         let mut logs = replicas.map(|replica| self.executed(key, replica));
         let chosen_below = |command: u8, slots: usize| {
             let mut chosen = self.chosen(state).take(slots);
             chosen.any(|chosen| chosen & bit(command) != 0)
         };
-        match self.model.property {
+        match property {
             Property::PrefixConsistency => {
-                let logs: Vec<Executed> = logs.collect();
+                let mut all = [Executed::default(); MOST];
+                let count = all
+                    .iter_mut()
+                    .zip(logs)
+                    .map(|(place, log)| *place = log)
+                    .count();
+                let logs = &all[..count];
                 let differ = |one: &Executed, other: &Executed| {
                     let both = one.all().iter().zip(other.all());
                     both.into_iter().any(|(one, other)| one != other)
@@ -167,13 +173,17 @@ impl<K: Key> Log<K> {
                 let mut chosen = self.chosen(state).enumerate();
                 chosen.any(|(slot, chosen)| chosen & bit(2) != 0 && !chosen_below(1, slot))
             }
-            Property::Agreement | Property::CommandsOnce | Property::Decides => false,
+            Property::Agreement
+            | Property::CommandsOnce
+            | Property::Decides
+            | Property::All
+            | Property::Reach => false,
         }
     }
 
     /// Where what replicas executed is kept: the values.
     pub(super) fn executed_values(&self) -> impl Iterator<Item = u32> {
-        let replicas = match self.model.property.is_about_execution() {
+        let replicas = match self.executes {
             true => replicas(&self.model),
             false => 0,
         };

@@ -4,10 +4,14 @@ use crate::protocol::multi::{Mutation, Style};
 
 use super::super::key::{Key, each_bit};
 use super::Log;
+use super::block::Disk;
 use super::state::{MOST, State, bit};
 
 /// The vote that a promise reports for each slot: its ballot, from 1, and its value; 0 is none.
 type Report = [(u8, u8); MOST];
+
+/// A promise: its sender as a bit, and its report.
+type Promise = (u8, Report);
 
 /// What the promises of one quorum let a leader send.
 struct Bound {
@@ -37,18 +41,35 @@ impl<K: Key> Log<K> {
         if self.has(Mutation::NoPhase1) && ballot > 0 {
             if state.prepared >> ballot & 1 == 1 {
                 let free = (0..slots).filter(|&slot| sent[slot] == 0);
-                free.for_each(|slot| each(0, slot, self.values));
+                free.for_each(|slot| each(0, slot, self.values & self.own(ballot, slot)));
             }
             return;
         }
         let promised = state.promised[ballot];
-        if promised.count_ones() < self.model.phase1 {
+        if self.elects >> promised & 1 == 0 {
             return;
         }
-        let mut reports = [[(0, 0); MOST]; MOST];
-        for acceptor in each_bit(promised.into()) {
-            reports[acceptor as usize] = self.report(key, state, acceptor, ballot);
-        }
+        let mut derived = [(0, [(0, 0); MOST]); MOST];
+        let mut stored = Vec::new();
+        let reports: &[Promise] = match &self.layout.block {
+            None => {
+                for (place, acceptor) in derived.iter_mut().zip(each_bit(promised.into())) {
+                    *place = (
+                        1 << acceptor,
+                        self.report(state, &state.disk_before(acceptor, ballot, slots)),
+                    );
+                }
+                &derived[..promised.count_ones() as usize]
+            }
+            // As in Lamport's specification, a leader sees every promise that its quorum has sent for the ballot.
+            Some(block) => {
+                for acceptor in each_bit(promised.into()) {
+                    let disks = block.reports(key, self.layout.block_of(block, acceptor), ballot);
+                    stored.extend(disks.map(|disk| (1 << acceptor, self.report(state, &disk))));
+                }
+                &stored
+            }
+        };
         let mut any = [0; MOST];
         for &quorum in &self.quorums {
             if quorum & !promised != 0 {
@@ -57,7 +78,7 @@ impl<K: Key> Log<K> {
             if self.has_views && state.view[ballot] != 0 && state.view[ballot] != quorum {
                 continue;
             }
-            let allowed = self.allowed(sent, quorum, &reports);
+            let allowed = self.allowed(sent, ballot, quorum, reports);
             for slot in (0..slots).filter(|&slot| sent[slot] == 0) {
                 match self.has_views {
                     true => each(quorum, slot, allowed[slot]),
@@ -73,80 +94,67 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// What an acceptor's promise of a ballot reports.
-    fn report(&self, key: K, state: &State, acceptor: u32, ballot: usize) -> Report {
+    /// What an acceptor in this state reports in a promise.
+    fn report(&self, state: &State, disk: &Disk) -> Report {
         let mut report = [(0, 0); MOST];
-        for (slot, reported) in report[..self.model.slots as usize].iter_mut().enumerate() {
-            let last = match self.late {
-                // What it voted for below its promise came before the promise.
-                false => {
-                    let voted = |below: &usize| state.voted[*below][slot] >> acceptor & 1 == 1;
-                    (0..ballot).rev().find(voted).map_or(0, |below| below + 1)
-                }
-                true => {
-                    let at = self.layout.reported(acceptor, ballot as u32, slot as u32);
-                    key.field(at, self.layout.ballot) as usize
-                }
-            };
-            if let Some(in_ballot) = last.checked_sub(1) {
-                *reported = (last as u8, state.sent[in_ballot][slot]);
-            }
+        let slots = self.model.slots as usize;
+        for (slot, &ballot) in disk.votes[..slots]
+            .iter()
+            .enumerate()
+            .filter(|(_, ballot)| **ballot != 0)
+        {
+            report[slot] = (ballot, state.sent[usize::from(ballot) - 1][slot]);
         }
-        self.misreport(key, state, acceptor, ballot, &mut report);
+        let says = if self.has(Mutation::PromiseReportsLastSlot) {
+            let last = report.iter().rposition(|vote| vote.0 != 0);
+            report[..last.unwrap_or(0)].fill((0, 0));
+            0
+        } else if self.has(Mutation::OneVoteBallotForAll) {
+            highest(&report)
+        } else if self.has(Mutation::PromiseAsVoteBallot) {
+            disk.promise
+        } else {
+            0
+        };
+        if says != 0 {
+            report
+                .iter_mut()
+                .filter(|vote| vote.0 != 0)
+                .for_each(|vote| vote.0 = says);
+        }
         report
     }
 
-    /// What is left of a report, or made of it, where a rule about it is broken.
-    fn misreport(&self, key: K, state: &State, acceptor: u32, ballot: usize, report: &mut Report) {
-        let says = if self.has(Mutation::PromiseReportsLastSlot) {
-            if let Some(last) = report.iter().rposition(|vote| vote.0 != 0) {
-                report[..last].fill((0, 0));
-            }
-            return;
-        } else if self.has(Mutation::OneVoteBallotForAll) {
-            highest(report)
-        } else if self.has(Mutation::PromiseAsVoteBallot) {
-            match self.late {
-                false => {
-                    let took_part = |below: &usize| {
-                        let voted = state.voted[*below].iter();
-                        voted.fold(state.promised[*below], |all, who| all | who) >> acceptor & 1
-                            == 1
-                    };
-                    (0..ballot)
-                        .rev()
-                        .find(took_part)
-                        .map_or(0, |below| below as u8 + 1)
-                }
-                true => {
-                    let at = self.layout.before(acceptor, ballot as u32);
-                    key.field(at, self.layout.ballot) as u8
-                }
-            }
-        } else {
-            return;
-        };
-        for vote in report.iter_mut().filter(|vote| vote.0 != 0) {
-            vote.0 = says;
+    /// The values that a leader may pick by itself in a slot, as bits.
+    fn own(&self, ballot: usize, slot: usize) -> u8 {
+        match self.contested_slot == Some(slot as u32) {
+            true => self.own_command(ballot) | !self.commands,
+            false => u8::MAX,
         }
     }
 
     /// What these promises let a leader send in each slot, as bits.
-    fn allowed(&self, sent: &[u8; MOST], quorum: u8, reports: &[Report; MOST]) -> [u8; MOST] {
+    fn allowed(
+        &self,
+        sent: &[u8; MOST],
+        ballot: usize,
+        quorum: u8,
+        reports: &[Promise],
+    ) -> [u8; MOST] {
         if self.has(Mutation::TakesOneWholeLog) {
-            return self.whole_log(quorum, reports);
+            return self.whole_log(ballot, quorum, reports);
         }
         let bound = self.bound(quorum, reports);
         let mut allowed = bound.binding;
         let slots = allowed.iter_mut().take(self.model.slots as usize);
         for (slot, allowed) in slots.enumerate().filter(|(_, allowed)| **allowed == 0) {
-            *allowed = self.fresh(sent, slot, &bound);
+            *allowed = self.fresh(sent, slot, &bound) & self.own(ballot, slot);
         }
         allowed
     }
 
     /// What the votes bind that a quorum reports.
-    fn bound(&self, quorum: u8, reports: &[Report; MOST]) -> Bound {
+    fn bound(&self, quorum: u8, reports: &[Promise]) -> Bound {
         let mut bound = Bound {
             best: [0; MOST],
             binding: [0; MOST],
@@ -154,7 +162,7 @@ impl<K: Key> Log<K> {
         };
         let slots = 0..self.model.slots as usize;
         slots.for_each(|slot| {
-            let votes = each_bit(quorum.into()).map(|acceptor| reports[acceptor as usize][slot]);
+            let votes = sent_by(quorum, reports).map(|report| report[slot]);
             let votes = votes.filter(|vote| vote.0 != 0);
             let of = |ballot: Option<u8>| {
                 let those = votes.clone().filter(|vote| Some(vote.0) == ballot);
@@ -209,14 +217,14 @@ impl<K: Key> Log<K> {
     }
 
     /// The same by the whole log of a promise with the highest vote: what that lacks may be anything.
-    fn whole_log(&self, quorum: u8, reports: &[Report; MOST]) -> [u8; MOST] {
-        let reports = each_bit(quorum.into()).map(|acceptor| &reports[acceptor as usize]);
+    fn whole_log(&self, ballot: usize, quorum: u8, reports: &[Promise]) -> [u8; MOST] {
+        let reports = sent_by(quorum, reports);
         let most = reports.clone().map(highest).max();
         let mut allowed = [0; MOST];
         for report in reports.filter(|report| Some(highest(report)) == most) {
-            for (allowed, vote) in allowed.iter_mut().zip(report) {
+            for (slot, (allowed, vote)) in allowed.iter_mut().zip(report).enumerate() {
                 *allowed |= match vote.0 {
-                    0 => self.values,
+                    0 => self.values & self.own(ballot, slot),
                     _ => bit(vote.1),
                 };
             }
@@ -228,4 +236,12 @@ impl<K: Key> Log<K> {
 /// The highest ballot of a report.
 fn highest(report: &Report) -> u8 {
     report.iter().map(|vote| vote.0).max().unwrap_or(0)
+}
+
+/// The reports that the members of a quorum sent.
+fn sent_by(quorum: u8, promises: &[Promise]) -> impl Iterator<Item = &Report> + Clone {
+    promises
+        .iter()
+        .filter(move |(sender, _)| quorum & sender != 0)
+        .map(|(_, report)| report)
 }

@@ -1,22 +1,31 @@
 //! All schedules of a log: Multi-Paxos, as `tla/MultiPaxos.tla` has it, and above it those who execute the log.
 //!
-//! As with one decree, every message that was sent can be received at any time, any number of times, or never. What a
-//! promise reports is not kept: it follows from the votes, as long as nobody votes below a promise.
+//! As with one decree, every message that was sent can be received at any time, any number of times, or never. The
+//! state of a correct acceptor follows from the messages; `block` stores it for the rules under which it does not.
 
+mod acceptor;
+mod block;
 mod execution;
+mod layout;
 mod leader;
 mod model;
+mod reach;
 mod state;
+mod symmetry;
+#[cfg(test)]
+mod tests;
 mod vacuous;
 
-use crate::protocol::InvariantSet;
+use crate::base::Amnesia;
 use crate::protocol::multi::{Mutation, Property, Style};
+use crate::protocol::{Invariant, InvariantSet};
 
 use super::key::{Key, each_bit};
 use super::model::{ModelError, Symmetry};
 use super::space::Space;
-use model::Layout;
-use state::State;
+use super::wanted::{Fair, Wanted};
+use layout::Layout;
+use state::{State, bit};
 
 pub use model::{LOG_LIMIT, LogModel};
 
@@ -73,39 +82,91 @@ pub enum LogAction {
         /// Which it is.
         command: u32,
     },
+    /// An acceptor crashes, loses durable state and restarts.
+    Forget {
+        /// Which acceptor.
+        acceptor: u32,
+        /// What it loses.
+        lost: Amnesia,
+    },
 }
+
+/// The invariants that [`Property::All`] stands for.
+const INVARIANTS: [(Property, Invariant); 5] = [
+    (Property::Agreement, Invariant::Agreement),
+    (Property::PrefixConsistency, Invariant::PrefixConsistency),
+    (Property::ExactlyOnce, Invariant::ExactlyOnce),
+    (Property::AckedIsChosen, Invariant::AckedIsChosen),
+    (Property::RealTimeOrder, Invariant::RealTimeOrder),
+];
 
 /// The model with states of this kind.
 pub(super) struct Log<K> {
     model: LogModel,
     layout: Layout,
-    /// The quorums of promises: all sets of so many acceptors.
+    /// The sets of acceptors that can elect a leader.
     quorums: Vec<u8>,
+    /// One bit for each set of acceptors: whether it is a quorum of phase 1, and of phase 2.
+    elects: u64,
+    chooses: u64,
+    crashes: Vec<Amnesia>,
+    /// The parts of [`Property::All`] that are checked.
+    invariants: Vec<(Property, Invariant)>,
+    /// Which processes must keep taking steps, if the search is for a terminal state.
+    fair: Option<Fair>,
+    contested_slot: Option<u32>,
+    /// The groups of acceptors that are interchangeable.
+    groups: Vec<Vec<u32>>,
     /// What can stand in a slot, as bits: commands, and the no-op above them.
     values: u8,
     commands: u8,
     alike: Symmetry,
     has_views: bool,
-    late: bool,
+    executes: bool,
+    is_sequential: bool,
     key: std::marker::PhantomData<K>,
 }
 
 impl<K: Key> Log<K> {
     pub(super) fn new(model: &LogModel) -> Result<Self, ModelError> {
         let layout = Layout::new(model);
-        if layout.bits > K::BITS {
+        if layout.bits > K::BITS || layout.block.as_ref().is_some_and(|block| !block.fits()) {
             return Err(ModelError::TooWide { bits: layout.bits });
         }
-        let all = 0..1_u8 << model.acceptors;
+        let table = |sets: &super::Sets, size| {
+            let quorums = (0..1 << model.acceptors).filter(|&set| sets.has(size, set));
+            quorums.fold(0, |all, set| all | 1 << set)
+        };
+        let is_checked = |(property, _): &(Property, Invariant)| {
+            model.property == Property::All && model.checks(*property)
+        };
+        let fair = match (model.property, model.wanted.first()) {
+            (Property::Decides, _) => Some(model.fair),
+            (_, Some((_, Wanted::Rest(fair)))) => Some(*fair),
+            _ => None,
+        };
+        let one_slot = model.one_slot();
         let commands = (1 << model.commands) - 1;
         let has_noop = model.style != Style::Free;
         Ok(Self {
-            quorums: all.filter(|set| set.count_ones() == model.phase1).collect(),
+            quorums: model
+                .electorates()
+                .into_iter()
+                .map(|set| set as u8)
+                .collect(),
+            elects: table(&model.promise_sets, model.phase1),
+            chooses: table(&model.vote_sets, model.phase2),
+            crashes: one_slot.crashes(),
+            invariants: INVARIANTS.into_iter().filter(is_checked).collect(),
+            fair,
+            contested_slot: model.contested_slot(),
+            groups: super::full::alike(&one_slot),
             values: commands | u8::from(has_noop) << model.commands,
             commands,
             alike: model.alike(),
             has_views: model.has_views(),
-            late: model.votes_late(),
+            executes: model.executes(),
+            is_sequential: model.is_sequential(),
             layout,
             model: model.clone(),
             key: std::marker::PhantomData,
@@ -127,8 +188,11 @@ impl<K: Key> Log<K> {
     fn all_steps(&self, key: K, each: &mut dyn FnMut(LogAction, K)) {
         let state = State::read(key, &self.layout);
         self.leaders(key, &state, each);
-        self.acceptors(key, &state, each);
-        if self.model.property.is_about_execution() {
+        match &self.layout.block {
+            None => self.derived_acceptors(key, &state, each),
+            Some(block) => self.stored_acceptors(block, key, &state, each),
+        }
+        if self.executes {
             self.execute(key, &state, each);
         }
     }
@@ -162,87 +226,41 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// What acceptors do.
-    fn acceptors(&self, key: K, state: &State, each: &mut dyn FnMut(LogAction, K)) {
-        let promises = state.promises();
-        for (acceptor, &promise) in (0..self.model.acceptors).zip(&promises) {
-            for ballot in promise.into()..self.model.ballots {
-                if state.prepared >> ballot & 1 == 1 {
-                    let next = key.with(self.layout.promised(ballot) + acceptor, 1);
-                    let next = self.keep_report(next, acceptor, ballot, promise);
-                    each(LogAction::Phase1b { acceptor, ballot }, next);
-                }
-            }
-            for ballot in 0..self.model.ballots {
-                for slot in 0..self.model.slots {
-                    if let Some(next) = self.vote(key, state, acceptor, ballot, slot, promise) {
-                        let value = state.sent[ballot as usize][slot as usize];
-                        let command = self.command(value);
-                        let action = LogAction::Phase2b {
-                            acceptor,
-                            ballot,
-                            slot,
-                            command,
-                        };
-                        each(action, next);
-                    }
-                }
-            }
+    /// The value that a ballot has chosen in a slot, as a bit.
+    fn chosen_by(&self, state: &State, ballot: usize, slot: usize) -> u8 {
+        let is_chosen = self.chooses >> state.voted[ballot][slot] & 1 == 1;
+        if is_chosen {
+            bit(state.sent[ballot][slot])
+        } else {
+            0
         }
     }
 
-    /// The state in which an acceptor has voted here last, if it may and had not.
-    fn vote(
-        &self,
-        key: K,
-        state: &State,
-        acceptor: u32,
-        ballot: u32,
-        slot: u32,
-        promise: u8,
-    ) -> Option<K> {
-        let (ballots, slots) = (ballot as usize, slot as usize);
-        if state.sent[ballots][slots] == 0 {
-            return None;
-        }
-        let voted = state.voted[ballots][slots] >> acceptor & 1 == 1;
-        let number = ballot + 1;
-        let next = key.with(self.layout.voted(ballot, slot) + acceptor, 1);
-        if !self.late {
-            return (!voted && number >= promise.into()).then_some(next);
-        }
-        let at = self.layout.last_vote(acceptor, slot);
-        let last = key.field(at, self.layout.ballot) as u32;
-        let may = number >= promise.into()
-            || self.has(Mutation::AcceptIgnoresPromise)
-            || slot > 0 && number >= last;
-        (may && last != number).then(|| next.put(at, self.layout.ballot, number.into()))
+    /// The values that are chosen in a slot, as bits.
+    fn chosen_in(&self, state: &State, slot: usize) -> u8 {
+        let ballots = 0..self.model.ballots as usize;
+        ballots.fold(0, |all, ballot| all | self.chosen_by(state, ballot, slot))
     }
 
-    /// Keeps what a promise reports, where that does not follow from the votes.
-    fn keep_report(&self, key: K, acceptor: u32, ballot: u32, promise: u8) -> K {
-        if !self.late {
-            return key;
-        }
-        let width = self.layout.ballot;
-        let mut next = key;
-        let mut any = false;
-        for slot in 0..self.model.slots {
-            let last = key.field(self.layout.last_vote(acceptor, slot), width);
-            any |= last != 0;
-            next = next.put(self.layout.reported(acceptor, ballot, slot), width, last);
-        }
-        // Without votes nobody hears of it, and the states are one.
-        match any && self.has(Mutation::PromiseAsVoteBallot) {
-            true => next.put(self.layout.before(acceptor, ballot), width, promise.into()),
-            false => next,
-        }
-    }
-
-    /// The values that are chosen in each slot, as bits.
+    /// The same for each slot.
     fn chosen<'a>(&'a self, state: &'a State) -> impl Iterator<Item = u8> + Clone + 'a {
-        let slots = 0..self.model.slots as usize;
-        slots.map(|slot| state.chosen(slot, self.model.phase2))
+        (0..self.model.slots as usize).map(|slot| self.chosen_in(state, slot))
+    }
+
+    /// Whether a state violates a safety property.
+    fn violates(&self, property: Property, key: K, state: &State) -> bool {
+        match property {
+            Property::Agreement => self.chosen(state).any(|chosen| chosen.count_ones() > 1),
+            Property::CommandsOnce => {
+                let mut seen = 0;
+                self.chosen(state).any(|chosen| {
+                    let again = seen & chosen & self.commands != 0;
+                    seen |= chosen;
+                    again
+                })
+            }
+            _ => self.is_executed_wrongly(property, key, state),
+        }
     }
 
     /// Whether the log has begun and what is chosen has no gap below it.
@@ -253,23 +271,15 @@ impl<K: Key> Log<K> {
         let mut behind = chosen.skip_while(|chosen| *chosen != 0);
         begins && behind.all(|chosen| chosen == 0)
     }
-
-    /// All that an acceptor has done.
-    fn signature(&self, key: K, acceptor: u32) -> (u64, u64) {
-        let masks = self.layout.masks();
-        let did = masks.fold(0, |all, at| all << 1 | key.field(at + acceptor, 1));
-        let late = key.field(self.layout.late(acceptor), self.layout.late_width.min(64));
-        (did, late)
-    }
 }
 
 impl<K: Key> Space for Log<K> {
     type Key = K;
     type Action = LogAction;
 
-    /// Each step adds something, but for a vote that is cast again below another one.
+    /// Each step adds a message, unless acceptors have explicit state.
     fn is_graded(&self) -> bool {
-        !self.late
+        self.layout.block.is_none()
     }
 
     fn steps(&self, key: K, mut each: impl FnMut(LogAction, K, InvariantSet)) {
@@ -279,21 +289,33 @@ impl<K: Key> Space for Log<K> {
         self.all_steps(key, std::hint::black_box(each));
     }
 
-    /// What is looked for is a state in which the property is broken.
-    fn broken(&self, _: K) -> InvariantSet {
-        InvariantSet::EMPTY
+    /// Only `all` has to say which invariant failed. For one property, `is_wanted` finds the violation.
+    fn broken(&self, key: K) -> InvariantSet {
+        if self.invariants.is_empty() {
+            return InvariantSet::EMPTY;
+        }
+        let state = State::read(key, &self.layout);
+        let violated = self
+            .invariants
+            .iter()
+            .filter(|(property, _)| self.violates(*property, key, &state));
+        InvariantSet::of(violated.map(|(_, invariant)| *invariant))
     }
 
     fn has_choice(&self, key: K) -> bool {
-        self.is_whole(&State::read(key, &self.layout))
+        let state = State::read(key, &self.layout);
+        match self.model.wanted.first() {
+            Some(&(slot, _)) => self.chosen_in(&state, slot as usize) != 0,
+            None => self.is_whole(&state),
+        }
     }
 
     fn wants_rest(&self) -> bool {
-        self.model.property == Property::Decides
+        self.fair.is_some()
     }
 
     fn may_stop(&self, action: &LogAction) -> bool {
-        let fair = &self.model.fair;
+        let Some(fair) = &self.fair else { return false };
         let goes_on = match *action {
             LogAction::Phase1a { ballot } => fair.starts >> ballot & 1,
             LogAction::Phase2a { ballot, .. } => fair.proposes >> ballot & 1,
@@ -301,24 +323,16 @@ impl<K: Key> Space for Log<K> {
                 fair.acceptors >> acceptor & 1
             }
             LogAction::Execute { .. } | LogAction::Answer { .. } => 1,
+            LogAction::Forget { .. } => 0,
         };
-        self.wants_rest() && goes_on == 0
+        goes_on == 0
     }
 
     fn is_wanted(&self, key: K) -> bool {
-        let state = State::read(key, &self.layout);
         match self.model.property {
-            Property::Agreement => self.chosen(&state).any(|chosen| chosen.count_ones() > 1),
-            Property::CommandsOnce => {
-                let mut seen = 0;
-                self.chosen(&state).any(|chosen| {
-                    let again = seen & chosen & self.commands != 0;
-                    seen |= chosen;
-                    again
-                })
-            }
-            Property::Decides => false,
-            _ => self.is_executed_wrongly(key, &state),
+            Property::All | Property::Decides => false,
+            Property::Reach => self.is_reached(key),
+            property => self.violates(property, key, &State::read(key, &self.layout)),
         }
     }
 
@@ -334,55 +348,5 @@ impl<K: Key> Space for Log<K> {
             key = self.sort_commands(key);
         }
         key
-    }
-}
-
-impl<K: Key> Log<K> {
-    /// Gives acceptors the places that go with what they did.
-    fn sort_acceptors(&self, key: K) -> K {
-        let count = self.model.acceptors;
-        let mut order: Vec<((u64, u64), u32)> = Vec::with_capacity(count as usize);
-        order.extend((0..count).map(|acceptor| (self.signature(key, acceptor), acceptor)));
-        if order.is_sorted() {
-            return key;
-        }
-        order.sort_unstable();
-        let mut sorted = key;
-        for at in self.layout.masks() {
-            let before = key.field(at, count);
-            let bits = (0..)
-                .zip(&order)
-                .map(|(place, (_, from))| (before >> from & 1) << place);
-            sorted = sorted.put(at, count, bits.sum());
-        }
-        let width = self.layout.late_width;
-        for (place, (signature, _)) in (0..).zip(&order) {
-            sorted = sorted.put(self.layout.late(place), width, signature.1);
-        }
-        sorted
-    }
-
-    /// Numbers commands in the order in which they were first asked for.
-    fn sort_commands(&self, key: K) -> K {
-        let width = self.layout.value;
-        let ballots = 0..self.model.ballots;
-        let sent = ballots.flat_map(|ballot| {
-            (0..self.model.slots).map(move |slot| self.layout.sent(ballot, slot))
-        });
-        // What is no command keeps its number: nothing, and the no-op.
-        let mut names = [0; 8];
-        names[self.model.commands as usize + 1] = u64::from(self.model.commands) + 1;
-        let mut next = 1;
-        for at in sent.clone() {
-            let value = key.field(at, width) as usize;
-            if value != 0 && names[value] == 0 {
-                names[value] = next;
-                next += 1;
-            }
-        }
-        let renamed = sent.chain(self.executed_values()).fold(key, |renamed, at| {
-            renamed.put(at, width, names[key.field(at, width) as usize])
-        });
-        self.rename_answered(renamed, &names)
     }
 }

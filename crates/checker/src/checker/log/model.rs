@@ -2,8 +2,9 @@
 
 use crate::protocol::multi::{Mutation, Mutations, Property, Style};
 
-use super::super::model::{ModelError, Symmetry, bits_for, in_range};
-use super::super::wanted::Fair;
+use super::super::model::{Model, ModelError, Symmetry, in_range};
+use super::super::quorums::Sets;
+use super::super::wanted::{Fair, Term, Wanted};
 
 /// The most acceptors, commands, slots and ballots of a log that is checked.
 pub const LOG_LIMIT: u32 = 6;
@@ -23,6 +24,10 @@ pub struct LogModel {
     pub phase1: u32,
     /// How many votes a command needs.
     pub phase2: u32,
+    /// The phase 1 quorums, unless `phase1` decides.
+    pub promise_sets: Sets,
+    /// The phase 2 quorums, unless `phase2` decides.
+    pub vote_sets: Sets,
     /// How much a leader keeps to.
     pub style: Style,
     /// Which rules are broken.
@@ -33,6 +38,11 @@ pub struct LogModel {
     pub fair: Fair,
     /// Which states count as one.
     pub symmetry: Symmetry,
+    /// How often each acceptor may lose its state if a storage rule is broken; by default, any number of times.
+    pub forgets: Option<Vec<u32>>,
+    /// What [`Property::Reach`] searches for: conditions on slots, which must all hold. The value after the last command
+    /// is the no-op.
+    pub wanted: Vec<(u32, Wanted)>,
 }
 
 impl LogModel {
@@ -55,6 +65,8 @@ impl LogModel {
             ballots,
             phase1: majority,
             phase2: majority,
+            promise_sets: Sets::default(),
+            vote_sets: Sets::default(),
             style: Style::default(),
             mutations: Mutations::default(),
             property: Property::default(),
@@ -64,6 +76,8 @@ impl LogModel {
                 proposes: last,
             },
             symmetry: Symmetry::NONE,
+            forgets: None,
+            wanted: Vec::new(),
         }
     }
 
@@ -81,12 +95,21 @@ impl LogModel {
             ("phase2", self.phase2, self.acceptors),
         ];
         in_range(&ranges)?;
-        // Who votes below its promise may vote again and again.
+        self.one_slot().validate()?;
+        // An acceptor that votes below its promise, or forgets without limit, can repeat its steps forever.
         let late = [
             Mutation::AcceptIgnoresPromise,
             Mutation::PromiseForFirstSlotOnly,
+            Mutation::Amnesia,
+            Mutation::AmnesiaPromise,
+            Mutation::AmnesiaVote,
         ];
-        match late.into_iter().find(|it| self.mutations.has(*it)) {
+        let is_limited =
+            |it: Mutation| self.forgets.is_some() && !Mutations::of([it]).amnesia().is_none();
+        match late
+            .into_iter()
+            .find(|it| self.mutations.has(*it) && !is_limited(*it))
+        {
             Some(mutation) if self.property == Property::Decides => {
                 let mutation = mutation.name();
                 Err(ModelError::NeverRests { mutation })
@@ -100,162 +123,89 @@ impl LogModel {
         self.style == Style::View && !self.mutations.has(Mutation::LeaderMixesViews)
     }
 
-    /// Whether acceptors may vote below their promise. Then neither their last votes nor what their promises
-    /// report follows from the messages alone.
-    pub(super) fn votes_late(&self) -> bool {
-        self.mutations.has(Mutation::AcceptIgnoresPromise)
-            || self.mutations.has(Mutation::PromiseForFirstSlotOnly)
+    /// The single-decree model with the same sizes, quorums, variants and storage faults.
+    pub fn one_slot(&self) -> Model {
+        Model {
+            phase1: self.phase1,
+            phase2: self.phase2,
+            promise_sets: self.promise_sets.clone(),
+            vote_sets: self.vote_sets.clone(),
+            mutations: self.mutations.in_one_slot(),
+            forgets: self.forgets.clone(),
+            ..Model::new(self.acceptors, self.commands, self.ballots)
+        }
     }
 
-    /// The symmetry that is sound: who is fair, or first in order, cannot stand for another.
-    pub(super) fn alike(&self) -> Symmetry {
+    /// The sets of acceptors whose promises can elect a leader, as bits. A leader stops counting at the first quorum, so
+    /// the last promise must have been necessary.
+    pub fn electorates(&self) -> Vec<u32> {
+        let is_quorum = |set: u32| self.promise_sets.has(self.phase1, set.into());
+        let is_needed = |set: u32| (0..self.acceptors).any(|one| !is_quorum(set & !(1 << one)));
+        let all = 0..1 << self.acceptors;
+        all.filter(|&set| is_quorum(set) && is_needed(set))
+            .collect()
+    }
+
+    /// The part of the requested symmetry that is sound for this model.
+    #[doc(hidden)]
+    pub fn alike(&self) -> Symmetry {
+        let wanted = || self.wanted.iter().map(|(_, wanted)| wanted.leaves_alike());
+        let is_sized = self.promise_sets.is_empty() && self.vote_sets.is_empty();
         Symmetry {
-            acceptors: self.symmetry.acceptors && self.property != Property::Decides,
-            values: self.symmetry.values && !self.is_sequential(),
+            acceptors: self.symmetry.acceptors
+                && is_sized
+                && self.property != Property::Decides
+                && wanted().all(|(acceptors, _)| acceptors),
+            values: self.symmetry.values
+                && !self.is_sequential()
+                && self.contested_slot().is_none()
+                && wanted().all(|(_, values)| values),
         }
     }
 
     /// Whether the second command is issued when the first was answered.
     pub fn is_sequential(&self) -> bool {
-        self.property == Property::RealTimeOrder
-    }
-}
-
-/// Where everything is in a packed state. What all acceptors did is a mask of them.
-#[derive(Clone, Debug)]
-pub(super) struct Layout {
-    pub(super) acceptors: u32,
-    pub(super) slots: u32,
-    pub(super) ballots: u32,
-    /// How many bits a mask, a value and a ballot take; of the last two, 0 is none.
-    pub(super) value: u32,
-    pub(super) ballot: u32,
-    /// Who has promised, by ballot.
-    promised: u32,
-    /// By whose promises a leader goes, by ballot; no bits if that is not one quorum.
-    view: Option<u32>,
-    /// Who has voted, by ballot and slot.
-    voted: u32,
-    /// What was asked for, by ballot and slot.
-    sent: u32,
-    /// Whose leader has begun, a bit for each ballot.
-    pub(super) prepared: u32,
-    /// What is kept of each acceptor that may vote late, and how much that is.
-    late: u32,
-    pub(super) late_width: u32,
-    /// What replicas have executed, an entry for each slot.
-    log: u32,
-    /// In an entry, which slot it is of; no bits if they come in order.
-    pub(super) slot: u32,
-    /// Which commands were answered.
-    pub(super) answered: u32,
-    pub(super) bits: u32,
-}
-
-impl Layout {
-    pub(super) fn new(model: &LogModel) -> Self {
-        let LogModel {
-            acceptors,
-            slots,
-            ballots,
-            commands,
-            ..
-        } = *model;
-        let (value, ballot) = (bits_for(commands + 2), bits_for(ballots + 1));
-        let mut bits = 0;
-        let mut next = |width: u32| {
-            let at = bits;
-            bits += width;
-            at
-        };
-        let promised = next(ballots * acceptors);
-        let view = model.has_views().then(|| next(ballots * acceptors));
-        let voted = next(ballots * slots * acceptors);
-        let sent = next(ballots * slots * value);
-        let prepared = next(ballots);
-        let late_width = match model.votes_late() {
-            // Its last vote in each slot; and of each promise what it reported, and what was promised before.
-            true => (slots + ballots * (slots + 1)) * ballot,
-            false => 0,
-        };
-        let late = next(acceptors * late_width);
-        let executes = model.property.is_about_execution();
-        let slot = match model.mutations.has(Mutation::ExecutesOutOfOrder) {
-            true => bits_for(slots),
-            false => 0,
-        };
-        let replicas = if executes { replicas(model) } else { 0 };
-        let log = next(replicas * slots * (slot + value));
-        let answered = next(if executes { commands } else { 0 });
-        Self {
-            acceptors,
-            slots,
-            ballots,
-            value,
-            ballot,
-            promised,
-            view,
-            voted,
-            sent,
-            prepared,
-            late,
-            late_width,
-            log,
-            slot,
-            answered,
-            bits,
+        match self.property {
+            Property::RealTimeOrder => true,
+            // The other invariants need two concurrent commands.
+            Property::All => self.commands > 2 && self.slots > 1,
+            _ => false,
         }
     }
 
-    pub(super) fn promised(&self, ballot: u32) -> u32 {
-        self.promised + ballot * self.acceptors
+    /// Whether the state includes replicas and replies. With one slot, correct replicas can only execute and acknowledge
+    /// what is chosen, so `all` reduces to agreement.
+    pub fn executes(&self) -> bool {
+        let is_about_replicas = |rule: Mutation| {
+            rule.breaks()
+                .is_some_and(|(its, ..)| its.is_about_execution())
+        };
+        match self.property {
+            Property::All => self.slots > 1 || self.mutations.iter().any(is_about_replicas),
+            property => property.is_about_execution(),
+        }
     }
 
-    pub(super) fn view(&self, ballot: u32) -> Option<u32> {
-        Some(self.view? + ballot * self.acceptors)
+    /// Whether a search checks this property, by itself or as a part of `all`.
+    pub fn checks(&self, property: Property) -> bool {
+        match (self.property, property) {
+            (Property::All, Property::Agreement) => true,
+            (Property::All, Property::RealTimeOrder) => self.is_sequential(),
+            (
+                Property::All,
+                Property::PrefixConsistency | Property::ExactlyOnce | Property::AckedIsChosen,
+            ) => self.executes(),
+            (asked, property) => asked == property,
+        }
     }
 
-    pub(super) fn voted(&self, ballot: u32, slot: u32) -> u32 {
-        self.voted + (ballot * self.slots + slot) * self.acceptors
+    /// The slot in which each leader has one command of its own, if the search is for a leader that adopts another.
+    #[doc(hidden)]
+    pub fn contested_slot(&self) -> Option<u32> {
+        let mut wanted = self.wanted.iter();
+        wanted.find_map(|(slot, wanted)| {
+            matches!(wanted, Wanted::State(terms) if terms.contains(&Term::GaveWay))
+                .then_some(*slot)
+        })
     }
-
-    pub(super) fn sent(&self, ballot: u32, slot: u32) -> u32 {
-        self.sent + (ballot * self.slots + slot) * self.value
-    }
-
-    /// All that is kept of an acceptor that may vote late: its last votes first.
-    pub(super) fn late(&self, acceptor: u32) -> u32 {
-        self.late + acceptor * self.late_width
-    }
-
-    pub(super) fn last_vote(&self, acceptor: u32, slot: u32) -> u32 {
-        self.late(acceptor) + slot * self.ballot
-    }
-
-    /// The ballot of the vote that a promise reported.
-    pub(super) fn reported(&self, acceptor: u32, ballot: u32, slot: u32) -> u32 {
-        self.late(acceptor) + (self.slots + ballot * (self.slots + 1) + slot) * self.ballot
-    }
-
-    /// What an acceptor had promised before it promised this ballot.
-    pub(super) fn before(&self, acceptor: u32, ballot: u32) -> u32 {
-        self.reported(acceptor, ballot, self.slots)
-    }
-
-    /// What a replica executed first, second, …
-    pub(super) fn executed(&self, replica: u32, place: u32) -> u32 {
-        self.log + (replica * self.slots + place) * (self.slot + self.value)
-    }
-
-    /// All masks of acceptors.
-    pub(super) fn masks(&self) -> impl Iterator<Item = u32> {
-        let ballots = self.ballots * if self.view.is_some() { 2 } else { 1 };
-        // They stand one after the other.
-        (0..ballots + self.ballots * self.slots).map(|place| place * self.acceptors)
-    }
-}
-
-/// Each ballot is led by a replica of its own, and there are two at least.
-pub(super) fn replicas(model: &LogModel) -> u32 {
-    model.ballots.max(2)
 }

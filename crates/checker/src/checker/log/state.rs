@@ -1,7 +1,9 @@
 //! A packed state taken apart.
 
 use super::super::key::{Key, each_bit};
-use super::model::{LOG_LIMIT, Layout};
+use super::block::Disk;
+use super::layout::Layout;
+use super::model::LOG_LIMIT;
 
 pub(super) const MOST: usize = LOG_LIMIT as usize;
 
@@ -55,11 +57,22 @@ impl State {
         promises
     }
 
-    /// The values that are chosen in a slot, as bits.
-    pub(super) fn chosen(&self, slot: usize, quorum: u32) -> u8 {
-        let ballots = self.sent.iter().zip(&self.voted);
-        let chosen = ballots.filter(|(_, voted)| voted[slot].count_ones() >= quorum);
-        chosen.fold(0, |all, (sent, _)| all | bit(sent[slot]))
+    /// What a correct acceptor had on disk before it took part in this ballot or a higher one.
+    pub(super) fn disk_before(&self, acceptor: u32, ballot: usize, slots: usize) -> Disk {
+        let mut disk = Disk::default();
+        for (number, (promised, voted)) in
+            (1..).zip(self.promised.iter().zip(&self.voted).take(ballot))
+        {
+            if promised >> acceptor & 1 == 1 {
+                disk.promise = number;
+            }
+            for (vote, voters) in disk.votes.iter_mut().zip(voted).take(slots) {
+                if voters >> acceptor & 1 == 1 {
+                    (*vote, disk.promise) = (number, number);
+                }
+            }
+        }
+        disk
     }
 }
 

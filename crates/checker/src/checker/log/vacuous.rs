@@ -1,14 +1,17 @@
 //! Which properties the broken rules of a Multi-Paxos model threaten, and when a passing search proves nothing.
 
-use crate::protocol::multi::{Mutation, Property};
+use crate::protocol::multi::{Mutation, Mutations, Property};
 
 use super::super::vacuous::Vacuous;
-use super::model::LogModel;
+use super::model::{LOG_LIMIT, LogModel};
 
 impl LogModel {
     /// Why it would say nothing if the property held: a sentence without its capital and its full stop.
     #[cold]
     pub fn vacuous(&self) -> Option<String> {
+        if self.property == Property::Reach {
+            return None;
+        }
         let needs = |who: &str, count: u32, what: &str, to: &str| {
             Some(format!("{who} needs {count} {what} to {to}"))
         };
@@ -28,11 +31,11 @@ impl LogModel {
         use Property::*;
         let name = self.property.name();
         match self.property {
-            Agreement if self.ballots == 1 => Some(Vacuous::OneBallot.to_string()),
+            Agreement | All if self.ballots == 1 => Some(Vacuous::OneBallot.to_string()),
             PrefixConsistency if self.ballots == 1 && self.slots == 1 => {
                 Some(Vacuous::OneBallot.to_string())
             }
-            Agreement | PrefixConsistency | RealTimeOrder if self.commands == 1 => {
+            Agreement | All | PrefixConsistency | RealTimeOrder if self.commands == 1 => {
                 needs(name, 2, "commands", "be tested")
             }
             ExactlyOnce | CommandsOnce | RealTimeOrder if self.slots == 1 => {
@@ -48,7 +51,7 @@ impl LogModel {
         self.mutations.iter().find_map(|mutation| {
             let (property, ballots, slots) = self.breaks(mutation)?;
             let short = ballots > self.ballots || slots > self.slots;
-            (property == self.property && short).then_some((mutation, ballots, slots))
+            (self.covers(property) && short).then_some((mutation, ballots, slots))
         })
     }
 
@@ -65,14 +68,36 @@ impl LogModel {
     #[cold]
     #[doc(hidden)]
     pub fn threat_to(&self, property: Property) -> Option<&'static str> {
-        if property == Property::Agreement
-            && self.phase1.saturating_add(self.phase2) <= self.acceptors
-        {
+        if property == Property::All {
+            let mut checked = Property::ALL
+                .into_iter()
+                .filter(|part| *part != property && self.checks(*part));
+            return checked.find_map(|part| self.threat_to(part));
+        }
+        if property == Property::Agreement && !self.quorums_intersect() {
             return Some("the lack of quorum intersection");
         }
         let threatens =
             |rule: &Mutation| self.breaks(*rule).is_some_and(|(its, ..)| its == property);
-        self.mutations.iter().find(threatens).map(Mutation::name)
+        // Surviving a limited number of amnesia crashes is a meaningful result.
+        let is_limited =
+            |rule: Mutation| self.forgets.is_some() && !Mutations::of([rule]).amnesia().is_none();
+        let mut rules = self.mutations.iter().filter(|rule| !is_limited(*rule));
+        rules.find(threatens).map(Mutation::name)
+    }
+
+    /// Whether a property is the one asked for, or would be a part of it with larger bounds.
+    fn covers(&self, property: Property) -> bool {
+        let is_invariant = property == Property::Agreement || property.is_about_execution();
+        property == self.property || self.property == Property::All && is_invariant
+    }
+
+    fn quorums_intersect(&self) -> bool {
+        let all = (1_u64 << self.acceptors.min(LOG_LIMIT)) - 1;
+        let is_split = |set: u64| {
+            self.promise_sets.has(self.phase1, set) && self.vote_sets.has(self.phase2, all & !set)
+        };
+        !(0..=all).any(is_split)
     }
 
     /// Like [`Mutation::breaks`], but takes the other broken rules into account.

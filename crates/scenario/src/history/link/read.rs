@@ -7,7 +7,7 @@ use crate::history::branch::{Branch, Recorded};
 use crate::history::log::Log;
 use crate::history::run::restore::{Choices, Wrong};
 use crate::history::{BranchId, Position, Run};
-use crate::protocol::{Kind, Mutations, ProtocolName, multi};
+use crate::protocol::Kind;
 use crate::scenario::limits::LATEST;
 use crate::scenario::{
     Asked, Expect, Expected, Note, Occasion, Place, Scenario, ScenarioError, Subject, When,
@@ -22,8 +22,7 @@ use super::check::check;
 use super::command::{Known, read as command, read_chance, read_delay};
 use super::limits::{LinkLimits, Version};
 use super::wire::{
-    BACKOFFS, INVARIANTS, KINDS, LOG_RULES, OCCASIONS, OTHER_SCRIPTS, PROTOCOLS, RENAMED_VALUES,
-    RULES, next_name,
+    BACKOFFS, INVARIANTS, KINDS, OCCASIONS, OTHER_SCRIPTS, PROTOCOLS, RENAMED_VALUES, next_name,
 };
 
 pub fn run(version: Version, bytes: &[u8], limits: &mut LinkLimits) -> Result<Run, ScenarioError> {
@@ -285,12 +284,6 @@ fn move_places(from: &mut Reader, places: &mut [Place]) {
 }
 
 /// Those of a list whose bits are set.
-fn marked<T: Copy>(all: &[T], bits: u32) -> impl Iterator<Item = T> {
-    let all = all.iter().enumerate();
-    all.filter(move |(place, _)| bits >> place & 1 == 1)
-        .map(|(_, its)| *its)
-}
-
 fn settings(from: &mut Reader, setup: &mut Setup) {
     setup.seed = from.whole();
     setup.phase1 = from.maybe(Reader::number);
@@ -306,10 +299,8 @@ fn settings(from: &mut Reader, setup: &mut Setup) {
         setup.prepare_to = PrepareTo::Majority;
     }
     let bits: u32 = from.number();
-    if setup.protocol == ProtocolName::MultiPaxos {
-        setup.log_mutations = multi::Mutations::of(marked(&LOG_RULES, bits));
-    } else {
-        setup.mutations = Mutations::of(marked(&RULES, bits));
+    for (place, rule) in setup.protocol.mutations().into_iter().enumerate() {
+        setup.set_rule(rule, bits >> place & 1 == 1);
     }
     setup.retry = Retry {
         timeout: Millis(from.whole()),

@@ -5,7 +5,7 @@
 //! |---|---|
 //! | story | id; then, each only if it is not as in the library's scenario of that id: title, summary, notes, expectations, end |
 //! | cast | for each process a byte: 1 proposer, 2 acceptor, 4 learner, 8 if its name follows from that of the one before, 16 if it joins later, 32 client; the names of the others; those that do not stand where they would anyway: how many are skipped before, and the place in tenths |
-//! | settings | seed, quorums, delays, loss, duplicates, a byte (1 all messages are held, 2 no Nack, 4 Prepare only to as many as needed, 8 the network is in hand, 16 quorums are uneven, 32 leaders send heartbeats), broken rules as bits, timeout, backoff; then, only if quorums are uneven: who weighs how much, the sets that promise, those that vote; only if leaders send heartbeats: the time between them |
+//! | settings | seed, quorums, delays, loss, duplicates, a byte (1 all messages are held, 2 no Nack, 4 Prepare only to as many as needed, 8 the network is in hand, 16 quorums are uneven, 32 leaders send heartbeats), broken rules as bits in the order of `ProtocolName::mutations`, timeout, backoff; then, only if quorums are uneven: who weighs how much, the sets that promise, those that vote; only if leaders send heartbeats: the time between them |
 //! | values | all values that are proposed, each once: commands name them by their place here |
 //! | script | for each entry how long after the one before, and the command |
 //! | branches | see below |
@@ -23,8 +23,8 @@
 //! the crate has names for, are never given to anything else: a list gets more at its end. Any other change
 //! is another version, to be read beside this one.
 
-use crate::protocol::single::{Invariant, Kind, Mutation};
-use crate::protocol::{ProtocolName, multi};
+use crate::protocol::ProtocolName;
+use crate::protocol::single::{Invariant, Kind};
 use crate::scenario::Occasion;
 use crate::simulation::Backoff;
 
@@ -35,11 +35,10 @@ pub const PROTOCOLS: [ProtocolName; 3] = [
     ProtocolName::MultiPaxos,
 ];
 
-/// Their table has the order that links need.
-pub const RULES: [Mutation; Mutation::ALL.len()] = Mutation::ALL;
-
-/// The same of a log's.
-pub const LOG_RULES: [multi::Mutation; multi::Mutation::ALL.len()] = multi::Mutation::ALL;
+/// Whether runs of this protocol fit version 1, which has no byte for the protocol.
+pub fn is_version_one(protocol: ProtocolName) -> bool {
+    protocol == PROTOCOLS[0]
+}
 
 pub const KINDS: [Kind; 12] = [
     Kind::Prepare,

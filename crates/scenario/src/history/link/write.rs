@@ -5,14 +5,13 @@ use std::sync::Arc;
 use crate::base::ProcessId;
 use crate::history::branch::{Branch, Recorded};
 use crate::history::{BranchId, Position, Run};
-use crate::protocol::ProtocolName;
 use crate::scenario::{Asked, Expected, Note, Place, Scenario, Subject, When, built_in};
 use crate::simulation::{Command, PrepareTo, ProcessSpec, Roles, Setup, Uneven};
 
 use super::bytes::{Writer, packed, place};
 use super::command::{Known, write as command, write_chance, write_delay};
 use super::read::usual_places;
-use super::wire::{BACKOFFS, INVARIANTS, KINDS, LOG_RULES, OCCASIONS, PROTOCOLS, RULES, next_name};
+use super::wire::{BACKOFFS, INVARIANTS, KINDS, OCCASIONS, PROTOCOLS, is_version_one, next_name};
 
 pub fn run(run: &Run) -> Vec<u8> {
     let scenario = &**run.scenario();
@@ -40,7 +39,7 @@ pub fn run(run: &Run) -> Vec<u8> {
     }
     let out = &mut Writer::default();
     // Version 1 has no place for it, and is Paxos.
-    if scenario.setup.protocol != ProtocolName::Paxos {
+    if !is_version_one(scenario.setup.protocol) {
         out.byte(place(&PROTOCOLS, &scenario.setup.protocol));
     }
     story(out, scenario, library.as_ref());
@@ -222,15 +221,10 @@ fn settings(out: &mut Writer, setup: &Setup) {
         !setup.uneven.is_none(),
         setup.heartbeat.is_some(),
     ]));
-    // A run has the rules of one protocol, and the other list is empty.
-    let of_a_log = LOG_RULES.map(|mutation| setup.log_mutations.has(mutation));
-    let broken = RULES.map(|mutation| setup.mutations.has(mutation));
-    let broken = match setup.protocol {
-        ProtocolName::MultiPaxos => of_a_log.as_slice(),
-        _ => broken.as_slice(),
-    };
-    let broken = broken.iter().rev();
-    out.number(broken.fold(0_u32, |bits, bit| bits << 1 | u32::from(*bit)));
+    let rules = setup.protocol.mutations().into_iter().rev();
+    out.number(rules.fold(0_u32, |bits, rule| {
+        bits << 1 | u32::from(setup.has_rule(rule))
+    }));
     out.number(setup.retry.timeout.0);
     out.byte(place(&BACKOFFS, &setup.retry.backoff));
     if !setup.uneven.is_none() {
@@ -302,15 +296,15 @@ fn position(out: &mut Writer, at: Position, from: Position) {
 mod tests {
     use super::super::wire::KINDS;
     use super::*;
-    use crate::protocol::{Invariant, Kind, Mutation};
+    use crate::protocol::{Invariant, Kind, ProtocolName};
     use crate::scenario::Occasion;
 
     #[test]
     fn everything_that_has_a_name_has_a_number() {
         assert!(
-            Mutation::ALL
-                .into_iter()
-                .all(|mutation| RULES.contains(&mutation))
+            ProtocolName::ALL
+                .iter()
+                .all(|its| its.mutations().len() <= 32)
         );
         assert!(Kind::ALL.iter().all(|kind| KINDS.contains(kind)));
         let mut protocols = ProtocolName::ALL.into_iter();

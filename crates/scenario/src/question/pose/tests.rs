@@ -1,6 +1,7 @@
 use super::*;
 use crate::question::{AboutProposal, Forgets};
 use crate::scenario::{Place, built_in};
+use crate::simulation::Command;
 use crate::simulation::NAME_LIMIT;
 
 /// P and Q propose, A to E vote, E proposes too and D learns too, L learns.
@@ -292,7 +293,7 @@ fn how_often_acceptors_may_forget_is_said_and_can_be_limited() {
     // By name, or by number where that is nobody's name.
     let some = pose(&[("B", 1), ("0", 2)]).unwrap();
     assert_eq!(some.model.forgets, Some(vec![2, 1, 0]));
-    let says = "forgetting: its promise and its vote, at most A 2 times and B once; no other acceptor forgets";
+    let says = "forgetting: an acceptor may forget its promise and its vote: A at most 2 times and B at most once, and no other";
     assert!(
         some.about.says.contains(&says.into()),
         "{:?}",

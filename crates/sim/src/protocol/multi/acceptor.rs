@@ -27,6 +27,15 @@ pub enum AcceptorStep {
         /// What the promise reports.
         votes: Arc<[SlotVote]>,
     },
+    /// Under a variant, it answers a `Prepare` that does not raise its promise.
+    PromisedAgain {
+        /// The ballot of the `Prepare`.
+        ballot: Ballot,
+        /// The promise that it keeps.
+        promised: Ballot,
+        /// What the answer reports.
+        votes: Arc<[SlotVote]>,
+    },
     /// It has given this very promise already.
     AlreadyPromised {
         /// The ballot.
@@ -64,6 +73,20 @@ pub enum AcceptorStep {
         /// The higher one.
         promised: Ballot,
     },
+    /// Under a variant, it does not vote in a ballot that it has not promised.
+    NotPromised {
+        /// The slot.
+        slot: u32,
+        /// The ballot.
+        ballot: Ballot,
+    },
+    /// Under a variant, it does not vote for a second command in one ballot and slot.
+    HasVoted {
+        /// The slot.
+        slot: u32,
+        /// The vote that it keeps.
+        vote: Vote,
+    },
 }
 
 impl AcceptorStep {
@@ -72,11 +95,16 @@ impl AcceptorStep {
         match *self {
             AcceptorStep::Promised {
                 ballot, ref votes, ..
+            }
+            | AcceptorStep::PromisedAgain {
+                ballot, ref votes, ..
             } => {
                 let votes = votes.clone();
                 Some(Message::Promise { ballot, votes })
             }
-            AcceptorStep::AlreadyPromised { .. } => None,
+            AcceptorStep::AlreadyPromised { .. }
+            | AcceptorStep::NotPromised { .. }
+            | AcceptorStep::HasVoted { .. } => None,
             AcceptorStep::Voted { slot, vote, .. } | AcceptorStep::VotedAgain { slot, vote } => {
                 Some(Message::Accepted {
                     ballot: vote.ballot,
@@ -119,7 +147,7 @@ impl Acceptor {
         let votes = self.report(from, mutations);
         // About promises all slots agree.
         let mut any = single::Acceptor::stored(self.promised, None);
-        match any.on_prepare(ballot, single::Mutations::NONE) {
+        match any.on_prepare(ballot, mutations.in_one_slot()) {
             OneSlot::Promised { before, .. } => {
                 self.promised = any.promised();
                 AcceptorStep::Promised {
@@ -128,6 +156,11 @@ impl Acceptor {
                     votes,
                 }
             }
+            OneSlot::PromisedAgain { promised, .. } => AcceptorStep::PromisedAgain {
+                ballot,
+                promised,
+                votes,
+            },
             OneSlot::PrepareRefused { promised, .. } => {
                 AcceptorStep::PrepareRefused { ballot, promised }
             }
@@ -169,16 +202,22 @@ impl Acceptor {
             || mutations.has(Mutation::PromiseForFirstSlotOnly)
                 && slot > 1
                 && self.vote(slot).is_none_or(|vote| vote.ballot <= ballot);
-        let ignores = is_late.then_some(single::Mutation::AcceptIgnoresPromise);
+        let rules = match is_late {
+            true => mutations
+                .in_one_slot()
+                .with(single::Mutation::AcceptIgnoresPromise, true),
+            false => mutations.in_one_slot(),
+        };
         let mut one = self.in_slot(slot);
-        match one.on_accept(ballot, value, single::Mutations::of(ignores)) {
+        match one.on_accept(ballot, value, rules) {
             OneSlot::Voted { vote, .. } => {
                 let place = slot.saturating_sub(1) as usize;
                 if self.votes.len() <= place {
                     self.votes.resize(place + 1, None);
                 }
-                self.votes[place] = Some(vote);
-                self.promised = before.max(Some(ballot));
+                self.votes[place] = one.vote();
+                // A late vote in one slot must not lower the promise for the others.
+                self.promised = before.max(one.promised());
                 AcceptorStep::Voted { slot, vote, before }
             }
             OneSlot::AcceptRefused { promised, .. } => AcceptorStep::AcceptRefused {
@@ -186,6 +225,8 @@ impl Acceptor {
                 ballot,
                 promised,
             },
+            OneSlot::NotPromised { .. } => AcceptorStep::NotPromised { slot, ballot },
+            OneSlot::HasVoted { vote, .. } => AcceptorStep::HasVoted { slot, vote },
             _ => AcceptorStep::VotedAgain {
                 slot,
                 vote: Vote { ballot, value },

@@ -1,11 +1,14 @@
 //! The rules of Multi-Paxos, each by what is done without it.
 
-use crate::base::named_enum;
+use crate::base::{Amnesia, named_enum};
+use crate::protocol::Mutation as Single;
 
 use super::Property;
 
 struct Row {
     name: &'static str,
+    label: &'static str,
+    line: &'static str,
     meaning: &'static str,
     /// What breaks, how many ballots it takes, and how many slots.
     breaks: Option<(Property, u32, u32)>,
@@ -15,12 +18,14 @@ struct Row {
 use Property::{AckedIsChosen, Agreement, CommandsOnce, Decides, ExactlyOnce, PrefixConsistency};
 
 named_enum! {
-    /// One way to break a rule of Multi-Paxos. What single-decree Paxos has too has the same name there.
+    /// A broken rule or safe variant of Multi-Paxos. A rule that single-decree Paxos shares has the same name there.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Mutation: Row {
         /// Breaks: a new leader first asks what was voted for.
         NoPhase1 = Row {
             name: "no-phase-1",
+            label: "Leaders skip phase 1",
+            line: "P3",
             meaning: "A new leader sends commands without asking for promises first.",
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §3: a new leader executes phase 1 for all instances",
@@ -28,6 +33,8 @@ named_enum! {
         /// Breaks: reported votes bind a leader.
         OwnValueAlways = Row {
             name: "own-value-always",
+            label: "Leaders ignore reported votes",
+            line: "P5",
             meaning: "A leader proposes its own commands in slots with reported votes.",
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.2, P2c",
@@ -35,6 +42,8 @@ named_enum! {
         /// Breaks: in every slot.
         LeaderReadsOneSlot = Row {
             name: "leader-reads-one-slot",
+            label: "Leaders adopt votes only in the first slot",
+            line: "P5",
             meaning: "A leader adopts reported votes only in the first slot.",
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
@@ -42,6 +51,8 @@ named_enum! {
         /// Breaks: a promise reports every slot.
         PromiseReportsLastSlot = Row {
             name: "promise-reports-last-slot",
+            label: "Acceptors report only their last slot",
+            line: "A3",
             meaning: "A promise reports only the vote in the highest slot.",
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
@@ -49,6 +60,8 @@ named_enum! {
         /// Breaks: the highest vote is taken for each slot by itself. Right in Raft, whose logs have no gaps.
         TakesOneWholeLog = Row {
             name: "takes-one-whole-log",
+            label: "Leaders copy one acceptor’s whole log",
+            line: "P5",
             meaning: "A leader copies the whole log, gaps included, from the promise with the highest vote, much as Raft relies on one log.",
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3; compare Raft §5.4.1",
@@ -56,6 +69,8 @@ named_enum! {
         /// Breaks: one quorum of promises speaks for all slots.
         LeaderMixesViews = Row {
             name: "leader-mixes-views",
+            label: "Leaders mix promises from several quorums",
+            line: "P4",
             meaning: "A leader uses a different quorum of promises for each slot.",
             breaks: Some((CommandsOnce, 2, 2)),
             source: "PMS §3: one phase 1 for all instances",
@@ -63,6 +78,8 @@ named_enum! {
         /// Breaks: the highest vote binds.
         LowestVote = Row {
             name: "lowest-vote",
+            label: "Leaders adopt the lowest reported vote",
+            line: "P5",
             meaning: "A leader adopts the lowest reported vote in each slot.",
             breaks: Some((Agreement, 3, 1)),
             source: "PMS §2.2, P2c",
@@ -70,6 +87,8 @@ named_enum! {
         /// Breaks the same.
         AnyVote = Row {
             name: "any-vote",
+            label: "Leaders adopt any reported vote",
+            line: "P5",
             meaning: "A leader adopts an arbitrary reported vote in each slot.",
             breaks: Some((Agreement, 3, 1)),
             source: "PMS §2.2, P2c",
@@ -77,6 +96,8 @@ named_enum! {
         /// Breaks: a vote keeps the ballot in which it was cast.
         PromiseAsVoteBallot = Row {
             name: "promise-as-vote-ballot",
+            label: "Acceptors report votes with the promised ballot",
+            line: "A3",
             meaning: "An acceptor stores one ballot for both its promise and its votes, and reports votes with it.",
             breaks: Some((Agreement, 3, 1)),
             source: "Sutra, On the correctness of Egalitarian Paxos, 2020",
@@ -84,6 +105,8 @@ named_enum! {
         /// Breaks the same: here it is one for the votes of all slots.
         OneVoteBallotForAll = Row {
             name: "one-vote-ballot-for-all",
+            label: "Acceptors store one ballot for all votes",
+            line: "A3",
             meaning: "An acceptor stores only its latest vote's ballot and uses it for all slots.",
             breaks: Some((Agreement, 3, 2)),
             source: "PMS §3: each instance has its own vote",
@@ -91,6 +114,8 @@ named_enum! {
         /// Breaks: an acceptor votes in no ballot below its promise.
         AcceptIgnoresPromise = Row {
             name: "accept-ignores-promise",
+            label: "Acceptors vote below their promise",
+            line: "A5",
             meaning: "An acceptor votes in any ballot, even one below its promise.",
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.2, P1a",
@@ -98,6 +123,8 @@ named_enum! {
         /// Breaks: a promise holds for every slot.
         PromiseForFirstSlotOnly = Row {
             name: "promise-for-first-slot-only",
+            label: "Acceptors honor their promise only in slot 1",
+            line: "A5",
             meaning: "An acceptor honors its promise only in the first slot.",
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
@@ -105,6 +132,8 @@ named_enum! {
         /// Breaks: a slot is executed after the one below it.
         ExecutesOutOfOrder = Row {
             name: "executes-out-of-order",
+            label: "Replicas execute slots out of order",
+            line: "L3",
             meaning: "A replica executes a command as soon as it is chosen, even if earlier slots are missing.",
             breaks: Some((PrefixConsistency, 1, 2)),
             source: "PMS §3: a server executes command i after all earlier ones",
@@ -112,6 +141,8 @@ named_enum! {
         /// Breaks: a command that was executed before is skipped.
         NoSessions = Row {
             name: "no-sessions",
+            label: "Servers do not detect retried commands",
+            line: "L3",
             meaning: "Servers do not track executed commands, so a retried command is logged and executed again.",
             breaks: Some((ExactlyOnce, 1, 2)),
             source: "Paxos Made Moderately Complex, perform",
@@ -119,6 +150,8 @@ named_enum! {
         /// Breaks: an answer says that a command is chosen.
         AckAtFirstVote = Row {
             name: "ack-at-first-vote",
+            label: "Leaders reply after one vote",
+            line: "P8",
             meaning: "A leader answers the client as soon as one acceptor has voted.",
             breaks: Some((AckedIsChosen, 1, 1)),
             source: "PMS §2.3",
@@ -126,6 +159,8 @@ named_enum! {
         /// Breaks: a new leader closes gaps.
         GapLeftOpen = Row {
             name: "gap-left-open",
+            label: "Leaders leave gaps open",
+            line: "P6",
             meaning: "A new leader does not fill empty slots below slots with reported votes.",
             breaks: Some((Decides, 2, 2)),
             source: "PMS §3: no-ops fill the gap",
@@ -133,6 +168,8 @@ named_enum! {
         /// Breaks: it closes them with no-ops.
         GapGetsCommand = Row {
             name: "gap-gets-command",
+            label: "Leaders fill gaps with commands",
+            line: "P6",
             meaning: "A new leader fills a gap with the next command instead of a no-op. On its own, this is safe.",
             breaks: None,
             source: "PMS §3: it could, but no-ops let commands keep their order",
@@ -140,14 +177,118 @@ named_enum! {
         /// Breaks: an answer comes after the command was executed.
         AckWhenChosen = Row {
             name: "ack-when-chosen",
+            label: "Leaders reply before executing",
+            line: "P8",
             meaning: "A leader replies once a command is chosen, even if earlier slots are open. This can reorder commands.",
             breaks: None,
             source: "Paxos Made Moderately Complex, perform",
+        },
+        /// Breaks: promise and votes are durable.
+        Amnesia = Row {
+            name: "amnesia",
+            label: "Acceptors forget everything in a crash",
+            line: "A1",
+            meaning: "A crash erases an acceptor's promise and all its votes.",
+            breaks: Some((Agreement, 2, 1)),
+            source: "PMS §2.5, stable storage",
+        },
+        /// Breaks: the promise is durable.
+        AmnesiaPromise = Row {
+            name: "amnesia-promise",
+            label: "Acceptors forget their promise in a crash",
+            line: "A1",
+            meaning: "A crash erases an acceptor's promise, so it may vote in a ballot it promised to reject.",
+            breaks: Some((Agreement, 2, 1)),
+            source: "PMS §2.5, stable storage",
+        },
+        /// Breaks: the votes are durable.
+        AmnesiaVote = Row {
+            name: "amnesia-vote",
+            label: "Acceptors forget their votes in a crash",
+            line: "A1",
+            meaning: "A crash erases an acceptor's votes, so its next promise omits commands that may be chosen.",
+            breaks: Some((Agreement, 2, 1)),
+            source: "PMS §2.5, stable storage",
+        },
+        /// A variant: an acceptor votes in no ballot that it has not promised.
+        StrictAccept = Row {
+            name: "strict-accept",
+            label: "Acceptors vote only in the promised ballot",
+            line: "A5",
+            meaning: "An acceptor votes only in the ballot it last promised.",
+            breaks: None,
+            source: "Lamport, The Part-Time Parliament (1998)",
+        },
+        /// A variant: a vote does not raise the promise.
+        KeepsHighestVote = Row {
+            name: "keeps-highest-vote",
+            label: "Acceptors keep their highest vote instead of raising the promise",
+            line: "A6",
+            meaning: "A vote does not raise the promise, but a lower vote never overwrites a higher one in the same slot.",
+            breaks: None,
+            source: "CASSANDRA-17162",
+        },
+        /// A variant: a lost promise can be requested again.
+        AnswersEqualPrepare = Row {
+            name: "answers-equal-prepare",
+            label: "Acceptors answer the same Prepare again",
+            line: "A2",
+            meaning: "An acceptor answers a repeated Prepare with its promise and its current votes.",
+            breaks: None,
+            source: "phxpaxos (issue 34)",
+        },
+        /// A variant: an acceptor reports its votes to any leader.
+        AnswersAnyPrepare = Row {
+            name: "answers-any-prepare",
+            label: "Acceptors answer lower Prepares too",
+            line: "A2",
+            meaning: "An acceptor answers a Prepare below its promise by reporting its votes, and keeps the higher promise.",
+            breaks: None,
+            source: "Paxos, Phase1b(a) with m.bal ≠ maxBal[a], and maxBal never lowered",
+        },
+        /// A variant: an acceptor does not rely on ballots being unique.
+        OneVotePerBallot = Row {
+            name: "one-vote-per-ballot",
+            label: "Acceptors vote for one command per ballot and slot",
+            line: "A6",
+            meaning: "An acceptor never votes for two commands in one ballot and slot. With unique ballots this changes nothing.",
+            breaks: None,
+            source: "Voting, VoteFor(a, b, v): a has not voted in ballot b",
         },
     }
 }
 
 impl Mutation {
+    /// What it does, in a few words.
+    pub fn label(self) -> &'static str {
+        self.row().label
+    }
+
+    /// The pseudocode line that it changes.
+    pub fn line(self) -> &'static str {
+        self.row().line
+    }
+
+    /// Whether it is a safe variant rather than a broken rule.
+    pub fn is_variant(self) -> bool {
+        self.in_one_slot().is_some_and(Single::is_variant)
+    }
+
+    /// The single-decree variant or storage rule that an acceptor applies to each slot.
+    fn in_one_slot(self) -> Option<Single> {
+        Some(match self {
+            Mutation::Amnesia => Single::Amnesia,
+            Mutation::AmnesiaPromise => Single::AmnesiaPromise,
+            Mutation::AmnesiaVote => Single::AmnesiaVote,
+            Mutation::StrictAccept => Single::StrictAccept,
+            Mutation::KeepsHighestVote => Single::KeepsHighestVote,
+            Mutation::AnswersEqualPrepare => Single::AnswersEqualPrepare,
+            Mutation::AnswersAnyPrepare => Single::AnswersAnyPrepare,
+            Mutation::OneVotePerBallot => Single::OneVotePerBallot,
+            _ => return None,
+        })
+    }
+
     /// What is done without the rule, in one sentence.
     pub fn meaning(self) -> &'static str {
         self.row().meaning
@@ -188,5 +329,19 @@ impl Mutations {
     /// The same with this one too.
     pub fn with(self, mutation: Mutation) -> Self {
         Self(self.0 | 1 << mutation as u32)
+    }
+
+    /// The variants and storage rules among them, as single-decree rules that apply to each slot.
+    pub fn in_one_slot(self) -> crate::protocol::Mutations {
+        // This runs for every message, and most runs have no mutation.
+        if self.0 == 0 {
+            return crate::protocol::Mutations::NONE;
+        }
+        crate::protocol::Mutations::of(self.iter().filter_map(Mutation::in_one_slot))
+    }
+
+    /// What every crash loses because storage is broken.
+    pub fn amnesia(self) -> Amnesia {
+        self.in_one_slot().amnesia()
     }
 }

@@ -45,7 +45,17 @@ named_enum! {
         /// Liveness, told from where runs come to rest.
         Decides = Row {
             name: "decides",
-            meaning: "Eventually slot 1 is chosen and every gap is filled, if the last ballot's leader and a quorum keep running.",
+            meaning: "Eventually slot 1 is chosen and every gap is filled, if the fair processes keep running.",
+        },
+        /// Not `commands-once`, which correct Multi-Paxos violates with three ballots.
+        All = Row {
+            name: "all",
+            meaning: "Agreement, prefix consistency, exactly-once execution, acked-is-chosen and real-time order all hold.",
+        },
+        /// No property: the checker searches for a state.
+        Reach = Row {
+            name: "reach",
+            meaning: "A given state can be reached.",
         },
     }
 }
@@ -62,8 +72,11 @@ impl Property {
             Property::PrefixConsistency
             | Property::ExactlyOnce
             | Property::AckedIsChosen
-            | Property::RealTimeOrder => true,
-            Property::Agreement | Property::CommandsOnce | Property::Decides => false,
+            | Property::RealTimeOrder
+            | Property::All => true,
+            Property::Agreement | Property::CommandsOnce | Property::Decides | Property::Reach => {
+                false
+            }
         }
     }
 }

@@ -33,7 +33,9 @@ impl Step {
             | Step::Acceptor(
                 AcceptorStep::Voted { slot, .. }
                 | AcceptorStep::VotedAgain { slot, .. }
-                | AcceptorStep::AcceptRefused { slot, .. },
+                | AcceptorStep::AcceptRefused { slot, .. }
+                | AcceptorStep::NotPromised { slot, .. }
+                | AcceptorStep::HasVoted { slot, .. },
             )
             | Step::Replica(
                 ReplicaStep::Counted { slot, .. }

@@ -80,12 +80,14 @@ fn client(step: &ClientStep) -> StepSummary<'_> {
 fn acceptor(step: &AcceptorStep) -> StepSummary<'_> {
     use AcceptorStep as A;
     let (name, ballot, vote) = match *step {
-        A::Promised { ballot, .. } => ("promised", ballot, None),
+        A::Promised { ballot, .. } | A::PromisedAgain { ballot, .. } => ("promised", ballot, None),
         A::AlreadyPromised { ballot } => ("already-promised", ballot, None),
         A::PrepareRefused { ballot, .. } => ("prepare-refused", ballot, None),
         A::Voted { vote, .. } => ("slot-voted", vote.ballot, Some(vote)),
         A::VotedAgain { vote, .. } => ("slot-voted-again", vote.ballot, Some(vote)),
         A::AcceptRefused { ballot, .. } => ("slot-refused", ballot, None),
+        A::NotPromised { ballot, .. } => ("not-promised", ballot, None),
+        A::HasVoted { vote, .. } => ("has-voted", vote.ballot, None),
     };
     StepSummary {
         name,

@@ -2,7 +2,7 @@
 
 use crate::base::{Ballot, Phrase, ProcessId, Token, Value, Vocabulary, Vote, phrase};
 
-use super::{AcceptorStep, ClientStep, LeaderStep, Message, ReplicaStep, Source, Step};
+use super::{AcceptorStep, ClientStep, LeaderStep, Message, ReplicaStep, SlotVote, Source, Step};
 
 /// The sentence for a step, with its reason.
 pub(super) fn step(names: &dyn Vocabulary, process: ProcessId, step: &Step) -> Phrase {
@@ -258,17 +258,43 @@ impl Words<'_> {
     }
 
     fn acceptor(&self, me: Token, step: &AcceptorStep) -> Phrase {
+        let reports = |votes: &[SlotVote]| match votes.len() {
+            0 => ". It has no votes in the requested slots".into(),
+            1 => format!(". It reports its vote in slot {}", votes[0].slot),
+            more => format!(". It reports its votes in {more} slots"),
+        };
         match *step {
             AcceptorStep::Promised {
                 ballot, ref votes, ..
             } => {
-                let reports = match votes.len() {
-                    0 => ". It has no votes in the requested slots".into(),
-                    1 => format!(". It reports its vote in slot {}", votes[0].slot),
-                    more => format!(". It reports its votes in {more} slots"),
-                };
-                let ballot = self.ballot(ballot);
-                phrase![me, " promises ", ballot, " for all slots", reports]
+                phrase![
+                    me,
+                    " promises ",
+                    self.ballot(ballot),
+                    " for all slots",
+                    reports(votes)
+                ]
+            }
+            AcceptorStep::PromisedAgain {
+                ballot,
+                promised,
+                ref votes,
+            } => phrase![
+                me,
+                " answers the Prepare for ",
+                self.ballot(ballot),
+                " and keeps its promise for ",
+                self.ballot(promised),
+                reports(votes)
+            ],
+            AcceptorStep::NotPromised { slot, ballot } => phrase![
+                me,
+                " does not vote in ",
+                self.ballot(ballot),
+                format!(", slot {slot}: it has not promised that ballot")
+            ],
+            AcceptorStep::HasVoted { slot, vote } => {
+                phrase![me, " does not vote again: it has voted for "].and(self.vote(slot, vote))
             }
             AcceptorStep::AlreadyPromised { ballot } => {
                 phrase![me, " has promised ", self.ballot(ballot), " already"]

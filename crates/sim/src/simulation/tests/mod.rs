@@ -1,6 +1,7 @@
 //! Plays: small clusters, a few commands, and what happened.
 
 mod by_hand;
+mod context;
 mod faults;
 mod messages;
 mod obstacles;

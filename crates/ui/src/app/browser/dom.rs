@@ -123,3 +123,22 @@ pub fn on_typed(hears: impl Fn(String) + 'static) -> Callback<InputEvent> {
         }
     })
 }
+
+/// Lowercases text with the browser's Unicode tables, so that Rust's stay out of the download.
+pub fn lowercase(text: &str) -> String {
+    // Most text has nothing but ASCII and typographic punctuation, and need not cross into JavaScript.
+    match text
+        .chars()
+        .all(|c| c.is_ascii() || matches!(c, '\u{2000}'..='\u{206f}'))
+    {
+        true => text.to_ascii_lowercase(),
+        false => js_sys::JsString::from(text).to_lower_case().into(),
+    }
+}
+
+/// Scrolls just far enough to show an element.
+pub fn reveal(element: &web_sys::Element) {
+    let options = web_sys::ScrollIntoViewOptions::new();
+    options.set_block(web_sys::ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&options);
+}

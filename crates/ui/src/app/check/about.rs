@@ -1,14 +1,19 @@
 //! What would be checked, in a sentence.
 
 use crate::base::Quorum;
-use crate::protocol::{ProtocolName, multi};
-use crate::question::{LogQuestion, most_ballots};
+use crate::checker::ModelError;
+use crate::question::{Outline, most_ballots};
 use crate::scenario::Scenario;
+use crate::view::terms::of_check;
 
 use super::worker::Bounds;
 
 /// What would be checked of the cluster of this scenario within these bounds.
-pub(super) fn about(scenario: &Scenario, bounds: &Bounds) -> String {
+pub(super) fn about(
+    scenario: &Scenario,
+    outline: &Result<Outline, ModelError>,
+    bounds: &Bounds,
+) -> String {
     let setup = &scenario.setup;
     let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
     let count = acceptors.count();
@@ -23,58 +28,48 @@ pub(super) fn about(scenario: &Scenario, bounds: &Bounds) -> String {
         Err(_) => String::from("majorities"),
     };
     let acceptors = if count == 1 { "acceptor" } else { "acceptors" };
+    let details = match outline {
+        Ok(outline) if setup.protocol.has_ballots() => rules(outline) + &tries(outline, bounds),
+        Ok(outline) => rules(outline),
+        Err(why) => format!(" {}", of_check(&why.to_string())),
+    };
     format!(
-        "Explores every order, delay, loss and duplication of messages in this cluster: {count} {acceptors}, quorums of {quorums}.{}{}",
-        rules(scenario),
-        tries(scenario, bounds, count)
+        "Explores every order, delay, loss and duplication of messages in this cluster: {count} {acceptors}, quorums of {quorums}.{details}"
     )
 }
 
-/// Which rules are not the usual ones.
-fn rules(scenario: &Scenario) -> String {
-    let rules = scenario.broken_rules();
-    let names = |variants: bool| {
-        let rules = rules.iter().filter(|rule| rule.is_variant() == variants);
-        rules.map(|rule| rule.name()).collect::<Vec<&str>>()
+/// Lists the broken rules and the variants.
+fn rules(outline: &Outline) -> String {
+    let say = |what: &str, variants: bool| {
+        let rules = outline
+            .rules
+            .iter()
+            .filter(|rule| rule.is_variant() == variants);
+        match rules.map(|rule| rule.name()).collect::<Vec<_>>().join(", ") {
+            names if names.is_empty() => names,
+            names => format!(" {what}: {names}."),
+        }
     };
-    let of_log = scenario.setup.log_mutations.iter();
-    let broken = names(false)
-        .into_iter()
-        .chain(of_log.map(multi::Mutation::name));
-    let say = |what: &str, names: Vec<&str>| match names.is_empty() {
-        true => String::new(),
-        false => format!(" {what}: {}.", names.join(", ")),
-    };
-    say("Broken rules", broken.collect()) + &say("Variants", names(true))
+    say("Broken rules", false) + &say("Variants", true)
 }
 
-/// How many ballots are tried, and of a log how many slots.
-fn tries(scenario: &Scenario, bounds: &Bounds, acceptors: usize) -> String {
-    let protocol = scenario.setup.protocol;
-    if protocol == ProtocolName::MultiPaxos {
-        let question = LogQuestion {
-            ballots: bounds.ballots,
-            slots: bounds.slots,
-            ..LogQuestion::default()
-        };
-        return question.model(Some(scenario)).map_or_else(
-            |why| format!(" {why}."),
-            |model| {
-                let (ballots, slots) = (model.ballots, model.slots);
-                format!(" Tries up to {ballots} ballots and {slots} slots.")
-            },
+/// Says how many ballots are tried, and how many slots of a log.
+fn tries(outline: &Outline, bounds: &Bounds) -> String {
+    if let Some(slots) = outline.slots {
+        let (ballots, slots) = (
+            bounds.ballots.unwrap_or(outline.ballots),
+            bounds.slots.unwrap_or(slots),
+        );
+        let plural = |count| if count == 1 { "" } else { "s" };
+        return format!(
+            " Tries up to {ballots} ballot{} and {slots} slot{}.",
+            plural(ballots),
+            plural(slots)
         );
     }
-    match (
-        protocol.has_ballots(),
-        bounds.ballots,
-        most_ballots(acceptors),
-    ) {
-        (false, ..) => String::new(),
-        (true, Some(1), _) => String::from(" Tries 1 ballot."),
-        (true, Some(most), _) | (true, None, most @ 2) => format!(" Tries up to {most} ballots."),
-        (true, None, most) => {
-            format!(" Tries one ballot per proposal: at least 2, at most {most}.")
-        }
+    match (bounds.ballots, most_ballots(outline.acceptors.len())) {
+        (Some(1), _) => String::from(" Tries 1 ballot."),
+        (Some(most), _) | (None, most @ 2) => format!(" Tries up to {most} ballots."),
+        (None, most) => format!(" Tries one ballot per proposal: at least 2, at most {most}."),
     }
 }

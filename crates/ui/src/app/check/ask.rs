@@ -4,34 +4,15 @@
 use yew::prelude::*;
 
 use crate::app::shell::choice::Choice;
-use crate::app::state::Page;
 use crate::checker::{DUEL_ACCEPTORS, Patience};
-use crate::question::{EVENTS, Question, most_ballots};
+use crate::question::{EVENTS, Outline, most_ballots};
 use crate::simulation::shorten_value;
 
 use super::worker::{Asks, Bounds};
 
-/// What the questions need.
-#[derive(Properties, PartialEq)]
-pub struct QuestionsProps {
-    /// The page.
-    pub page: Page,
-    /// Begins a search.
-    pub begin: Callback<Bounds>,
-}
-
 /// The questions, each with its button.
-#[component]
-pub fn Questions(props: &QuestionsProps) -> Html {
-    let QuestionsProps { page, begin } = props;
-    let scenario = page.as_played();
-    if !scenario.setup.protocol.has_ballots() {
-        return Html::default();
-    }
-    let Ok((model, names)) = Question::default().model(Some(&scenario)) else {
-        return Html::default();
-    };
-    let ballots = most_ballots(names.acceptors.len()).min(3);
+pub(super) fn questions(outline: &Outline, begin: &Callback<Bounds>) -> Html {
+    let ballots = most_ballots(outline.acceptors.len()).min(3);
     let ask = |asks: Asks| {
         let begin = begin.clone();
         Callback::from(move |_: MouseEvent| {
@@ -54,12 +35,12 @@ pub fn Questions(props: &QuestionsProps) -> Html {
         let onclick = ask(Asks::Duel(name));
         html! { <li key={name}><button type="button" {onclick}>{ label }</button></li> }
     };
-    let values: Vec<String> = names
+    let values: Vec<String> = outline
         .values
         .iter()
         .map(|value| shorten_value(value))
         .collect();
-    let acceptors: Vec<AttrValue> = names
+    let acceptors: Vec<AttrValue> = outline
         .acceptors
         .iter()
         .map(|name| AttrValue::from(name.to_string()))
@@ -68,13 +49,13 @@ pub fn Questions(props: &QuestionsProps) -> Html {
         <>
             <details class="asks">
                 <summary>{ "Is this state possible?" }</summary>
-                <Sketch {acceptors} {values} {ballots} begin={begin.clone()} />
+                <Sketch {acceptors} {values} {ballots} slots={outline.slots} begin={begin.clone()} />
             </details>
             <details class="asks">
-                <summary>{ "Find a run in which …" }</summary>
+                <summary>{ if outline.slots.is_some() { "Find a run in which, in slot 1, …" } else { "Find a run in which …" } }</summary>
                 <ul>{ for EVENTS.iter().map(event) }</ul>
             </details>
-            if model.acceptors <= DUEL_ACCEPTORS {
+            if outline.slots.is_none() && outline.acceptors.len() <= DUEL_ACCEPTORS as usize {
                 <details class="asks">
                     <summary>{ "Does it always terminate?" }</summary>
                     <p>{ "Two proposers propose different values and retry whenever they are rejected:" }</p>
@@ -91,6 +72,8 @@ struct SketchProps {
     acceptors: Vec<AttrValue>,
     values: Vec<String>,
     ballots: u32,
+    /// How many slots a log has.
+    slots: Option<u32>,
     begin: Callback<Bounds>,
 }
 
@@ -101,6 +84,7 @@ fn Sketch(props: &SketchProps) -> Html {
         acceptors,
         values,
         ballots,
+        slots,
         begin,
     } = props;
     // For each acceptor what is written behind its name, and last what is chosen; nothing if it may be
@@ -140,17 +124,38 @@ fn Sketch(props: &SketchProps) -> Html {
             AttrValue::from(format!("“{value}”")),
         )
     }));
-    let last = acceptors.len();
-    let state = acceptors
-        .iter()
-        .enumerate()
-        .map(|(place, name)| (&**name, get(place)));
-    let state = state.chain([("chosen", get(last))]);
-    let state: Vec<String> = state
-        .filter(|(_, what)| !what.is_empty())
-        .map(|(name, what)| format!("{name}={what}"))
-        .collect();
-    let state = state.join(", ");
+    if slots.is_some() {
+        held.extend((2..=*ballots).map(|ballot| {
+            (
+                format!("{ballot}:no-op").into(),
+                format!("{ballot}: no-op").into(),
+            )
+        }));
+        chosen.push(("no-op".into(), "no-op".into()));
+    }
+    // One row of fields for each slot.
+    let names = || {
+        acceptors
+            .iter()
+            .map(|name| &**name)
+            .chain(["chosen"])
+            .enumerate()
+    };
+    let rows = || {
+        (0..slots.unwrap_or(1) as usize)
+            .map(|row| (row * (acceptors.len() + 1), slots.map(|_| row + 1)))
+    };
+    let mut terms = Vec::new();
+    for (first, slot) in rows() {
+        let slot = slot.map_or_else(String::new, |slot| format!("[{slot}]"));
+        let given = names().map(|(place, name)| (name, get(first + place)));
+        terms.extend(
+            given
+                .filter(|(_, what)| !what.is_empty())
+                .map(|(name, what)| format!("{name}{slot}={what}")),
+        );
+    }
+    let state = terms.join(", ");
     let onclick = {
         let (begin, state) = (begin.clone(), state.clone());
         let values = values.len() as u32;
@@ -164,22 +169,28 @@ fn Sketch(props: &SketchProps) -> Html {
             }
         })
     };
-    let card = |(place, name): (usize, &AttrValue)| {
-        let label = AttrValue::from(format!("{name} voted for"));
-        html! {
-            <div class="sketch" key={place}>
-                <Choice {label} class="above" options={held.clone()} value={get(place)} onchoose={set(place)} />
-            </div>
-        }
+    let row = |(first, slot): (usize, Option<usize>)| {
+        let slot = slot.map_or_else(String::new, |slot| format!("Slot {slot}: "));
+        let card = |(place, name): (usize, &str)| {
+            let (class, label, options) = match place < acceptors.len() {
+                true => ("sketch", format!("{slot}{name} voted for"), held.clone()),
+                false => (
+                    "sketch chosen",
+                    format!("{slot}Chosen value"),
+                    chosen.clone(),
+                ),
+            };
+            html! {
+                <div {class} key={place}>
+                    <Choice {label} class="above" {options} value={get(first + place)} onchoose={set(first + place)} />
+                </div>
+            }
+        };
+        html! { <div class="sketches">{ for names().map(card) }</div> }
     };
     html! {
         <>
-            <div class="sketches">
-                { for acceptors.iter().enumerate().map(card) }
-                <div class="sketch chosen" key="chosen">
-                    <Choice label="Chosen value" class="above" options={chosen} value={get(last)} onchoose={set(last)} />
-                </div>
-            </div>
+            { for rows().map(row) }
             <p>
                 <button type="button" class="primary" aria-disabled={state.is_empty().to_string()} {onclick}>{ "Is this possible?" }</button>
                 { " " }

@@ -3,17 +3,17 @@
 use yew::prelude::*;
 
 use crate::app::shell::choice::Choice;
-use crate::protocol::single::Invariant;
-use crate::protocol::{ProtocolName, multi};
-use crate::question::LogQuestion;
-use crate::scenario::Scenario;
+use crate::protocol::ProtocolName;
+use crate::question::{Outline, properties};
 
 use super::worker::Bounds;
 
-/// The lists for the cluster of this scenario.
-pub(super) fn choices(scenario: &Scenario, bounds: &UseStateHandle<Bounds>) -> Html {
-    let protocol = scenario.setup.protocol;
-    let is_log = protocol == ProtocolName::MultiPaxos;
+/// The lists for a cluster of this protocol.
+pub(super) fn choices(
+    protocol: ProtocolName,
+    outline: Option<&Outline>,
+    bounds: &UseStateHandle<Bounds>,
+) -> Html {
     let choose = |change: fn(&mut Bounds, String)| {
         let bounds = bounds.clone();
         Callback::from(move |chosen: String| {
@@ -41,7 +41,7 @@ pub(super) fn choices(scenario: &Scenario, bounds: &UseStateHandle<Bounds>) -> H
                 <Choice label="Ballots" value={number(bounds.ballots)} options={numbers(5, "automatic")}
                     onchoose={choose(|bounds, chosen| bounds.ballots = chosen.parse().ok())} />
             }
-            if is_log {
+            if protocol.has_log() {
                 <Choice label="Slots" value={number(bounds.slots)} options={numbers(4, "automatic")}
                     onchoose={choose(|bounds, chosen| bounds.slots = chosen.parse().ok())} />
             }
@@ -50,33 +50,28 @@ pub(super) fn choices(scenario: &Scenario, bounds: &UseStateHandle<Bounds>) -> H
             <Choice label="Memory" value={number(bounds.memory)}
                 options={named(&[("256", "256 MiB"), ("", "1 GiB"), ("3072", "3 GiB")])}
                 onchoose={choose(|bounds, chosen| bounds.memory = chosen.parse().ok())} />
-            <Choice label="Property" value={bounds.property.clone()} options={named(&properties(scenario, is_log))}
+            <Choice label="Property" value={bounds.property.clone()} options={named(&offered(protocol, outline))}
                 onchoose={choose(|bounds, chosen| bounds.property = chosen)} />
         </>
     }
 }
 
-/// What can be asked for, with its name. What the scenario expects to fail is what one wants to see fail, so it comes
-/// first.
-fn properties(scenario: &Scenario, is_log: bool) -> Vec<(&'static str, &'static str)> {
-    let usual = Invariant::Agreement;
-    let expected = scenario.expected_violation().unwrap_or(usual);
-    let mut properties = vec![("", expected.name())];
-    if is_log {
-        let model = LogQuestion::default().model(Some(scenario));
-        let default = model.map_or(expected.name(), |model| model.property.name());
-        properties[0].1 = default;
-        let all = multi::Property::ALL.map(multi::Property::name).into_iter();
-        let others = all.filter(|name| *name != default);
-        properties.extend(others.map(|name| (name, name)));
-        return properties;
-    }
-    properties.extend([
-        ("all", "all invariants"),
-        ("decides", "a value is eventually chosen"),
-    ]);
-    if expected != usual {
-        properties.push((usual.name(), usual.name()));
-    }
-    properties
+/// The properties to choose from, with their labels. The default comes first and has an empty value.
+fn offered(protocol: ProtocolName, outline: Option<&Outline>) -> Vec<(&'static str, &'static str)> {
+    let default = outline.map_or("agreement", |outline| outline.property);
+    let label = |name| match name {
+        "all" => "all invariants",
+        "decides" if protocol.has_log() => "every gap is eventually filled",
+        "decides" => "a value is eventually chosen",
+        name => name,
+    };
+    let others = properties(protocol)
+        .into_iter()
+        .filter(|(name, _)| *name != default);
+    let others = others.map(|(name, _)| name).filter(|name| *name != "all");
+    let others = ["all"]
+        .into_iter()
+        .chain(others)
+        .map(|name| (name, label(name)));
+    [("", label(default))].into_iter().chain(others).collect()
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::{get, number, text};
 use crate::app::state::{Action, Dispatch, OpenAction, Page};
-use crate::protocol::{Invariant, multi};
+use crate::question::properties;
 use crate::scenario::Scenario;
 use crate::simulation::{Command, Millis, Setup};
 
@@ -343,10 +343,9 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
             html! { <p class="verdict bad">{ says }</p> }
         }
         "violated" => {
-            let meaning = match ending.slots {
-                Some(_) => multi::Property::named(&ending.property).map(multi::Property::meaning),
-                None => Invariant::named(&ending.property).map(Invariant::meaning),
-            };
+            let mut known = properties(ending.setup.protocol).into_iter();
+            let meaning =
+                known.find_map(|(name, meaning)| (name == ending.property).then_some(meaning));
             html! {
                 <>
                     <p class="verdict bad">

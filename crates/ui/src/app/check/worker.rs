@@ -9,8 +9,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::{get, object, text};
 use crate::app::browser::worker::Helper;
-use crate::checker::Property;
-use crate::protocol::{ProtocolName, multi};
+use crate::question::properties;
 use crate::scenario::Scenario;
 use crate::simulation::Setup;
 use crate::view::terms::of_check;
@@ -138,17 +137,15 @@ fn request(scenario: &Scenario, bounds: &Bounds) -> JsValue {
     let protocol = scenario.setup.protocol;
     let number = |number: Option<u32>| number.map_or(JsValue::UNDEFINED, JsValue::from);
     let ballots = bounds.ballots.filter(|_| protocol.has_ballots());
-    let is_log = protocol == ProtocolName::MultiPaxos;
-    let slots = bounds.slots.filter(|_| is_log);
+    let slots = bounds.slots.filter(|_| protocol.has_log());
     let named = |name: &str| match name {
         "" => JsValue::UNDEFINED,
         name => name.into(),
     };
     // The same panel goes on when another scenario is opened, whose protocol may not have this property.
-    let has = match is_log {
-        true => multi::Property::named(&bounds.property).is_some(),
-        false => Property::named(&bounds.property).is_some(),
-    };
+    let has = properties(protocol)
+        .iter()
+        .any(|(name, _)| *name == bounds.property);
     let property = if has { &bounds.property } else { "" };
     if let Asks::Duel(model) = bounds.asks {
         let acceptors = scenario.setup.processes.iter();

@@ -20,6 +20,7 @@ use crate::view::address::Controls;
 use crate::scenario::BUILT_IN;
 
 use super::bar::{bar, open};
+use crate::app::state::has_tools;
 
 /// The page, as its address wants it, with its stage and, where all of time is shown, the diagram.
 pub fn embedded(
@@ -42,7 +43,7 @@ pub fn embedded(
             </main>
         };
     }
-    let full = kind == Controls::Full;
+    let full = has_tools() && kind == Controls::Full;
     let toggle_diagram = press(
         dispatch,
         Action::View(ViewAction::ShowDiagram(!page.diagram)),

@@ -3,7 +3,7 @@
 use web_sys::Element;
 
 use crate::app::browser::dom::find;
-use crate::decimal::Decimal;
+use crate::base::hundredths;
 
 /// The document says what is shown.
 pub fn show_title(title: &str) {
@@ -44,7 +44,11 @@ pub fn fit_paper(prints: bool) {
             // A drawing with a `viewBox` is scaled to the paper. Without one its right side would
             // be cut off.
             true => {
-                let all = format!("0 0 {} {}", Decimal(area.width()), Decimal(area.height()));
+                let all = format!(
+                    "0 0 {} {}",
+                    hundredths(area.width()),
+                    hundredths(area.height())
+                );
                 picture.set_attribute("viewBox", &all)
             }
             false => picture.remove_attribute("viewBox"),

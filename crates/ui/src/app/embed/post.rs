@@ -38,7 +38,7 @@ use crate::app::session::save_session::watch_other_tabs;
 use crate::app::state::{
     Action, ClusterAction, Dispatch, Mode, NoticeAction, OpenAction, Page, Thing, TimeAction,
 };
-use crate::decimal::{self, Decimal};
+use crate::base::hundredths;
 use crate::history::RunId;
 use crate::scenario::{Scenario, built_in};
 use crate::simulation::{Millis, shorten};
@@ -48,6 +48,7 @@ use crate::view::title::title;
 use super::dialog;
 use super::document::{fit_paper, know_paper, show_title};
 use super::events::{error, happened, ready, standing};
+use crate::app::state::has_tools;
 
 /// The page around this one.
 struct Host {
@@ -104,7 +105,9 @@ pub fn Around(props: &AroundProps) -> Html {
             host.listen(&wanted);
         }
         // Reading takes a while, and a reducer has to answer at once: it has left them here.
-        if let Some(brought) = page.unread.take() {
+        if let Some(brought) = page.unread.take()
+            && has_tools()
+        {
             brought::open(brought, &host.dispatch);
         }
         // The name of a scenario often says how it ends.
@@ -161,7 +164,7 @@ impl Host {
         on_window("beforeprint", |_| fit_paper(true));
         on_window("afterprint", |_| fit_paper(false));
         let host = self.clone();
-        if wanted.embed.is_none() {
+        if has_tools() && wanted.embed.is_none() {
             know_paper();
             if wanted.keeps {
                 watch_other_tabs(host.dispatch.clone());
@@ -261,7 +264,7 @@ impl Host {
             let whole = find::<Element>(".figure")?;
             let style = web_sys::window()?.get_computed_style(&stage).ok()??;
             let least = style.get_property_value("min-height").ok()?;
-            let least = decimal::parse(least.strip_suffix("px")?)?;
+            let least = least.strip_suffix("px")?.parse::<f64>().ok()?;
             let height = stage.get_bounding_client_rect().height();
             let all = f64::from(whole.scroll_height()) + 2.0;
             Some((all - height + least).ceil())
@@ -400,12 +403,12 @@ impl Host {
                     command.map_err(|error| error.to_string())?,
                 ))
             }
-            "speed" => match text(data, "speed").and_then(|text| decimal::parse(&text)) {
+            "speed" => match text(data, "speed").and_then(|text| text.parse::<f64>().ok()) {
                 Some(speed) if (SLOWEST..=FASTEST).contains(&speed) => {
                     Action::Time(TimeAction::SetSpeed(speed))
                 }
                 _ => {
-                    let (least, most) = (Decimal(SLOWEST), Decimal(FASTEST));
+                    let (least, most) = (hundredths(SLOWEST), hundredths(FASTEST));
                     return Err(format!("speed: must be a number from {least} to {most}."));
                 }
             },

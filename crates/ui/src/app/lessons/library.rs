@@ -3,6 +3,7 @@
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use crate::app::browser::dom::lowercase;
 use crate::scenario::{BUILT_IN, GROUPS, LESSONS, Scenario, built_in};
 
 use super::path::Path;
@@ -69,7 +70,7 @@ pub fn Library(props: &LibraryProps) -> Html {
         scenarios.collect::<Vec<_>>()
     });
     let word = use_state_eq(String::new);
-    let wanted = word.trim().to_lowercase();
+    let wanted = lowercase(word.trim());
     // Whatever one remembers of a scenario should find it, also a word of its notes.
     let meets = |scenario: &Scenario, group: &str| {
         let notes = scenario
@@ -83,7 +84,7 @@ pub fn Library(props: &LibraryProps) -> Html {
             .chain([group])
             .map(str::to_owned)
             .chain(notes);
-        let all: String = texts.map(|text| text.to_lowercase() + " ").collect();
+        let all: String = texts.map(|text| lowercase(&text) + " ").collect();
         wanted.split_whitespace().all(|word| all.contains(word))
     };
     let oninput = {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::base::{Ballot, ProcessId};
 use crate::clients::History;
 use crate::history::Run;
-use crate::protocol::{Kind, ProtocolName};
+use crate::protocol::Kind;
 use crate::scenario::About;
 use crate::simulation::Cluster;
 use crate::view::log_table::{Cell, Chip, Client, Column, LogTable, Row, State};
@@ -46,9 +46,9 @@ pub fn stage_of(
     svg: &NodeRef,
 ) -> Html {
     let (page, painter, dispatch) = (page.clone(), painter.clone(), dispatch.clone());
-    match page.scenario().setup.protocol {
-        ProtocolName::MultiPaxos => html! { <LogStage {page} {painter} {dispatch} /> },
-        _ => html! { <Stage {page} {painter} {dispatch} svg={svg.clone()} /> },
+    match page.scenario().setup.protocol.has_log() {
+        true => html! { <LogStage {page} {painter} {dispatch} /> },
+        false => html! { <Stage {page} {painter} {dispatch} svg={svg.clone()} /> },
     }
 }
 

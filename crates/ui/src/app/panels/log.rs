@@ -5,6 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use crate::app::browser::dom::lowercase;
 use crate::history::{Run, RunId};
 use crate::record::event_kind;
 use crate::simulation::Event as Happening;
@@ -60,14 +61,14 @@ fn Drawn(props: &LogProps) -> Html {
     let changes = (seen, props.playback.mode, (*word).clone(), all, run.id());
     let (onscroll, height) = use_follow(&list, changes);
 
-    let wanted = word.trim().to_lowercase();
+    let wanted = lowercase(word.trim());
     // All that has a row; of these what the filter leaves; and of these what is near this moment.
     let told = run.recorded().iter().enumerate();
     let told: Vec<Entry> = told.filter(|(_, event)| has_row(&event.fact)).collect();
     let of = told.len();
     let meets = |event: &Happening| {
         let text = sentence(&look.names, run, event).to_string();
-        text.to_lowercase().contains(&wanted)
+        lowercase(&text).contains(&wanted)
     };
     let rows = told.into_iter();
     let rows = rows.filter(|(_, event)| wanted.is_empty() || meets(event));

@@ -10,8 +10,7 @@ use crate::app::state::{
     Action, ClusterAction, CompareAction, Dispatch, Page, Tab, TimeAction, ViewAction,
 };
 use crate::history::Run;
-use crate::protocol::single::{Invariant, Mutation};
-use crate::protocol::{ProtocolName, multi};
+use crate::protocol::{AnyMutation, Invariant};
 use crate::simulation::shorten_name;
 
 use crate::view::pseudocode::{self, Line, ran};
@@ -32,7 +31,7 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
         html! {
             <>
                 <h3>{ name }</h3>
-                <ol class="code" aria-label={format!("Pseudocode for the {}", name.to_lowercase())}>
+                <ol class="code" aria-label={format!("Pseudocode for the {}", name.to_ascii_lowercase())}>
                     { for lines.iter().map(|line| code(run, dispatch, &now, line, wrong(line))) }
                 </ol>
             </>
@@ -41,10 +40,6 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
         <section class="rules" aria-label="Rules">
             { for pseudocode::of(protocol).into_iter().map(|(role, lines)| part(role, &lines)) }
-            if protocol == ProtocolName::MultiPaxos {
-                <h3>{ "Break a rule" }</h3>
-                { for multi::Mutation::ALL.map(|rule| log_rule(run, dispatch, rule)) }
-            }
             { quorums(run.cluster(), &run.scenario().setup, dispatch) }
             <h3>{ "Invariants at this moment" }</h3>
             { invariants(run, dispatch) }
@@ -76,10 +71,13 @@ fn code(
     line: &Line,
     wrong: Option<&str>,
 ) -> Html {
-    let broken = |rule: &Mutation| run.cluster().mutations().has(*rule);
+    let setup = &run.scenario().setup;
+    let mut rules = setup.protocol.mutations();
+    rules.retain(|rule| rule.line() == line.id && setup.protocol.has(*rule));
+    let broken = |rule: &AnyMutation| setup.has_rule(*rule);
     let who = now.iter().find(|(id, _)| *id == line.id);
     let changed = |variant: bool| {
-        let mut changed = line.mutations.iter().filter(|rule| broken(rule));
+        let mut changed = rules.iter().filter(|rule| broken(rule));
         changed.any(|rule| rule.is_variant() == variant)
     };
     let (off, varies) = (changed(false), changed(true));
@@ -88,11 +86,16 @@ fn code(
         off.then_some("off"),
         (line.indent > 0).then_some("deep"),
     );
-    let switch = |&rule: &Mutation| {
+    let switch = |&rule: &AnyMutation| {
         let is = broken(&rule);
         let name = format!("Compare with and without it: {}", rule.label());
-        let action = Action::Compare(CompareAction::Rule(rule));
-        let compare = button(dispatch, action, None, "Compare".into(), Some(name.into()));
+        let compare = match rule {
+            AnyMutation::Single(rule) => {
+                let action = Action::Compare(CompareAction::Rule(rule));
+                button(dispatch, action, None, "Compare".into(), Some(name.into()))
+            }
+            _ => Html::default(),
+        };
         let dispatch = dispatch.clone();
         let onchange = Callback::from(move |_: Event| {
             dispatch.dispatch(Action::Cluster(ClusterAction::SetMutation(rule, !is)))
@@ -130,25 +133,8 @@ fn code(
             if varies {
                 <span class="by variant">{ "variant" }</span>
             }
-            { for line.mutations.iter().map(switch) }
+            { for rules.iter().map(switch) }
         </li>
-    }
-}
-
-/// The switch of a rule of a log.
-fn log_rule(run: &Run, dispatch: &Dispatch, rule: multi::Mutation) -> Html {
-    let is = run.scenario().setup.log_mutations.has(rule);
-    let dispatch = dispatch.clone();
-    let onchange = Callback::from(move |_: Event| {
-        dispatch.dispatch(Action::Cluster(ClusterAction::SetLogMutation(rule, !is)));
-    });
-    html! {
-        <div class="switch" key={rule.name()}>
-            <label class="check">
-                <input type="checkbox" checked={is} {onchange} />
-                <span>{ rule.meaning() }{ " " }<small>{ rule.name() }</small></span>
-            </label>
-        </div>
     }
 }
 

@@ -8,7 +8,7 @@ use super::message_list::in_flight;
 use super::process_states::process_states;
 use super::rules::rules;
 use super::spoken_messages::spoken_messages;
-use crate::app::browser::dom::find;
+use crate::app::browser::dom::{find, reveal};
 use crate::app::shell::buttons::press;
 use crate::app::stage::plans::plan_list;
 use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
@@ -82,4 +82,14 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
             }
         </div>
     }
+}
+
+/// Scrolls to the tabs once they are drawn. On a phone, a lesson's card can fill the pane above them.
+pub fn reveal_tabs() {
+    gloo_timers::callback::Timeout::new(0, || {
+        for part in ["#tab-panel", ".side .tabs"].into_iter().filter_map(find) {
+            reveal(&part);
+        }
+    })
+    .forget();
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::decimal::{self, Decimal};
+use crate::base::hundredths;
 
 use super::painter::Painter;
 use super::scrubber::scrubber;
@@ -64,7 +64,7 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
     let onspeed = {
         let dispatch = dispatch.clone();
         Callback::from(move |speed: String| {
-            if let Some(speed) = decimal::parse(&speed) {
+            if let Ok(speed) = speed.parse() {
                 dispatch.dispatch(Action::Time(TimeAction::SetSpeed(speed)));
             }
         })
@@ -76,8 +76,8 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
         speeds.insert(at, page.speed);
     }
     html! {
-        <Choice label="Speed" value={Decimal(page.speed).to_string()} onchoose={onspeed}
-            options={speeds.iter().map(|speed| (Decimal(*speed).to_string().into(), format!("{}×", Decimal(*speed)).into())).collect::<Vec<_>>()} />
+        <Choice label="Speed" value={hundredths(page.speed).to_string()} onchoose={onspeed}
+            options={speeds.iter().map(|speed| (hundredths(*speed).to_string().into(), format!("{}×", hundredths(*speed)).into())).collect::<Vec<_>>()} />
     }
 }
 

@@ -12,6 +12,7 @@ use super::see_as::see_as_button;
 use crate::app::look::Look;
 use crate::app::shell::buttons::{button, press};
 use crate::app::stage::links;
+use crate::app::state::has_tools;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 
 /// No more links than this are listed.
@@ -29,7 +30,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     let name = &card_name(setup, id);
     let close = press(dispatch, Action::View(ViewAction::Select(None)), None);
     let remove = Action::Cluster(ClusterAction::Remove(id));
-    let is_full = page.embed.is_none() || page.is_sandbox();
+    let is_full = has_tools() && (page.embed.is_none() || page.is_sandbox());
     let peers = peers(setup, cluster, id);
     html! {
         <section class="card inspector" aria-labelledby="inspector-title">

@@ -7,7 +7,7 @@ use crate::protocol::ProtocolName;
 /// The legend of the signs of this protocol.
 pub fn legend(protocol: ProtocolName) -> Html {
     // A log has a legend of its own.
-    if !protocol.has_ballots() || protocol == ProtocolName::MultiPaxos {
+    if !protocol.has_ballots() || protocol.has_log() {
         return Html::default();
     }
     let sign = |sign: Html, means: &'static str| {

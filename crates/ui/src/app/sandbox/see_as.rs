@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::base::ProcessId;
 use crate::history::Run;
-use crate::protocol::ProtocolName;
 use crate::simulation::Setup;
 
 use super::cards::card_name;
@@ -70,5 +69,5 @@ pub fn see_as_button(page: &Page, run: &Run, dispatch: &Dispatch, id: ProcessId)
 
 /// Whether there is nothing to choose: each row of a log is what one server knows.
 fn rows_tell(setup: &Setup) -> bool {
-    setup.protocol == ProtocolName::MultiPaxos
+    setup.protocol.has_log()
 }

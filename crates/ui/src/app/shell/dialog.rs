@@ -101,7 +101,7 @@ struct WithButtonProps {
 #[component]
 fn WithButton(props: &WithButtonProps) -> Html {
     let dialog = props.dialog;
-    let name = dialog.name().to_lowercase();
+    let name = dialog.name().to_ascii_lowercase();
     let class = match dialog {
         Dialog::Goals => "goals".into(),
         _ => name.replace(' ', "-"),

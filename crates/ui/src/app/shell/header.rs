@@ -15,6 +15,7 @@ use crate::app::lessons::goals::goals;
 use crate::app::lessons::library::{lessons_button, library, shown_title};
 use crate::app::panels::panel::{OpenPanel, Panel};
 use crate::app::panels::rules::badge;
+use crate::app::panels::tabs::reveal_tabs;
 use crate::app::playback::controls::speed;
 use crate::app::present::presents;
 use crate::app::sandbox::tools::{build_tools, take_or_give_back, view_tools};
@@ -86,7 +87,14 @@ pub fn header(
     }
     let tab = |name: &'static str, tab: Tab| match page.details && page.tab == tab {
         true => shows(name, true, ViewAction::ShowDetails(false)),
-        false => shows(name, false, ViewAction::ShowTab(tab)),
+        false => {
+            let show = press(dispatch, Action::View(ViewAction::ShowTab(tab)), None);
+            let onclick = show.reform(|event| {
+                reveal_tabs();
+                event
+            });
+            html! { <button type="button" aria-expanded="false" {onclick}>{ name }</button> }
+        }
     };
     // In the toolbar where it has room, and otherwise in the menu.
     let panels = html! {

@@ -42,7 +42,9 @@ use crate::app::session::progress::seen;
 use crate::app::session::storage::load_session;
 use crate::app::session::tab_session;
 use crate::app::session::way_back::{stop_before, use_way_back};
-use crate::app::state::{Action, Dispatch, Mode, OpenAction, Page, Screen};
+use crate::app::state::{
+    Action, Dispatch, Mode, OpenAction, Page, Screen, enable_tools, has_tools,
+};
 use crate::app::timeline::Timeline;
 use crate::goals::{GOALS, StartedGoal};
 use crate::view::address;
@@ -50,6 +52,16 @@ use crate::view::address::Wanted;
 
 /// Starts the page in the element `#playground`.
 pub fn run() {
+    enable_tools();
+    start::<App>();
+}
+
+/// Like [`run`], but only for an embed without `controls="full"` or a comparison. It links far less code.
+pub fn run_embed() {
+    start::<Figure>();
+}
+
+fn start<Root: BaseComponent<Properties = AppProps>>() {
     let document = web_sys::window().and_then(|window| window.document());
     let place = document.and_then(|document| document.get_element_by_id("playground"));
     let Some(place) = place else { return };
@@ -62,7 +74,7 @@ pub fn run() {
         wanted: Rc::new(wanted),
     };
     // A task of its own: starting the wasm was one already.
-    let draw = || drop(yew::Renderer::<App>::with_root_and_props(place, props).render());
+    let draw = || drop(yew::Renderer::<Root>::with_root_and_props(place, props).render());
     Timeout::new(0, draw).forget();
 }
 
@@ -125,6 +137,10 @@ fn use_links(page: &UseReducerHandle<Page>) {
     use_effect_with((), move |()| {
         on_window("hashchange", move |_| {
             if let Some(link) = fragment() {
+                // Only the whole playground can compare two runs, and a reload selects it.
+                if !has_tools() && link.contains(address::BETWEEN) {
+                    return drop(web_sys::window().map(|window| window.location().reload()));
+                }
                 dispatch.dispatch(Action::Open(OpenAction::Link(link)));
             }
         });
@@ -158,6 +174,48 @@ fn open(wanted: &Wanted) -> Page {
     page
 }
 
+/// Runs the clock and listens to the user, in the playground and in an embed alike.
+#[hook]
+fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
+    let painter = use_memo((), |()| Painter::default());
+    let dispatch = page.dispatcher();
+    // A comparison runs the clock for its own two stages.
+    use_clock(
+        page.beside().is_none().then_some(&**page),
+        &dispatch,
+        Some(painter.clone()),
+        {
+            let painter = painter.clone();
+            Rc::new(move |instant| painter.animate(instant))
+        },
+    );
+    use_root_attributes(page);
+    use_teaching_attributes(page);
+    use_front(page.screen == Screen::Front, &dispatch);
+    use_links(page);
+    use_dropping(&dispatch);
+    use_keys(page);
+    use_kept_focus();
+    ByAddress(painter)
+}
+
+/// The root of an embed without tools.
+#[component]
+fn Figure(props: &AppProps) -> Html {
+    let wanted = props.wanted.clone();
+    let page = use_reducer_eq(|| Page::open(&wanted, None, prefers_reduced_motion));
+    let painter = use_playback(&page);
+    let svg = use_node_ref();
+    let (dispatch, page) = (page.dispatcher(), Page::clone(&page));
+    let stage = stage_of(&page, &painter, &dispatch, &svg);
+    html! {
+        <>
+            { embedded(&page, &dispatch, &painter.0, &svg, &stage, &Html::default()) }
+            <Around {page} {dispatch} {wanted} />
+        </>
+    }
+}
+
 #[component]
 fn App(props: &AppProps) -> Html {
     let wanted = &props.wanted;
@@ -168,33 +226,15 @@ fn App(props: &AppProps) -> Html {
     // All hooks come before the first `return`: Yew knows them by their order, which must not
     // change.
     use_autosave(&page, wanted.keeps);
-    let painter = use_memo((), |()| Painter::default());
+    let painter = use_playback(&page);
     let svg = use_node_ref();
     let panel = use_panel(&page);
     let dispatch = page.dispatcher();
-    // A comparison runs the clock for its own two stages.
-    use_clock(
-        page.beside().is_none().then_some(&*page),
-        &dispatch,
-        Some(painter.clone()),
-        {
-            let painter = painter.clone();
-            Rc::new(move |instant| painter.animate(instant))
-        },
-    );
     let alone = page.embed.is_none();
-    use_root_attributes(&page);
-    use_teaching_attributes(&page);
     use_clicker(&page);
     use_full_screen(page.teaching.presents, &dispatch);
-    use_front(page.screen == Screen::Front, &dispatch);
     use_way_back(&page, alone && !wanted.framed);
-    use_links(&page);
-    use_dropping(&dispatch);
     use_pasting(&dispatch);
-    use_keys(&page);
-    use_kept_focus();
-    let painter = ByAddress(painter);
     let snapshot = Page::clone(&page);
     if let Some(beside) = snapshot.beside() {
         let beside = ByAddress(beside.clone());

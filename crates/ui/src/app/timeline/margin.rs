@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::app::browser::identity::ByAddress;
 use crate::base::ProcessId;
-use crate::protocol::ProtocolName;
 use crate::simulation::{Setup, shorten_name};
 use crate::view::diagram;
 use crate::view::diagram::Filter;
@@ -57,8 +56,7 @@ impl Margin {
         let messages = setup.ids().take(LISTED);
         let messages = messages.map(|id| option("p", id, "messages"));
         let all = std::iter::once((ALL.into(), "all messages".into()));
-        let is_log = setup.protocol == ProtocolName::MultiPaxos;
-        let slots = (1..=SLOTS).filter(|_| is_log);
+        let slots = (1..=SLOTS).filter(|_| setup.protocol.has_log());
         let slots = slots.map(|slot| (format!("s{slot}").into(), format!("slot {slot}").into()));
         let y = |id| top + down * diagram::lane(id);
         let line = |id| format!("M{} {}H{}", px(left), px(y(id)), px(right));

@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
+use crate::base::hundredths;
 use crate::base::visible;
-use crate::decimal::Decimal;
 use crate::export::svg::escape;
 use crate::protocol::Milestone;
 use crate::scenario::{Played, Story};
@@ -47,7 +47,7 @@ impl Caption {
     pub fn draw(&self, (x, y): (f64, f64), room: f64) -> String {
         let mut svg = String::new();
         let mut write = |class: &str, size: f64, y: f64, says: &str| {
-            let (x, y, size) = (Decimal(x), Decimal(y), Decimal(size));
+            let (x, y, size) = (hundredths(x), hundredths(y), hundredths(size));
             let says = escape(says);
             let _ = write!(
                 svg,

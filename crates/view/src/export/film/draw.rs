@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
+use crate::base::hundredths;
 use crate::base::{Phrase, ProcessId, Token};
-use crate::decimal::Decimal;
 use crate::export::svg::{CLASSES, escape};
 use crate::protocol::{AnyMessage, Kind};
 use crate::view::area::Area;
@@ -97,7 +97,11 @@ impl Pen<'_> {
             Anchor::Middle => " mid",
             Anchor::End => " end",
         };
-        let (x, y, size) = (Decimal(text.at.x), Decimal(text.at.y), Decimal(text.size));
+        let (x, y, size) = (
+            hundredths(text.at.x),
+            hundredths(text.at.y),
+            hundredths(text.size),
+        );
         let _ = write!(
             svg,
             "<text class=\"{}{anchor}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\">",
@@ -141,7 +145,7 @@ impl Pen<'_> {
         let mut svg = String::new();
         let is_scaled = (scale - 1.0).abs() > 1e-6;
         if is_scaled {
-            let _ = write!(svg, "<g transform=\"scale({})\">", Decimal(scale));
+            let _ = write!(svg, "<g transform=\"scale({})\">", hundredths(scale));
         }
         // A copy looks like two sheets, one behind the other.
         if flight.envelope.copy {
@@ -171,8 +175,8 @@ impl Pen<'_> {
         let hue = self.0.of_message(message);
         let kind = message.kind();
         if kind == Kind::Nack {
-            let (w, h, cut) = (Decimal(w), Decimal(h), Decimal(h * 0.6));
-            let inner = Decimal(w.0 - cut.0);
+            let (w, h, cut) = (hundredths(w), hundredths(h), hundredths(h * 0.6));
+            let inner = hundredths(w - cut);
             let _ = write!(
                 svg,
                 "<path class=\"ask none\" d=\"M-{w} 0L-{inner} {h}H{inner}L{w} 0L{inner}-{h}H-{inner}Z\"/>"
@@ -223,7 +227,7 @@ impl Pen<'_> {
         for tag in &floor.tags {
             let hue = CLASSES[self.0.of_quorum(&floor.partial_quorums[tag.quorum])];
             rectangle(&mut svg, &["tag", hue], &tag.area, 9.0);
-            let (x, y) = (Decimal(tag.area.at.x), Decimal(tag.area.at.y + 4.0));
+            let (x, y) = (hundredths(tag.area.at.x), hundredths(tag.area.at.y + 4.0));
             let says = escape(&tag.text);
             let _ = write!(
                 svg,
@@ -243,8 +247,8 @@ impl Pen<'_> {
             rectangle(&mut svg, &["words"], &thread.area, h);
             // Its words are as large as those on messages.
             let scale = h / 14.0;
-            let (x, y) = (Decimal(at.x), Decimal(at.y + 4.5 * scale));
-            let size = Decimal(13.0 * scale);
+            let (x, y) = (hundredths(at.x), hundredths(at.y + 4.5 * scale));
+            let size = hundredths(13.0 * scale);
             let _ = write!(
                 svg,
                 "<text class=\"mid\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\">"
@@ -263,11 +267,11 @@ pub fn rectangle(svg: &mut String, classes: &[&str], area: &Area, radius: f64) {
         svg,
         "<rect class=\"{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"{}\"/>",
         classes.join(" "),
-        Decimal(area.at.x - area.w),
-        Decimal(area.at.y - area.h),
-        Decimal(2.0 * area.w),
-        Decimal(2.0 * area.h),
-        Decimal(radius)
+        hundredths(area.at.x - area.w),
+        hundredths(area.at.y - area.h),
+        hundredths(2.0 * area.w),
+        hundredths(2.0 * area.h),
+        hundredths(radius)
     );
 }
 
@@ -279,13 +283,13 @@ pub fn shape(svg: &mut String, classes: &[&str], at: Point, shape: Shape) {
         Shape::Circle(r) => write!(
             svg,
             "<circle class=\"{class}\" cx=\"{}\" cy=\"{}\" r=\"{}\"/>",
-            Decimal(at.x),
-            Decimal(at.y),
-            Decimal(r)
+            hundredths(at.x),
+            hundredths(at.y),
+            hundredths(r)
         ),
         Shape::Box(w, h) => return rectangle(svg, classes, &Area { at, w, h }, 12.0),
         Shape::Diamond(half) => {
-            let half = Decimal(half);
+            let half = hundredths(half);
             write!(
                 svg,
                 "<path class=\"{class}\" stroke-linejoin=\"round\" d=\"M{at}m0-{half}l{half} {half}l-{half} {half}l-{half}-{half}z\"/>"

@@ -12,7 +12,7 @@ mod style;
 
 use std::fmt::Write as _;
 
-use crate::decimal::Decimal;
+use crate::base::hundredths;
 use crate::scenario::{Limit, Played};
 use crate::simulation::visible;
 use crate::view::geometry::px;
@@ -119,7 +119,7 @@ impl Film {
             }
             let _ = writeln!(body, ">{}</g>", piece.markup);
         }
-        let seconds = Decimal(f64::from(self.shot.duration) / 1_000.0);
+        let seconds = hundredths(f64::from(self.shot.duration) / 1_000.0);
         let mut rules = format!(
             ".f,.past{{animation:{seconds}s {TIMING} infinite}}.past{{animation-name:past;animation-timing-function:linear}}\n\
              @keyframes past{{0%{{transform:scaleX(0)}}}}\n"
@@ -148,7 +148,7 @@ impl Film {
             }
             body.push_str("<g");
             if opacity < 1.0 {
-                let _ = write!(body, " opacity=\"{}\"", Decimal(opacity));
+                let _ = write!(body, " opacity=\"{}\"", hundredths(opacity));
             }
             if let Some(place) = piece.place(at) {
                 let _ = write!(body, " transform=\"translate({place})\"");
@@ -164,7 +164,7 @@ impl Film {
     #[inline(never)]
     fn drawing(&self, style: &str, body: &str, past: f64) -> String {
         let (title, description) = (escape(&self.title), escape(&self.description));
-        let (stage, past) = (Decimal(STAGE), Decimal(past * f64::from(WIDTH)));
+        let (stage, past) = (hundredths(STAGE), hundredths(past * f64::from(WIDTH)));
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{WIDTH}\" height=\"{HEIGHT}\" \
              viewBox=\"0 0 {WIDTH} {HEIGHT}\" role=\"img\" aria-labelledby=\"t d\">\n\

@@ -3,7 +3,7 @@
 //! The order of events decides, not their milliseconds: a message that takes a minute flies as long as one that takes
 //! none, nobody waits where nothing happens, and a run whose every act is one tick is told like any other.
 
-use crate::decimal::Decimal;
+use crate::base::hundredths;
 use crate::export::svg::escape;
 use crate::protocol::Invariant;
 use crate::scenario::Played;
@@ -349,7 +349,7 @@ impl<'a> Shooting<'a> {
             None => return String::new(),
         };
         let ((x, y), room) = self.below;
-        let (x, y, says) = (Decimal(x + room), Decimal(y), escape(&says));
+        let (x, y, says) = (hundredths(x + room), hundredths(y), escape(&says));
         format!(
             "<text class=\"c who end {class}\" x=\"{x}\" y=\"{y}\" font-size=\"15\">{says}</text>"
         )

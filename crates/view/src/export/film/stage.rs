@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use crate::base::ProcessId;
-use crate::decimal::Decimal;
+use crate::base::hundredths;
 use crate::scenario::{Place, Scenario};
 use crate::simulation::{Cluster, Command, Envelope, LossReason, Names, Process, shorten_name};
 use crate::view::area::Area;
@@ -198,7 +198,7 @@ impl<'a> Stage<'a> {
         let cards = self.frame.cards();
         let scale = cards.map_or(1.0, |cards| cards.scale);
         if scale != 1.0 {
-            let _ = write!(svg, " scale({})", Decimal(scale));
+            let _ = write!(svg, " scale({})", hundredths(scale));
         }
         svg.push_str(if process.up {
             "\">"
@@ -298,7 +298,7 @@ impl<'a> Stage<'a> {
         let mut svg = wall.map_or_else(String::new, |(d, thick)| {
             format!(
                 "<path class=\"wall\" stroke-width=\"{}\" d=\"{d}\"/>",
-                Decimal(thick)
+                hundredths(thick)
             )
         });
         for (class, d) in [("link", whole), ("link cut", cut), ("bar", bars)] {

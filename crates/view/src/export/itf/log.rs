@@ -48,10 +48,12 @@ impl<'a> Log<'a> {
             return false;
         };
         match *step {
-            AcceptorStep::Promised { ballot, .. } => {
+            AcceptorStep::Promised { ballot, .. } | AcceptorStep::PromisedAgain { ballot, .. } => {
                 // To a leader it leaves out what that knows to be chosen; the module's has every slot.
                 let promised = acceptor.on_prepare(ballot, 1, mutations);
-                let AcceptorStep::Promised { votes, .. } = promised else {
+                let (AcceptorStep::Promised { votes, .. }
+                | AcceptorStep::PromisedAgain { votes, .. }) = promised
+                else {
                     return false;
                 };
                 let vote = |slot| votes.iter().find(|vote| vote.slot == slot);

@@ -12,7 +12,7 @@ mod style;
 use std::fmt::Write as _;
 
 use crate::base::ProcessId;
-use crate::decimal::Decimal;
+use crate::base::hundredths;
 use crate::simulation::{Fact, shorten};
 use crate::view::diagram::{Diagram, Mark, Sign, lane};
 use crate::view::hues::{HUES, Hues};
@@ -136,13 +136,13 @@ impl<'a> Drawing<'a> {
             let _ = writeln!(
                 body,
                 "<g transform=\"translate({} {})\">{sample}<text class=\"soft\" x=\"64\" y=\"4\">{}</text></g>",
-                Decimal(x),
-                Decimal(y),
+                hundredths(x),
+                hundredths(y),
                 escape(says)
             );
         }
         let height = bottom + 46.0 + 24.0 * legend.len().div_ceil(beside) as f64;
-        let (w, h) = (Decimal(self.width), Decimal(height));
+        let (w, h) = (hundredths(self.width), hundredths(height));
         let many = if self.lane < LANE {
             " class=\"many\""
         } else {
@@ -180,7 +180,7 @@ impl<'a> Drawing<'a> {
     fn lanes(&self, svg: &mut String, strip: usize) {
         let setup = &self.played.scenario().setup;
         let stretch = self.axis.strips[strip];
-        let right = Decimal(LEFT + stretch.to - stretch.from + RIGHT / 2.0);
+        let right = hundredths(LEFT + stretch.to - stretch.from + RIGHT / 2.0);
         for id in setup.ids() {
             let (spec, y) = (setup.spec(id), self.top(strip) + lane(id) * self.lane);
             let roles = spec.roles.names().collect::<Vec<_>>().join(", ");
@@ -189,10 +189,10 @@ impl<'a> Drawing<'a> {
                 svg,
                 "<path class=\"lanes\" d=\"M{LEFT} {}H{right}\"/>\
                  <text x=\"20\" y=\"{}\">{}</text><text class=\"soft\" x=\"20\" y=\"{}\">{roles}</text>",
-                Decimal(y),
-                Decimal(y - 2.0),
+                hundredths(y),
+                hundredths(y - 2.0),
                 escape(&name),
-                Decimal(y + 15.0)
+                hundredths(y + 15.0)
             );
         }
     }
@@ -208,10 +208,10 @@ impl<'a> Drawing<'a> {
                     "<g><title>nothing happens for {} ms</title>\
                      <rect class=\"cut\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"/></g>",
                     cut.time,
-                    Decimal(x),
-                    Decimal(top),
-                    Decimal(part.to - part.from),
-                    Decimal(self.height)
+                    hundredths(x),
+                    hundredths(top),
+                    hundredths(part.to - part.from),
+                    hundredths(self.height)
                 );
             }
         }
@@ -241,7 +241,7 @@ impl<'a> Drawing<'a> {
                 },
             );
             let y = self.top(strip) + self.height;
-            let (x, y, below) = (Decimal(x), Decimal(y), Decimal(y + 20.0));
+            let (x, y, below) = (hundredths(x), hundredths(y), hundredths(y + 20.0));
             let _ = writeln!(
                 svg,
                 "<path class=\"axis\" d=\"M{x} {y}{mark}\"/>\
@@ -250,8 +250,8 @@ impl<'a> Drawing<'a> {
         };
         for (stretch, at) in self.axis.instants() {
             for (_, Stretch { from, to }) in self.parts(stretch) {
-                let half = Decimal((to - from) / 2.0);
-                let mark = format!("m-{half} 0v6h{}v-6", Decimal(to - from));
+                let half = hundredths((to - from) / 2.0);
+                let mark = format!("m-{half} 0v6h{}v-6", hundredths(to - from));
                 write(svg, (from + to) / 2.0, &self.played.moment(at), &mark);
             }
         }
@@ -278,8 +278,8 @@ impl<'a> Drawing<'a> {
                 let _ = writeln!(
                     svg,
                     "<text class=\"soft\" text-anchor=\"middle\" x=\"{}\" y=\"{}\">{}</text>",
-                    Decimal(middle),
-                    Decimal(self.top(strip) - 12.0),
+                    hundredths(middle),
+                    hundredths(self.top(strip) - 12.0),
                     escape(&says)
                 );
             }
@@ -310,13 +310,13 @@ impl<'a> Drawing<'a> {
         let says = self.played.describe(&event.fact);
         let says = escape(&format!("{}: {says}", self.played.moment(mark.at)));
         let top = self.top(strip);
-        let x = Decimal(x);
-        let y = Decimal(top + mark.process.map_or(0.0, lane) * self.lane);
+        let x = hundredths(x);
+        let y = hundredths(top + mark.process.map_or(0.0, lane) * self.lane);
         let (class, d) = mark.sign.drawn();
         let _ = write!(svg, "<g><title>{says}</title>");
         // These are true of the whole cluster, so their line goes through all lanes.
         if matches!(mark.sign, Sign::Chosen | Sign::Violated) {
-            let (top, bottom) = (Decimal(top), Decimal(top + self.height));
+            let (top, bottom) = (hundredths(top), hundredths(top + self.height));
             let _ = write!(
                 svg,
                 "<path class=\"moment {class}\" d=\"M{x} {top}V{bottom}\"/>"

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use crate::base::ProcessId;
-use crate::decimal::Decimal;
+use crate::base::hundredths;
 use crate::protocol::{AnyMessage, Kind};
 use crate::simulation::{Envelope, Fact, LossReason, Phrase};
 use crate::view::diagram::{Fate, Stroke, class, end_of, lane};
@@ -107,7 +107,7 @@ impl Drawing<'_> {
         let _ = write!(svg, "<g><title>{says}</title>");
         // It leaves and arrives at the same place and time, so there is no line to draw.
         if stroke.from == stroke.to {
-            let (x, y) = (Decimal(start.0), Decimal(start.1));
+            let (x, y) = (hundredths(start.0), hundredths(start.1));
             let _ = writeln!(
                 svg,
                 "<circle class=\"s {kind} {hue}\" cx=\"{x}\" cy=\"{y}\" r=\"5\"/></g>"
@@ -117,12 +117,12 @@ impl Drawing<'_> {
         let _ = write!(svg, "<path class=\"s {kind} {hue}{open}\" d=\"");
         let mut last = start;
         for (_, Line { from, to }) in parts {
-            let (x, y) = (Decimal(from.0), Decimal(from.1));
-            let _ = write!(svg, "M{x} {y}L{} {}", Decimal(to.0), Decimal(to.1));
+            let (x, y) = (hundredths(from.0), hundredths(from.1));
+            let _ = write!(svg, "M{x} {y}L{} {}", hundredths(to.0), hundredths(to.1));
             last = *to;
         }
         svg.push_str("\"/>");
-        let (x, y) = (Decimal(last.0), Decimal(last.1));
+        let (x, y) = (hundredths(last.0), hundredths(last.1));
         let _ = match stroke.fate {
             Fate::Lost => write!(
                 svg,
@@ -193,7 +193,7 @@ impl Drawing<'_> {
         };
         let (x, y) = place.middle;
         let (c, s) = place.along;
-        let [minus, c, s] = [-s, c, s].map(Decimal);
+        let [minus, c, s] = [-s, c, s].map(hundredths);
         let hue = match stroke.kind {
             Kind::Nack => "nack",
             _ => self.hue(stroke.proposer),
@@ -202,8 +202,8 @@ impl Drawing<'_> {
         let _ = writeln!(
             svg,
             "<text class=\"says {hue}\" text-anchor=\"middle\" transform=\"matrix({c} {s} {minus} {c} {} {})\" y=\"4\">{}</text>",
-            Decimal(x),
-            Decimal(y),
+            hundredths(x),
+            hundredths(y),
             escape(&text)
         );
         true

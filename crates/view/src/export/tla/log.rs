@@ -11,21 +11,17 @@ use crate::scenario::Played;
 
 use super::super::itf::NO_VALUE;
 use super::super::names::put;
-use super::module::{Module, head_of_cfg, quorums, set, strings};
-use super::wanted::rests;
+use super::module::{Module, head_of_cfg, members, quorums, set, specification, strings};
+use super::wanted;
 
 mod definitions;
 
-use definitions::{DECIDES, PROPERTIES, execution, steps};
+use definitions::{DECIDES, PROPERTIES, crashes, execution, execution_properties, steps};
 
 pub fn write(played: &Played, question: &LogQuestion) -> Result<Module, ModelError> {
     let scenario = played.scenario();
     let posed = question.pose(Some(scenario))?;
     let name = Module::name_of(&scenario.id);
-    let acceptors = played.cluster().quorums().acceptors().iter();
-    let acceptors: Vec<Arc<str>> = acceptors
-        .map(|id| scenario.setup.spec(id).name.clone())
-        .collect();
     // The no-op, what was asked for in the run, and as many more as the model has.
     let known = played.cluster().values();
     let others = posed
@@ -35,10 +31,9 @@ pub fn write(played: &Played, question: &LogQuestion) -> Result<Module, ModelErr
         .filter(|name| !known.contains(name));
     let values = known.iter().chain(others).cloned();
     let values: Vec<Arc<str>> = values.take(1 + posed.model.commands as usize).collect();
-    let cfg = cfg(&name, posed.model.property);
-    let says = module(&posed.model, &acceptors, &values);
-    let vacuous = scenario.unmodeled_fault().or_else(|| posed.model.vacuous());
-    Ok(Module::of(name, &says, cfg, vacuous))
+    let cfg = cfg(&name, &posed.model);
+    let says = module(&posed.model, &posed.names.acceptors, &values);
+    Ok(Module::of(name, &says, cfg, posed.model.vacuous()))
 }
 
 /// The name of a property in the module.
@@ -51,22 +46,24 @@ fn definition(property: Property) -> &'static str {
         Property::ExactlyOnce => "ExactlyOnce",
         Property::AckedIsChosen => "AckedIsChosen",
         Property::RealTimeOrder => "RealTimeOrder",
+        Property::All | Property::Reach => wanted::NAME,
     }
 }
 
-fn cfg(name: &str, asked: Property) -> String {
+fn cfg(name: &str, model: &LogModel) -> String {
     let mut text = head_of_cfg(name);
     for property in Property::ALL {
         let has = match property {
             Property::Agreement | Property::CommandsOnce => true,
             // Who executes the log has a model of their own, and so has the order in which a client asks.
             Property::PrefixConsistency | Property::ExactlyOnce | Property::AckedIsChosen => {
-                asked.is_about_execution()
+                model.executes()
             }
-            Property::Decides | Property::RealTimeOrder => property == asked,
+            Property::Decides | Property::RealTimeOrder | Property::Reach => model.checks(property),
+            Property::All => false,
         };
         if has {
-            let off = if property == asked { "" } else { "\\* " };
+            let off = if model.checks(property) { "" } else { "\\* " };
             put(&mut text, &[off, "INVARIANT ", definition(property), "\n"]);
         }
     }
@@ -85,7 +82,12 @@ fn module(model: &LogModel, acceptors: &[Arc<str>], values: &[Arc<str>]) -> Stri
     let style = model.style;
     say(&format!("\\* Style {}: {}.", style.name(), style.meaning()));
     for mutation in model.mutations.iter() {
-        say(&format!("\\* Broken rule: {}.", mutation.name()));
+        let what = if mutation.is_variant() {
+            "Variant"
+        } else {
+            "Broken rule"
+        };
+        say(&format!("\\* {what}: {}.", mutation.name()));
     }
     say("EXTENDS Integers, FiniteSets, Sequences\n");
     let (acceptors, comments) = strings('a', acceptors);
@@ -106,18 +108,58 @@ fn module(model: &LogModel, acceptors: &[Arc<str>], values: &[Arc<str>]) -> Stri
         "NoVote == [bal |-> NoBallot, val |-> \"{NO_VALUE}\"]\n"
     ));
     say("\\* The quorums for phase 1 (promises) and phase 2 (votes).");
-    say(&format!("PromiseQuorums == {}", quorums(model.phase1)));
-    say(&format!("VoteQuorums == {}\n", quorums(model.phase2)));
-    say(&steps(model));
-    if model.property.is_about_execution() {
-        let command = |place: usize| commands.get(place).map_or("", String::as_str);
-        say(&execution(model, [command(0), command(1)]));
+    let promises = match model.promise_sets.is_empty() {
+        true => quorums(model.phase1, &model.promise_sets, &acceptors),
+        // A leader stops at its first quorum, so most supersets cannot be its view.
+        false => {
+            let sets = model
+                .electorates()
+                .into_iter()
+                .map(|set| members(set, &acceptors));
+            format!("{{{}}}", sets.collect::<Vec<_>>().join(", "))
+        }
+    };
+    say(&format!("PromiseQuorums == {promises}"));
+    say(&format!(
+        "VoteQuorums == {}\n",
+        quorums(model.phase2, &model.vote_sets, &acceptors)
+    ));
+    if let Some(slot) = model.contested_slot() {
+        let own = (0..model.ballots as usize)
+            .map(|ballot| format!("b = {ballot} -> \"{}\"", commands[ballot % commands.len()]));
+        say(&format!(
+            "\\* In slot {0}, each leader has one command of its own.\nIsOwn(b, s, v) == s # {0} \\/ v = NoOp \\/ v = CASE {1}\n",
+            slot + 1,
+            own.collect::<Vec<_>>().join(" [] ")
+        ));
+    }
+    let command = |place: usize| commands.get(place).map_or("", String::as_str);
+    let steps = steps(model);
+    let next = match model.executes() {
+        true => format!("{steps}\n{}", execution(model, [command(0), command(1)])),
+        false => steps,
+    };
+    say(&(next + &specification(&crashes(model), model.forgets.as_deref(), &acceptors)));
+    if model.executes() {
+        say(&execution_properties(model));
     }
     say(PROPERTIES);
     if model.property == Property::Decides {
-        let proposes = r"\A s \in Slots, v \in Values : ~ ENABLED <<Phase2a(b, s, v)>>_vars";
-        say(&rests(model.fair, &acceptors, model.ballots, proposes));
+        say(&wanted::rests(model.fair, &acceptors, model.ballots, true));
         say(DECIDES);
+    }
+    if model.property == Property::Reach {
+        let slots: Vec<_> = model
+            .wanted
+            .iter()
+            .map(|(slot, wanted)| (Some(slot + 1), wanted))
+            .collect();
+        say(&wanted::definition(
+            &slots,
+            &acceptors,
+            &[commands, noop].concat(),
+            model.ballots,
+        ));
     }
     text
 }

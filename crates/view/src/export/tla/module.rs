@@ -3,6 +3,8 @@
 use std::fmt::Write as _;
 use std::sync::Arc;
 
+use crate::checker::Sets;
+
 use super::super::itf::NO_VALUE;
 use super::super::names::unique;
 
@@ -72,10 +74,71 @@ pub(super) fn set(items: &[String]) -> String {
     format!("{{{}}}", items.join(", "))
 }
 
-/// All sets of so many acceptors.
-pub(super) fn quorums(size: u32) -> String {
-    format!("{{Q \\in SUBSET Acceptors : Cardinality(Q) = {size}}}")
+/// The acceptors in a set of bits.
+pub(super) fn members(bits: u32, acceptors: &[String]) -> String {
+    let members = (0..)
+        .zip(acceptors)
+        .filter(|(place, _)| bits >> place & 1 == 1);
+    set(&members.map(|(_, name)| name.clone()).collect::<Vec<_>>())
 }
+
+/// The quorums of a phase: the supersets of these sets, or else all sets of this size.
+pub(super) fn quorums(size: u32, sets: &Sets, acceptors: &[String]) -> String {
+    if sets.is_empty() {
+        return format!("{{Q \\in SUBSET Acceptors : Cardinality(Q) = {size}}}");
+    }
+    let sets: Vec<String> = sets
+        .0
+        .iter()
+        .map(|bits| members(*bits, acceptors))
+        .collect();
+    format!(
+        "{{Q \\in SUBSET Acceptors : \\E S \\in {{{}}} : S \\subseteq Q}}",
+        sets.join(", ")
+    )
+}
+
+/// Ends the definition of `Next` and defines `Spec`. Each of the `crashes` is an action of an acceptor `a`. If amnesia
+/// is limited, they need a counter, so they become a part of `Spec` instead of `Next`.
+pub(super) fn specification(
+    crashes: &[String],
+    forgets: Option<&[u32]>,
+    acceptors: &[String],
+) -> String {
+    let Some(forgets) = forgets else {
+        let steps = crashes
+            .iter()
+            .map(|action| format!("    \\/ \\E a \\in Acceptors : {action}\n"));
+        return steps.collect::<String>() + "\nSpec == Init /\\ [][Next]_vars\n";
+    };
+    let limits = acceptors
+        .iter()
+        .zip(forgets)
+        .map(|(name, most)| format!("a = \"{name}\" -> {most}"));
+    let limits = limits.collect::<Vec<_>>().join(" [] ");
+    fill(
+        LIMITED_AMNESIA,
+        &[
+            ("%crashes%", &crashes.join("\n       \\/ ")),
+            ("%limits%", &limits),
+        ],
+    )
+}
+
+const LIMITED_AMNESIA: &str = r"
+\* Each acceptor loses its state a limited number of times.
+VARIABLE crashes
+MostCrashes(a) == CASE %limits%
+Crash(a) ==
+    /\ crashes[a] < MostCrashes(a)
+    /\ \/ %crashes%
+    /\ vars' # vars
+    /\ crashes' = [crashes EXCEPT ![a] = @ + 1]
+
+Spec ==
+    /\ Init /\ crashes = [a \in Acceptors |-> 0]
+    /\ [][(Next /\ UNCHANGED crashes) \/ \E a \in Acceptors : Crash(a)]_<<vars, crashes>>
+";
 
 /// The names as strings of TLA+; any name that cannot be one becomes a letter and a number, and a
 /// comment says whose it is.

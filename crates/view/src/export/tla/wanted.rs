@@ -2,76 +2,102 @@
 
 use crate::checker::{Fair, Term, Wanted};
 
-use super::module::set;
+use super::module::members;
 
 /// The name of the definition.
 pub(super) const NAME: &str = "NotThere";
 
-/// The definition; acceptors and values are strings of the module.
+/// The definition. Each condition is about a slot, numbered from 1, or about the single decree. Acceptors and values are
+/// strings of the module.
 pub(super) fn definition(
-    wanted: &Wanted,
+    wanted: &[(Option<u32>, &Wanted)],
     acceptors: &[String],
     values: &[String],
     ballots: u32,
 ) -> String {
-    match wanted {
-        Wanted::State(terms) => {
-            let terms = terms.iter().map(|term| holds(*term, acceptors, values));
-            let terms: String = terms.map(|term| format!("    /\\ {term}\n")).collect();
-            format!(
-                "\\* The target state. TLC reports the path to it as a violation.\n{NAME} == ~ (\n{terms})"
-            )
-        }
-        Wanted::Rest(fair) => {
-            let rests = rests(
-                *fair,
-                acceptors,
-                ballots,
-                r"\A v \in Values : ~ ENABLED <<Phase2a(b, v)>>_vars",
-            );
-            format!("{rests}{NAME} == Rests => \\E v \\in Values : IsChosen(v)")
+    let mut all = String::new();
+    for &(slot, wanted) in wanted {
+        match wanted {
+            Wanted::State(terms) => {
+                all.extend(
+                    terms
+                        .iter()
+                        .map(|term| format!("    /\\ {}\n", holds(*term, slot, acceptors, values))),
+                );
+            }
+            Wanted::Rest(fair) => {
+                let rests = rests(*fair, acceptors, ballots, slot.is_some());
+                return format!(
+                    "{rests}{NAME} == Rests => \\E v \\in Values : {}",
+                    is_chosen("v", slot)
+                );
+            }
         }
     }
+    format!(
+        "\\* The target state. TLC reports the path to it as a violation.\n{NAME} == ~ (\n{all})"
+    )
 }
 
-fn holds(term: Term, acceptors: &[String], values: &[String]) -> String {
+fn is_chosen(value: &str, slot: Option<u32>) -> String {
+    slot.map_or_else(
+        || format!("IsChosen({value})"),
+        |slot| format!("{value} \\in Chosen({slot})"),
+    )
+}
+
+fn holds(term: Term, slot: Option<u32>, acceptors: &[String], values: &[String]) -> String {
     let who = |acceptor: u32| format!("\"{}\"", acceptors[acceptor as usize]);
     let value = |value: u32| format!("\"{}\"", values[value as usize]);
+    let vote = |acceptor: u32, variable: &str, field: &str| match slot {
+        Some(slot) => format!("vote[{}][{slot}].{field}", who(acceptor)),
+        None => format!("{variable}[{}]", who(acceptor)),
+    };
+    let voted_in = |acceptor| vote(acceptor, "maxVBal", "bal");
     match term {
         Term::Vote {
             acceptor,
             vote: None,
-        } => format!("maxVBal[{}] = NoBallot", who(acceptor)),
+        } => format!("{} = NoBallot", voted_in(acceptor)),
         Term::Vote {
             acceptor,
             vote: Some((ballot, voted)),
         } => {
-            let (who, voted) = (who(acceptor), value(voted));
-            format!("maxVBal[{who}] = {ballot} /\\ maxVal[{who}] = {voted}")
+            format!(
+                "{} = {ballot} /\\ {} = {}",
+                voted_in(acceptor),
+                vote(acceptor, "maxVal", "val"),
+                value(voted)
+            )
         }
-        Term::HasVoted { acceptor } => format!("maxVBal[{}] # NoBallot", who(acceptor)),
+        Term::HasVoted { acceptor } => format!("{} # NoBallot", voted_in(acceptor)),
         Term::Promise { acceptor, ballot } => format!("maxBal[{}] = {ballot}", who(acceptor)),
-        Term::Chosen(None) => r"\A v \in Values : ~ IsChosen(v)".into(),
-        Term::Chosen(Some(chosen)) => format!("IsChosen({})", value(chosen)),
+        Term::Chosen(None) => format!(r"\A v \in Values : ~ {}", is_chosen("v", slot)),
+        Term::Chosen(Some(chosen)) => is_chosen(&value(chosen), slot),
         Term::ChosenTwice => {
-            r"\E v \in Values, b, c \in Ballots : b # c /\ IsChosenIn(b, v) /\ IsChosenIn(c, v)"
-                .into()
+            let slot = slot.map_or_else(String::new, |slot| format!("{slot}, "));
+            format!(
+                r"\E v \in Values, b, c \in Ballots : b # c /\ IsChosenIn(b, {slot}v) /\ IsChosenIn(c, {slot}v)"
+            )
+        }
+        Term::GaveWay if slot.is_some() => {
+            r#"\E m \in Sent("2a") : ~ IsOwn(m.bal, m.slot, m.val)"#.into()
         }
         Term::GaveWay => r#"\E m \in Sent("2a") : m.val \notin Wishes(m.bal)"#.into(),
     }
 }
 
-/// Every run of the model comes to rest, so that whether something happens in the end is told from there. `proposes`
-/// says that the leader of a ballot `b` has nothing to send.
-pub(super) fn rests(fair: Fair, acceptors: &[String], ballots: u32, proposes: &str) -> String {
+/// Defines a terminal state. Every run of a bounded model reaches one, so liveness can be checked there.
+pub(super) fn rests(fair: Fair, acceptors: &[String], ballots: u32, has_slots: bool) -> String {
+    let proposes = match has_slots {
+        true => r"\A s \in Slots, v \in Values : ~ ENABLED <<Phase2a(b, s, v)>>_vars",
+        false => r"\A v \in Values : ~ ENABLED <<Phase2a(b, v)>>_vars",
+    };
     let numbers = |set: u32| {
         let meant = (0..ballots).filter(|ballot| set >> ballot & 1 == 1);
         let meant: Vec<String> = meant.map(|ballot| ballot.to_string()).collect();
         format!("{{{}}}", meant.join(", "))
     };
-    let meant = (0..).zip(acceptors);
-    let meant = meant.filter(|(place, _)| fair.acceptors >> place & 1 == 1);
-    let meant: Vec<String> = meant.map(|(_, name)| name.clone()).collect();
     format!(
         "\\* A terminal state: no fair process can take a step.\n\
          Rests ==\n    \
@@ -80,6 +106,6 @@ pub(super) fn rests(fair: Fair, acceptors: &[String], ballots: u32, proposes: &s
          /\\ \\A a \\in {acceptors} : ~ ENABLED <<Phase1b(a) \\/ Phase2b(a)>>_vars\n",
         starts = numbers(fair.starts),
         leaders = numbers(fair.proposes),
-        acceptors = set(&meant),
+        acceptors = members(fair.acceptors, acceptors),
     )
 }

@@ -8,8 +8,8 @@ mod past;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use crate::base::hundredths;
 use crate::base::{ProcessId, Value};
-use crate::decimal::Decimal;
 use crate::protocol::{AnyMessage, Kind, Milestone};
 use crate::simulation::{Event, Fact, LossReason, MessageId};
 
@@ -325,9 +325,9 @@ pub fn path<'a>(strokes: impl Iterator<Item = &'a Stroke>) -> String {
             d,
             "M{} {}L{} {}",
             stroke.start,
-            Decimal(lane(stroke.from)),
+            hundredths(lane(stroke.from)),
             stroke.end,
-            Decimal(down)
+            hundredths(down)
         );
     }
     d

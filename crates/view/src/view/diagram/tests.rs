@@ -61,7 +61,7 @@ fn what_is_lost_or_held_ends_before_its_lane() {
         let (time, down) = end_of(stroke);
         assert!((down - from).abs() < (to - from).abs(), "{stroke:?}");
         assert_eq!(time, stroke.end as f64);
-        let written = format!("L{} {}", stroke.end, Decimal(down));
+        let written = format!("L{} {}", stroke.end, hundredths(down));
         assert!(path([stroke].into_iter()).ends_with(&written));
     }
 }

@@ -131,11 +131,12 @@ pub(super) fn ran(step: &Step) -> &'static [&'static str] {
             }
         },
         Step::Acceptor(step) => match step {
-            AcceptorStep::Promised { .. } => &["A2", "A3"],
+            AcceptorStep::Promised { .. } | AcceptorStep::PromisedAgain { .. } => &["A2", "A3"],
             AcceptorStep::AlreadyPromised { .. } => &["A2"],
             AcceptorStep::PrepareRefused { .. } => &["A2", "A4"],
             AcceptorStep::Voted { .. } | AcceptorStep::VotedAgain { .. } => &["A5", "A6"],
             AcceptorStep::AcceptRefused { .. } => &["A5", "A7"],
+            AcceptorStep::NotPromised { .. } | AcceptorStep::HasVoted { .. } => &["A5"],
         },
         Step::Replica(step) => match step {
             ReplicaStep::Counted { .. } | ReplicaStep::Unneeded { .. } => &["L1"],

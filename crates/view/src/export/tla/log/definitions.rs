@@ -13,14 +13,19 @@ pub(super) fn steps(model: &LogModel) -> String {
     } else if has(Mutation::OneVoteBallotForAll) {
         fill(AS_BALLOT, &[("%ballot%", "Highest(vote[a])")])
     } else if has(Mutation::PromiseAsVoteBallot) {
-        fill(AS_BALLOT, &[("%ballot%", "maxBal[a]")])
+        fill(
+            AS_BALLOT,
+            &[("%ballot%", "IF maxBal[a] = NoBallot THEN @ ELSE maxBal[a]")],
+        )
     } else {
         REPORTED.to_owned()
     };
-    let highest = match has(Mutation::OneVoteBallotForAll) || has(Mutation::TakesOneWholeLog) {
-        true => HIGHEST,
-        false => "",
-    };
+    let forgets = !model.mutations.amnesia().is_none();
+    let highest =
+        match has(Mutation::OneVoteBallotForAll) || has(Mutation::TakesOneWholeLog) || forgets {
+            true => HIGHEST,
+            false => "",
+        };
     let binds = if has(Mutation::LowestVote) {
         r"\A other \in votes : its.bal <= other.bal"
     } else if has(Mutation::AnyVote) {
@@ -39,12 +44,38 @@ pub(super) fn steps(model: &LogModel) -> String {
         true => WHOLE_LOG.to_owned(),
         false => fill(ALLOWS, &[("%fresh%", &fresh(model))]),
     };
-    let may_vote = if has(Mutation::AcceptIgnoresPromise) {
-        VOTES_ANYWHERE
-    } else if has(Mutation::PromiseForFirstSlotOnly) {
-        VOTES_BEHIND_FIRST
+    let order = if has(Mutation::StrictAccept) {
+        "="
     } else {
-        MAY_VOTE
+        ">="
+    };
+    let may_vote = if has(Mutation::AcceptIgnoresPromise) {
+        VOTES_ANYWHERE.to_owned()
+    } else if has(Mutation::PromiseForFirstSlotOnly) {
+        fill(VOTES_BEHIND_FIRST, &[("%order%", order)])
+    } else if has(Mutation::StrictAccept) {
+        VOTES_WHERE_PROMISED.to_owned()
+    } else {
+        MAY_VOTE.to_owned()
+    };
+    let (may_promise, raised) = match (
+        has(Mutation::AnswersEqualPrepare),
+        has(Mutation::AnswersAnyPrepare),
+    ) {
+        (false, false) => ("m.bal > maxBal[a]", "m.bal"),
+        (true, false) => ("m.bal >= maxBal[a]", "m.bal"),
+        (false, true) => ("m.bal # maxBal[a]", "IF @ > m.bal THEN @ ELSE m.bal"),
+        (true, true) => ("TRUE", "IF @ > m.bal THEN @ ELSE m.bal"),
+    };
+    let after_vote = if has(Mutation::KeepsHighestVote) {
+        KEEPS_HIGHEST
+    } else {
+        AFTER_VOTE
+    };
+    let own = if model.contested_slot().is_some() {
+        r" /\ IsOwn(b, s, v)"
+    } else {
+        ""
     };
     let view = match model.has_views() {
         true => ONE_VIEW,
@@ -54,12 +85,12 @@ pub(super) fn steps(model: &LogModel) -> String {
         true => WITHOUT_PHASE_1,
         false => "    /\\ MaySend(b, s, v)\n",
     };
-    let (log, vars) = match model.property.is_about_execution() {
+    let (log, vars) = match model.executes() {
         true => ("Log", ""),
         false => ("", "vars == <<maxBal, vote, view, msgs>>\n"),
     };
     fill(
-        &(STEPS.to_owned() + NEXT),
+        &[STEPS, if forgets { FORGET } else { "" }, NEXT].concat(),
         &[
             ("%log%", log),
             ("%vars%", vars),
@@ -70,9 +101,34 @@ pub(super) fn steps(model: &LogModel) -> String {
             ("%allows%", &allows),
             ("%view%", view),
             ("%leads%", leads),
-            ("%may_vote%", may_vote),
+            ("%may_vote%", &may_vote),
+            ("%may_promise%", may_promise),
+            ("%raised%", raised),
+            ("%after_vote%", after_vote),
+            ("%own%", own),
         ],
     )
+}
+
+/// The actions in which an acceptor `a` loses durable state.
+pub(super) fn crashes(model: &LogModel) -> Vec<String> {
+    let all = [
+        (Mutation::Amnesia, "NoBallot, NoVotes"),
+        // The remaining votes still imply a promise.
+        (Mutation::AmnesiaPromise, "Highest(vote[a]), vote[a]"),
+        (Mutation::AmnesiaVote, "maxBal[a], NoVotes"),
+    ];
+    let rest = if model.executes() {
+        r" /\ UNCHANGED <<log, answered>>"
+    } else {
+        ""
+    };
+    let broken = all
+        .into_iter()
+        .filter(|(rule, _)| model.mutations.has(*rule));
+    broken
+        .map(|(_, after)| format!("Forget(a, {after}){rest}"))
+        .collect()
 }
 
 /// What a leader may put into a slot that nothing binds.
@@ -120,10 +176,6 @@ pub(super) fn execution(model: &LogModel, [first, second]: [&str; 2]) -> String 
     } else {
         r"IsChosenIn(b, s, v) /\ \E i \in 1..Len(log[b]) : log[b][i] = <<s, v>>"
     };
-    let skips = match has(Mutation::NoSessions) {
-        true => "",
-        false => r" /\ \A j \in 1..(i - 1) : log[r][j][2] # log[r][i][2]",
-    };
     let mut text = String::new();
     if model.is_sequential() {
         text += &format!(
@@ -137,9 +189,18 @@ pub(super) fn execution(model: &LogModel, [first, second]: [&str; 2]) -> String 
             ("%issued%", issued),
             ("%next%", next),
             ("%may_answer%", may_answer),
-            ("%skips%", skips),
         ],
     );
+    text
+}
+
+/// The properties of replicas and clients.
+pub(super) fn execution_properties(model: &LogModel) -> String {
+    let skips = match model.mutations.has(Mutation::NoSessions) {
+        true => "",
+        false => r" /\ \A j \in 1..(i - 1) : log[r][j][2] # log[r][i][2]",
+    };
+    let mut text = fill(EXECUTED, &[("%skips%", skips)]);
     if model.is_sequential() {
         text += REAL_TIME_ORDER;
     }
@@ -175,8 +236,8 @@ Phase1a(b) ==
 
 \* An acceptor receives a Prepare for a higher ballot and promises.
 Phase1b(a) == \E m \in Sent("1a") :
-    /\ m.bal > maxBal[a]
-    /\ maxBal' = [maxBal EXCEPT ![a] = m.bal]
+    /\ %may_promise%
+    /\ maxBal' = [maxBal EXCEPT ![a] = %raised%]
     /\ Send([type |-> "1b", acc |-> a, bal |-> m.bal, votes |-> Reported(a)])
     /\ UNCHANGED <<vote, view>>
 
@@ -205,9 +266,7 @@ Phase2a(b, s, v) ==
 \* An acceptor receives an Accept and votes. A vote also counts as a promise.
 Phase2b(a) == \E m \in Sent("2a") :
     /\ MayVote(a, m.bal, m.slot)
-    /\ maxBal' = [maxBal EXCEPT ![a] = IF @ > m.bal THEN @ ELSE m.bal]
-    /\ vote' = [vote EXCEPT ![a][m.slot] = [bal |-> m.bal, val |-> m.val]]
-    /\ Send([type |-> "2b", acc |-> a, bal |-> m.bal, slot |-> m.slot, val |-> m.val])
+%after_vote%    /\ Send([type |-> "2b", acc |-> a, bal |-> m.bal, slot |-> m.slot, val |-> m.val])
     /\ UNCHANGED view
 
 Voted(a, b, s, v) == [type |-> "2b", acc |-> a, bal |-> b, slot |-> s, val |-> v] \in msgs
@@ -239,14 +298,14 @@ Reported(a) ==
 const ALLOWS: &str = r"%fresh%
 \* The leader must adopt the value reported for a slot.
 Allows(promises, b, s, v) ==
-    IF Binding(promises, s) = {} THEN Fresh(promises, b, s, v)
+    IF Binding(promises, s) = {} THEN Fresh(promises, b, s, v)%own%
     ELSE \E its \in Binding(promises, s) : its.val = v
 ";
 
 const WHOLE_LOG: &str = r"\* The leader copies the log of the promise with the highest vote, and fills its gaps with any value.
 Allows(promises, b, s, v) == \E m \in promises :
     /\ \A other \in promises : Highest(m.votes) >= Highest(other.votes)
-    /\ m.votes[s] = NoVote \/ m.votes[s].val = v
+    /\ (m.votes[s] = NoVote%own%) \/ m.votes[s].val = v
 ";
 
 const ANYTHING: &str = r"\* In a slot with no reported vote, a leader may propose any value.
@@ -273,11 +332,33 @@ const ONE_VIEW: &str = r"        \* The leader uses the same quorum for all slot
 ";
 
 const WITHOUT_PHASE_1: &str = r#"    \* Only the first leader runs phase 1.
-    /\ IF b = 0 THEN MaySend(b, s, v) ELSE [type |-> "1a", bal |-> b] \in msgs /\ UNCHANGED view
+    /\ IF b = 0 THEN MaySend(b, s, v) ELSE [type |-> "1a", bal |-> b] \in msgs%own% /\ UNCHANGED view
 "#;
 
 const MAY_VOTE: &str = r"\* The acceptor has not promised a higher ballot.
 MayVote(a, b, s) == b >= maxBal[a]
+";
+
+const VOTES_WHERE_PROMISED: &str = r"\* The acceptor has promised exactly this ballot.
+MayVote(a, b, s) == b = maxBal[a]
+";
+
+const AFTER_VOTE: &str = r"    /\ maxBal' = [maxBal EXCEPT ![a] = IF @ > m.bal THEN @ ELSE m.bal]
+    /\ vote' = [vote EXCEPT ![a][m.slot] = [bal |-> m.bal, val |-> m.val]]
+";
+
+const KEEPS_HIGHEST: &str = r"    \* The acceptor keeps its promise, and its highest vote in the slot.
+    /\ UNCHANGED maxBal
+    /\ vote' = [vote EXCEPT ![a][m.slot] = IF @.bal > m.bal THEN @ ELSE [bal |-> m.bal, val |-> m.val]]
+";
+
+const FORGET: &str = r"\* An acceptor crashes and restarts with this state.
+NoVotes == [s \in Slots |-> NoVote]
+Forget(a, promise, votes) ==
+    /\ maxBal' = [maxBal EXCEPT ![a] = promise]
+    /\ vote' = [vote EXCEPT ![a] = votes]
+    /\ UNCHANGED <<view, msgs>>
+
 ";
 
 const VOTES_ANYWHERE: &str = r"\* The acceptor votes in any ballot.
@@ -285,7 +366,7 @@ MayVote(a, b, s) == TRUE
 ";
 
 const VOTES_BEHIND_FIRST: &str = r"\* The promise protects only slot 1. In later slots, only a higher vote blocks a ballot.
-MayVote(a, b, s) == b >= maxBal[a] \/ (s > 1 /\ b >= vote[a][s].bal)
+MayVote(a, b, s) == b %order% maxBal[a] \/ (s > 1 /\ b >= vote[a][s].bal)
 ";
 
 /// All that may happen to the log itself. Where somebody executes it, that is not all.
@@ -323,8 +404,9 @@ Next ==
        /\ UNCHANGED <<log, answered>>%issued%
     \/ \E r \in Replicas, s \in Slots, v \in Values : Execute(r, s, v)
     \/ \E b \in Ballots, s \in Slots, v \in Values : Answer(b, s, v)
+";
 
-\* For any two replicas, one's executed log is a prefix of the other's.
+const EXECUTED: &str = r"\* For any two replicas, one's executed log is a prefix of the other's.
 PrefixConsistency == \A q, r \in Replicas : \A i \in 1..Len(log[q]) :
     i <= Len(log[r]) => log[q][i] = log[r][i]
 
@@ -349,9 +431,7 @@ RealTimeOrder == \A s \in Slots : Second \in Chosen(s) => \E t \in 1..(s - 1) : 
 "#;
 
 /// What is to hold of the log itself.
-pub(super) const PROPERTIES: &str = r"Spec == Init /\ [][Next]_vars
-
-\* In each slot at most one value is ever chosen.
+pub(super) const PROPERTIES: &str = r"\* In each slot at most one value is ever chosen.
 Agreement == \A s \in Slots : Cardinality(Chosen(s)) <= 1
 
 \* No command is chosen in two slots.

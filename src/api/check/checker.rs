@@ -1,25 +1,19 @@
 //! A check that JavaScript drives, a slice at a time.
 
-mod asked;
-mod ongoing;
-mod options;
-
 use js_sys::Uint8Array;
-use paxos_playground::checker::{Limits, Part, Progress, part};
-use paxos_playground::protocol::ProtocolName;
-use paxos_playground::question::PosedLog;
+use paxos_playground::checker::{Part, Progress};
+use paxos_playground::question::Check;
 use paxos_playground::scenario::Scenario;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
+use super::options;
 use super::to_js;
-use asked::{Asked, Decree};
-use ongoing::{Check, Ongoing};
 
 /// A check under way.
 #[wasm_bindgen]
 pub struct Checker {
-    check: Box<dyn Ongoing>,
+    check: Box<dyn Check>,
 }
 
 /// How far it is, as JavaScript sees it.
@@ -61,16 +55,17 @@ impl Checker {
     /// ballots as the options say.
     #[wasm_bindgen(constructor)]
     pub fn new(scenario: Option<String>, options: &JsValue) -> Result<Checker, JsError> {
-        let check: Box<dyn Ongoing> = match asked(scenario, options)? {
-            (Question::Decree(asked), limits) => Box::new(Check::new(*asked, limits)?),
-            (Question::Log(asked), limits) => Box::new(Check::new(*asked, limits)?),
-        };
+        let scenario = parse(scenario)?;
+        let (query, limits) = options::read(options)?;
+        let check = query
+            .start(scenario, limits, 1)
+            .map_err(options::of_model)?;
         Ok(Self { check })
     }
 
     /// What is checked.
-    pub fn about(&self) -> Result<JsValue, JsError> {
-        self.check.about()
+    pub fn about(&mut self) -> Result<JsValue, JsError> {
+        to_js(self.check.about())
     }
 
     /// Expands so many states; whether the check has ended.
@@ -80,7 +75,7 @@ impl Checker {
 
     /// Leaves the check to so many parts, which begin anew: see `lead`.
     pub fn divide(&mut self, parts: u32) -> Result<(), JsError> {
-        self.check.divide(parts as usize)
+        self.check.divide(parts as usize).map_err(options::of_model)
     }
 
     /// Goes on alone from where it left the check to parts.
@@ -106,13 +101,14 @@ impl Checker {
 
     /// What came out after so many seconds; nothing if it goes on.
     pub fn result(&self, seconds: f64) -> Result<JsValue, JsError> {
-        self.check.result(seconds)
+        self.check
+            .report(seconds)
+            .map_or(Ok(JsValue::UNDEFINED), |report| to_js(&report))
     }
 
-    /// The counterexample as a scenario, a JSON text; nothing if there is none.
-    pub fn counterexample(&self) -> Result<Option<String>, JsError> {
-        let found = self.check.counterexample()?;
-        Ok(found.map(|found| found.to_json()))
+    /// The counterexample as a scenario in JSON; nothing if there is none, or the simulator cannot follow it.
+    pub fn counterexample(&self) -> Option<String> {
+        Some(self.check.counterexample()?.ok()?.to_json())
     }
 }
 
@@ -132,11 +128,9 @@ impl CheckPart {
         me: u32,
         parts: u32,
     ) -> Result<CheckPart, JsError> {
-        let (me, parts) = (me as usize, parts as usize);
-        let part = match asked(scenario, options)? {
-            (Question::Decree(asked), limits) => part(asked.model(), limits, me, parts),
-            (Question::Log(asked), limits) => part(&asked.model, limits, me, parts),
-        };
+        let scenario = parse(scenario)?;
+        let (query, limits) = options::read(options)?;
+        let part = query.part(scenario.as_ref(), limits, me as usize, parts as usize);
         Ok(Self {
             part: part.map_err(options::of_model)?,
         })
@@ -151,44 +145,8 @@ impl CheckPart {
     }
 }
 
-/// A question about one decision, or about a log.
-enum Question {
-    Decree(Box<Decree>),
-    Log(Box<PosedLog>),
-}
-
-/// What a check is about.
-fn asked(scenario: Option<String>, options: &JsValue) -> Result<(Question, Limits), JsError> {
-    let scenario = match scenario {
-        Some(text) => Some(Scenario::from_bytes(text.as_bytes())?),
-        None => None,
-    };
-    let named = options::protocol(options)?;
-    let protocol = match &scenario {
-        Some(scenario) => scenario.setup.protocol,
-        None => named.unwrap_or_default(),
-    };
-    if named.is_some_and(|named| named != protocol) {
-        let own = protocol.name();
-        return Err(options::wrong(format_args!(
-            "protocol does not match the scenario’s, which is {own}"
-        )));
-    }
-    if protocol != ProtocolName::MultiPaxos {
-        let (question, limits) = options::of_decree(options)?;
-        let mut posed = question
-            .pose(scenario.as_ref())
-            .map_err(options::of_model)?;
-        posed.about.within(&limits);
-        return Ok((
-            Question::Decree(Box::new(Decree { posed, scenario })),
-            limits,
-        ));
-    }
-    let (question, limits) = options::of_log(options)?;
-    let mut posed = question
-        .pose(scenario.as_ref())
-        .map_err(options::of_model)?;
-    posed.about.within(&limits);
-    Ok((Question::Log(Box::new(posed)), limits))
+fn parse(scenario: Option<String>) -> Result<Option<Scenario>, JsError> {
+    Ok(scenario
+        .map(|text| Scenario::from_bytes(text.as_bytes()))
+        .transpose()?)
 }

@@ -1,0 +1,193 @@
+//! Why a model cannot be checked.
+
+use std::fmt;
+
+use crate::protocol::{NoSuchRule, ProtocolName};
+
+/// The most acceptors of a model.
+pub const ACCEPTOR_LIMIT: u32 = 32;
+
+/// Why a model cannot be checked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ModelError {
+    /// A number is out of range.
+    OutOfRange {
+        /// The field, which is also the option of the command line.
+        field: &'static str,
+        /// What was asked for.
+        value: u64,
+        /// The most that is possible; the least is 1.
+        most: u32,
+    },
+    /// A state does not fit the widest key.
+    TooWide {
+        /// How many bits a state needs.
+        bits: u32,
+    },
+    /// A number that a scenario says itself.
+    Given {
+        /// The field.
+        field: &'static str,
+    },
+    /// A scenario has more acceptors than can be checked, or none.
+    Acceptors {
+        /// How many.
+        acceptors: u32,
+    },
+    /// The protocol has no ballots, and this is about them.
+    NoBallots {
+        /// The field.
+        field: &'static str,
+        /// The protocol.
+        protocol: ProtocolName,
+    },
+    /// A rule is broken that the protocol does not have.
+    NoSuchRule(NoSuchRule),
+    /// It is said how often acceptors may forget, and no storage is broken.
+    NobodyForgets,
+    /// Quorums, or another setting, that the model cannot represent.
+    Quorums {
+        /// The command-line option, or the field of the scenario file.
+        field: &'static str,
+        /// Why.
+        why: String,
+    },
+    /// What is to be reached cannot be, as it is written.
+    Reach {
+        /// Why: it names the term.
+        why: String,
+    },
+    /// Somebody is to go on who is neither an acceptor nor a ballot.
+    Fair {
+        /// The name that nobody has.
+        name: String,
+    },
+    /// Whether a value is chosen in the end cannot be told from where runs come to rest.
+    NeverRests {
+        /// The broken rule that lets runs go round.
+        mutation: &'static str,
+    },
+    /// The protocol has no rule, variant or property of this name.
+    Unknown {
+        /// The option.
+        field: &'static str,
+        /// The name that was given.
+        name: String,
+        /// The names that the protocol has.
+        known: Vec<&'static str>,
+        /// Another protocol that has this name.
+        elsewhere: Option<ProtocolName>,
+    },
+    /// The option is for another protocol.
+    Inapplicable {
+        /// The option.
+        field: &'static str,
+        /// The protocol that is checked.
+        protocol: ProtocolName,
+    },
+    /// The scenario uses a different protocol from the one that was named.
+    OtherProtocol {
+        /// The protocol that was named.
+        named: ProtocolName,
+        /// The scenario's protocol.
+        own: ProtocolName,
+    },
+    /// The scenario is a log, and this is about one value.
+    OfALog,
+    /// It is said how often somebody may forget who is no acceptor.
+    NoSuchAcceptor {
+        /// The name that nobody has.
+        name: String,
+    },
+}
+
+impl ModelError {
+    /// Whether the sentence begins with the option that is wrong.
+    pub fn names_an_option(&self) -> bool {
+        match self {
+            // These two are fields of the scenario file.
+            ModelError::Quorums { field, .. } => !matches!(*field, "quorum" | "processes"),
+            ModelError::OutOfRange { .. }
+            | ModelError::Given { .. }
+            | ModelError::NoBallots { .. }
+            | ModelError::NobodyForgets
+            | ModelError::Unknown { .. }
+            | ModelError::Inapplicable { .. }
+            | ModelError::OtherProtocol { .. }
+            | ModelError::Reach { .. }
+            | ModelError::Fair { .. }
+            | ModelError::NoSuchAcceptor { .. } => true,
+            ModelError::TooWide { .. }
+            | ModelError::Acceptors { .. }
+            | ModelError::NeverRests { .. }
+            | ModelError::OfALog
+            | ModelError::NoSuchRule(_) => false,
+        }
+    }
+}
+
+impl fmt::Display for ModelError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ModelError::OutOfRange { field, value, most } => {
+                write!(f, "{field} is {value}, but must be from 1 to {most}")
+            }
+            ModelError::TooWide { bits } => write!(
+                f,
+                "a state of this model needs {bits} bits, which is too many: use fewer ballots, values, slots or acceptors"
+            ),
+            ModelError::Given { field } => {
+                write!(
+                    f,
+                    "{field} cannot be combined with a scenario, which sets its own"
+                )
+            }
+            ModelError::Acceptors { acceptors } => write!(
+                f,
+                "processes: {acceptors} acceptors, but the model checker supports 1 to {ACCEPTOR_LIMIT}"
+            ),
+            ModelError::NoBallots { field, protocol } => write!(
+                f,
+                "{field} does not apply: the protocol {} has no ballots",
+                protocol.name()
+            ),
+            ModelError::Unknown { field, name, elsewhere: Some(protocol), .. } => {
+                write!(f, "{field} is {name:?}, which belongs to another protocol: set protocol to {}", protocol.name())
+            }
+            ModelError::Unknown { field, name, known, .. } => {
+                write!(f, "{field} is {name:?}, but must be one of {}", known.join(", "))
+            }
+            ModelError::Inapplicable { field, protocol } => {
+                write!(f, "{field} does not apply to the protocol {}", protocol.name())
+            }
+            ModelError::OtherProtocol { named, own } => {
+                write!(f, "protocol is {}, but the scenario uses {}", named.name(), own.name())
+            }
+            ModelError::NoSuchRule(why) => why.fmt(f),
+            ModelError::NobodyForgets => f.write_str(
+                "forgets requires a broken storage rule: break amnesia, amnesia-promise or amnesia-vote",
+            ),
+            ModelError::Quorums { field, why } => write!(f, "{field}: {why}"),
+            ModelError::Reach { why } => write!(f, "reach: {why}"),
+            ModelError::Fair { name } => write!(
+                f,
+                "fair names {name:?}, which is not an acceptor, a proposer or a ballot; write a ballot as 2 or 1.Q, \
+                 or as 2:starts if its proposer may stop after phase 1"
+            ),
+            ModelError::NeverRests { mutation } => write!(
+                f,
+                "decides is checked in terminal states, but with {} a run can loop forever",
+                mutation
+            ),
+            ModelError::OfALog => f.write_str(
+                "this is a Multi-Paxos scenario, but the model is single-decree; use `paxos check --protocol \
+                 multi-paxos`",
+            ),
+            ModelError::NoSuchAcceptor { name } => {
+                write!(f, "forgets names {name:?}, which is not an acceptor")
+            }
+        }
+    }
+}
+
+impl std::error::Error for ModelError {}

@@ -1,0 +1,180 @@
+//! One acceptor's explicit state, for rules under which it does not follow from the messages.
+//!
+//! A correct acceptor's promise is the highest ballot that it took part in, and its promises report its earlier votes.
+//! Late votes, amnesia and most variants break that, so the state then stores the promise, the last votes and the
+//! reports. Ballots are numbered from 1 here, and 0 is none.
+
+use crate::protocol::multi::Mutation;
+
+use super::super::key::{Key, each_bit};
+use super::super::model::bits_for;
+use super::model::{LOG_LIMIT, LogModel};
+
+const MOST: usize = LOG_LIMIT as usize;
+
+/// What an acceptor has on disk. A ballot has one value per slot, so a vote needs only its ballot.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Disk {
+    pub(super) promise: u8,
+    pub(super) votes: [u8; MOST],
+}
+
+/// The layout of one acceptor's bits: its promise, its votes, its amnesia count, and its reports for each ballot.
+#[derive(Clone, Debug)]
+pub(super) struct Block {
+    pub(super) width: u32,
+    slots: u32,
+    /// The width of a ballot.
+    ballot: u32,
+    /// The width of the amnesia count, which is 0 unless amnesia is limited.
+    count: u32,
+    reports: Vec<Reports>,
+    /// Whether an acceptor can answer one ballot several times. Its reports are then a set, and otherwise one number.
+    repeats: bool,
+    /// Whether a report depends on the promise before it.
+    reports_promise: bool,
+}
+
+/// Where the reports for one ballot are. A report is a number with one digit per slot.
+#[derive(Clone, Copy, Debug)]
+struct Reports {
+    at: u32,
+    width: u32,
+    base: u32,
+}
+
+impl Block {
+    /// The layout for this model, if its acceptors need one.
+    pub(super) fn of(model: &LogModel) -> Option<Self> {
+        let has = |mutation| model.mutations.has(mutation);
+        let lost = model.mutations.amnesia();
+        let (equal, lower) = (
+            has(Mutation::AnswersEqualPrepare),
+            has(Mutation::AnswersAnyPrepare),
+        );
+        let repeats = lost.promise || equal || lower;
+        let keeps_highest = has(Mutation::KeepsHighestVote);
+        let is_late = has(Mutation::AcceptIgnoresPromise) || has(Mutation::PromiseForFirstSlotOnly);
+        if !(repeats || lost.vote || keeps_highest || is_late) {
+            return None;
+        }
+        let reports_promise = has(Mutation::PromiseAsVoteBallot)
+            && !has(Mutation::PromiseReportsLastSlot)
+            && !has(Mutation::OneVoteBallotForAll);
+        let ballot = bits_for(model.ballots + 1);
+        let most = model.forgets.iter().flatten().max();
+        let count = most.map_or(0, |most| bits_for(most + 1));
+        let mut width = (1 + model.slots) * ballot + count;
+        let reports = (0..model.ballots).map(|of| {
+            let base = 1 + if lower || keeps_highest {
+                model.ballots
+            } else {
+                of + u32::from(equal)
+            };
+            let possible = base.pow(model.slots + u32::from(reports_promise));
+            let at = width;
+            width += if repeats {
+                possible
+            } else {
+                bits_for(possible)
+            };
+            Reports {
+                at,
+                width: width - at,
+                base,
+            }
+        });
+        Some(Self {
+            reports: reports.collect(),
+            width,
+            slots: model.slots,
+            ballot,
+            count,
+            repeats,
+            reports_promise,
+        })
+    }
+
+    /// Whether each of its fields fits a word.
+    pub(super) fn fits(&self) -> bool {
+        self.reports.iter().all(|reports| reports.width <= 64)
+    }
+
+    pub(super) fn read<K: Key>(&self, key: K, at: u32) -> Disk {
+        let field = |place: u32| key.field(at + place * self.ballot, self.ballot) as u8;
+        let mut disk = Disk {
+            promise: field(0),
+            ..Disk::default()
+        };
+        for slot in 0..self.slots {
+            disk.votes[slot as usize] = field(1 + slot);
+        }
+        disk
+    }
+
+    pub(super) fn write<K: Key>(&self, key: K, at: u32, disk: &Disk) -> K {
+        let votes = disk.votes[..self.slots as usize].iter().rev();
+        let bits = votes
+            .chain([&disk.promise])
+            .fold(0, |all, ballot| all << self.ballot | u64::from(*ballot));
+        key.put(at, (1 + self.slots) * self.ballot, bits)
+    }
+
+    /// Counts one more amnesia crash, unless the acceptor has had `most` of them.
+    pub(super) fn count_crash<K: Key>(&self, key: K, at: u32, most: u32) -> Option<K> {
+        let at = at + (1 + self.slots) * self.ballot;
+        let times = key.field(at, self.count);
+        (times < most.into()).then(|| key.put(at, self.count, times + 1))
+    }
+
+    /// Records that an acceptor in this state answered a ballot, which is numbered from 0.
+    pub(super) fn add_report<K: Key>(&self, key: K, at: u32, ballot: u32, disk: &Disk) -> K {
+        let reports = self.reports[ballot as usize];
+        let votes = &disk.votes[..self.slots as usize];
+        // Without votes the promise is not reported, and must not tell two states apart.
+        let is_reported = self.reports_promise && votes.iter().any(|vote| *vote != 0);
+        let first = if is_reported { disk.promise.into() } else { 0 };
+        let number = votes.iter().rev().fold(first, |all: u32, vote| {
+            all * reports.base + u32::from(*vote)
+        });
+        match (self.repeats, reports.width) {
+            (_, 0) => key,
+            (true, _) => key.with(at + reports.at, 1 << number),
+            (false, _) => key.with(at + reports.at, number.into()),
+        }
+    }
+
+    /// The states in which an acceptor answered a ballot, given that it did.
+    pub(super) fn reports<K: Key>(
+        &self,
+        key: K,
+        at: u32,
+        ballot: usize,
+    ) -> impl Iterator<Item = Disk> {
+        let Reports {
+            at: offset,
+            width,
+            base,
+        } = self.reports[ballot];
+        let field = if width == 0 {
+            0
+        } else {
+            key.field(at + offset, width)
+        };
+        let (set, one) = if self.repeats {
+            (field, None)
+        } else {
+            (0, Some(field as u32))
+        };
+        let slots = self.slots as usize;
+        each_bit(set).chain(one).map(move |mut number| {
+            let mut disk = Disk::default();
+            for vote in &mut disk.votes[..slots] {
+                *vote = (number % base) as u8;
+                number /= base;
+            }
+            disk.promise = number as u8;
+            disk
+        })
+    }
+}

@@ -1,0 +1,62 @@
+//! Evaluates the terms of `--reach`, each on one slot.
+
+use super::super::key::Key;
+use super::super::wanted::Tells;
+use super::Log;
+use super::state::{State, bit};
+
+/// One slot of a state, seen as a single decree.
+struct Slot<'a, K> {
+    log: &'a Log<K>,
+    state: &'a State,
+    slot: usize,
+}
+
+impl<K: Key> Log<K> {
+    /// Whether this is the state that the search is for.
+    pub(super) fn is_reached(&self, key: K) -> bool {
+        let state = &State::read(key, &self.layout);
+        self.model.wanted.iter().all(|(slot, wanted)| {
+            wanted.is(
+                &Slot {
+                    log: self,
+                    state,
+                    slot: *slot as usize,
+                },
+                key,
+            )
+        })
+    }
+
+    /// The command that a ballot's leader wants in the contested slot, as a bit.
+    pub(super) fn own_command(&self, ballot: usize) -> u8 {
+        1 << (ballot as u32 % self.model.commands)
+    }
+}
+
+impl<K: Key> Tells<K> for Slot<'_, K> {
+    fn vote_of(&self, key: K, acceptor: u32) -> Option<(u32, u32)> {
+        let ballot = self.log.disk(key, self.state, acceptor).votes[self.slot].checked_sub(1)?;
+        let value = self.state.sent[usize::from(ballot)][self.slot];
+        Some((ballot.into(), u32::from(value) - 1))
+    }
+
+    fn promise_of(&self, key: K, acceptor: u32) -> Option<u32> {
+        u32::from(self.log.disk(key, self.state, acceptor).promise).checked_sub(1)
+    }
+
+    fn chosen_in(&self, _: K, ballot: u32) -> u64 {
+        self.log
+            .chosen_by(self.state, ballot as usize, self.slot)
+            .into()
+    }
+
+    fn gave_way_in(&self, _: K, ballot: u32) -> bool {
+        let sent = bit(self.state.sent[ballot as usize][self.slot]);
+        sent & self.log.commands & !self.log.own_command(ballot as usize) != 0
+    }
+
+    fn ballots(&self) -> u32 {
+        self.log.model.ballots
+    }
+}

@@ -1,0 +1,198 @@
+//! A check in progress, of any protocol. The command line and the JavaScript module both drive it.
+
+use paxos_sim::with_protocol;
+
+use crate::checker::{
+    Bounded, Lead, Limits, ModelError, Outcome, Part, Progress, Search, Stop, Verdict,
+};
+use crate::scenario::Scenario;
+
+use super::about::About;
+use super::checkable::Checkable;
+use super::query::Query;
+use super::report::{ActionOf, PosedModel, Report};
+
+/// A check in progress. It does nothing until [`Check::advance`] or [`Check::lead`] is called.
+pub trait Check {
+    /// What is checked.
+    fn about(&mut self) -> &mut About;
+
+    /// Expands up to this many states, and returns whether the check has ended.
+    fn advance(&mut self, states: usize) -> bool;
+
+    /// Hands the search to this many parts (see [`Query::part`]), which start over.
+    ///
+    /// # Errors
+    /// If the model's states are too wide.
+    fn divide(&mut self, parts: usize) -> Result<(), ModelError>;
+
+    /// Resumes alone, from where the search was divided.
+    fn unite(&mut self);
+
+    /// Returns the next order for all parts after these answers, or nothing once the check has ended.
+    fn lead(&mut self, answers: &[Vec<u8>], states: u32) -> Option<Vec<u8>>;
+
+    /// Ends the check where it is.
+    fn stop(&mut self);
+
+    /// How far it is.
+    fn progress(&self) -> Progress;
+
+    /// The result, once the check has ended.
+    fn report(&self, seconds: f64) -> Option<Report<'_>>;
+
+    /// The trace as a scenario, if the check has ended with one. The error says why the simulator cannot follow it.
+    fn counterexample(&self) -> Option<Result<Scenario, String>>;
+}
+
+impl Query {
+    /// Starts the check on this many threads; in wasm, always on one.
+    ///
+    /// ```
+    /// # use paxos_scenario::question::Query;
+    /// let mut query = Query::default();
+    /// query.broken.push("amnesia".into());
+    /// let mut check = query.start(None, Default::default(), 1)?;
+    /// while !check.advance(10_000) {}
+    /// assert_eq!(check.report(0.0).unwrap().steps, Some(13));
+    /// # Ok::<(), Box<dyn std::error::Error>>(())
+    /// ```
+    ///
+    /// # Errors
+    /// If the protocol does not have one of the names or options, or a size is out of range.
+    pub fn start(
+        &self,
+        scenario: Option<Scenario>,
+        limits: Limits,
+        threads: usize,
+    ) -> Result<Box<dyn Check>, ModelError> {
+        with_protocol!(self.protocol_of(scenario.as_ref())?, P => {
+            let mut posed = P::pose(&P::question(self)?, scenario.as_ref())?;
+            self.note_ignored(posed.about_mut());
+            Running::start(posed, scenario, limits, threads)
+        })
+    }
+
+    /// Says which options have no effect on this check.
+    fn note_ignored(&self, about: &mut About) {
+        if !self.fair.is_empty() && about.property != "decides" {
+            about.says.insert(
+                0,
+                "note: fair is ignored; it applies only to the property decides".into(),
+            );
+        }
+        if self.reach.is_some() && self.property.is_some() {
+            about.says.insert(
+                0,
+                "note: property is ignored; reach only searches for a state".into(),
+            );
+        }
+    }
+
+    /// Starts one of several searchers that share no memory, numbered from 0.
+    ///
+    /// # Errors
+    /// As [`Query::start`].
+    pub fn part(
+        &self,
+        scenario: Option<&Scenario>,
+        limits: Limits,
+        me: usize,
+        parts: usize,
+    ) -> Result<Box<dyn Part>, ModelError> {
+        with_protocol!(self.protocol_of(scenario)?, P => {
+            P::pose(&P::question(self)?, scenario)?.model().part(limits, me, parts)
+        })
+    }
+}
+
+struct Running<P: PosedModel> {
+    posed: P,
+    scenario: Option<Scenario>,
+    limits: Limits,
+    search: Box<dyn Search<ActionOf<P>>>,
+    /// The coordinator of the parts, while the search is divided.
+    lead: Option<Box<dyn Lead<ActionOf<P>>>>,
+    outcome: Option<Outcome<ActionOf<P>>>,
+}
+
+impl<P: PosedModel + 'static> Running<P> {
+    fn start(
+        mut posed: P,
+        scenario: Option<Scenario>,
+        limits: Limits,
+        threads: usize,
+    ) -> Result<Box<dyn Check>, ModelError> {
+        posed.about_mut().within(&limits);
+        let search = posed.model().search(threads, limits)?;
+        Ok(Box::new(Self {
+            posed,
+            scenario,
+            limits,
+            search,
+            lead: None,
+            outcome: None,
+        }))
+    }
+
+    fn end(&mut self, verdict: Verdict<ActionOf<P>>) {
+        self.outcome = Some(Outcome {
+            progress: self.progress(),
+            ..self.search.outcome(verdict)
+        });
+    }
+}
+
+impl<P: PosedModel + 'static> Check for Running<P> {
+    fn about(&mut self) -> &mut About {
+        self.posed.about_mut()
+    }
+
+    fn advance(&mut self, states: usize) -> bool {
+        if self.outcome.is_none()
+            && let Some(verdict) = self.search.advance(states)
+        {
+            self.end(verdict);
+        }
+        self.outcome.is_some()
+    }
+
+    fn divide(&mut self, parts: usize) -> Result<(), ModelError> {
+        self.lead = Some(self.posed.model().lead(self.limits, parts)?);
+        Ok(())
+    }
+
+    fn unite(&mut self) {
+        self.lead = None;
+    }
+
+    fn lead(&mut self, answers: &[Vec<u8>], states: u32) -> Option<Vec<u8>> {
+        let lead = self.lead.as_mut().filter(|_| self.outcome.is_none())?;
+        let order = lead.next(answers, states);
+        if order.is_none() {
+            self.outcome = lead.outcome();
+        }
+        order
+    }
+
+    fn stop(&mut self) {
+        if self.outcome.is_none() {
+            self.end(Verdict::Incomplete(Stop::Asked));
+        }
+    }
+
+    fn progress(&self) -> Progress {
+        self.lead
+            .as_ref()
+            .map_or_else(|| self.search.progress(), |lead| lead.progress())
+    }
+
+    fn report(&self, seconds: f64) -> Option<Report<'_>> {
+        Some(Report::new(&self.posed, self.outcome.as_ref()?, seconds))
+    }
+
+    fn counterexample(&self) -> Option<Result<Scenario, String>> {
+        self.posed
+            .replay(&self.outcome.as_ref()?.verdict, self.scenario.as_ref())
+    }
+}

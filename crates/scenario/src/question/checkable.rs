@@ -1,0 +1,322 @@
+//! What each protocol supplies to the model checker.
+
+use std::sync::Arc;
+
+use paxos_sim::with_protocol;
+
+use crate::checker::{ModelError, Property, Vacuous};
+use crate::protocol::multi::{self, Multi};
+use crate::protocol::naive::Naive;
+use crate::protocol::single::Single;
+use crate::protocol::{AnyMutation, Invariant, Mutation, ProtocolName};
+use crate::scenario::Scenario;
+
+use super::Question;
+use super::log::{self, LogQuestion, PosedLog};
+use super::pose::Posed;
+use super::query::Query;
+use super::report::PosedModel;
+
+/// A protocol that can be model-checked.
+pub trait Checkable {
+    /// A query with its names resolved.
+    type Question;
+    /// The model that answers it.
+    type Posed: PosedModel + 'static;
+
+    /// The names and meanings of its properties.
+    fn properties() -> Vec<(&'static str, &'static str)>;
+
+    /// Resolves the names in a query.
+    ///
+    /// # Errors
+    /// If the protocol does not have one of the names or options.
+    fn question(query: &Query) -> Result<Self::Question, ModelError>;
+
+    /// Builds the model.
+    ///
+    /// # Errors
+    /// If a size is out of range, or a name is not in the model.
+    fn pose(
+        question: &Self::Question,
+        scenario: Option<&Scenario>,
+    ) -> Result<Self::Posed, ModelError>;
+
+    /// The smallest query in which a broken rule violates the property that it threatens.
+    fn exposing(rule: &str) -> Option<Self::Question>;
+
+    /// What a check of this scenario covers by default.
+    ///
+    /// # Errors
+    /// If its cluster is out of range.
+    fn outline(scenario: &Scenario) -> Result<Outline, ModelError>;
+}
+
+/// The defaults of a scenario's check, for a form that asks for the rest.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outline {
+    /// The acceptors' names.
+    pub acceptors: Vec<Arc<str>>,
+    /// The values or commands.
+    pub values: Vec<Arc<str>>,
+    /// The number of ballots.
+    pub ballots: u32,
+    /// The number of slots, if the protocol has a log.
+    pub slots: Option<u32>,
+    /// The property.
+    pub property: &'static str,
+    /// The broken rules and variants, including the storage rules that the script's crashes break.
+    pub rules: Vec<AnyMutation>,
+}
+
+/// What a check of this scenario covers by default.
+///
+/// # Errors
+/// If its cluster is out of range.
+pub fn outline(scenario: &Scenario) -> Result<Outline, ModelError> {
+    with_protocol!(scenario.setup.protocol, P => P::outline(scenario))
+}
+
+/// The names and meanings of a protocol's properties.
+pub fn properties(protocol: ProtocolName) -> Vec<(&'static str, &'static str)> {
+    with_protocol!(protocol, P => P::properties())
+}
+
+/// The error for a name that is not among those that `names` lists for this protocol.
+fn unknown(
+    field: &'static str,
+    name: &str,
+    protocol: ProtocolName,
+    names: &dyn Fn(ProtocolName) -> Vec<&'static str>,
+) -> ModelError {
+    let mut all = ProtocolName::ALL.into_iter();
+    ModelError::Unknown {
+        field,
+        name: name.into(),
+        known: names(protocol),
+        elsewhere: all.find(|other| names(*other).contains(&name)),
+    }
+}
+
+/// Resolves a query's broken rules and variants with a protocol's `find`.
+fn rules<M: Copy + Into<AnyMutation>>(
+    query: &Query,
+    protocol: ProtocolName,
+    find: fn(&str) -> Option<M>,
+) -> Result<Vec<M>, ModelError> {
+    let mut rules = Vec::new();
+    for (field, given, is_variant) in [
+        ("break", &query.broken, false),
+        ("variants", &query.variants, true),
+    ] {
+        let names = |protocol: ProtocolName| {
+            let all = protocol
+                .mutations()
+                .into_iter()
+                .filter(|rule| rule.is_variant() == is_variant);
+            all.map(AnyMutation::name).collect()
+        };
+        for name in given {
+            let rule = find(name).filter(|rule| (*rule).into().is_variant() == is_variant);
+            rules.push(rule.ok_or_else(|| unknown(field, name, protocol, &names))?);
+        }
+    }
+    Ok(rules)
+}
+
+/// Resolves a query's property with a protocol's `find`.
+fn property<T>(
+    query: &Query,
+    protocol: ProtocolName,
+    find: fn(&str) -> Option<T>,
+) -> Result<Option<T>, ModelError> {
+    let names = |protocol| {
+        properties(protocol)
+            .into_iter()
+            .map(|(name, _)| name)
+            .collect()
+    };
+    let resolve = |name| find(name).ok_or_else(|| unknown("property", name, protocol, &names));
+    query.property.as_deref().map(resolve).transpose()
+}
+
+fn decree_properties(protocol: ProtocolName) -> Vec<(&'static str, &'static str)> {
+    let invariants = protocol.invariants().iter();
+    let others = [
+        (Property::All.name(), "All of the invariants above hold."),
+        (
+            Property::Decides.name(),
+            "Liveness: a value is eventually chosen if the fair processes keep running.",
+        ),
+    ];
+    invariants
+        .map(|its| (its.name(), its.meaning()))
+        .chain(others)
+        .collect()
+}
+
+fn decree_question(query: &Query, protocol: ProtocolName) -> Result<Question, ModelError> {
+    for (field, is_given) in [
+        ("slots", query.slots.is_some()),
+        ("style", query.style.is_some()),
+    ] {
+        if is_given {
+            return Err(ModelError::Inapplicable { field, protocol });
+        }
+    }
+    Ok(Question {
+        acceptors: query.acceptors,
+        values: query.values,
+        ballots: query.ballots,
+        phase1: query.phase1,
+        phase2: query.phase2,
+        quorums: query.quorums.clone(),
+        mutations: rules(query, protocol, Mutation::named)?,
+        property: property(query, protocol, Property::named)?,
+        symmetry: query.symmetry,
+        forgets: query.forgets.clone(),
+        reach: query.reach.clone(),
+        fair: query.fair.clone(),
+    })
+}
+
+impl Checkable for Single {
+    type Question = Question;
+    type Posed = Posed;
+
+    fn properties() -> Vec<(&'static str, &'static str)> {
+        decree_properties(ProtocolName::Paxos)
+    }
+
+    fn question(query: &Query) -> Result<Question, ModelError> {
+        decree_question(query, ProtocolName::Paxos)
+    }
+
+    fn pose(question: &Question, scenario: Option<&Scenario>) -> Result<Posed, ModelError> {
+        question.pose(scenario)
+    }
+
+    fn exposing(rule: &str) -> Option<Question> {
+        let mutations = vec![Mutation::broken_rule(rule)?];
+        let mut question = Question {
+            mutations,
+            ..Question::default()
+        };
+        let (model, _) = question.model(None).ok()?;
+        question.ballots = model.takes_more_ballots().map(|(_, ballots)| ballots);
+        // A learner's mistake does not affect agreement among acceptors.
+        if matches!(model.vacuous(), Some(Vacuous::Untouched(..))) {
+            question.property = Some(Property::One(Invariant::LearnedImpliesChosen));
+        }
+        Some(question)
+    }
+
+    fn outline(scenario: &Scenario) -> Result<Outline, ModelError> {
+        let (model, names) = scenario.model(None);
+        Ok(Outline {
+            acceptors: names.acceptors,
+            values: names.values,
+            ballots: model.ballots,
+            slots: None,
+            property: scenario
+                .expected_violation()
+                .unwrap_or(Invariant::Agreement)
+                .name(),
+            rules: model.mutations.iter().map(AnyMutation::from).collect(),
+        })
+    }
+}
+
+impl Checkable for Naive {
+    type Question = Question;
+    type Posed = Posed;
+
+    fn properties() -> Vec<(&'static str, &'static str)> {
+        decree_properties(ProtocolName::FirstVote)
+    }
+
+    fn question(query: &Query) -> Result<Question, ModelError> {
+        decree_question(query, ProtocolName::FirstVote)
+    }
+
+    fn pose(question: &Question, scenario: Option<&Scenario>) -> Result<Posed, ModelError> {
+        let why =
+            "first-vote can only be checked with a scenario, which supplies its proposals".into();
+        question.pose(Some(scenario.ok_or(ModelError::Quorums {
+            field: "protocol",
+            why,
+        })?))
+    }
+
+    fn exposing(_: &str) -> Option<Question> {
+        None
+    }
+
+    fn outline(scenario: &Scenario) -> Result<Outline, ModelError> {
+        Single::outline(scenario)
+    }
+}
+
+impl Checkable for Multi {
+    type Question = LogQuestion;
+    type Posed = PosedLog;
+
+    fn properties() -> Vec<(&'static str, &'static str)> {
+        let all = multi::Property::ALL
+            .into_iter()
+            .filter(|its| *its != multi::Property::Reach);
+        all.map(|its| (its.name(), its.meaning())).collect()
+    }
+
+    fn question(query: &Query) -> Result<LogQuestion, ModelError> {
+        let protocol = ProtocolName::MultiPaxos;
+        let named =
+            |name: &str| multi::Property::named(name).filter(|its| *its != multi::Property::Reach);
+        Ok(LogQuestion {
+            acceptors: query.acceptors,
+            values: query.values,
+            slots: query.slots,
+            ballots: query.ballots,
+            phase1: query.phase1,
+            phase2: query.phase2,
+            quorums: query.quorums.clone(),
+            style: query.style.unwrap_or_default(),
+            mutations: multi::Mutations::of(rules(query, protocol, multi::Mutation::named)?),
+            property: property(query, protocol, named)?,
+            symmetry: query.symmetry,
+            forgets: query.forgets.clone(),
+            reach: query.reach.clone(),
+            fair: query.fair.clone(),
+        })
+    }
+
+    fn pose(question: &LogQuestion, scenario: Option<&Scenario>) -> Result<PosedLog, ModelError> {
+        question.pose(scenario)
+    }
+
+    fn exposing(rule: &str) -> Option<LogQuestion> {
+        let rule = multi::Mutation::named(rule)?;
+        let (property, ballots, slots) = rule.breaks()?;
+        Some(LogQuestion {
+            mutations: multi::Mutations::of([rule]),
+            property: Some(property),
+            ballots: Some(ballots),
+            slots: Some(slots),
+            ..LogQuestion::default()
+        })
+    }
+
+    fn outline(scenario: &Scenario) -> Result<Outline, ModelError> {
+        let (model, mut names) = scenario.log_model(multi::Mutations::default())?;
+        log::fill(&mut names, &model);
+        Ok(Outline {
+            acceptors: names.acceptors,
+            values: names.values,
+            ballots: model.ballots,
+            slots: Some(model.slots),
+            property: log::default_property(Some(scenario), &model).name(),
+            rules: model.mutations.iter().map(AnyMutation::from).collect(),
+        })
+    }
+}

@@ -1,0 +1,198 @@
+//! The parts of a model that every protocol reads the same way: acceptors, quorums and storage faults.
+
+use std::sync::Arc;
+
+use crate::base::{ProcessId, ProcessSet, Quorum, Quorums};
+use crate::checker::{Model, ModelError, ModelNames, Sets, WEIGHED_LIMIT};
+use crate::protocol::Mutation;
+use crate::scenario::Scenario;
+use crate::simulation::{Command, read_quorums, read_shape};
+
+/// Quorums that are more than a number, as somebody writes them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct QuorumSets {
+    /// The sets of which one has to promise, as in `A,B|C,D` or `2 of A,B,C`.
+    pub phase1: Option<String>,
+    /// The same of votes.
+    pub phase2: Option<String>,
+    /// Both at once, as in `grid: A,B|C,D` or `2 of each: A,B,C|D,E,F`.
+    pub shape: Option<String>,
+    /// How much acceptors weigh who do not weigh 1, by their names. Sizes are then what quorums weigh.
+    pub weights: Vec<(String, u32)>,
+}
+
+impl QuorumSets {
+    /// Replaces a model's quorums with the sizes that were asked for. With weights, sizes are total weights instead.
+    pub(super) fn set_sizes(&self, [phase1, phase2]: [Option<u32>; 2], model: &mut Model) {
+        if let Some(size) = phase1.filter(|_| self.weights.is_empty()) {
+            (model.phase1, model.promise_sets) = (size, Sets::default());
+        }
+        if let Some(size) = phase2.filter(|_| self.weights.is_empty()) {
+            (model.phase2, model.vote_sets) = (size, Sets::default());
+        }
+    }
+
+    /// Replaces a model's quorums with these sets or weights, if there are any.
+    #[cold]
+    pub(super) fn set_sets(
+        &self,
+        sizes: [Option<u32>; 2],
+        model: &mut Model,
+        names: &ModelNames,
+    ) -> Result<(), ModelError> {
+        let QuorumSets {
+            phase1,
+            phase2,
+            shape,
+            weights,
+        } = self;
+        let place = |name: &str| names.acceptors.iter().position(|its| **its == *name);
+        let find = |name: &str| place(name).map(|place| ProcessId(place as u16));
+        let wrong = |field, why| ModelError::Quorums { field, why };
+        let sets = |sets: Vec<ProcessSet>| {
+            let bits = |set: &ProcessSet| set.iter().fold(0, |all, id| all | 1 << id.0);
+            Sets(sets.iter().map(bits).collect())
+        };
+        let several = sizes.iter().any(Option::is_some) || !weights.is_empty();
+        if shape.is_some() && (several || phase1.is_some() || phase2.is_some()) {
+            let why = "a shape defines both phases: omit phase1, phase2 and weight";
+            return Err(wrong("quorums", why.into()));
+        }
+        if !weights.is_empty() && (phase1.is_some() || phase2.is_some()) {
+            let why = "weights cannot be combined with explicit quorum sets";
+            return Err(wrong("weight", why.into()));
+        }
+        if !weights.is_empty() {
+            let mut all = vec![1; names.acceptors.len()];
+            if all.len() > WEIGHED_LIMIT as usize {
+                let why = format!("at most {WEIGHED_LIMIT} acceptors can be weighted");
+                return Err(wrong("weight", why));
+            }
+            for (name, weight) in weights {
+                let place = place(name);
+                let place =
+                    place.ok_or_else(|| wrong("weight", format!("{name:?} is not an acceptor")))?;
+                all[place] = *weight;
+            }
+            let total: u32 = all.iter().sum();
+            for (field, asked, sets) in [
+                ("phase1", sizes[0], &mut model.promise_sets),
+                ("phase2", sizes[1], &mut model.vote_sets),
+            ] {
+                let need = asked.unwrap_or(total / 2 + 1);
+                if need == 0 || need > total {
+                    let value = need.into();
+                    let most = total;
+                    return Err(ModelError::OutOfRange { field, value, most });
+                }
+                *sets = Sets::weighing(need, &all);
+            }
+        }
+        if let Some(shape) = shape {
+            let both = read_shape(shape, &find).map_err(|why| wrong("quorums", why))?;
+            [model.promise_sets, model.vote_sets] = both.map(sets);
+        }
+        if let Some(text) = phase1 {
+            let read = read_quorums(text, &find).map_err(|why| wrong("phase1", why))?;
+            model.promise_sets = sets(read);
+        }
+        if let Some(text) = phase2 {
+            let read = read_quorums(text, &find).map_err(|why| wrong("phase2", why))?;
+            model.vote_sets = sets(read);
+        }
+        Ok(())
+    }
+}
+
+/// How often each acceptor may forget, if that is limited.
+#[cold]
+pub(super) fn budgets(
+    forgets: &[(String, u32)],
+    model: &Model,
+    names: &ModelNames,
+) -> Result<Option<Vec<u32>>, ModelError> {
+    if forgets.is_empty() {
+        return Ok(None);
+    }
+    if model.mutations.amnesia().is_none() {
+        return Err(ModelError::NobodyForgets);
+    }
+    // Whoever is not named forgets nothing.
+    let mut budgets = vec![0; model.acceptors as usize];
+    for (name, times) in forgets {
+        // A name comes before a number, for an acceptor may be called 2.
+        let named = names
+            .acceptors
+            .iter()
+            .position(|acceptor| **acceptor == **name);
+        let place = named.or_else(|| name.parse().ok());
+        let budget = place.and_then(|place| budgets.get_mut(place));
+        *budget.ok_or_else(|| ModelError::NoSuchAcceptor { name: name.clone() })? = *times;
+    }
+    Ok(Some(budgets))
+}
+
+impl Scenario {
+    /// A model with this scenario's acceptors and quorums.
+    pub(super) fn quorum_model(&self, values: u32, ballots: u32) -> Model {
+        let acceptors = self.names(|roles| roles.acceptor).len() as u32;
+        let mut model = Model::new(acceptors, values, ballots);
+        if let Ok(quorums) = self.setup.quorums() {
+            (model.phase1, model.phase2) = (quorums.phase1().into(), quorums.phase2().into());
+        }
+        model.promise_sets = self.sets(Quorums::promises);
+        model.vote_sets = self.sets(Quorums::votes);
+        model
+    }
+
+    /// The storage rule that each of its amnesia crashes breaks.
+    pub(super) fn storage_faults(&self) -> impl Iterator<Item = Mutation> {
+        self.commands().filter_map(|(_, command)| match command {
+            Command::Crash { amnesia, .. } => match (amnesia.promise, amnesia.vote) {
+                (true, true) => Some(Mutation::Amnesia),
+                (true, false) => Some(Mutation::AmnesiaPromise),
+                (false, true) => Some(Mutation::AmnesiaVote),
+                (false, false) => None,
+            },
+            _ => None,
+        })
+    }
+
+    /// The sets of its acceptors, numbered in their order, that are a quorum of a phase; none if a number
+    /// decides.
+    fn sets(&self, phase: fn(&Quorums) -> &Quorum) -> Sets {
+        let Ok(quorums) = self.setup.quorums() else {
+            return Sets::default();
+        };
+        let place = |id: ProcessId| {
+            let before = quorums.acceptors().iter().take_while(|other| *other != id);
+            before.count()
+        };
+        match phase(&quorums) {
+            Quorum::Size(_) => Sets::default(),
+            Quorum::Sets(sets) => {
+                let bits = |set: &ProcessSet| set.iter().fold(0, |all, id| all | 1 << place(id));
+                Sets(sets.iter().map(bits).collect())
+            }
+            Quorum::Weight { need, .. } => {
+                let alone = |id| phase(&quorums).count(&[id].into_iter().collect()).0;
+                let weights: Vec<u32> = quorums
+                    .acceptors()
+                    .iter()
+                    .map(|id| alone(id).into())
+                    .collect();
+                match weights.len() > WEIGHED_LIMIT as usize {
+                    // More cannot be checked at all, which is said for another reason.
+                    true => Sets::default(),
+                    false => Sets::weighing((*need).into(), &weights),
+                }
+            }
+        }
+    }
+
+    pub(super) fn names(&self, wanted: fn(&crate::simulation::Roles) -> bool) -> Vec<Arc<str>> {
+        let specs = self.setup.processes.iter();
+        let specs = specs.filter(|spec| wanted(&spec.roles));
+        specs.map(|spec| spec.name.clone()).collect()
+    }
+}

@@ -1,0 +1,128 @@
+//! Explains the search of a single-decree model.
+
+use crate::checker::{
+    Action, Model, Outcome, Progress, Property, Stop, Symmetry, Vacuous, Verdict,
+};
+use crate::protocol::Mutation;
+use crate::scenario::Scenario;
+
+use super::about::About;
+use super::pose::Posed;
+use super::report::{PosedModel, Report, Step, more_room};
+
+impl<'a> Report<'a> {
+    /// [`Report::new`] for single-decree Paxos.
+    pub fn of(posed: &'a Posed, outcome: &Outcome, seconds: f64) -> Self {
+        Self::new(posed, outcome, seconds)
+    }
+}
+
+impl PosedModel for Posed {
+    type Model = Model;
+
+    fn model(&self) -> &Model {
+        &self.model
+    }
+
+    fn about(&self) -> &About {
+        &self.about
+    }
+
+    fn about_mut(&mut self) -> &mut About {
+        &mut self.about
+    }
+
+    fn step(&self, action: &Action) -> Step {
+        let (acceptor, ballot, value) = action.numbers();
+        Step {
+            action: action.name(),
+            acceptor,
+            ballot,
+            value,
+            says: self.names.describe(action),
+            ..Step::default()
+        }
+    }
+
+    fn vacuous(&self) -> Option<String> {
+        self.model.vacuous().map(|why| why.to_string())
+    }
+
+    fn threat(&self) -> Option<&'static str> {
+        self.model.unsafe_rule().map(Mutation::name)
+    }
+
+    fn more_ballots(&self) -> Option<(&'static str, u32)> {
+        // More ballots do not help a model with one value, unless they bring in a scenario's second proposal.
+        let helps = self.model.own_values.is_some()
+            || matches!(self.model.vacuous(), None | Some(Vacuous::Ballots(..)));
+        let (rule, ballots) = self.model.takes_more_ballots().filter(|_| helps)?;
+        Some((rule.name(), ballots))
+    }
+
+    fn can_get_stuck(&self) -> bool {
+        let votes_once =
+            !self.model.protocol.has_ballots() || self.model.mutations.has(Mutation::FirstVoteOnly);
+        votes_once && self.model.wanted.is_none()
+    }
+
+    fn advice(&self, stop: Stop, found: &Progress) -> Vec<String> {
+        advice(self, stop, found)
+    }
+
+    fn replay(
+        &self,
+        verdict: &Verdict,
+        scenario: Option<&Scenario>,
+    ) -> Option<Result<Scenario, String>> {
+        Some(
+            self.played(verdict, scenario)?
+                .map_err(|why| why.to_string()),
+        )
+    }
+}
+
+/// What makes a check of this end sooner, the most helpful first.
+#[cold]
+fn advice(Posed { model, about, .. }: &Posed, stop: Stop, found: &Progress) -> Vec<String> {
+    let mut advice = Vec::new();
+    let usual = Symmetry::usual(model);
+    let more = Symmetry {
+        acceptors: usual.acceptors || model.symmetry.acceptors,
+        values: usual.values || model.symmetry.values,
+    };
+    if more != model.symmetry {
+        let name = more.name();
+        advice.push(format!(
+            "symmetry {name} merges states that differ only in names"
+        ));
+    }
+    let has_ballots = model.protocol.has_ballots();
+    if model.ballots > 2 && has_ballots {
+        let fewer = model.ballots - 1;
+        advice.push(format!(
+            "{fewer} ballots give far fewer states than {}",
+            model.ballots
+        ));
+    }
+    if model.property == Property::All && has_ballots {
+        advice.push("checking only agreement needs less memory per state".into());
+    }
+    advice.extend(more_room(stop));
+    // The module for TLC is made of a scenario, and there is none of bare numbers.
+    if about.scenario.is_some() && has_ballots {
+        // TLC keeps a fingerprint of 8 bytes for each state.
+        let size = found.expected.map_or(String::new(), |all| {
+            format!(
+                " ({} MiB for about {} million states)",
+                all >> 17,
+                all / 1_000_000
+            )
+        });
+        advice.push(format!(
+            "export the scenario to TLC (`paxos export FILE --as tla`), which stores states on disk or \
+             across machines{size}"
+        ));
+    }
+    advice
+}

@@ -1,0 +1,65 @@
+//! A request to the model checker, in the same form for every protocol.
+
+use crate::checker::{ModelError, Symmetry};
+use crate::protocol::ProtocolName;
+use crate::protocol::multi::Style;
+use crate::scenario::Scenario;
+
+use super::cluster::QuorumSets;
+
+/// A request to the model checker. Rules and properties are names, which the protocol resolves. Whatever is not given
+/// comes from the scenario or has a default; [`Question`](super::Question) describes the fields.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Query {
+    /// The protocol. A scenario has its own, and without one the default is single-decree Paxos.
+    pub protocol: Option<ProtocolName>,
+    /// The number of acceptors.
+    pub acceptors: Option<u32>,
+    /// The number of values or commands.
+    pub values: Option<u32>,
+    /// The number of ballots.
+    pub ballots: Option<u32>,
+    /// The number of slots in a log.
+    pub slots: Option<u32>,
+    /// How the leaders of a log fill slots.
+    pub style: Option<Style>,
+    /// The size of a phase 1 quorum.
+    pub phase1: Option<u32>,
+    /// The size of a phase 2 quorum.
+    pub phase2: Option<u32>,
+    /// Quorum sets or weights.
+    pub quorums: QuorumSets,
+    /// The rules to break.
+    pub broken: Vec<String>,
+    /// The safe variants to use.
+    pub variants: Vec<String>,
+    /// The property to check.
+    pub property: Option<String>,
+    /// Which states count as one.
+    pub symmetry: Option<Symmetry>,
+    /// How often each named acceptor may lose its state.
+    pub forgets: Vec<(String, u32)>,
+    /// The state or event to search for.
+    pub reach: Option<String>,
+    /// The processes that keep taking steps, for the property `decides`.
+    pub fair: Vec<String>,
+}
+
+impl Query {
+    /// The protocol that is checked.
+    ///
+    /// # Errors
+    /// If the query and the scenario name different protocols.
+    pub fn protocol_of(&self, scenario: Option<&Scenario>) -> Result<ProtocolName, ModelError> {
+        match (
+            self.protocol,
+            scenario.map(|scenario| scenario.setup.protocol),
+        ) {
+            (Some(named), Some(own)) if named != own => {
+                Err(ModelError::OtherProtocol { named, own })
+            }
+            (named, own) => Ok(own.or(named).unwrap_or_default()),
+        }
+    }
+}

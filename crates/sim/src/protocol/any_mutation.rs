@@ -1,0 +1,54 @@
+//! A broken rule or safe variant of any protocol.
+
+use super::{Mutation, multi};
+
+/// A broken rule or safe variant of any protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum AnyMutation {
+    /// Of single-decree Paxos.
+    Single(Mutation),
+    /// Of Multi-Paxos.
+    Multi(multi::Mutation),
+}
+
+macro_rules! forward {
+    ($($(#[$doc:meta])* $method:ident -> $result:ty;)+) => {$(
+        $(#[$doc])*
+        pub fn $method(self) -> $result {
+            match self {
+                AnyMutation::Single(mutation) => mutation.$method(),
+                AnyMutation::Multi(mutation) => mutation.$method(),
+            }
+        }
+    )+};
+}
+
+impl AnyMutation {
+    forward! {
+        /// Its name in files and options.
+        name -> &'static str;
+        /// What it does, in a few words.
+        label -> &'static str;
+        /// What it does, in a sentence or two.
+        meaning -> &'static str;
+        /// The pseudocode line that it changes.
+        line -> &'static str;
+        /// Where the literature states the rule.
+        source -> &'static str;
+        /// Whether it is a safe variant rather than a broken rule.
+        is_variant -> bool;
+    }
+}
+
+impl From<Mutation> for AnyMutation {
+    fn from(mutation: Mutation) -> Self {
+        AnyMutation::Single(mutation)
+    }
+}
+
+impl From<multi::Mutation> for AnyMutation {
+    fn from(mutation: multi::Mutation) -> Self {
+        AnyMutation::Multi(mutation)
+    }
+}

@@ -1,0 +1,150 @@
+//! What a handler can do besides changing its node: read the clock, send messages and set timers.
+//!
+//! A [`Context`] only collects effects. The simulator applies them in order after the handler returns, so handlers
+//! remain pure functions.
+
+use crate::base::{Ballot, ProcessId};
+
+/// The name of a timer. A process has at most one running timer of each name, and a crash cancels all of them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TimerName(pub &'static str);
+
+impl TimerName {
+    /// The timer behind [`Context::retry`]. The `timeout` command fires it, whether or not it is running.
+    pub const RETRY: Self = Self("retry");
+}
+
+/// What a node tries again if it takes too long.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unfinished {
+    /// The ballot of a proposer.
+    Ballot(Ballot),
+    /// The command for which a client waits.
+    Command(crate::base::Value),
+    /// A server waits to hear from the leader.
+    Leader,
+    /// It leads, and the others wait to hear from it.
+    Heartbeat,
+}
+
+/// What a step means for the retry timer, whose duration and backoff are settings of the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timing {
+    /// The timer keeps running, or stays off.
+    Unchanged,
+    /// An attempt began, so the timer restarts.
+    Begins,
+    /// The attempt is finished.
+    Ends,
+    /// The attempt can only succeed through messages that are already in flight.
+    Hopeless(Ballot),
+}
+
+/// One thing that a handler asked for.
+#[derive(Debug)]
+pub(crate) enum Effect<M> {
+    Send(ProcessId, M),
+    SetTimer(TimerName, u64),
+    CancelTimer(TimerName),
+    Retry(Timing),
+    RetryAtRandom,
+    ResetBackoff,
+    TimedOut(Unfinished),
+}
+
+/// A running timer: its name, when it fires, and its rank among the events of that instant.
+pub(crate) type Running = (TimerName, (u64, u64));
+
+/// A process's access to time and the network during one call of a handler. Times are in milliseconds.
+#[derive(Debug)]
+pub struct Context<'a, M> {
+    now: u64,
+    heartbeat: Option<u64>,
+    running: &'a [Running],
+    effects: Vec<Effect<M>>,
+}
+
+impl<'a, M> Context<'a, M> {
+    pub(crate) fn new(now: u64, heartbeat: Option<u64>, running: &'a [Running]) -> Self {
+        Self {
+            now,
+            heartbeat,
+            running,
+            effects: Vec::new(),
+        }
+    }
+
+    pub(crate) fn into_effects(self) -> Vec<Effect<M>> {
+        self.effects
+    }
+
+    /// The process's local time.
+    pub fn now(&self) -> u64 {
+        self.now
+    }
+
+    /// The run's heartbeat interval, if it has one.
+    pub fn heartbeat(&self) -> Option<u64> {
+        self.heartbeat
+    }
+
+    /// Sends a message in addition to the one that follows from the step.
+    pub fn send(&mut self, to: ProcessId, message: M) {
+        self.effects.push(Effect::Send(to, message));
+    }
+
+    /// Starts or restarts a timer. In manual delivery, timers do not run.
+    pub fn set_timer(&mut self, name: TimerName, after: u64) {
+        self.effects.push(Effect::SetTimer(name, after));
+    }
+
+    /// Stops a timer if it is running.
+    pub fn cancel_timer(&mut self, name: TimerName) {
+        self.effects.push(Effect::CancelTimer(name));
+    }
+
+    /// Whether a timer was running when the handler was called.
+    pub fn is_running(&self, name: TimerName) -> bool {
+        self.running.iter().any(|(running, _)| *running == name)
+    }
+
+    /// Updates the retry timer according to the run's backoff setting.
+    pub fn retry(&mut self, timing: Timing) {
+        if timing != Timing::Unchanged {
+            self.effects.push(Effect::Retry(timing));
+        }
+    }
+
+    /// Restarts the retry timer with random backoff, whatever the run's setting.
+    pub fn retry_at_random(&mut self) {
+        self.effects.push(Effect::RetryAtRandom);
+    }
+
+    /// Makes the next random backoff as short as the first.
+    pub fn reset_backoff(&mut self) {
+        self.effects.push(Effect::ResetBackoff);
+    }
+
+    /// Records that the process gave up waiting, which doubles its next random backoff.
+    pub fn timed_out(&mut self, left: Unfinished) {
+        self.effects.push(Effect::TimedOut(left));
+    }
+
+    /// Runs a handler of an inner protocol, whose messages convert to this one's.
+    pub fn within<N: Into<M>, T>(&mut self, handler: impl FnOnce(&mut Context<N>) -> T) -> T {
+        let mut inner = Context::new(self.now, self.heartbeat, self.running);
+        let result = handler(&mut inner);
+        for effect in inner.effects {
+            self.effects.push(match effect {
+                Effect::Send(to, message) => Effect::Send(to, message.into()),
+                Effect::SetTimer(name, after) => Effect::SetTimer(name, after),
+                Effect::CancelTimer(name) => Effect::CancelTimer(name),
+                Effect::Retry(timing) => Effect::Retry(timing),
+                Effect::RetryAtRandom => Effect::RetryAtRandom,
+                Effect::ResetBackoff => Effect::ResetBackoff,
+                Effect::TimedOut(left) => Effect::TimedOut(left),
+            });
+        }
+        result
+    }
+}

@@ -1,0 +1,64 @@
+//! Election timing: a leader sends heartbeats, and a server that hears none starts a ballot.
+//!
+//! A server runs one of two timers: the heartbeat timer while it leads, and otherwise the retry timer as its election
+//! timeout. None of this affects safety.
+
+use super::context::{Context, TimerName, Timing, Unfinished};
+
+const HEARTBEAT: TimerName = TimerName("heartbeat");
+
+/// What a step means for a server's timers, if leaders send heartbeats.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pulse {
+    /// It leads, so it waits for its next heartbeat.
+    Leads,
+    /// It has just heard from the leader, so its election timeout restarts.
+    Hears,
+    /// It has just started or promised a ballot, which gets a full timeout.
+    Begins,
+    /// It keeps waiting.
+    Waits,
+}
+
+/// Starts the first timer of a process that has just come up.
+pub(super) fn start<M>(waits_for: Option<Unfinished>, context: &mut Context<M>) {
+    match waits_for.filter(|_| context.heartbeat().is_some()) {
+        None => {}
+        Some(Unfinished::Command(_)) => context.retry(Timing::Begins),
+        Some(_) => wait_for_leader(context),
+    }
+}
+
+/// Switches or restarts a server's timer after a step.
+pub(super) fn keep<M>(pulse: Pulse, context: &mut Context<M>) {
+    let was_leading = context.is_running(HEARTBEAT);
+    if matches!(pulse, Pulse::Leads | Pulse::Hears) {
+        context.reset_backoff();
+    }
+    match pulse {
+        Pulse::Leads if was_leading => {}
+        // A new leader announces itself at once.
+        Pulse::Leads => beat_after(0, context),
+        Pulse::Waits if !was_leading => {}
+        Pulse::Waits | Pulse::Hears | Pulse::Begins => wait_for_leader(context),
+    }
+}
+
+/// Handles a timer that has fired: it was either a leader's heartbeat or a real timeout.
+pub(super) fn expire<M>(left: Unfinished, context: &mut Context<M>) {
+    match (left, context.heartbeat()) {
+        (Unfinished::Heartbeat, Some(every)) => beat_after(every, context),
+        _ => context.timed_out(left),
+    }
+}
+
+fn beat_after<M>(delay: u64, context: &mut Context<M>) {
+    context.cancel_timer(TimerName::RETRY);
+    context.set_timer(HEARTBEAT, delay);
+}
+
+/// The election timeout is always random; otherwise all servers would start a ballot together.
+fn wait_for_leader<M>(context: &mut Context<M>) {
+    context.cancel_timer(HEARTBEAT);
+    context.retry_at_random();
+}

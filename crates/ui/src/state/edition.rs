@@ -1,0 +1,20 @@
+//! Which of the two downloads is running: the whole playground, or the small one for embeds without tools.
+//!
+//! Only the playground's entry point sets the flag. In the embed it is therefore a constant, and link-time optimization
+//! removes everything behind [`has_tools`]. The size budgets fail if that stops working.
+
+use std::sync::atomic::{AtomicBool, Ordering};
+
+static TOOLS: AtomicBool = AtomicBool::new(cfg!(not(target_arch = "wasm32")));
+
+/// Turns on the sandbox, the panels, comparisons, challenges and saved sessions.
+#[inline(always)]
+pub fn enable_tools() {
+    TOOLS.store(true, Ordering::Relaxed);
+}
+
+/// Whether this download has them.
+#[inline(always)]
+pub fn has_tools() -> bool {
+    TOOLS.load(Ordering::Relaxed)
+}

@@ -1,0 +1,56 @@
+//! What each protocol supplies to the exports that speak TLA+.
+
+use crate::checker::ModelError;
+use crate::protocol::multi::Multi;
+use crate::protocol::naive::Naive;
+use crate::protocol::single::Single;
+use crate::question::{Checkable, LogQuestion, Question};
+use crate::scenario::Played;
+
+use super::format::{ExportError, Format};
+use super::{itf, tla};
+
+/// A protocol with a TLA+ specification.
+pub(super) trait Specified: Checkable {
+    /// The cluster of a run as a module for TLC.
+    fn module(played: &Played, question: &Self::Question) -> Result<tla::Module, ExportError>;
+
+    /// The run as states of that module, in the Informal Trace Format.
+    fn trace(played: &Played) -> Result<String, ExportError>;
+}
+
+impl Specified for Single {
+    fn module(played: &Played, question: &Question) -> Result<tla::Module, ExportError> {
+        Ok(tla::write(played, question)?)
+    }
+
+    fn trace(played: &Played) -> Result<String, ExportError> {
+        itf::of_decree(played)
+    }
+}
+
+impl Specified for Naive {
+    fn module(played: &Played, _: &Question) -> Result<tla::Module, ExportError> {
+        Err(Format::Tla.refusal(played))
+    }
+
+    fn trace(played: &Played) -> Result<String, ExportError> {
+        Err(Format::Itf.refusal(played))
+    }
+}
+
+impl Specified for Multi {
+    fn module(played: &Played, question: &LogQuestion) -> Result<tla::Module, ExportError> {
+        Ok(tla::write_log(played, question)?)
+    }
+
+    fn trace(played: &Played) -> Result<String, ExportError> {
+        itf::of_log(played)
+    }
+}
+
+impl From<ModelError> for ExportError {
+    fn from(error: ModelError) -> Self {
+        ExportError::Model(error)
+    }
+}

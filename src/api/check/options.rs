@@ -1,0 +1,130 @@
+//! The options of a check: an object, or nothing.
+
+use js_sys::{JsString, Object, Reflect};
+use paxos_playground::checker::{Limits, ModelError, Symmetry};
+use paxos_playground::protocol::{ProtocolName, multi};
+use paxos_playground::question::Query;
+use serde::de::DeserializeOwned;
+use wasm_bindgen::prelude::*;
+
+/// The most memory of one tab's check, in MiB, unless told otherwise: a browser gives a module
+/// 4 GiB at most, and a phone less.
+const MEMORY: u64 = 1_024;
+
+/// The most workers of a check.
+const THREADS: u32 = 32;
+
+/// What is wrong with an option, which it names.
+fn wrong(error: impl std::fmt::Display) -> JsError {
+    JsError::new(&format!("options.{error}"))
+}
+
+/// The fields of a model are the options of the same names. What a scenario says is no option.
+pub(super) fn of_model(error: ModelError) -> JsError {
+    match error.names_an_option() {
+        true => wrong(error),
+        false => JsError::new(&error.to_string()),
+    }
+}
+
+/// Reads the options into a query and the limits of its search.
+pub(super) fn read(options: &JsValue) -> Result<(Query, Limits), JsError> {
+    let mut query = Query::default();
+    let mut limits = Limits {
+        bytes: MEMORY << 20,
+        ..Limits::default()
+    };
+    if options.is_undefined() || options.is_null() {
+        return Ok((query, limits));
+    }
+    let object = options.dyn_ref::<Object>();
+    let object = object.ok_or_else(|| JsError::new("options must be an object"))?;
+    for key in Object::keys(object).iter() {
+        let name = String::from(key.unchecked_ref::<JsString>());
+        let value = Reflect::get(object, &key).unwrap_or_default();
+        // In JavaScript an option that is undefined is as good as not given.
+        if value.is_undefined() {
+            continue;
+        }
+        let name = name.as_str();
+        match name {
+            "protocol" => query.protocol = Some(one(name, value, ProtocolName::named)?),
+            "acceptors" => query.acceptors = Some(number(name, value)?),
+            "values" => query.values = Some(number(name, value)?),
+            "ballots" => query.ballots = Some(number(name, value)?),
+            "slots" => query.slots = Some(number(name, value)?),
+            "style" => query.style = Some(one(name, value, multi::Style::named)?),
+            "phase1" if value.is_string() => query.quorums.phase1 = value.as_string(),
+            "phase2" if value.is_string() => query.quorums.phase2 = value.as_string(),
+            "phase1" => query.phase1 = Some(number(name, value)?),
+            "phase2" => query.phase2 = Some(number(name, value)?),
+            "quorums" => query.quorums.shape = Some(field(name, value, "a shape")?),
+            "weights" => query.quorums.weights = budgets(name, &value)?,
+            "reach" => query.reach = Some(field(name, value, "a state")?),
+            "fair" => query.fair = field(name, value, "a list of names")?,
+            "break" => query.broken = field(name, value, "a list of names")?,
+            "variants" => query.variants = field(name, value, "a list of names")?,
+            "property" => query.property = Some(field(name, value, "a name")?),
+            "symmetry" => query.symmetry = Some(one(name, value, Symmetry::named)?),
+            "forgets" => query.forgets = budgets(name, &value)?,
+            "maxStates" => limits.states = number(name, value)?.into(),
+            "maxMemory" => limits.bytes = u64::from(number(name, value)?) << 20,
+            // The JavaScript side handles it.
+            "signal" => {}
+            "threads" => {
+                let threads = number(name, value)?;
+                if !(1..=THREADS).contains(&threads) {
+                    let why = format_args!("{name} is {threads}, but must be from 1 to {THREADS}");
+                    return Err(wrong(why));
+                }
+            }
+            // Passed over, a slip in a name would check something else than was asked for.
+            _ => return Err(wrong(format_args!("{name} is not a known option"))),
+        }
+    }
+    Ok((query, limits))
+}
+
+/// Who may forget, and how often.
+fn budgets(name: &str, value: &JsValue) -> Result<Vec<(String, u32)>, JsError> {
+    let object = value.dyn_ref::<Object>();
+    let object = object.ok_or_else(|| {
+        wrong(format_args!(
+            "{name} must be an object that maps names to numbers"
+        ))
+    })?;
+    let mut budgets = Vec::new();
+    for key in Object::keys(object).iter() {
+        let who = String::from(key.unchecked_ref::<JsString>());
+        let times = Reflect::get(object, &key).unwrap_or_default();
+        budgets.push((who, number(name, times)?));
+    }
+    Ok(budgets)
+}
+
+/// A whole number; the model says itself how large it may be.
+fn number(name: &str, value: JsValue) -> Result<u32, JsError> {
+    // JavaScript has no other numbers.
+    let number: f64 = field(name, value, "a whole number")?;
+    if number.fract() != 0.0 || !(0.0..=f64::from(u32::MAX)).contains(&number) {
+        return Err(wrong(format_args!(
+            "{name} is {number}, but must be a whole number"
+        )));
+    }
+    Ok(number as u32)
+}
+
+/// What has this name.
+fn one<T>(name: &str, value: JsValue, find: fn(&str) -> Option<T>) -> Result<T, JsError> {
+    let text: String = field(name, value, "a name")?;
+    find(&text).ok_or_else(|| {
+        wrong(format_args!(
+            "{name} is {text:?}, which is not a known value"
+        ))
+    })
+}
+
+fn field<T: DeserializeOwned>(name: &str, value: JsValue, what: &str) -> Result<T, JsError> {
+    let found = serde_wasm_bindgen::from_value(value);
+    found.map_err(|_| wrong(format_args!("{name} must be {what}")))
+}

@@ -1,0 +1,8 @@
+//! The entry point of embeds that have no tools.
+
+fn main() {
+    #[cfg(target_arch = "wasm32")]
+    paxos_playground::app::run_embed();
+    #[cfg(not(target_arch = "wasm32"))]
+    println!("This program runs in a browser: see docs/embedding.md.");
+}
