@@ -5,11 +5,12 @@
 //! it says. What an acceptor does with a message is asked of `protocol`'s own [`Acceptor`].
 
 mod invariants;
+mod moves;
 mod numbers;
 mod symmetry;
 
-use crate::base::{Amnesia, Value};
-use crate::protocol::single::{Acceptor, AcceptorStep, Report};
+use crate::base::Amnesia;
+use crate::protocol::single::Acceptor;
 use crate::protocol::{Invariant, InvariantSet, Mutation, Mutations};
 
 use super::action::Action;
@@ -19,6 +20,7 @@ use super::model::{ACCEPTOR_LIMIT, Model, ModelError, bits_for};
 use super::space::Space;
 use super::wanted::{Tells, Wanted};
 
+use moves::{Answer, Move};
 pub(super) use numbers::{alike, orders};
 use numbers::{ballot, index, report, vote};
 
@@ -44,7 +46,24 @@ pub(super) struct Full<K> {
     prepared: u32,
     values: u32,
     orders: Vec<Vec<u32>>,
+    /// What an acceptor can do, by the bits of its promise and its vote.
+    moves: Vec<Vec<PackedMove>>,
+    /// The values that some proposer wants, as bits.
+    wanted: u64,
     key: std::marker::PhantomData<K>,
+}
+
+/// A [`Move`] in terms of a packed state.
+struct PackedMove {
+    ballot: u32,
+    answer: Answer,
+    /// The bit of the message that it answers.
+    needs: u32,
+    /// The bit of its answer, within the acceptor's block.
+    sends: u32,
+    /// The acceptor's promise and vote afterward.
+    after: u64,
+    broken: InvariantSet,
 }
 
 #[derive(Clone, Copy)]
@@ -97,7 +116,9 @@ impl<K: Key> Full<K> {
             true => orders(values),
             false => Vec::new(),
         };
-        Ok(Self {
+        let mut full = Self {
+            moves: Vec::new(),
+            wanted: (0..ballots).fold(0, |all, ballot| all | model.free_values(ballot)),
             choice: Choice::of(model),
             crashes: model.crashes(),
             asked: InvariantSet::of(Invariant::ALL.into_iter().filter(|it| model.asks(*it))),
@@ -113,7 +134,56 @@ impl<K: Key> Full<K> {
             values: prepared + ballots,
             orders,
             key: std::marker::PhantomData,
-        })
+        };
+        full.moves = (0..1 << (promise_width + vote_width))
+            .map(|bits| full.packed_moves(bits))
+            .collect();
+        Ok(full)
+    }
+
+    #[cold]
+    fn packed_moves(&self, bits: u32) -> Vec<PackedMove> {
+        let Model {
+            ballots, values, ..
+        } = self.model;
+        let (promised, voted) = (
+            bits & ones(self.promise_width) as u32,
+            bits >> self.promise_width,
+        );
+        if promised > ballots || voted > ballots * values {
+            return Vec::new();
+        }
+        let pack = |Move {
+                        ballot,
+                        answer,
+                        before,
+                        after,
+                    }| {
+            let (needs, sends) = match answer {
+                Answer::Promise(vote) => (
+                    self.prepared + ballot,
+                    self.promises[ballot as usize].at + report(vote, values),
+                ),
+                Answer::Vote(value) => (
+                    self.values + ballot * values + value,
+                    self.votes[ballot as usize].at + value,
+                ),
+            };
+            PackedMove {
+                ballot,
+                answer,
+                needs,
+                sends,
+                after: self
+                    .with_acceptor(K::default(), 0, &after)
+                    .field(0, self.promise_width + self.vote_width),
+                broken: self.acceptor_breaks(&before, &after),
+            }
+        };
+        moves::moves(&self.model, promised, voted)
+            .into_iter()
+            .map(pack)
+            .collect()
     }
 
     fn mutations(&self) -> Mutations {
@@ -324,50 +394,38 @@ impl<K: Key> Full<K> {
         acceptor: u32,
         step: &mut impl FnMut(Action, K, InvariantSet),
     ) {
-        let (mutations, values) = (self.mutations(), self.model.values);
-        let before = self.acceptor(state, acceptor);
-        let block = acceptor * self.block;
-        for number in 0..self.model.ballots {
-            if self.is_prepared(state, number) {
-                let mut now = before;
-                let did = now.on_prepare(ballot(number), mutations);
-                if let AcceptorStep::Promised {
-                    report: Report { vote, .. },
-                    ..
-                }
-                | AcceptorStep::PromisedAgain {
-                    report: Report { vote, .. },
-                    ..
-                } = did
-                {
-                    let at = block + self.promises[number as usize].at;
-                    let next = self.with_acceptor(state, acceptor, &now);
-                    let next = next.with(at, 1 << report(vote, values));
-                    let truly = || self.reports_truly(state, acceptor, number, vote);
-                    let broken = self.unless(Invariant::ReportedVotesWereCast, truly);
-                    let broken = broken.union(self.acceptor_breaks(&before, &now));
-                    let ballot = number;
-                    step(Action::Phase1b { acceptor, ballot }, next, broken);
-                }
+        let (block, width) = (acceptor * self.block, self.promise_width + self.vote_width);
+        // The proposers' messages, which follow the blocks.
+        let sent = |at: u32| state.field(at, 1) != 0;
+        for packed in &self.moves[state.field(block, width) as usize] {
+            if !sent(packed.needs) {
+                continue;
             }
-            for value in each_bit(self.proposed(state, number)) {
-                let mut now = before;
-                let did = now.on_accept(ballot(number), Value(value), mutations);
-                if let AcceptorStep::Voted { .. } = did {
-                    let at = block + self.votes[number as usize].at;
-                    let next = self.with_acceptor(state, acceptor, &now);
-                    let next = next.with(at, 1 << value);
-                    let one_value = || self.one_value(next, number);
-                    let broken = self.unless(Invariant::OneValuePerBallot, one_value);
-                    let broken = broken.union(self.acceptor_breaks(&before, &now));
-                    let action = Action::Phase2b {
-                        acceptor,
-                        ballot: number,
-                        value,
-                    };
-                    step(action, next, broken);
+            let ballot = packed.ballot;
+            let next = state
+                .put(block, width, packed.after)
+                .with(block + packed.sends, 1);
+            let (action, broken) = match packed.answer {
+                Answer::Promise(vote) => {
+                    let truly = || self.reports_truly(state, acceptor, ballot, vote);
+                    (
+                        Action::Phase1b { acceptor, ballot },
+                        self.unless(Invariant::ReportedVotesWereCast, truly),
+                    )
                 }
-            }
+                Answer::Vote(value) => {
+                    let one_value = || self.one_value(next, ballot);
+                    (
+                        Action::Phase2b {
+                            acceptor,
+                            ballot,
+                            value,
+                        },
+                        self.unless(Invariant::OneValuePerBallot, one_value),
+                    )
+                }
+            };
+            step(action, next, broken.union(packed.broken));
         }
     }
 
@@ -384,6 +442,9 @@ impl<K: Key> Full<K> {
     /// for a while, which it may do anyway.
     #[inline(always)]
     fn crashes_of(&self, state: K, acceptor: u32, step: &mut impl FnMut(Action, K, InvariantSet)) {
+        if self.crashes.is_empty() {
+            return;
+        }
         let before = self.acceptor(state, acceptor);
         let Some(counted) = self.forgetting(state, acceptor) else {
             return;
@@ -429,9 +490,9 @@ impl<K: Key> Space for Full<K> {
     type Key = K;
     type Action = Action;
 
-    /// A vote may be cast again after another one, and a crash sends nothing.
+    /// Under a rule that changes acceptors, a vote may be cast again after another one, or a crash may send nothing.
     fn is_graded(&self) -> bool {
-        false
+        self.model.messages_say_all()
     }
 
     fn steps(&self, state: K, mut each_step: impl FnMut(Action, K, InvariantSet)) {

@@ -11,6 +11,9 @@ use super::{Envelope, MessageId, Millis, Nth, Refusal, Selector};
 /// When something happens, and its place among what happens at the same instant.
 pub(super) type Due = (Millis, u64);
 
+/// With up to this many messages, searching them is faster than maintaining an index.
+const FEW: usize = 96;
+
 /// How many messages of each kind were sent.
 type Counts = [u32; Kind::ALL.len()];
 
@@ -21,8 +24,9 @@ pub(super) struct Transit<M> {
     held: BTreeMap<MessageId, Envelope<M>>,
     /// For each sender, and each receiver up to the last one that it has sent something.
     sent: Vec<Vec<Counts>>,
-    /// Where to find a message that is named; made when the first one is. Shared by copies until one of
-    /// them goes on.
+    /// Whether a command has named a message.
+    is_named: bool,
+    /// Exists while there are many messages and one was named. Copies share it until one of them changes.
     index: Option<Arc<Index>>,
 }
 
@@ -75,6 +79,7 @@ impl<M: HasKind + Clone> Transit<M> {
             moving: BTreeMap::new(),
             held: BTreeMap::new(),
             sent: vec![Vec::new(); processes],
+            is_named: false,
             index: None,
         }
     }
@@ -112,6 +117,7 @@ impl<M: HasKind + Clone> Transit<M> {
         let (_, envelope) = self.moving.pop_first()?;
         if let Some(index) = &mut self.index {
             Arc::make_mut(index).remove(&envelope);
+            self.update_index();
         }
         Some(envelope)
     }
@@ -128,14 +134,31 @@ impl<M: HasKind + Clone> Transit<M> {
         } else {
             self.moving.insert((envelope.arrives, order), envelope);
         }
+        self.update_index();
     }
 
     /// A message is going to be named: from now on finding one does not take longer the more there
     /// are. How many were looked at.
     pub(super) fn name(&mut self) -> usize {
-        if self.index.is_some() {
+        if std::mem::replace(&mut self.is_named, true) {
             return 0;
         }
+        self.update_index();
+        self.len()
+    }
+
+    /// Builds or drops the index. The gap between the two thresholds keeps that rare.
+    #[inline]
+    fn update_index(&mut self) {
+        match self.index {
+            None if self.is_named && self.len() > FEW => self.build_index(),
+            Some(_) if self.len() < FEW / 2 => self.index = None,
+            _ => {}
+        }
+    }
+
+    #[cold]
+    fn build_index(&mut self) {
         let mut index = Index::default();
         for (due, envelope) in &self.moving {
             index.add(envelope, due.1);
@@ -145,7 +168,6 @@ impl<M: HasKind + Clone> Transit<M> {
             index.add(envelope, 0);
         }
         self.index = Some(Arc::new(index));
-        self.moving.len() + self.held.len()
     }
 
     /// The message that is meant.
@@ -188,18 +210,23 @@ impl<M: HasKind + Clone> Transit<M> {
     pub(super) fn take(&mut self, id: MessageId) -> Option<Envelope<M>> {
         // Who takes out one message often takes out more, so the index pays.
         self.name();
-        let index = Arc::make_mut(self.index.as_mut()?);
-        let envelope = match self.held.remove(&id) {
-            Some(held) => held,
-            None => self.moving.remove(index.moving.get(&id)?)?,
+        let envelope = match (self.held.remove(&id), &self.index) {
+            (Some(held), _) => held,
+            (None, Some(index)) => self.moving.remove(index.moving.get(&id)?)?,
+            (None, None) => {
+                let (&due, _) = self.moving.iter().find(|(_, envelope)| envelope.id == id)?;
+                self.moving.remove(&due)?
+            }
         };
-        index.remove(&envelope);
+        if let Some(index) = &mut self.index {
+            Arc::make_mut(index).remove(&envelope);
+        }
         Some(envelope)
     }
 
     /// Drops what others have sent.
     pub(super) fn keep_those_of(&mut self, sender: ProcessId) {
-        self.index = None;
+        (self.is_named, self.index) = (false, None);
         self.moving.retain(|_, envelope| envelope.from == sender);
         self.held.retain(|_, envelope| envelope.from == sender);
     }
@@ -256,8 +283,8 @@ mod tests {
     #[test]
     fn the_index_finds_what_looking_at_all_finds() {
         let mut looked = 0;
-        for seed in 0..30 {
-            let mut cluster = Cluster::new(&Nemesis::setup(seed, 2, 3, 1)).unwrap();
+        for seed in 0..6 {
+            let mut cluster = Cluster::new(&Nemesis::setup(seed, 2, 30, 1)).unwrap();
             let mut nemesis = Nemesis::with_every_fault(seed);
             let mut events = Vec::new();
             for _ in 0..200 {
@@ -265,19 +292,19 @@ mod tests {
                 cluster.apply(command, &mut events);
                 cluster.step(&mut events);
                 assert!(finds_all(&cluster), "{seed}");
-                looked += cluster.transit.len();
+                if let Some(index) = &cluster.transit.index {
+                    looked += cluster.transit.len();
+                    assert_eq!(index.moving.len(), cluster.transit.moving.len());
+                    assert_eq!(index.named.len(), cluster.transit.len());
+                }
             }
-            let index = cluster.transit.index.as_ref().expect("some are named");
-            let moving = cluster.transit.moving.len();
-            assert_eq!(index.moving.len(), moving, "none is left that is gone");
-            assert_eq!(index.named.len(), cluster.transit.len());
         }
         assert!(looked > 10_000, "{looked}");
     }
 
     #[test]
     fn all_that_is_held_at_once_is_found_through_the_index() {
-        let mut cluster = Cluster::new(&Nemesis::setup(0, 1, 3, 1)).unwrap();
+        let mut cluster = Cluster::new(&Nemesis::setup(0, 1, 100, 1)).unwrap();
         let (process, value, mut events) = (ProcessId(0), "Hello".into(), Vec::new());
         cluster.apply(Command::Propose { process, value }, &mut events);
         assert!(cluster.transit.index.is_none(), "nobody has named one");

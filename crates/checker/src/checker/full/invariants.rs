@@ -5,7 +5,7 @@ use crate::protocol::{Invariant, InvariantSet, Mutation};
 
 use super::Full;
 use super::numbers::index;
-use crate::checker::key::Key;
+use crate::checker::key::{Key, each_bit};
 
 impl<K: Key> Full<K> {
     /// What of the property does not hold in a state: the other invariants are about steps.
@@ -65,7 +65,7 @@ impl<K: Key> Full<K> {
             // One proposer that sends in this ballot has left all lower ones behind.
             let is_open = (sent == 0 || shared) && !self.model.has_one_proposer();
             let may_send = match is_open {
-                true => self.wanted(),
+                true => self.wanted,
                 false => 0,
             };
             let values = (sent | may_send) & others;
@@ -82,43 +82,47 @@ impl<K: Key> Full<K> {
     fn could_choose(&self, state: K, ballot: u32, value: u32) -> bool {
         let mut could = 0_u64;
         for acceptor in 0..self.model.acceptors {
-            let promised = self.acceptor(state, acceptor).promised();
+            // Promises are numbered from 1.
+            let promised = state.field(acceptor * self.block, self.promise_width);
             let voted = self.votes(state, acceptor, ballot) & 1 << value != 0;
             // Its vote may still come: a promise of this ballot or a lower one does not forbid it.
-            let may = promised.is_none_or(|promised| index(promised) <= ballot);
+            let may = promised <= u64::from(ballot) + 1;
             could |= u64::from(voted || may) << acceptor;
         }
         self.model.chooses(could)
     }
 
-    /// The values that some ballot's proposer wants, as bits.
-    fn wanted(&self) -> u64 {
-        let ballots = 0..self.model.ballots;
-        ballots.fold(0, |all, ballot| all | self.model.free_values(ballot))
-    }
-
     pub(super) fn one_value(&self, state: K, ballot: u32) -> bool {
-        let acceptors = 0..self.model.acceptors;
-        let voted = acceptors.fold(0, |all, acceptor| all | self.votes(state, acceptor, ballot));
-        voted.count_ones() <= 1
+        let mut voted = 0;
+        for acceptor in 0..self.model.acceptors {
+            voted |= self.votes(state, acceptor, ballot);
+        }
+        voted & voted.wrapping_sub(1) == 0
     }
 
     /// The values that are chosen in some ballot, as bits.
     pub(super) fn chosen(&self, state: K) -> u64 {
         // In one ballot, and not in several together: votes of different ballots never add up.
-        let ballots = 0..self.model.ballots;
-        ballots.fold(0, |all, ballot| all | self.chosen_in_ballot(state, ballot))
+        let mut chosen = 0;
+        for ballot in 0..self.model.ballots {
+            chosen |= self.chosen_in_ballot(state, ballot);
+        }
+        chosen
     }
 
-    /// The values that are chosen in this one.
+    /// The values that are chosen in this one. Validity checks that no vote is for a value that was not proposed.
+    #[inline(always)]
     pub(super) fn chosen_in_ballot(&self, state: K, ballot: u32) -> u64 {
-        let is_chosen = |value: &u32| {
-            let acceptors = 0..self.model.acceptors;
-            let voted = acceptors.filter(|&who| self.votes(state, who, ballot) >> value & 1 == 1);
-            self.model.chooses(voted.fold(0, |all, who| all | 1 << who))
-        };
-        let values = (0..self.model.values).filter(is_chosen);
-        values.fold(0, |all, value| all | 1 << value)
+        let mut chosen = 0;
+        for value in each_bit(self.proposed(state, ballot)) {
+            let at = self.votes[ballot as usize].at + value;
+            let mut voters = 0;
+            for who in 0..self.model.acceptors {
+                voters |= state.field(who * self.block + at, 1) << who;
+            }
+            chosen |= u64::from(self.model.chooses(voters)) << value;
+        }
+        chosen
     }
 
     /// The values that a learner can believe to be chosen, as bits, where these are.
@@ -150,14 +154,15 @@ impl<K: Key> Full<K> {
     /// Whether all votes are for values that were proposed in their ballots, and those are values
     /// that some ballot's proposer wants.
     fn is_valid(&self, state: K) -> bool {
+        // A model whose votes take more than a word does not fit the widest key.
+        let width = self.model.ballots * self.model.values;
+        let mut voted = 0;
+        for acceptor in 0..self.model.acceptors {
+            voted |= state.field(acceptor * self.block + self.votes[0].at, width);
+        }
         let mut ballots = 0..self.model.ballots;
-        let wanted = self.wanted();
-        ballots.all(|ballot| {
-            let proposed = self.proposed(state, ballot);
-            let mut acceptors = 0..self.model.acceptors;
-            proposed & !wanted == 0
-                && acceptors.all(|acceptor| self.votes(state, acceptor, ballot) & !proposed == 0)
-        })
+        voted & !state.field(self.values, width) == 0
+            && ballots.all(|ballot| self.proposed(state, ballot) & !self.wanted == 0)
     }
 }
 
