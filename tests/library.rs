@@ -51,6 +51,11 @@ fn every_note_has_its_moment_and_is_short() {
             !scenario.title.is_empty() && !scenario.summary.is_empty(),
             "{id}"
         );
+        // A note would stop it.
+        if scenario.setup.workload.is_some() {
+            assert_eq!(scenario.notes, []);
+            continue;
+        }
         assert!(scenario.notes.len() >= 3, "{id}");
         let last = scenario.notes.last().map(|note| &*note.title);
         assert!(matches!(last, Some("Your turn")), "{id}");
@@ -519,6 +524,14 @@ const PROMISES: &[(&str, &[&str])] = &[
             "A and B, 2 of 4, voted in ballot 1.P",
             "Q has promises from B, C and D",
             "so it must send Accept(1.Q, x) instead of “y”",
+        ],
+    ),
+    (
+        "live-cluster",
+        &[
+            "A becomes leader in 1.A",
+            "A sends a heartbeat as leader of 1.A",
+            "E executes “add x 1 #3” from slot 3",
         ],
     ),
     (

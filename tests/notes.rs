@@ -16,7 +16,8 @@ fn run(scenario: Scenario) -> Run {
 
 fn library() -> impl Iterator<Item = (&'static str, Run)> {
     let ids = BUILT_IN.iter().map(|(id, _)| *id);
-    ids.map(|id| (id, run(built_in(id).unwrap())))
+    let runs = ids.map(|id| (id, run(built_in(id).unwrap())));
+    runs.filter(|(_, run)| !run.scenario().notes.is_empty())
 }
 
 /// Whether the moment of this note has come, as a reader would say.

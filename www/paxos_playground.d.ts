@@ -489,6 +489,11 @@ export interface Scenario {
    * Default: no heartbeats.
    */
   heartbeat?: number;
+  /**
+   * Multi-Paxos only: every client keeps sending commands, each this many milliseconds after the reply to its previous
+   * one. Default: clients send only the commands that they are given.
+   */
+  workload?: number;
   script?: ScriptEntry[];
   /** Commands that a user gave during the run. `after` is the number of events before each one. */
   asked?: (ScriptEntry & { after: number })[];
@@ -503,7 +508,15 @@ export interface Scenario {
     | { on: "chosen" | "adopted" | "learned" | "violation" }
   ))[];
   /** The expected outcome; null means none. In Multi-Paxos, a `chosen` or `learned` value refers to slot 1. */
-  expect?: { chosen?: string | null; learned?: string | null; violation?: Invariant | null };
+  expect?: {
+    chosen?: string | null;
+    learned?: string | null;
+    violation?: Invariant | null;
+    /** Multi-Paxos only: the command that is chosen in each slot, from slot 1, or null in a gap. */
+    log?: (string | null)[];
+    /** Multi-Paxos only: whether every command of every client has a reply. */
+    answered?: boolean;
+  };
   /** When the run ends, in milliseconds. Default: 60,000. */
   until?: number;
 }
@@ -805,12 +818,31 @@ export interface State {
   })[];
   /** The first value chosen, or null if there is none yet. */
   chosen: (Vote & { at: number }) | null;
+  /** Multi-Paxos only: the replicated log. Its cost grows with the number of slots. */
+  log?: LogState;
   /** The violated invariants, each with the time of its first violation. */
   violations: { invariant: Invariant; at: number }[];
   /** The current network settings. */
   network: Required<NetworkSettings> & { hold: boolean; hand: boolean };
   /** When the next event is due, or null if none is pending. */
   nextDue: number | null;
+}
+
+/** A replicated log, its replicas and its clients. */
+export interface LogState {
+  /** The command that is chosen in each slot, from slot 1, or null in a gap. */
+  slots: (string | null)[];
+  /** Each replica: how many slots it has executed, its store, and whether it believes that it leads. */
+  servers: { process: string; executed: number; numbers: Record<string, number>; leads: boolean }[];
+  /** The clients' commands in the order in which they were sent. `told` is the number in the reply, if any. */
+  clients: { client: string; command: string; answered: boolean; told: number | null }[];
+  /** How many of the clients' commands have no reply, including those that are still queued. */
+  unanswered: number;
+  /** Whether a single server could have given those replies, or null if that is unchecked or unknown. */
+  linearizable: boolean | null;
+  linearizability: "holds" | "violated" | "unchecked" | "unknown";
+  /** The `add` commands that had no effect because the sum was out of range. */
+  overflows: string[];
 }
 
 /** A process. Roles that it does not have are null. */

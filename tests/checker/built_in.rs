@@ -95,7 +95,7 @@ fn each_is_checked_with_two_values_and_breaks_as_it_promises_or_holds_and_says_s
     let known = KNOWN.iter().map(|(id, ..)| *id).chain(LARGE);
     // Logs are checked by another model: see below.
     let built_in_ids = BUILT_IN.iter().map(|(id, _)| *id);
-    let built_in_ids = built_in_ids.filter(|id| !id.starts_with("log-"));
+    let built_in_ids = built_in_ids.filter(|id| !built_in(id).unwrap().setup.protocol.has_log());
     assert_eq!(
         known.collect::<BTreeSet<_>>(),
         built_in_ids.collect::<BTreeSet<_>>()
@@ -155,7 +155,7 @@ fn logs_break_as_they_promise_or_hold() {
     let logs = BUILT_IN
         .iter()
         .map(|(id, _)| *id)
-        .filter(|id| id.starts_with("log-"));
+        .filter(|id| built_in(id).unwrap().setup.protocol.has_log());
     for id in logs {
         let scenario = built_in(id).unwrap();
         let posed = LogQuestion::default().pose(Some(&scenario)).unwrap();

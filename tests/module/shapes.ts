@@ -75,6 +75,7 @@ const kind = word<MessageKind>({
   request: true,
   reply: true,
   heartbeat: true,
+  workload: true,
 });
 const invariant = word<Invariant>({
   agreement: true,

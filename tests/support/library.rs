@@ -66,6 +66,7 @@ pub const TRANSCRIPTS: &[(&str, &str)] = transcripts![
     "four-2-3",
     "four-2-2",
     "four-3-2",
+    "live-cluster",
     "log-one-leader",
     "log-pipelining",
     "log-gap",

@@ -12,4 +12,4 @@ pub mod record;
 pub mod scenario;
 
 use paxos_checker::checker;
-use paxos_sim::{base, protocol, simulation};
+use paxos_sim::{base, clients, protocol, simulation};

@@ -130,9 +130,17 @@ impl Run {
         &self.cluster
     }
 
-    /// Returns the cluster at the cursor as one of its processes knows it.
+    /// Returns the cluster at the cursor as one of its processes knows it; for a replicated log, from the last 10,000 events.
     pub fn known_by(&self, id: ProcessId) -> Cluster {
-        self.cluster.known_by(id, self.events().iter())
+        // Of a replicated log only the latest slots are shown, and its runs have no end.
+        let most = if self.scenario.setup.protocol.has_log() {
+            10_000
+        } else {
+            usize::MAX
+        };
+        let events = self.events();
+        self.cluster
+            .known_by(id, events.iter().skip(events.len().saturating_sub(most)))
     }
 
     /// Returns all that has happened at the cursor.

@@ -4,6 +4,7 @@
 
 mod configuration;
 mod kinds;
+mod log;
 mod shapes;
 mod snapshot;
 
@@ -17,6 +18,7 @@ use crate::simulation::{Cluster, Event, Fact, Names, Setup};
 pub use configuration::CONFIGURATION_MARK;
 pub use configuration::{Configuration, QuorumShape};
 pub use kinds::event_kind;
+pub use log::{ClientCommand, LogState, Number, ServerState};
 pub use shapes::{Flight, LinkShape, SlotVoteShape, VoteShape};
 pub use snapshot::{
     AcceptorState, Choice, Count, LATEST, LearnerState, ProcessState, ProposerState, Settings,

@@ -6,6 +6,7 @@ use crate::base::{Durable, ProcessId, ProcessSet, Vote};
 use crate::protocol::{Attempt, Tally};
 use crate::simulation::{Cluster, Envelope, Event, Fact, Millis, Process, Setup};
 
+use super::log::LogState;
 use super::shapes::{Flight, Shapes, VoteShape};
 use crate::scenario::{Place, Scenario};
 
@@ -26,6 +27,9 @@ pub struct Snapshot {
     pub in_flight: Vec<Flight>,
     /// What was chosen first; nothing yet if `None`.
     pub chosen: Option<Choice>,
+    /// The replicated log, if the protocol has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub log: Option<LogState>,
     /// The invariants that were violated.
     pub violations: Vec<Violation>,
     /// The network as it is now.
@@ -189,6 +193,7 @@ impl Snapshot {
                 .processes()
                 .map(|(id, process)| shapes.process(id, process, place(id), scenario))
                 .collect(),
+            log: LogState::of(&scenario.setup, cluster),
             in_flight: cluster.under_way().map(flight).collect(),
             // The first choice binds all later ones, so what is chosen is always told by its first
             // ballot.

@@ -113,7 +113,7 @@ fn read(text: &str, demand: Demand) -> Read<Scenario> {
 }
 
 /// All that a file may have.
-const FIELDS: [&str; 18] = [
+const FIELDS: [&str; 19] = [
     "version",
     "id",
     "title",
@@ -126,6 +126,7 @@ const FIELDS: [&str; 18] = [
     "rules",
     "retry",
     "heartbeat",
+    "workload",
     "script",
     "asked",
     "notes",
@@ -161,7 +162,7 @@ fn scenario(root: &Field, demand: Demand) -> Read<Scenario> {
     })?;
     let notes = list(&file, "notes", limits::NOTES, |item| note(item, demand))?;
     let expect = match file.get("expect") {
-        Some(field) => expect(&field)?,
+        Some(field) => expect(&field, setup.protocol)?,
         None => Expect::default(),
     };
     let until = match file.get("until") {
@@ -241,6 +242,12 @@ fn setup(file: &Object, demand: Demand) -> Read<(Setup, Vec<Place>)> {
         if let Err(why) = setup.check_heartbeat() {
             // With its place in the file.
             return every.wrong(why.to_string().trim_start_matches("heartbeat "));
+        }
+    }
+    if let Some(pause) = file.get("workload") {
+        setup.workload = Some(Millis(u64::from(pause.small(1..=limits::MILLIS)?)));
+        if !setup.protocol.has_log() {
+            return pause.wrong("requires multi-paxos");
         }
     }
     // What no field alone can get wrong, such as quorums that the acceptors cannot fill.
@@ -389,8 +396,19 @@ fn subject(field: &Field) -> Read<Subject> {
     })
 }
 
-fn expect(field: &Field) -> Read<Expect> {
-    let expect = field.object(&["chosen", "learned", "violation"])?;
+fn expect(field: &Field, protocol: ProtocolName) -> Read<Expect> {
+    let expect = field.object(&["chosen", "learned", "violation", "log", "answered"])?;
+    if let Some(field) = expect
+        .get("log")
+        .or(expect.get("answered"))
+        .filter(|_| !protocol.has_log())
+    {
+        return field.wrong("requires multi-paxos");
+    }
+    let slot = |field: &Field| match field.is_null() {
+        true => Ok(None),
+        false => Ok(Some(Arc::from(field.text(limits::VALUE)?))),
+    };
     let value = |name| match expect.get(name) {
         None => Ok(Expected::Anything),
         Some(field) if field.is_null() => Ok(Expected::Nothing),
@@ -408,5 +426,13 @@ fn expect(field: &Field) -> Read<Expect> {
         chosen: value("chosen")?,
         learned: value("learned")?,
         violation,
+        log: expect
+            .get("log")
+            .map(|_| list(&expect, "log", limits::SCRIPT, slot))
+            .transpose()?,
+        answered: expect
+            .get("answered")
+            .map(|field| field.bool())
+            .transpose()?,
     })
 }

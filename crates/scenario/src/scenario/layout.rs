@@ -96,7 +96,7 @@ fn in_rows(index: usize, count: usize) -> Place {
 
 /// The sine of a part of a full turn, to far below a pixel: a series is much smaller than what the
 /// standard library has for angles of any size.
-fn sine(turn: f64) -> f64 {
+pub fn sine(turn: f64) -> f64 {
     let part = turn - (turn + 0.5).floor();
     // Of the two halves of a half turn, the one near 0.
     let part = part.min(0.5 - part).max(-0.5 - part);

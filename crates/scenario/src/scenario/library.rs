@@ -66,6 +66,7 @@ pub const BUILT_IN: &[(&str, &str)] = library![
     "four-2-3",
     "four-2-2",
     "four-3-2",
+    "live-cluster",
     "log-one-leader",
     "log-pipelining",
     "log-gap",
@@ -87,6 +88,9 @@ pub const BUILT_IN: &[(&str, &str)] = library![
 /// The id of the scenario that the page opens on.
 pub const FIRST: &str = BUILT_IN[0].0;
 
+/// The id of the Multi-Paxos cluster that the sandbox starts with.
+pub const LIVE: &str = "live-cluster";
+
 /// The groups in which they are told, with how many belong to each.
 pub const GROUPS: &[(&str, usize)] = &[
     ("How Paxos agrees", 5),
@@ -97,7 +101,7 @@ pub const GROUPS: &[(&str, usize)] = &[
     ("Bugs from real code", 7),
     ("Rule variants", 5),
     ("Well-known questions", 16),
-    ("Replicated log (Multi-Paxos)", 14),
+    ("Replicated log (Multi-Paxos)", 15),
     ("Before Paxos", 2),
 ];
 

@@ -16,10 +16,11 @@
 //! | `rules` | `break`, `variants`: names of [`Mutation`](crate::protocol::single::Mutation)s, of a log those of [its own](crate::protocol::multi::Mutation); `nack`; `prepareTo`: `all` or `majority` | Paxos; `true`; `all` |
 //! | `retry` | `timeout` in ms, `backoff`: `none`, `fixed` or `random` | 400 ms; `none` |
 //! | `heartbeat` | of `multi-paxos`: the time between two heartbeats of a leader, in ms, less than the `timeout` of `retry`; whoever hears none for that long and a random time more wants to lead | nobody leads before it is asked for something |
+//! | `workload` | of `multi-paxos`: every client keeps sending commands, each this many ms after the reply to its previous one | clients send only what they are given |
 //! | `script` | what is done: `at`, `do`, and what that needs; `join` lets a `late` process in, `cancel` drops an `entry` of the script, counted from 0, or all that is left | nothing is done |
 //! | `asked` | what somebody did while it ran: as `script`, and each `after` so many events | nothing was done |
 //! | `notes` | `at` or `on` (`chosen`, `adopted`, `learned`, `violation`), `title`, `text`; in both `{P}` is the name of `P`, `{P.value}` the value that the script has it propose; `about`: what the note speaks of, processes by `id` and messages by `kind`, `from`, `to` and `nth` | none |
-//! | `expect` | what comes out: `chosen`, `learned`, `violation`; `null` is none | nothing fails |
+//! | `expect` | what comes out: `chosen`, `learned`, `violation`, where `null` is none; of `multi-paxos` also `log`, the chosen command of each slot, and `answered`, whether clients have all their replies | nothing fails |
 //! | `until` | when the run ends, in ms | 60,000 |
 //! | `$schema` | where `schema/scenario.schema.json` is, for editors; nothing is read from there | |
 
@@ -51,8 +52,10 @@ use crate::simulation::{Cluster, Command, Millis, Setup, SetupError};
 
 pub use crate::simulation::Asked;
 pub use beats::{About, Beat, LeftOut, Story, Watch, reading};
+#[doc(hidden)]
+pub use layout::sine;
 pub use layout::{PLANE_HEIGHT, PLANE_WIDTH, Place, tidy};
-pub use library::{BUILT_IN, FIRST, GROUPS, LESSONS, Lesson, built_in, first};
+pub use library::{BUILT_IN, FIRST, GROUPS, LESSONS, LIVE, Lesson, built_in, first};
 pub use play::{Limit, Meter, PlayError, Reached};
 pub use played::Played;
 #[doc(hidden)]

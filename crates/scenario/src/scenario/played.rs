@@ -118,6 +118,7 @@ impl Played {
             violation: first.map_or(Expected::Nothing, |(_, invariant)| {
                 Expected::Just(invariant)
             }),
+            ..Expect::default()
         };
         self
     }

@@ -120,7 +120,7 @@ fn each_do_has_the_fields_that_it_has_in_the_code() {
 
 #[test]
 fn limits_and_defaults_are_those_of_the_code() {
-    let limits: [(&str, u64); 31] = [
+    let limits: [(&str, u64); 32] = [
         ("/properties/id/maxLength", limits::ID as u64),
         ("/properties/title/maxLength", limits::TITLE as u64),
         ("/properties/summary/maxLength", limits::TEXT as u64),
@@ -149,6 +149,7 @@ fn limits_and_defaults_are_those_of_the_code() {
             limits::MILLIS.into(),
         ),
         ("/properties/heartbeat/maximum", limits::MILLIS.into()),
+        ("/properties/workload/maximum", limits::MILLIS.into()),
         (
             "/properties/retry/properties/timeout/default",
             Setup::default().retry.timeout.0,

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
+use crate::clients::{chosen_log, unanswered};
 use crate::protocol::multi::Slot;
 use crate::protocol::single::Kind;
 use crate::protocol::{Invariant, Milestone};
@@ -104,6 +105,10 @@ pub struct Expect {
     /// The invariant that fails. Others may fail along with it: what breaks one often breaks
     /// what rests on it.
     pub violation: Expected<Invariant>,
+    /// Multi-Paxos only: the command that is chosen in each slot, up to the last chosen one; `None` in a gap.
+    pub log: Option<Vec<Option<Arc<str>>>>,
+    /// Multi-Paxos only: whether every command of every client has a reply.
+    pub answered: Option<bool>,
 }
 
 /// What is said about something in advance.
@@ -154,6 +159,7 @@ impl Expect {
             _ => {}
         }
         self.miss_learned(cluster, &mut miss);
+        self.miss_log(cluster, &mut miss);
         let failed: Vec<&str> = cluster
             .invariants()
             .filter_map(|(invariant, failure)| failure.map(|_| invariant.name()))
@@ -179,6 +185,40 @@ impl Expect {
             )),
         }
         missed
+    }
+
+    fn miss_log(&self, cluster: &Cluster, miss: &mut impl FnMut(String)) {
+        if let Some(expected) = &self.log {
+            let chosen = chosen_log(cluster);
+            let entry = |log: &[Option<Arc<str>>], index: usize| log.get(index).cloned().flatten();
+            let differs = |&index: &usize| entry(expected, index) != entry(&chosen, index);
+            if let Some(index) = (0..expected.len().max(chosen.len())).find(differs) {
+                let says = |log| {
+                    entry(log, index)
+                        .map_or("nothing".into(), |it| format!("“{}”", shorten_value(&it)))
+                };
+                let (slot, expected, chosen) = (index + 1, says(expected), says(&chosen));
+                miss(format!(
+                    "expect.log has {expected} in slot {slot}, but {chosen} was chosen"
+                ));
+            }
+        }
+        match self
+            .answered
+            .map(|expected| (expected, unanswered(cluster)))
+        {
+            Some((true, 1)) => miss("expect.answered is true, but 1 command has no reply".into()),
+            Some((true, count @ 2..)) => miss(format!(
+                "expect.answered is true, but {count} commands have no reply"
+            )),
+            Some((true, _)) if cluster.operations().is_empty() => {
+                miss("expect.answered is true, but no client sent a command".into())
+            }
+            Some((false, 0)) => {
+                miss("expect.answered is false, but no command is without a reply".into())
+            }
+            _ => {}
+        }
     }
 
     fn miss_learned(&self, cluster: &Cluster, miss: &mut impl FnMut(String)) {

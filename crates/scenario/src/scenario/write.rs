@@ -197,6 +197,20 @@ fn whole(out: &mut Out, scenario: &Scenario) {
         expected(out, "chosen", &expect.chosen, |value| value);
         expected(out, "learned", &expect.learned, |value| value);
         expected(out, "violation", &expect.violation, |its| its.name());
+        if let Some(log) = &expect.log {
+            let mut slots = String::new();
+            for (index, command) in log.iter().enumerate() {
+                slots += if index > 0 { ", " } else { "" };
+                match command {
+                    Some(command) => quote(&mut slots, command),
+                    None => slots += "null",
+                }
+            }
+            out.raw("log", format!("[{slots}]"));
+        }
+        if let Some(answered) = expect.answered {
+            out.raw("answered", answered);
+        }
     });
     if scenario.until != UNTIL {
         out.line("until");
@@ -259,9 +273,11 @@ fn settings(out: &mut Out, setup: &Setup) {
             out.text("backoff", named(&BACKOFFS, setup.retry.backoff));
         }
     });
-    if let Some(every) = setup.heartbeat {
-        out.line("heartbeat");
-        let _ = write!(out.text, "{every}");
+    for (name, time) in [("heartbeat", setup.heartbeat), ("workload", setup.workload)] {
+        if let Some(time) = time {
+            out.line(name);
+            let _ = write!(out.text, "{time}");
+        }
     }
 }
 

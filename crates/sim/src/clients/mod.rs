@@ -8,7 +8,6 @@ mod answer;
 mod order;
 mod verdict;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::base::{ProcessId, Value};
@@ -53,14 +52,20 @@ impl History {
             return (Self::default(), Linearizability::Unchecked);
         }
         let mut ranks = ranks(cluster);
-        let mut servers = BTreeMap::new();
-        let mut sessions = Sessions::default();
+        let processes = cluster
+            .processes()
+            .last()
+            .map_or(0, |(id, _)| usize::from(id.0) + 1);
+        let mut servers = vec![None; processes];
+        let mut sessions = Sessions {
+            open: vec![None; processes],
+            count: 0,
+        };
         let (mut commands, mut operations) = (Vec::new(), Vec::new());
         for its in cluster.operations() {
             let answer = its.told.map(|told| {
-                let results = servers
-                    .entry(told.by)
-                    .or_insert_with(|| results(cluster, told.by));
+                let results = servers[usize::from(told.by.0)]
+                    .get_or_insert_with(|| results(cluster, told.by));
                 answer(results, its.command, told)
             });
             let command = cluster.text(its.command).clone();
@@ -100,6 +105,27 @@ impl History {
         let (verdict, wrong) = order::check(&operations);
         (Self { commands, wrong }, verdict)
     }
+}
+
+/// Returns how many of the clients' commands have no reply, including those that are still queued.
+pub fn unanswered(cluster: &Cluster) -> usize {
+    let clients = cluster
+        .processes()
+        .filter_map(|(_, process)| process.node.multi()?.client.as_ref());
+    let queued: usize = clients.map(|client| client.wanted().skip(1).count()).sum();
+    queued
+        + cluster
+            .operations()
+            .iter()
+            .filter(|its| its.told.is_none())
+            .count()
+}
+
+/// Returns the command that is chosen in each slot, up to the last chosen one; `None` in a gap.
+pub fn chosen_log(cluster: &Cluster) -> Vec<Option<Arc<str>>> {
+    let chosen = |slot| Some(cluster.text(cluster.chosen_in(slot)?.value).clone());
+    let last = (1..=cluster.voted_slots()).rfind(|slot| cluster.chosen_in(*slot).is_some());
+    (1..=last.unwrap_or(0)).map(chosen).collect()
 }
 
 /// The commands that each replica has executed, in order.
@@ -145,22 +171,18 @@ pub fn overflows(cluster: &Cluster) -> Vec<Arc<str>> {
 
 /// Of each client the session that it is in: one that has crashed begins another, for its last command may still be
 /// carried out.
-#[derive(Default)]
 struct Sessions {
-    open: BTreeMap<ProcessId, (usize, bool)>,
+    /// By process: the session in which its latest command was answered.
+    open: Vec<Option<usize>>,
     count: usize,
 }
 
 impl Sessions {
     fn of(&mut self, client: ProcessId, is_answered: bool) -> usize {
-        let session = match self.open.get(&client) {
-            Some((session, true)) => *session,
-            _ => {
-                self.count += 1;
-                self.count - 1
-            }
-        };
-        self.open.insert(client, (session, is_answered));
+        let open = &mut self.open[usize::from(client.0)];
+        let session = open.unwrap_or(self.count);
+        self.count += usize::from(open.is_none());
+        *open = is_answered.then_some(session);
         session
     }
 }

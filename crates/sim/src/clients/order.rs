@@ -125,14 +125,9 @@ fn log_explains(operations: &[&Operation], until: u32) -> bool {
 
 /// Whether some order explains all answers up to `until`; `None` if the budget runs out first.
 fn search(operations: &[&Operation], until: u32, budget: &mut usize) -> Option<bool> {
-    let mut sessions: BTreeMap<usize, Vec<&Operation>> = BTreeMap::new();
-    for operation in operations.iter().filter(|its| its.asked <= until) {
-        sessions
-            .entry(operation.session)
-            .or_default()
-            .push(operation);
-    }
-    let sessions: Vec<Vec<&Operation>> = sessions.into_values().collect();
+    let mut begun = sorted(operations, |its| (its.session as u32, 0));
+    begun.retain(|its| its.asked <= until);
+    let sessions: Vec<&[&Operation]> = begun.chunk_by(|a, b| a.session == b.session).collect();
     let answer = |operation: &Operation| operation.answered.filter(|(at, _)| *at <= until);
     // How many commands of each session are done, and what that has come to.
     let mut reached = vec![(vec![0_u32; sessions.len()], None)];

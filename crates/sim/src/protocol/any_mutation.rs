@@ -25,6 +25,20 @@ macro_rules! forward {
 }
 
 impl AnyMutation {
+    /// Looks up a rule by name, in the first protocol that has it.
+    pub fn named(name: &str) -> Option<Self> {
+        let single = Mutation::named(name).map(Self::Single);
+        single.or(multi::Mutation::named(name).map(Self::Multi))
+    }
+
+    /// Returns the rule if it belongs to single-decree Paxos.
+    pub fn single(self) -> Option<Mutation> {
+        match self {
+            AnyMutation::Single(mutation) => Some(mutation),
+            AnyMutation::Multi(_) => None,
+        }
+    }
+
     forward! {
         /// Its name in files and options.
         name -> &'static str;

@@ -70,6 +70,12 @@ impl ProtocolName {
         }
     }
 
+    /// Looks up one of its broken rules or variants by name.
+    pub fn rule_named(self, name: &str) -> Option<AnyMutation> {
+        let mut rules = self.mutations().into_iter();
+        rules.find(|rule| rule.name() == name && self.has(*rule))
+    }
+
     /// Whether it has this broken rule or variant.
     pub fn has(self, mutation: AnyMutation) -> bool {
         match mutation {

@@ -26,6 +26,7 @@
 //! The live monitor ([`Cluster::invariants`]) says at each instant which invariants hold.
 
 mod by_hand;
+mod chaos;
 mod command;
 mod envelope;
 mod event;
@@ -50,6 +51,7 @@ mod uneven;
 mod waiting;
 mod watch;
 mod words;
+mod workload;
 mod world;
 
 pub use command::{Command, Nth, Refusal, Selector};

@@ -44,6 +44,8 @@ pub struct Setup {
     /// How long it is from one heartbeat of a leader to the next, if leaders send any. Whoever hears none for
     /// [`Retry::timeout`] and a random time more wants to lead.
     pub heartbeat: Option<Millis>,
+    /// If set, every client keeps sending commands, each this long after the reply to its previous one.
+    pub workload: Option<Millis>,
 }
 
 /// No processes, majorities, Paxos with all its rules, `Nack` on, no retry.
@@ -64,6 +66,7 @@ impl Default for Setup {
             prepare_to: PrepareTo::All,
             retry: Retry::default(),
             heartbeat: None,
+            workload: None,
         }
     }
 }
@@ -282,11 +285,21 @@ impl Setup {
         // A switch that does nothing would look like a rule that nobody needs.
         let rules = self.protocol.check(self.mutations);
         rules.map_err(SetupError::NoSuchRule)?;
+        let mut log_rules = self.log_mutations.iter();
+        if let Some(rule) = log_rules.find(|rule| !self.protocol.has((*rule).into())) {
+            return Err(SetupError::LogRule(rule));
+        }
         // A proposer that tries again at once would do so for ever, and no time would pass.
         if self.retry.timeout == Millis(0) && self.retry.backoff != Backoff::None {
             return Err(SetupError::RetryTimeout);
         }
         self.check_heartbeat()?;
+        if self
+            .workload
+            .is_some_and(|pause| pause == Millis(0) || !self.protocol.has_log())
+        {
+            return Err(SetupError::Workload);
+        }
         self.quorums().map(drop)
     }
 

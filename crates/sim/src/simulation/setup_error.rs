@@ -61,6 +61,10 @@ pub enum SetupError {
     RetryTimeout,
     /// Heartbeats of leaders in a protocol that has none.
     NoLeaders,
+    /// A rule of Multi-Paxos in another protocol.
+    LogRule(crate::protocol::multi::Mutation),
+    /// A workload without a pause, or in a protocol that has no clients.
+    Workload,
     /// Heartbeats without any time between them, or so rare that others lose patience.
     Heartbeat {
         /// The time between them.
@@ -115,6 +119,11 @@ impl fmt::Display for SetupError {
             SetupError::RetryTimeout => {
                 write!(f, "retry.timeout is 0 but must be at least 1 ms")
             }
+            SetupError::Workload => write!(
+                f,
+                "workload requires multi-paxos and a pause of at least 1 ms"
+            ),
+            SetupError::LogRule(rule) => write!(f, "the rule {} requires multi-paxos", rule.name()),
             SetupError::NoLeaders => write!(f, "heartbeat requires multi-paxos"),
             SetupError::Heartbeat { every, timeout } => write!(
                 f,

@@ -5,6 +5,7 @@
 use crate::base::{Ballot, ProcessId};
 use crate::protocol::{CannotTry, Context, Effect, Protocol, TimerName, Timing};
 
+use super::workload::PAUSE;
 use super::{Backoff, Cluster, Command, Event, Fact, Millis, Refusal};
 
 /// How often the random time is doubled at most.
@@ -41,6 +42,7 @@ impl<P: Protocol> Cluster<P> {
                 Effect::SetTimer(name, after) => self.set_timer(process, name, Millis(after)),
                 Effect::CancelTimer(name) => self.cancel_timer(process, name),
                 Effect::Retry(Timing::Begins) => {
+                    self.cancel_timer(process, PAUSE);
                     let backoff = match self.setup.retry.backoff {
                         // No other process asks for a client's command, so a client always retries.
                         Backoff::None if self.roles(process).client => Backoff::Fixed,
@@ -51,6 +53,7 @@ impl<P: Protocol> Cluster<P> {
                 Effect::Retry(Timing::Ends) => {
                     self.process_mut(process).retries = 0;
                     self.cancel_timer(process, TimerName::RETRY);
+                    self.pause_client(process);
                 }
                 Effect::Retry(Timing::Hopeless(ballot)) => {
                     self.give_up_early(process, ballot, events)
@@ -77,6 +80,7 @@ impl<P: Protocol> Cluster<P> {
     pub(super) fn start(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
         let ((), effects) = self.handle(process, P::on_start);
         self.apply_effects(process, effects, false, events);
+        self.pause_client(process);
     }
 
     /// A timer has run out.
@@ -87,7 +91,9 @@ impl<P: Protocol> Cluster<P> {
         events: &mut Vec<Event<P>>,
     ) {
         self.cancel_timer(process, name);
-        if let Err(why) = self.fire(process, name, false, events) {
+        if name == PAUSE {
+            self.send_workload(process, events);
+        } else if let Err(why) = self.fire(process, name, false, events) {
             let command = Command::Timeout { process };
             self.record(events, Fact::Refused { command, why });
         }
@@ -126,7 +132,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    fn set_timer(&mut self, process: ProcessId, name: TimerName, after: Millis) {
+    pub(super) fn set_timer(&mut self, process: ProcessId, name: TimerName, after: Millis) {
         self.cancel_timer(process, name);
         if !self.network.hand {
             // Each timer has its own rank within its instant, so two timers never fire as one.

@@ -70,6 +70,8 @@ pub(super) struct Config<P: Protocol> {
     pub(super) retry: super::Retry,
     /// The time between two heartbeats of a leader, if leaders send any.
     pub(super) heartbeat: Option<Millis>,
+    /// The pause between a client's commands, if clients keep sending them.
+    pub(super) workload: Option<Millis>,
     /// What the protocol knows.
     pub(super) protocol: P::Config,
 }
@@ -103,6 +105,14 @@ impl Cluster {
     pub(crate) fn issued_at(&self, command: Value) -> u32 {
         match &self.observer {
             AnyObserver::Multi(observer) => observer.issued_at(command),
+            AnyObserver::Single(_) | AnyObserver::Naive(_) => 0,
+        }
+    }
+
+    /// Returns the highest slot of a replicated log in which an acceptor has voted.
+    pub(crate) fn voted_slots(&self) -> u32 {
+        match &self.observer {
+            AnyObserver::Multi(observer) => observer.slots(),
             AnyObserver::Single(_) | AnyObserver::Naive(_) => 0,
         }
     }
@@ -159,6 +169,7 @@ impl<P: Protocol> Cluster<P> {
                 amnesia: setup.amnesia(),
                 retry: setup.retry,
                 heartbeat: setup.heartbeat,
+                workload: setup.workload,
                 protocol,
             }),
         };

@@ -113,6 +113,11 @@ fn additions(from: &mut Reader, known: &Known, scenario: &mut Scenario) {
     if from.has_more() {
         let notes = scenario.notes.iter_mut();
         notes.for_each(|note| note.about = from.list(subject));
+        if from.has_more() {
+            let command = |from: &mut Reader| from.maybe(|from| Arc::from(from.text()));
+            scenario.expect.log = from.maybe(|from| from.list(command));
+            scenario.expect.answered = from.maybe(Reader::flag);
+        }
     } else if scenario.asked.is_empty() {
         // One run has one link: an empty list would be a second way to write it.
         from.is_wrong::<()>("scenario has unknown flags");
@@ -291,7 +296,15 @@ fn settings(from: &mut Reader, setup: &mut Setup) {
     setup.network.delay = read_delay(from);
     setup.network.loss = read_chance(from);
     setup.network.duplicate = read_chance(from);
-    let [hold, no_nack, few, hand, has_uneven, has_heartbeats] = unpacked(from.byte());
+    let [
+        hold,
+        no_nack,
+        few,
+        hand,
+        has_uneven,
+        has_heartbeats,
+        has_workload,
+    ] = unpacked(from.byte());
     setup.network.hold = hold;
     setup.network.hand = hand;
     setup.nack = !no_nack;
@@ -311,6 +324,9 @@ fn settings(from: &mut Reader, setup: &mut Setup) {
     }
     if has_heartbeats {
         setup.heartbeat = Some(Millis(from.whole()));
+    }
+    if has_workload {
+        setup.workload = Some(Millis(from.whole()));
     }
 }
 

@@ -5,13 +5,14 @@
 //! |---|---|
 //! | story | id; then, each only if it is not as in the library's scenario of that id: title, summary, notes, expectations, end |
 //! | cast | for each process a byte: 1 proposer, 2 acceptor, 4 learner, 8 if its name follows from that of the one before, 16 if it joins later, 32 client; the names of the others; those that do not stand where they would anyway: how many are skipped before, and the place in tenths |
-//! | settings | seed, quorums, delays, loss, duplicates, a byte (1 all messages are held, 2 no Nack, 4 Prepare only to as many as needed, 8 the network is in hand, 16 quorums are uneven, 32 leaders send heartbeats), broken rules as bits in the order of `ProtocolName::mutations`, timeout, backoff; then, only if quorums are uneven: who weighs how much, the sets that promise, those that vote; only if leaders send heartbeats: the time between them |
+//! | settings | seed, quorums, delays, loss, duplicates, a byte (1 all messages are held, 2 no Nack, 4 Prepare only to as many as needed, 8 the network is in hand, 16 quorums are uneven, 32 leaders send heartbeats, 64 clients have a workload), broken rules as bits in the order of `ProtocolName::mutations`, timeout, backoff; then, only if quorums are uneven: who weighs how much, the sets that promise, those that vote; only if leaders send heartbeats: the time between them; only with a workload: its pause |
 //! | values | all values that are proposed, each once: commands name them by their place here |
 //! | script | for each entry how long after the one before, and the command |
 //! | branches | see below |
 //! | view | the place of the branch that is shown; the moment; where the line is cut, if it is: both counted from the end of that branch |
 //! | asked | only if there is any, or more follows: for each entry how long and how many events after the one before, and the command |
-//! | about | only if notes that are in the link speak of anything: for each of them a list; a process is 0 and its name, a message 1, its kind, the names of its sender and receiver, and which one it is |
+//! | about | only if notes that are in the link speak of anything, or more follows: for each of them a list; a process is 0 and its name, a message 1, its kind, the names of its sender and receiver, and which one it is |
+//! | log | only if the scenario expects either: the command of each slot, and whether clients are answered |
 //!
 //! A branch is: how many ids are left out before it; its name; how many places before it its parent
 //! is, or 0; how many places before it there is a branch with the same first commands, and how many

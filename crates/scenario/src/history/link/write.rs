@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::base::ProcessId;
 use crate::history::branch::{Branch, Recorded};
 use crate::history::{BranchId, Position, Run};
-use crate::scenario::{Asked, Expected, Note, Place, Scenario, Subject, When, built_in};
+use crate::scenario::{Asked, Expect, Expected, Note, Place, Scenario, Subject, When, built_in};
 use crate::simulation::{Command, PrepareTo, ProcessSpec, Roles, Setup, Uneven};
 
 use super::bytes::{Writer, packed, place};
@@ -63,14 +63,23 @@ pub fn run(run: &Run) -> Vec<u8> {
     position(out, run.cursor(), end);
     out.maybe(run.cut(), |out, cut| position(out, cut, end));
     let own = library.is_none_or(|library| library.notes != scenario.notes);
-    let speaks = own && scenario.notes.iter().any(|note| !note.about.is_empty());
-    // Both were added later and stand at the end, where older links end. The second can only be
-    // found behind the first.
+    let Expect { log, answered, .. } = &scenario.expect;
+    let expects = log.is_some() || answered.is_some();
+    let speaks = expects || own && scenario.notes.iter().any(|note| !note.about.is_empty());
+    // These stand at the end, where older links end. Each can be found only behind the one before.
     if speaks || !scenario.asked.is_empty() {
         asked(out, &scenario.asked, &known);
     }
     if speaks {
         scenario.notes.iter().for_each(|note| about(out, note));
+    }
+    if expects {
+        out.maybe(log.as_ref(), |out, log| {
+            out.list(log.iter(), |out, command| {
+                out.maybe(command.as_deref(), Writer::text)
+            });
+        });
+        out.maybe(*answered, |out, answered| out.byte(answered.into()));
     }
     std::mem::take(&mut out.0)
 }
@@ -220,6 +229,7 @@ fn settings(out: &mut Writer, setup: &Setup) {
         network.hand,
         !setup.uneven.is_none(),
         setup.heartbeat.is_some(),
+        setup.workload.is_some(),
     ]));
     let rules = setup.protocol.mutations().into_iter().rev();
     out.number(rules.fold(0_u32, |bits, rule| {
@@ -230,8 +240,8 @@ fn settings(out: &mut Writer, setup: &Setup) {
     if !setup.uneven.is_none() {
         uneven(out, &setup.uneven);
     }
-    if let Some(every) = setup.heartbeat {
-        out.number(every.0);
+    for time in [setup.heartbeat, setup.workload].into_iter().flatten() {
+        out.number(time.0);
     }
 }
 

@@ -37,8 +37,8 @@ impl Run {
             run: Run::new(Arc::new(scenario))?,
             copies: BTreeMap::new(),
         };
-        self.walk(self.cursor(), |command, _, events| {
-            hand.follow(command, events)
+        self.walk(self.cursor(), |command, cluster, events| {
+            hand.follow(command.or(workload(cluster, events).as_ref()), events)
         });
         Ok(hand.run)
     }
@@ -94,6 +94,22 @@ impl Run {
             events.clear();
         }
     }
+}
+
+/// Returns the command that a client has sent of its own accord in this step, if it has.
+fn workload(cluster: &Cluster, events: &[Event]) -> Option<Command> {
+    // A retry begins with a timeout, and a queued command with a delivery.
+    let Fact::Step { process, step } = &events.first()?.fact else {
+        return None;
+    };
+    let value = step
+        .summary()
+        .value
+        .filter(|_| cluster.roles(*process).client)?;
+    Some(Command::Propose {
+        process: *process,
+        value: cluster.text(value).clone(),
+    })
 }
 
 /// Whether a command is about processes and links, and not about single messages or their time.

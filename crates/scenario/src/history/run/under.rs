@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::protocol::Mutations;
 use crate::scenario::{Scenario, limits};
-use crate::simulation::{Refusal, SetupError};
+use crate::simulation::{Refusal, Setup, SetupError};
 
 use super::Run;
 
@@ -16,10 +16,18 @@ impl Run {
     /// # Errors
     /// If the protocol of the run has no such rule.
     pub fn under(&self, mutations: Mutations) -> Result<Run, SetupError> {
+        self.under_setup(Setup {
+            mutations,
+            ..self.scenario.setup.clone()
+        })
+    }
+
+    /// The same for a setup that differs from this run's only in its rules.
+    pub(crate) fn under_setup(&self, setup: Setup) -> Result<Run, SetupError> {
         let mut scenario = Scenario::clone(&self.scenario);
         scenario.forget_story();
         scenario.summary = "The same with other rules.".into();
-        scenario.setup.mutations = mutations;
+        scenario.setup = setup;
         let mut run = Run::new(Arc::new(scenario))?;
         // A message is known by its number only once it was sent, also if that lies ahead.
         let mut whole = self.clone();

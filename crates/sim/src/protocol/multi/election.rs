@@ -13,6 +13,11 @@ impl Leader {
         self.heartbeats.is_some()
     }
 
+    /// The highest ballot that it has heard of.
+    pub fn heard_of(&self) -> Option<Ballot> {
+        self.heard_of
+    }
+
     /// Whether it has its promises, and has heard of no higher ballot.
     pub fn leads(&self) -> bool {
         matches!(self.phase, Phase::Leading { .. }) && !self.is_outdone()

@@ -1,7 +1,5 @@
 //! Who sees every step at its instant, and so knows which slots are chosen and whether the log is one.
 
-use std::collections::BTreeSet;
-
 use crate::base::{ProcessId, Value, Vote};
 use crate::protocol::single::Choices;
 use crate::protocol::{Invariant, InvariantSet, Seen, Tally};
@@ -68,7 +66,8 @@ pub struct Told {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Executed {
     count: usize,
-    commands: BTreeSet<Value>,
+    /// Whether it has carried out each command, by its number.
+    commands: Vec<bool>,
 }
 
 impl Observer {
@@ -232,7 +231,10 @@ impl Observer {
         let Some(log) = self.logs.get_mut(usize::from(process.0)) else {
             return Seen::default();
         };
-        let once = !runs || log.commands.insert(entry.1);
+        let command = entry.1.0 as usize;
+        log.commands
+            .resize(log.commands.len().max(command + 1), false);
+        let once = !runs || !std::mem::replace(&mut log.commands[command], true);
         let place = log.count;
         log.count += 1;
         let same = match self.order.get(place) {

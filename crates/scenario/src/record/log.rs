@@ -1,0 +1,137 @@
+//! A replicated log at one instant: its slots, what its servers have executed, and what its clients were told.
+
+use std::collections::BTreeMap;
+
+use serde::{Serialize, Serializer};
+
+use crate::base::ProcessId;
+use crate::clients::{Answer, History, Linearizability, chosen_log, overflows, unanswered};
+use crate::protocol::multi::{Request, Store};
+use crate::simulation::{Cluster, Process, Setup};
+
+/// A replicated log.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct LogState {
+    /// What is chosen in each slot, from slot 1; `None` in a gap.
+    pub slots: Vec<Option<String>>,
+    /// The servers that execute it.
+    pub servers: Vec<ServerState>,
+    /// The commands that clients have sent, in that order, with their replies.
+    pub clients: Vec<ClientCommand>,
+    /// How many of the clients' commands have no reply, including those that are still queued.
+    pub unanswered: usize,
+    /// Whether a single server could have given those replies; `None` if that is unchecked or unknown.
+    pub linearizable: Option<bool>,
+    /// The full verdict, which tells those two cases apart.
+    #[serde(serialize_with = "by_name")]
+    pub linearizability: Linearizability,
+    /// The `add` commands that had no effect because the sum was out of range.
+    pub overflows: Vec<String>,
+    /// How many replies said only "done".
+    #[serde(skip)]
+    pub without_result: usize,
+}
+
+fn by_name<S: Serializer>(verdict: &Linearizability, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(verdict.name())
+}
+
+/// A value of the store. JavaScript gets the nearest number that it has, as it would from `JSON.parse`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Number(pub i64);
+
+impl Serialize for Number {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match cfg!(target_arch = "wasm32") {
+            true => serializer.serialize_f64(self.0 as f64),
+            false => serializer.serialize_i64(self.0),
+        }
+    }
+}
+
+/// A command of a client.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct ClientCommand {
+    /// The client's name.
+    pub client: String,
+    /// The command.
+    pub command: String,
+    /// Whether it has a reply.
+    pub answered: bool,
+    /// The number in the reply; `None` if the key has none, or if the reply says only "done".
+    pub told: Option<Number>,
+}
+
+/// The state of a replica.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct ServerState {
+    /// Its name.
+    pub process: String,
+    /// How many slots it has executed.
+    pub executed: u32,
+    /// Its store.
+    pub numbers: BTreeMap<String, Number>,
+    /// Whether it is up and believes that it leads.
+    pub leads: bool,
+}
+
+impl LogState {
+    /// Returns the log of a cluster, if its protocol has one.
+    pub fn of(setup: &Setup, cluster: &Cluster) -> Option<Self> {
+        if !setup.protocol.has_log() {
+            return None;
+        }
+        let server = |(id, process): (ProcessId, &Process)| {
+            let node = process.node.multi()?;
+            let (replica, mut store) = (node.replica.as_ref()?, Store::default());
+            for request in replica
+                .done()
+                .iter()
+                .flat_map(|command| Request::parse(cluster.text(*command)))
+            {
+                store.apply(&request);
+            }
+            Some(ServerState {
+                process: setup.spec(id).name.to_string(),
+                executed: replica.executed(),
+                numbers: store
+                    .all()
+                    .map(|(key, number)| (key.to_owned(), Number(number)))
+                    .collect(),
+                leads: process.up && node.leader.as_ref().is_some_and(|leader| leader.leads()),
+            })
+        };
+        let (history, linearizability) = History::checked(cluster);
+        let clients = history.commands.iter().map(|asked| ClientCommand {
+            client: setup.spec(asked.client).name.to_string(),
+            command: asked.command.to_string(),
+            answered: asked.answer.is_some(),
+            told: match asked.answer {
+                Some(Answer::Number(number)) => number.map(Number),
+                _ => None,
+            },
+        });
+        let slots = chosen_log(cluster).into_iter();
+        Some(Self {
+            slots: slots.map(|command| Some(command?.to_string())).collect(),
+            servers: cluster.processes().filter_map(server).collect(),
+            clients: clients.collect(),
+            unanswered: unanswered(cluster),
+            without_result: history
+                .commands
+                .iter()
+                .filter(|asked| asked.answer == Some(Answer::Done))
+                .count(),
+            linearizable: match linearizability {
+                Linearizability::Holds => Some(true),
+                Linearizability::Violated => Some(false),
+                Linearizability::Unchecked | Linearizability::Unknown => None,
+            },
+            linearizability,
+            overflows: overflows(cluster).iter().map(ToString::to_string).collect(),
+        })
+    }
+}

@@ -1,0 +1,32 @@
+//! Clients that keep sending commands: see [`Setup::workload`](super::Setup::workload).
+
+use crate::base::ProcessId;
+use crate::protocol::{Protocol, TimerName};
+
+use super::{Cluster, Command, Event};
+
+/// The pause between a client's reply and its next command.
+pub(super) const PAUSE: TimerName = TimerName("workload");
+
+/// Every reply reports the counter, so a lost or repeated command shows up as a linearizability violation.
+const COMMANDS: [&str; 4] = ["get x", "add x 1", "add x 1", "add x 1"];
+
+impl<P: Protocol> Cluster<P> {
+    /// Schedules the next command of a client that has just started or received a reply.
+    pub(super) fn pause_client(&mut self, process: ProcessId) {
+        if let Some(pause) = self.setup.workload
+            && self.roles(process).client
+        {
+            self.set_timer(process, PAUSE, pause);
+        }
+    }
+
+    /// Has a client send the workload's next command.
+    pub(super) fn send_workload(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
+        let value = COMMANDS[self.values().len() % COMMANDS.len()].into();
+        let command = Command::Propose { process, value };
+        if let Err(why) = self.execute(&command, events) {
+            self.record(events, super::Fact::Refused { command, why });
+        }
+    }
+}
