@@ -175,3 +175,32 @@ fn ignored_options_and_unplayable_traces_are_explained() {
         "{err}"
     );
 }
+
+#[test]
+fn seeds_report_unanswered_commands_and_linearizability() {
+    let stalled = r#"{"version": 1, "protocol": "multi-paxos", "until": 3000,
+        "processes": [{"id": "A", "roles": ["proposer", "acceptor"]}, {"id": "Ann", "roles": ["client"]}],
+        "script": [
+            {"at": 0, "do": "propose", "process": "Ann", "value": "add x 1"},
+            {"at": 500, "do": "crash", "process": "A"},
+            {"at": 600, "do": "propose", "process": "Ann", "value": "get x"},
+            {"at": 700, "do": "propose", "process": "Ann", "value": "get y"}
+        ]}"#;
+    let (status, out, _) = run(&["run", "-", "--seeds", "1..3"], stalled);
+    assert_eq!(status, 0);
+    assert!(
+        out.contains("unanswered commands: 6, in 3 of 3 runs: seed 1, 2, 3\n"),
+        "{out}"
+    );
+    assert!(
+        out.contains("linearizability: holds in 3 of 3 runs\n"),
+        "{out}"
+    );
+    let strict = stalled.replacen('{', r#"{"expect": {"answered": true},"#, 1);
+    let (status, out, _) = run(&["run", "-", "--seeds", "1..3", "--json"], &strict);
+    let report: serde_json::Value = serde_json::from_str(&out).unwrap();
+    assert_eq!(
+        (status, &report["missed"], &report["log"]["unansweredRuns"]),
+        (1, &3.into(), &3.into())
+    );
+}

@@ -15,7 +15,7 @@ use super::file::read;
 use super::options::{Parser, number, path, seed, threads};
 use super::screen::{ASIDE, BAD, GOOD, PLAIN, Screen, WARNING, errors, output};
 use super::status::Status;
-use super::summary::{Log, Summary, in_words, names_one};
+use super::summary::{Summary, in_words, log_lines, names_one};
 use super::{scenarios, seeds};
 
 const NOTES: &str = "\
@@ -183,7 +183,7 @@ fn play_text(
     screen.line("")?;
     match &summary.chosen {
         _ if summary.log.is_some() => {
-            for line in summary.log.iter().flat_map(Log::lines) {
+            for line in summary.log.iter().flat_map(log_lines) {
                 screen.line(line)?;
             }
         }

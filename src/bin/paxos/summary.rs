@@ -1,16 +1,13 @@
 //! How a run ended, the last line of `--json`. The names of the fields are what scripts rely on;
 //! they stay.
 
-use std::collections::BTreeMap;
-
 use paxos_playground::base::{Vote, shorten};
-use paxos_playground::clients::{Answer, History, Linearizability, overflows};
+use paxos_playground::clients::Linearizability;
 use paxos_playground::protocol::Invariant;
-use paxos_playground::record::{Configuration, Violation};
+use paxos_playground::record::{Configuration, LogState, Number, Violation};
 use paxos_playground::scenario::{Expect, Expected, Reached, Scenario};
-use paxos_playground::simulation::{Cluster, Names, Setup, shorten_value};
-use paxos_playground::view::log_table::{Column, LogTable, Row};
-use serde::{Serialize, Serializer};
+use paxos_playground::simulation::{Cluster, Names, shorten_value};
+use serde::Serialize;
 use serde_json::{Map, Value};
 
 /// How the run ended: the last object, which alone has `"event": "end"`.
@@ -27,7 +24,7 @@ pub struct Summary {
     learned: Vec<Learned>,
     /// Of a log: what is in it, and what its servers have come to.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub log: Option<Log>,
+    pub log: Option<LogState>,
     pub violations: Vec<Violation>,
     /// When more would have happened, if the run was ended by its `until` or a limit.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -57,161 +54,70 @@ struct Learned {
     value: Option<String>,
 }
 
-/// A log at the end of its run.
-#[derive(Serialize)]
-pub struct Log {
-    /// What is chosen in each slot, from slot 1; nothing where none is.
-    pub slots: Vec<Option<String>>,
-    /// Those that execute it.
-    pub servers: Vec<Server>,
-    /// What clients asked for, in the order in which they did, and what they were told.
-    pub clients: Vec<Asked>,
-    /// Whether that is what one server would have told them; nothing if that is unchecked or unknown.
-    pub linearizable: Option<bool>,
-    /// The full verdict, which tells those two cases apart.
-    #[serde(serialize_with = "by_name")]
-    pub linearizability: Linearizability,
-    /// The `add` commands that had no effect because the sum was out of range.
-    pub overflows: Vec<String>,
-    /// How many answers said only "done".
-    #[serde(skip)]
-    without_result: usize,
-}
-
-fn by_name<S: Serializer>(verdict: &Linearizability, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.serialize_str(verdict.name())
-}
-
-/// A command of a client.
-#[derive(Serialize)]
-pub struct Asked {
-    pub client: String,
-    pub command: String,
-    /// Whether it has an answer.
-    pub answered: bool,
-    /// The number that the answer says is there; nothing if there is none, or if it says only that it is done.
-    pub told: Option<i64>,
-}
-
-/// What a server has come to.
-#[derive(Serialize)]
-pub struct Server {
-    pub process: String,
-    /// How many slots it has executed.
-    pub executed: u32,
-    pub numbers: BTreeMap<String, i64>,
-}
-
-impl Log {
-    fn of(setup: &Setup, cluster: &Cluster) -> Option<Self> {
-        let table = LogTable::of(cluster, usize::MAX)?;
-        let chosen = |column: &Column| column.chosen.map(|value| cluster.text(value).to_string());
-        let mut slots: Vec<Option<String>> = table.slots.iter().map(chosen).collect();
-        slots.truncate(
-            slots
-                .iter()
-                .rposition(Option::is_some)
-                .map_or(0, |last| last + 1),
-        );
-        let server = |row: Row| {
-            Some(Server {
-                process: setup.spec(row.id).name.to_string(),
-                executed: row.executed?,
-                numbers: row.numbers.into_iter().collect(),
-            })
-        };
-        let (history, linearizability) = History::checked(cluster);
-        let clients = history.commands.iter().map(|asked| Asked {
-            client: setup.spec(asked.client).name.to_string(),
-            command: asked.command.to_string(),
-            answered: asked.answer.is_some(),
-            told: match asked.answer {
-                Some(Answer::Number(number)) => number,
-                _ => None,
-            },
-        });
-        Some(Self {
-            slots,
-            servers: table.rows.into_iter().filter_map(server).collect(),
-            clients: clients.collect(),
-            without_result: history
-                .commands
-                .iter()
-                .filter(|asked| asked.answer == Some(Answer::Done))
-                .count(),
-            linearizable: match linearizability {
-                Linearizability::Holds => Some(true),
-                Linearizability::Violated => Some(false),
-                Linearizability::Unchecked | Linearizability::Unknown => None,
-            },
-            linearizability,
-            overflows: overflows(cluster).iter().map(ToString::to_string).collect(),
+/// A log as lines of text; of a long one only the end.
+pub fn log_lines(log: &LogState) -> Vec<String> {
+    const MOST: usize = 20;
+    let slots = (1..)
+        .zip(&log.slots)
+        .skip(log.slots.len().saturating_sub(MOST));
+    let mut lines: Vec<String> = slots
+        .map(|(slot, value)| match value {
+            Some(value) => format!("slot {slot}: “{}”", shorten_value(value)),
+            None => format!("slot {slot}: open"),
         })
-    }
-
-    /// The same as lines of text, of a long log only the end.
-    pub fn lines(&self) -> Vec<String> {
-        const MOST: usize = 20;
-        let slots = (1..)
-            .zip(&self.slots)
-            .skip(self.slots.len().saturating_sub(MOST));
-        let mut lines: Vec<String> = slots
-            .map(|(slot, value)| match value {
-                Some(value) => format!("slot {slot}: “{}”", shorten_value(value)),
-                None => format!("slot {slot}: open"),
-            })
+        .collect();
+    lines.extend(log.servers.iter().map(|server| {
+        let numbers = server.numbers.iter();
+        let numbers: Vec<String> = numbers
+            .map(|(key, Number(it))| format!("{key} is {it}"))
             .collect();
-        lines.extend(self.servers.iter().map(|server| {
-            let numbers = server.numbers.iter();
-            let numbers: Vec<String> = numbers.map(|(key, it)| format!("{key} is {it}")).collect();
-            let (name, executed) = (shorten(&server.process, usize::MAX), server.executed);
-            let slots = if executed == 1 { "slot" } else { "slots" };
-            let is = if numbers.is_empty() { "" } else { ": " };
-            format!(
-                "{name} has executed {executed} {slots}{is}{}",
-                numbers.join(", ")
-            )
-        }));
-        let clients = self.clients.iter();
-        let clients = clients.skip(self.clients.len().saturating_sub(MOST));
-        lines.extend(clients.map(|asked| {
-            let (client, command) = (shorten(&asked.client, usize::MAX), &asked.command);
-            match (asked.answered, asked.told) {
-                (true, Some(number)) => format!("{client} requested “{command}”: {number}"),
-                (true, None) => format!("{client} requested “{command}”: done"),
-                (false, _) => format!("{client} requested “{command}”: no answer"),
-            }
-        }));
-        let overflows = self
-            .overflows
-            .iter()
-            .skip(self.overflows.len().saturating_sub(MOST));
-        lines.extend(overflows.map(|command| {
-            format!("overflow: “{command}” had no effect: the sum does not fit in 64 bits")
-        }));
-        let verdict = match self.linearizability {
-            Linearizability::Holds => {
-                "linearizable: a single server could have given clients the same answers"
-            }
-            Linearizability::Violated => {
-                "not linearizable: no order of the commands explains the answers that clients got"
-            }
-            Linearizability::Unknown => {
-                "linearizability unknown: too many concurrent commands to try every order"
-            }
-            Linearizability::Unchecked => "linearizability not checked: no client got a result",
-        };
-        if self.without_result > 0 {
-            lines.push(format!(
-                "answers with no result to check: {}",
-                self.without_result
-            ));
+        let (name, executed) = (shorten(&server.process, usize::MAX), server.executed);
+        let slots = if executed == 1 { "slot" } else { "slots" };
+        let is = if numbers.is_empty() { "" } else { ": " };
+        format!(
+            "{name} has executed {executed} {slots}{is}{}",
+            numbers.join(", ")
+        )
+    }));
+    let clients = log.clients.iter();
+    let clients = clients.skip(log.clients.len().saturating_sub(MOST));
+    lines.extend(clients.map(|asked| {
+        let (client, command) = (shorten(&asked.client, usize::MAX), &asked.command);
+        match (asked.answered, asked.told) {
+            (true, Some(Number(number))) => format!("{client} requested “{command}”: {number}"),
+            (true, None) => format!("{client} requested “{command}”: done"),
+            (false, _) => format!("{client} requested “{command}”: no answer"),
         }
-        if !self.clients.is_empty() {
-            lines.push(verdict.into());
+    }));
+    let overflows = log
+        .overflows
+        .iter()
+        .skip(log.overflows.len().saturating_sub(MOST));
+    lines.extend(overflows.map(|command| {
+        format!("overflow: “{command}” had no effect: the sum does not fit in 64 bits")
+    }));
+    let verdict = match log.linearizability {
+        Linearizability::Holds => {
+            "linearizable: a single server could have given clients the same answers"
         }
-        lines
+        Linearizability::Violated => {
+            "not linearizable: no order of the commands explains the answers that clients got"
+        }
+        Linearizability::Unknown => {
+            "linearizability unknown: too many concurrent commands to try every order"
+        }
+        Linearizability::Unchecked => "linearizability not checked: no client got a result",
+    };
+    if log.without_result > 0 {
+        lines.push(format!(
+            "answers with no result to check: {}",
+            log.without_result
+        ));
     }
+    if !log.clients.is_empty() {
+        lines.push(verdict.into());
+    }
+    lines
 }
 
 impl Summary {
@@ -240,7 +146,7 @@ impl Summary {
             events: cluster.recorded(),
             chosen: cluster.chosen().map(text),
             learned: learned.collect(),
-            log: Log::of(setup, cluster),
+            log: LogState::of(setup, cluster),
             also_failed: also_failed.collect(),
             violations,
             next: cluster.next_due().map(|due| due.0),
@@ -275,6 +181,14 @@ pub fn wanted(expect: &Expect) -> Map<String, Value> {
         ("chosen", value(&expect.chosen)),
         ("learned", value(&expect.learned)),
         ("violation", violation),
+        (
+            "log",
+            expect
+                .log
+                .as_ref()
+                .map(|log| log.iter().map(Option::as_deref).collect()),
+        ),
+        ("answered", expect.answered.map(Value::from)),
     ];
     let fields = fields.into_iter();
     fields
@@ -305,6 +219,18 @@ pub fn in_words(expect: &Expect) -> Option<String> {
     let said = [
         value(&expect.chosen, "chosen"),
         value(&expect.learned, "learned"),
+        expect
+            .log
+            .as_ref()
+            .map(|_| "the given log chosen".to_owned()),
+        expect.answered.map(|all| {
+            if all {
+                "every command answered"
+            } else {
+                "a command unanswered"
+            }
+            .to_owned()
+        }),
         violation,
     ];
     let said: Vec<String> = said.into_iter().flatten().collect();

@@ -1,5 +1,6 @@
 //! How it went with all the seeds, in JSON and in words.
 
+use std::collections::BTreeMap;
 use std::io::Write;
 use std::ops::RangeInclusive;
 use std::path::Path;
@@ -35,6 +36,9 @@ pub struct Report<'a> {
     time_to_choose: Option<Spread>,
     /// Messages sent until then.
     messages_to_choose: Option<Spread>,
+    /// What became of the whole log and its clients, if the protocol has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    log: Option<Logs<'a>>,
     violations: Vec<Violated>,
     /// What the scenario expects, as its file says it.
     expect: Map<String, Value>,
@@ -66,6 +70,65 @@ struct Violated {
     /// The lowest seed with which it was.
     seed: u64,
     expected: bool,
+}
+
+/// The replicated logs of all runs.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Logs<'a> {
+    slots_chosen: Spread,
+    unanswered_runs: usize,
+    unanswered_commands: usize,
+    /// The lowest seeds of those runs.
+    unanswered_seeds: Vec<u64>,
+    /// How many runs had each verdict.
+    linearizability: &'a BTreeMap<&'static str, u64>,
+}
+
+impl<'a> Logs<'a> {
+    fn of(tally: &'a Tally) -> Option<Self> {
+        Some(Self {
+            slots_chosen: Spread::of(&tally.slots)?,
+            unanswered_runs: tally.unanswered.len(),
+            unanswered_commands: tally.unanswered.iter().map(|(_, count)| count).sum(),
+            unanswered_seeds: tally
+                .unanswered
+                .iter()
+                .take(NAMED)
+                .map(|(seed, _)| *seed)
+                .collect(),
+            linearizability: &tally.verdicts,
+        })
+    }
+
+    fn print(&self, runs: u64, screen: &mut Screen<impl Write>) -> Result<(), String> {
+        screen.line(format_args!(
+            "slots chosen: {}",
+            self.slots_chosen.words("")
+        ))?;
+        if self.unanswered_runs > 0 {
+            let seeds: Vec<String> = self.unanswered_seeds.iter().map(u64::to_string).collect();
+            screen.line(format_args!(
+                "unanswered commands: {}, in {} of {runs} runs: seed {}{}",
+                self.unanswered_commands,
+                self.unanswered_runs,
+                seeds.join(", "),
+                if self.unanswered_runs > NAMED {
+                    ", …"
+                } else {
+                    ""
+                }
+            ))?;
+        }
+        let verdicts = self
+            .linearizability
+            .iter()
+            .map(|(verdict, count)| format!("{verdict} in {count} of {runs} runs"));
+        screen.line(format_args!(
+            "linearizability: {}",
+            verdicts.collect::<Vec<_>>().join(", ")
+        ))
+    }
 }
 
 /// A run that missed something.
@@ -151,6 +214,7 @@ impl<'a> Report<'a> {
             values,
             time_to_choose: Spread::of(&tally.times),
             messages_to_choose: Spread::of(&tally.messages),
+            log: Logs::of(tally),
             violations: violations.collect(),
             expect: wanted(&scenario.expect),
             missed: tally.missed.len(),
@@ -182,6 +246,9 @@ impl<'a> Report<'a> {
                 "messages sent by then: {}",
                 messages.words("")
             ))?;
+        }
+        if let Some(log) = &self.log {
+            log.print(*runs, screen)?;
         }
         self.outcomes(screen)?;
         for Replay {

@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread;
 
 use paxos_playground::protocol::Invariant;
+use paxos_playground::record::LogState;
 use paxos_playground::scenario::{Limit, Scenario};
 use paxos_playground::simulation::{Event, Fact, SetupError};
 
@@ -25,6 +26,12 @@ pub struct Tally {
     pub missed: Vec<u64>,
     /// The seeds with which the run did not end.
     pub stopped: Vec<u64>,
+    /// For a replicated log: how many slots each run chose.
+    pub slots: Vec<u64>,
+    /// The seeds that left commands of clients without a reply, each with how many.
+    pub unanswered: Vec<(u64, usize)>,
+    /// How many runs had each linearizability verdict.
+    pub verdicts: BTreeMap<&'static str, u64>,
 }
 
 impl Tally {
@@ -56,6 +63,12 @@ impl Tally {
             let value = cluster.text(vote.value).clone();
             *self.values.entry(value).or_default() += 1;
         }
+        if let Some(log) = LogState::of(&scenario.setup, &cluster) {
+            self.slots.push(log.slots.iter().flatten().count() as u64);
+            self.unanswered
+                .extend((log.unanswered > 0).then_some((seed, log.unanswered)));
+            *self.verdicts.entry(log.linearizability.name()).or_default() += 1;
+        }
         for (invariant, failure) in cluster.invariants() {
             if failure.is_some() {
                 let (runs, lowest) = self.violated.entry(invariant).or_insert((0, seed));
@@ -80,15 +93,21 @@ impl Tally {
         }
         self.missed.extend(other.missed);
         self.stopped.extend(other.stopped);
+        self.slots.extend(other.slots);
+        self.unanswered.extend(other.unanswered);
+        for (verdict, runs) in other.verdicts {
+            *self.verdicts.entry(verdict).or_default() += runs;
+        }
     }
 
     /// Which thread played which seed leaves no trace.
     fn sort(&mut self) {
-        for list in [&mut self.times, &mut self.messages] {
+        for list in [&mut self.times, &mut self.messages, &mut self.slots] {
             list.sort_unstable();
         }
         self.missed.sort_unstable();
         self.stopped.sort_unstable();
+        self.unanswered.sort_unstable();
     }
 }
 
