@@ -12,6 +12,7 @@ use super::harm::harm;
 use super::judge::{Judge, Ruling};
 use super::log::{Log, Step};
 use super::play::Picture;
+use super::played_slot::played_slot;
 use super::promises::Obstacle;
 use super::recent::recent;
 use super::says::{self, Words, count};
@@ -95,7 +96,8 @@ pub struct Answer {
     /// The likely cause in a sentence.
     #[serde(skip)]
     pub explained: Option<String>,
-    /// The trace as a scenario. Of several instances, it plays the one with the finding, or else the first.
+    /// The trace as a scenario. Of several instances, it plays the one with the finding, or else the first. Of a
+    /// Multi-Paxos trace it plays one slot.
     #[serde(skip)]
     pub scenario: Option<Scenario>,
 }
@@ -357,11 +359,16 @@ impl Answer {
             .into_iter()
             .flatten()
             .collect();
+        let fault = finding.map(|finding| log.entry(finding.entry));
+        let about = log.strand(fault.or(first)?).about;
         let mut picture = Picture {
             judge,
-            about: log
-                .strand(finding.map(|finding| log.entry(finding.entry)).or(first)?)
-                .about,
+            about,
+            slot: if log.is_multi() {
+                played_slot(judge, about, fault)
+            } else {
+                1
+            },
             trouble: finding.filter(|_| self.verdict == Verdict::Violated),
             mutation: self.mutation.and_then(Mutation::named),
             says: sentences.join(". ") + ".",

@@ -39,6 +39,14 @@ pub enum Step {
 }
 
 impl Step {
+    /// Whether it concerns a single slot. In Multi-Paxos, promises and crashes concern all of them.
+    pub(super) fn is_in_slot(self) -> bool {
+        matches!(
+            self,
+            Step::Propose { .. } | Step::Accept { .. } | Step::Learn { .. }
+        )
+    }
+
     pub fn ballot(self) -> Option<Ballot> {
         match self {
             Step::Prepare { ballot } | Step::Promise { ballot, .. } => Some(ballot),

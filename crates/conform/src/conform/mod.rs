@@ -52,6 +52,7 @@ mod coverage;
 mod explain;
 mod harm;
 mod play;
+mod played_slot;
 mod recent;
 mod says;
 

@@ -28,6 +28,8 @@ pub struct Picture<'a> {
     pub judge: &'a Judge<'a>,
     /// Which decision.
     pub about: u32,
+    /// Which of its slots. Each slot of Multi-Paxos is a run of single-decree Paxos, and is played as one.
+    pub slot: u32,
     pub trouble: Option<Finding>,
     /// What would explain that line.
     pub mutation: Option<Mutation>,
@@ -38,11 +40,10 @@ pub struct Picture<'a> {
 }
 
 impl Picture<'_> {
-    /// Whether the simulator has the trace's protocol and variants.
+    /// Whether the simulator has the trace's variants.
     pub fn is_playable(&self) -> bool {
         let mut variants = self.judge.findings.variants.iter();
-        !self.judge.log.is_multi()
-            && variants.all(|(variant, _)| Mutation::variant(variant.name()).is_some())
+        variants.all(|(variant, _)| Mutation::variant(variant.name()).is_some())
     }
 
     /// The scenario; nothing if the cluster cannot do what the log says.
@@ -136,7 +137,9 @@ impl<'a> Picture<'a> {
 
     fn is_played(&self, index: u32) -> bool {
         let only = self.only.as_ref();
-        only.is_none_or(|only| only.contains(&index))
+        let entry = self.judge.log.entry(index);
+        (entry.slot == self.slot || !entry.step.is_in_slot())
+            && only.is_none_or(|only| only.contains(&index))
     }
 }
 
@@ -329,9 +332,11 @@ impl<'a> Player<'a> {
         let Some(by) = judge.log.acceptor(entry.strand) else {
             return;
         };
-        let given = judge.index.promises(self.picture.about, ballot, 1, |at| {
-            judge.log.entry(at).line <= entry.line
-        });
+        let given = judge
+            .index
+            .promises(self.picture.about, ballot, self.picture.slot, |at| {
+                judge.log.entry(at).line <= entry.line
+            });
         let Some(given) = given.into_iter().rfind(|promise| promise.by == by) else {
             return;
         };
@@ -360,9 +365,10 @@ impl<'a> Player<'a> {
             return;
         };
         let index = &judge.index;
+        let decision = judge.log.decision(self.picture.about, self.picture.slot);
         let played = self.cast.ballots.keys().filter_map(|&ballot| {
             let proposal = index
-                .proposals_of(&[self.picture.about, super::log::rank(ballot), value.0])
+                .proposals_of(&[decision, super::log::rank(ballot), value.0])
                 .next()?;
             Some((ballot, index.voters(proposal)))
         });
@@ -468,6 +474,14 @@ impl<'a> Player<'a> {
         };
         scenario.summary =
             "The trace, played line by line. Ballots are renumbered in the same order.".into();
+        if let Some(slot) = log
+            .slot(self.picture.about, self.picture.slot)
+            .filter(|_| log.is_multi())
+        {
+            scenario.title += &format!(", slot {slot}");
+            scenario.summary +=
+                &format!(" Only slot {slot} is shown, as a run of single-decree Paxos.");
+        }
         if self.picture.only.is_some() {
             scenario.summary += " Earlier lines that do not affect these are left out.";
         }

@@ -7,7 +7,6 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use crate::base::Ballot;
 
-use super::judge::Judge;
 use super::log::{Step, rank};
 use super::play::Picture;
 
@@ -61,15 +60,18 @@ fn deciding(
         };
     }
     ballots.extend(stood.into_values());
-    add_sources(picture.judge, picture.about, &mut ballots, most);
+    add_sources(picture, &mut ballots, most);
     ballots
 }
 
 /// Adds the ballots from which others have their value, where it would be another without them.
-fn add_sources(judge: &Judge, about: u32, ballots: &mut BTreeSet<Ballot>, most: usize) {
-    let index = &judge.index;
+fn add_sources(picture: &Picture, ballots: &mut BTreeSet<Ballot>, most: usize) {
+    let Picture {
+        judge, about, slot, ..
+    } = *picture;
+    let (index, decision) = (&judge.index, judge.log.decision(about, slot));
     let value = |ballot: Ballot| {
-        let proposal = index.proposals_of(&[about, rank(ballot)]).next()?;
+        let proposal = index.proposals_of(&[decision, rank(ballot)]).next()?;
         Some(index.proposal(proposal).1.value)
     };
     let mut open = ballots.clone();
@@ -79,7 +81,7 @@ fn add_sources(judge: &Judge, about: u32, ballots: &mut BTreeSet<Ballot>, most: 
         if lower.all(|other| other == own) {
             continue;
         }
-        let promises = index.promises(about, ballot, 1, |_| true).into_iter();
+        let promises = index.promises(about, ballot, slot, |_| true).into_iter();
         let reported = promises.filter_map(|promise| promise.vote);
         for vote in reported.filter(|vote| vote.value == own) {
             if ballots.insert(vote.ballot) {

@@ -128,13 +128,10 @@ pub fn command(request: &Request) -> Result<Status, String> {
                 .canonicalize()
                 .is_ok_and(|source| path.canonicalize().is_ok_and(|path| path == source))
         });
-        let saved = match (&answer.scenario, protocol) {
+        let saved = match &answer.scenario {
             _ if is_input => Err("--save wrote nothing: that would overwrite the trace".into()),
-            (Some(scenario), _) => save_scenario(path, scenario),
-            (None, protocol) if protocol.has_log() => {
-                Err("--save wrote nothing: a Multi-Paxos trace cannot be played".into())
-            }
-            (None, _) => Err("--save wrote nothing: the simulator cannot play this trace".into()),
+            Some(scenario) => save_scenario(path, scenario),
+            None => Err("--save wrote nothing: the simulator cannot play this trace".into()),
         };
         // The exit status is the verdict's.
         if let Err(why) = saved {
