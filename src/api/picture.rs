@@ -13,12 +13,9 @@ pub fn picture(scenario: &str) -> Result<String, JsError> {
     Ok(files.into_iter().map(|file| file.text).collect())
 }
 
-/// The SVG that an embed shows while it loads: the stage before the first event, or the diagram of a replicated log.
+/// The SVG that an embed shows while it loads: the stage before the first event.
 #[wasm_bindgen]
 pub fn still(scenario: &str) -> Result<String, JsError> {
     let played = Played::of(Scenario::from_bytes(scenario.as_bytes())?)?;
-    match played.scenario().setup.protocol.has_log() {
-        true => picture(scenario),
-        false => Ok(Film::of("a still picture", &played, usize::MAX)?.still(0)),
-    }
+    Ok(Film::of("a still picture", &played, usize::MAX)?.still(0))
 }

@@ -8,4 +8,4 @@ pub mod view;
 
 use paxos_checker::checker;
 use paxos_scenario::{goals, history, question, record, scenario};
-use paxos_sim::{base, protocol, simulation};
+use paxos_sim::{base, clients, protocol, simulation};

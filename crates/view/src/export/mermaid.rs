@@ -5,7 +5,7 @@
 use std::fmt::Write as _;
 
 use crate::base::ProcessId;
-use crate::protocol::{Kind, Milestone};
+use crate::protocol::Milestone;
 use crate::simulation::{Envelope, Event, Fact, Millis};
 
 use super::names::{one_line, visible};
@@ -120,11 +120,19 @@ impl Diagram<'_> {
         };
         match fact {
             Fact::Delivered(envelope) => {
-                let line = if is_answer(envelope) { "--)" } else { "-)" };
+                let line = if envelope.message.kind().is_answer() {
+                    "--)"
+                } else {
+                    "-)"
+                };
                 self.arrow(line, *at, envelope, "");
             }
             Fact::Lost { envelope, .. } => {
-                let line = if is_answer(envelope) { "--x" } else { "-x" };
+                let line = if envelope.message.kind().is_answer() {
+                    "--x"
+                } else {
+                    "-x"
+                };
                 self.arrow(line, *at, envelope, " is lost");
             }
             Fact::Crashed { process, .. }
@@ -149,13 +157,6 @@ impl Diagram<'_> {
             _ => {}
         }
     }
-}
-
-fn is_answer(envelope: &Envelope) -> bool {
-    !matches!(
-        envelope.message.kind(),
-        Kind::Prepare | Kind::Accept | Kind::Suggest
-    )
 }
 
 /// Text that Mermaid takes for nothing but text: whatever could mean something to it, or to the

@@ -2,7 +2,7 @@
 
 use crate::base::hundredths;
 use crate::goals::{GOALS, Goal};
-use crate::protocol::Mutation;
+use crate::protocol::{AnyMutation, Mutation};
 use crate::scenario::{Scenario, built_in, first};
 use crate::simulation::shorten;
 
@@ -59,6 +59,8 @@ pub struct Wanted {
     pub link: Option<String>,
     /// The rule with and without which it is shown.
     pub compare: Option<Mutation>,
+    /// The same for a rule of any protocol; `compare` has only those of single-decree Paxos.
+    pub compare_any: Option<AnyMutation>,
     /// Whether the address leaves it to the page what to open: such a page opens the session that
     /// was kept, and keeps its own.
     pub keeps: bool,
@@ -87,6 +89,7 @@ impl Wanted {
             goal: None,
             link: None,
             compare: None,
+            compare_any: None,
             keeps: true,
             embed: None,
             awaited: false,
@@ -114,6 +117,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
     let mut scenario = None;
     let mut wanted = Wanted::first();
     let mut controls = Controls::default();
+    let names_autoplay = parameters.iter().any(|(name, _)| name == "autoplay");
     for (name, value) in parameters {
         // Anybody can write an address, so what it says is shown shortened.
         let shown = shorten(&value, 40);
@@ -141,10 +145,10 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
                     GOALS.map(|goal| goal.id).join(", ")
                 )),
             },
-            "compare" => match Mutation::named(&value) {
-                Some(rule) => wanted.compare = Some(rule),
+            "compare" => match AnyMutation::named(&value) {
+                Some(rule) => (wanted.compare, wanted.compare_any) = (rule.single(), Some(rule)),
                 None => wanted.complaints.push(format!(
-                    "Invalid compare=“{shown}” in the URL: use one of {}.",
+                    "Invalid compare=“{shown}” in the URL: use a rule of Multi-Paxos, or one of {}.",
                     Mutation::ALL.map(Mutation::name).join(", ")
                 )),
             },
@@ -196,11 +200,14 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
     wanted.keeps = wanted.embed.is_none()
         && scenario.is_none()
         && wanted.goal.is_none()
-        && wanted.compare.is_none()
+        && wanted.compare_any.is_none()
         && wanted.complaints.is_empty()
         && !wanted.autoplay
         && !wanted.presents;
     if let Some(found) = scenario {
+        // A live cluster has no beginning to look at. An embed still waits for its reader.
+        wanted.autoplay |=
+            found.setup.workload.is_some() && !names_autoplay && wanted.embed.is_none();
         wanted.scenario = found;
     }
     wanted

@@ -12,7 +12,11 @@ const FIRST_PLACES: [(f64, f64); 3] = [(420.0, 90.0), (600.0, 300.0), (420.0, 51
 /// The places at which the processes of a scenario are shown.
 pub fn arranged(scenario: &Scenario) -> Vec<Place> {
     let processes = &scenario.setup.processes;
-    let usual = tidy(processes).into_iter().zip(in_bow(processes));
+    let shown = match scenario.setup.protocol.has_log() {
+        true => super::ring::in_ring(processes),
+        false => in_bow(processes),
+    };
+    let usual = tidy(processes).into_iter().zip(shown);
     let places = scenario.places.iter().zip(usual);
     places
         .map(

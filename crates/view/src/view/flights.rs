@@ -124,7 +124,10 @@ fn label(names: &Names, message: &AnyMessage, brief: bool) -> Phrase {
         }
         AnyMessage::Naive(naive::Message::Suggest { value: of }) => phrase!["Suggest ", value(*of)],
         AnyMessage::Naive(naive::Message::Voted { value: of }) => phrase!["Voted ", value(*of)],
-        AnyMessage::Multi(message) => of_a_log(names, message),
+        AnyMessage::Multi(of_log) => match of_log.slot().filter(|_| brief) {
+            Some(slot) => phrase![format!("{} {slot}", message.kind().title())],
+            None => of_a_log(names, of_log),
+        },
     }
 }
 
@@ -196,7 +199,7 @@ pub fn flights(
         let label = known[group].2.clone();
         alike.push(group);
         // In a crowd one label speaks for all that say the same.
-        let labelled = !(crowded && before.is_some());
+        let labelled = !(crowded && before.is_some() || is_quiet(envelope));
         let way = way(envelope, figure);
         flights.push(Flight {
             envelope: envelope.clone(),
@@ -219,6 +222,18 @@ pub fn flights(
     flights
 }
 
+/// Whether a message is drawn small, with a label only when it is pointed at. Heartbeats never stop, and most votes in
+/// a replicated log go from one follower to another.
+pub fn is_quiet(envelope: &Envelope) -> bool {
+    match envelope.message {
+        AnyMessage::Multi(multi::Message::Heartbeat { .. }) => true,
+        AnyMessage::Multi(multi::Message::Accepted { ballot, .. }) => {
+            envelope.to != ballot.proposer
+        }
+        _ => false,
+    }
+}
+
 /// Finds the places where messages rest; while time passes only for those that are held.
 fn rest(
     flights: &mut [Flight],
@@ -235,7 +250,11 @@ fn rest(
         .filter(|(flight, _)| rests(flight));
     let resting = all.map(|(flight, &alike)| Resting {
         way: flight.way,
-        half: flight.half,
+        half: if is_quiet(&flight.envelope) {
+            (SIGN, SIGN)
+        } else {
+            flight.half
+        },
         alike,
         held: flight.envelope.held,
         share: f64::from(flight.envelope.progress(now)) / 1e6,
@@ -245,7 +264,7 @@ fn rest(
     let flights = flights.iter_mut().filter(|flight| rests(flight));
     for (flight, pose) in flights.zip(poses) {
         flight.pose = pose;
-        flight.labelled = pose.below == 0;
+        flight.labelled = pose.below == 0 && !is_quiet(&flight.envelope);
     }
 }
 

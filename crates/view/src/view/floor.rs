@@ -36,12 +36,17 @@ impl<'a> Floor<'a> {
         frame: Frame,
         figures: &'a [(Point, Shape)],
     ) -> Self {
-        let partial_quorums = partial_quorums(cluster);
+        // A log has a quorum in every slot, and its table shows them.
+        let partial_quorums = match frame.is_log() {
+            true => Vec::new(),
+            false => partial_quorums(cluster),
+        };
         let mut written: Vec<Area> = match frame.cards() {
             Some(_) => figures
                 .iter()
                 .filter_map(|&each| frame.caption(each))
                 .collect(),
+            None if frame.is_log() => figures.iter().map(super::server::caption_area).collect(),
             None if frame.has_captions() => figures.iter().map(captions_of).collect(),
             None => Vec::new(),
         };

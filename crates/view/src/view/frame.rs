@@ -7,6 +7,7 @@ use super::area::Area;
 use super::arrange::in_bow;
 use super::cards::{Cards, Edge, MOST, NARROW, cards, inside, is_upright, on_canvas, parts};
 use super::geometry::{Point, Shape, within};
+use super::ring::{self, Ring, in_ring};
 
 /// The closest view, as a magnification of the one that shows all.
 pub const CLOSEST: f64 = 8.0;
@@ -95,6 +96,8 @@ pub struct Frame {
     edge: Edge,
     /// What the processes are drawn as, unless they are a crowd.
     cards: Option<Cards>,
+    /// The sizes of servers and clients, if the stage shows Multi-Paxos.
+    ring: Option<Ring>,
 }
 
 /// All of the plane.
@@ -146,6 +149,7 @@ impl Frame {
             area: PLANE,
             edge: if width < NARROW { SMALL_EDGE } else { EDGE },
             cards: None,
+            ring: None,
         }
     }
 
@@ -207,10 +211,30 @@ impl Frame {
         }
     }
 
+    /// The same stage for the servers and clients of a replicated log. It spans the whole plane.
+    pub fn for_log(self, processes: &[ProcessSpec]) -> Self {
+        let frame = Self {
+            edge: ring::EDGE,
+            processes: processes.len(),
+            ..self
+        };
+        let node = |(spec, place): (&ProcessSpec, Place)| (spec.roles, frame.point(place));
+        let nodes: Vec<_> = processes.iter().zip(in_ring(processes)).map(node).collect();
+        Self {
+            ring: Some(Ring::of(&nodes)),
+            ..frame
+        }
+    }
+
+    /// Whether it was laid out by [`Frame::for_log`].
+    pub fn is_log(&self) -> bool {
+        self.ring.is_some()
+    }
+
     /// The same stage with processes at these places, seen like this.
     pub fn showing(self, view: View, places: &[Place]) -> Self {
         // Cards have their size already; what follows is about a crowd.
-        if self.cards.is_some() {
+        if self.cards.is_some() || self.is_log() {
             return Self { view, ..self };
         }
         // As if all were seen: zooming in moves them apart, and `size` multiplies by that.
@@ -252,6 +276,9 @@ impl Frame {
     /// How large shapes are, as a part of their full size: so that they keep off each other, also
     /// when there are very many.
     pub fn size(&self) -> f64 {
+        if let Some(ring) = self.ring {
+            return (ring.server * self.view.scale).min(ring::LARGEST);
+        }
         let (width, height) = self.inner();
         // The side of the square that each process has for itself, if they share the stage evenly.
         let each = (width * height / self.processes.max(1) as f64).sqrt() * self.view.scale;
@@ -388,6 +415,14 @@ impl Frame {
             return cards.shape(roles);
         }
         let size = self.size();
+        if let Some(ring) = self.ring {
+            let client = (ring.client * self.view.scale).min(1.0);
+            return Ring {
+                server: size,
+                client,
+            }
+            .shape(roles);
+        }
         match roles {
             Roles::ACCEPTOR => Shape::Circle(36.0 * size),
             Roles::LEARNER => Shape::Diamond(42.0 * size),

@@ -15,7 +15,7 @@ pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
     let wanted = PLANE_WIDTH
         * match roles {
             Roles::LEARNER => 0.91,
-            Roles::ACCEPTOR => 0.5,
+            _ if roles.acceptor => 0.5,
             _ => 0.09,
         };
     let grid = (0..=12).flat_map(|column| (0..=8).map(move |row| (column, row)));

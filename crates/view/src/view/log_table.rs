@@ -90,6 +90,16 @@ pub enum State {
 }
 
 impl State {
+    /// Its symbol in a cell.
+    pub fn sign(self) -> &'static str {
+        match self {
+            State::Empty => "",
+            State::Voted => "●",
+            State::Chosen => "◆",
+            State::Executed => "✓",
+        }
+    }
+
     /// Its name, which is also its class.
     pub fn name(self) -> &'static str {
         match self {
@@ -119,6 +129,21 @@ pub struct Chip {
 impl LogTable {
     /// The table with so many columns at most; nothing if the cluster has no log.
     pub fn of(cluster: &Cluster, most: usize) -> Option<Self> {
+        let mut table = Self::without_numbers(cluster, most)?;
+        let done = table.rows.iter().map(|row| {
+            let node = cluster.process(row.id).and_then(|its| its.node.multi());
+            node.and_then(|node| node.replica.as_ref())
+                .map_or(&[][..], Replica::done)
+        });
+        let numbers = numbers(cluster.values(), &done.collect::<Vec<_>>());
+        for (row, numbers) in table.rows.iter_mut().zip(numbers) {
+            row.numbers = numbers;
+        }
+        Some(table)
+    }
+
+    /// The same with every [`Row::numbers`] empty, at a cost that does not grow with the log.
+    pub fn without_numbers(cluster: &Cluster, most: usize) -> Option<Self> {
         let all = cluster
             .processes()
             .filter_map(|(id, process)| Some((id, process.up, process.node.multi()?)));
@@ -127,15 +152,11 @@ impl LogTable {
             return None;
         }
         // One more than anybody has heard of: that is where the next command goes.
-        let known = nodes.iter().map(|(_, _, node)| {
-            let voted = node.acceptor.as_ref().map_or(0, |its| its.votes().len());
-            voted.max(node.replica.as_ref().map_or(0, |its| its.slots().len()))
-        });
-        let last = known.max().unwrap_or(0) as u32 + 1;
+        let last = slots_in_use(cluster) + 1;
         let first = (last + 1)
             .saturating_sub(u32::try_from(most.max(1)).unwrap_or(u32::MAX))
             .max(1);
-        let columns = (first..=last.max(first + 3)).map(|slot| Column {
+        let columns = (first..=last.max(first + most.clamp(1, 4) as u32 - 1)).map(|slot| Column {
             slot,
             chosen: cluster.chosen_in(slot).map(|vote| vote.value),
             is_gap: false,
@@ -145,16 +166,8 @@ impl LogTable {
         for column in slots.iter_mut().take(behind.unwrap_or(0)) {
             column.is_gap = column.chosen.is_none();
         }
-        let done = nodes.iter().map(|(.., node)| {
-            let replica = node.replica.as_ref();
-            replica.map_or(&[][..], Replica::done)
-        });
-        let numbers = numbers(cluster.values(), &done.collect::<Vec<_>>());
-        let mut rows: Vec<Row> = nodes
-            .into_iter()
-            .zip(numbers)
-            .map(|((id, up, node), numbers)| row(id, up, node, &slots, numbers))
-            .collect();
+        let row = |(id, up, node)| row(id, up, node, &slots);
+        let mut rows: Vec<Row> = nodes.into_iter().map(row).collect();
         let clients = clients.into_iter().map(|(id, up, _)| Client {
             id,
             up,
@@ -179,30 +192,52 @@ impl LogTable {
 impl LogTable {
     /// How far the log is, in a sentence or two.
     pub fn says(&self) -> String {
-        let is_chosen = |column: &&Column| column.chosen.is_some();
-        let whole = self.slots.iter().take_while(is_chosen).count();
-        let behind = self.slots[whole..].iter().find(is_chosen);
-        let begins = match whole {
-            0 => "Nothing is chosen yet.".into(),
-            1 => "Slot 1 is chosen.".into(),
-            more => format!("Slots 1 to {more} are chosen."),
-        };
-        let open = whole + 1;
-        match behind {
-            None => begins,
-            Some(column) if whole == 0 => {
-                let slot = column.slot;
-                format!("Slot {slot} is chosen but must wait for slot {open}.")
-            }
-            Some(column) => {
-                let slot = column.slot;
-                format!("{begins} Slot {slot} is chosen but must wait for slot {open}.")
-            }
-        }
+        progress(
+            self.slots
+                .iter()
+                .map(|column| (column.slot, column.chosen.is_some())),
+        )
     }
 }
 
-fn row(id: ProcessId, up: bool, node: &Node, slots: &[Column], numbers: Vec<(String, i64)>) -> Row {
+/// Describes a log, given each slot and whether it is chosen.
+pub(super) fn progress(slots: impl Iterator<Item = (u32, bool)>) -> String {
+    let (mut slots, mut whole) = (slots.peekable(), 0);
+    while slots.next_if(|(_, is_chosen)| *is_chosen).is_some() {
+        whole += 1;
+    }
+    let begins = match whole {
+        0 => "Nothing is chosen yet.".into(),
+        1 => "Slot 1 is chosen.".into(),
+        more => format!("Slots 1 to {more} are chosen."),
+    };
+    let Some((slot, _)) = slots.find(|(_, is_chosen)| *is_chosen) else {
+        return begins;
+    };
+    let waits = format!(
+        "Slot {slot} is chosen but must wait for slot {}.",
+        whole + 1
+    );
+    if whole == 0 {
+        waits
+    } else {
+        format!("{begins} {waits}")
+    }
+}
+
+/// Returns the highest slot that any server has heard of.
+pub fn slots_in_use(cluster: &Cluster) -> u32 {
+    let nodes = cluster
+        .processes()
+        .filter_map(|(_, process)| process.node.multi());
+    let known = nodes.map(|node| {
+        let voted = node.acceptor.as_ref().map_or(0, |its| its.votes().len());
+        voted.max(node.replica.as_ref().map_or(0, |its| its.slots().len()))
+    });
+    known.max().unwrap_or(0) as u32
+}
+
+fn row(id: ProcessId, up: bool, node: &Node, slots: &[Column]) -> Row {
     let replica = node.replica.as_ref();
     let leads = node
         .leader
@@ -225,7 +260,7 @@ fn row(id: ProcessId, up: bool, node: &Node, slots: &[Column], numbers: Vec<(Str
             .as_ref()
             .and_then(|acceptor| acceptor.promised()),
         cells: slots.iter().map(|column| cell(node, column.slot)).collect(),
-        numbers,
+        numbers: Vec::new(),
         executed: replica.map(Replica::executed),
         waits_for: waits.then_some(chosen + 1),
         messages: Vec::new(),

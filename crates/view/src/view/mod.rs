@@ -9,7 +9,8 @@
 //! | [`flights`], [`pose`], [`traffic`] | message labels, where paused messages rest, and which moving ones have room for a label |
 //! | [`diagram`], [`rails`] | the space-time diagram of one run, and of two |
 //! | [`note_place`], [`narration`], [`pace`] | where a note stands, what it says about the user's changes, and playback speed |
-//! | [`log_table`] | Multi-Paxos as a table |
+//! | [`ring`], [`server`] | where Multi-Paxos servers and clients stand, and what is written on them |
+//! | [`log_table`], [`log_status`], [`ledger`] | the replicated log as a table, its status line, and the clients' operations |
 //!
 //! A message is always on its link. `pose` and `traffic` work on rectangles and know no protocol.
 
@@ -31,7 +32,9 @@ pub mod free_place;
 pub mod geometry;
 pub mod hues;
 pub mod lecture;
+pub mod ledger;
 pub mod letters;
+pub mod log_status;
 pub mod log_table;
 pub mod marker;
 pub mod narration;
@@ -42,6 +45,8 @@ pub mod partial_quorums;
 pub mod pose;
 pub mod pseudocode;
 pub mod rails;
+pub mod ring;
+pub mod server;
 pub mod terms;
 pub mod thread;
 pub mod time_scale;

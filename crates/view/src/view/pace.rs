@@ -3,6 +3,8 @@
 
 use crate::history::Run;
 
+use super::geometry::within;
+
 /// Virtual milliseconds that pass in a real one, where nothing is too quick or too slow for it: a
 /// message of 60 ms flies for 1.5 s.
 const USUAL: f64 = 0.04;
@@ -36,12 +38,17 @@ pub fn pace(run: &Run) -> f64 {
         Some(delay) => {
             let delay = delay as f64;
             let longest = LONGEST_FLIGHT.max(f64::from(count) * 1_000.0 / MOST_ARRIVALS);
-            delay / (delay / USUAL).clamp(SHORTEST_FLIGHT, longest)
+            delay / within(delay / USUAL, SHORTEST_FLIGHT, longest)
         }
         None => {
             let next = run.next_beat().or(run.next_due());
             let wait = next.map_or(0, |next| next.since(cluster.now()).0);
-            USUAL.max(wait as f64 / LONGEST_WAIT)
+            // Election timers are there to be watched.
+            let longest = match run.scenario().setup.heartbeat {
+                Some(_) => LONGEST_FLIGHT,
+                None => LONGEST_WAIT,
+            };
+            USUAL.max(wait as f64 / longest)
         }
     }
 }

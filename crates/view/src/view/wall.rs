@@ -1,6 +1,7 @@
 //! The two sides of a split network, and the wall that stands between them.
 
 use crate::base::ProcessId;
+use crate::scenario::sine;
 use crate::simulation::{Cluster, Roles};
 
 use super::area::Area;
@@ -195,8 +196,8 @@ fn wall(
 ) -> Option<Wall> {
     let walls = (0..DIRECTIONS).filter_map(|index| {
         // Half a turn has all directions: the other half would give the same lines again.
-        let turn = f64::from(index) * std::f64::consts::PI / f64::from(DIRECTIONS);
-        let (across, along) = ((turn.cos(), turn.sin()), (-turn.sin(), turn.cos()));
+        let turn = f64::from(index) / 2.0 / f64::from(DIRECTIONS);
+        let (across, along) = ((sine(turn + 0.25), sine(turn)), (-turn.sin(), turn.cos()));
         // Which part of the way across the stage a side takes.
         let span = |side: &[(Point, Shape)]| {
             let parts = side.iter().map(|(at, shape)| {

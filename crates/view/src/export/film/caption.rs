@@ -180,8 +180,10 @@ fn weight(fact: &Fact) -> u8 {
             let summary = step.summary();
             match summary.milestone {
                 Some(Milestone::Contradicted) => 6,
-                Some(Milestone::Learned) => 5,
                 Some(Milestone::Adopted) => 4,
+                // The table shows what each server learns of each slot.
+                _ if summary.slot.is_some() => 0,
+                Some(Milestone::Learned) => 5,
                 _ if summary.quorum.is_some() => 3,
                 // What a proposer begins.
                 _ if summary.role == "proposer" && summary.counted.is_none() => {

@@ -8,7 +8,7 @@ use crate::export::svg::{CLASSES, escape};
 use crate::protocol::{AnyMessage, Kind};
 use crate::view::area::Area;
 use crate::view::face::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
-use crate::view::flights::{Flight, HALF_HEIGHT, SIGN};
+use crate::view::flights::{Flight, HALF_HEIGHT, SIGN, is_quiet};
 use crate::view::floor::Floor;
 use crate::view::geometry::{Point, Shape};
 use crate::view::hues::Hues;
@@ -91,7 +91,7 @@ impl Pen<'_> {
     }
 
     #[inline(never)]
-    fn text(self, svg: &mut String, text: &Text) {
+    pub fn text(self, svg: &mut String, text: &Text) {
         let anchor = match text.anchor {
             Anchor::Start => "",
             Anchor::Middle => " mid",
@@ -136,6 +136,9 @@ impl Pen<'_> {
     #[inline(never)]
     pub fn message(self, flight: &Flight) -> String {
         let message = &flight.envelope.message;
+        if is_quiet(&flight.envelope) {
+            return format!("<g transform=\"scale(.5)\">{}</g>", self.sign(message));
+        }
         if !flight.labelled {
             return self.sign(message);
         }

@@ -5,6 +5,7 @@
 
 mod caption;
 mod draw;
+mod log;
 mod piece;
 mod shooting;
 mod stage;

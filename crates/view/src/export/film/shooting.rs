@@ -8,8 +8,10 @@ use crate::export::svg::escape;
 use crate::protocol::Invariant;
 use crate::scenario::Played;
 use crate::simulation::{Cluster, Event, Fact, LossReason, MessageId, shorten_value};
-use crate::view::flights::Flight;
+use crate::view::flights::{Flight, is_quiet};
 use crate::view::geometry::{Point, Way};
+use crate::view::log_status::chosen_slots;
+use crate::view::log_table::slots_in_use;
 
 use super::caption::Captions;
 use super::piece::{FADE, Piece, Track};
@@ -143,7 +145,10 @@ impl<'a> Shooting<'a> {
             steps: 0,
             links: Track::default(),
             outlines: Track::default(),
-            processes: scenario.setup.processes.iter().map(|_| card()).collect(),
+            // Enough for a table with a head, and a row for each of them.
+            processes: (0..=2 * scenario.setup.processes.len())
+                .map(|_| card())
+                .collect(),
             words: Track::default(),
             told: text(),
             state: text(),
@@ -223,7 +228,12 @@ impl<'a> Shooting<'a> {
             _ => None,
         });
         let flights = ends.filter_map(|id| self.aloft.iter().find(|aloft| aloft.id == id));
-        let next = self.now + if events.is_empty() { 0 } else { NEXT };
+        let next = match events.first().map(|event| &event.fact) {
+            None => self.now,
+            // There are too many of these to give each its moment.
+            Some(Fact::Delivered(envelope)) if is_quiet(envelope) => self.now + SIBLING,
+            Some(_) => self.now + NEXT,
+        };
         flights.map(Aloft::arrives).fold(next, u32::max)
     }
 
@@ -342,6 +352,9 @@ impl<'a> Shooting<'a> {
         let (class, says) = match cluster.chosen() {
             // What else is broken a note tells, or a sentence.
             _ if is_split => ("bad", "Two values are chosen".to_owned()),
+            Some(_) if slots_in_use(cluster) > 0 => {
+                ("gold", format!("◆ {}", chosen_slots(cluster)))
+            }
             Some(vote) => {
                 let text = shorten_value(cluster.text(vote.value));
                 ("gold", format!("◆ “{text}” is chosen"))

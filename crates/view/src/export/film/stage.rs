@@ -16,10 +16,12 @@ use crate::view::floor::Floor;
 use crate::view::frame::{Frame, View};
 use crate::view::geometry::{Point, Shape, Way};
 use crate::view::hues::Hues;
+use crate::view::server::Status;
 use crate::view::thread::threads;
 use crate::view::wall::Split;
 
 use super::draw::{Pen, rectangle, shape};
+use super::log;
 use crate::export::svg::{CLASSES, escape};
 
 /// Where somebody stands who has not joined.
@@ -40,7 +42,7 @@ pub struct Scene {
     pub links: String,
     /// The quorums that grow.
     pub outlines: String,
-    /// Each process, by its number; nothing if it is not there.
+    /// Each process, by its number, or nothing if it is not there; then the rows of the replicated log, if any.
     pub processes: Vec<String>,
     /// What is written over all that: at the quorums, and along the threads.
     pub words: String,
@@ -54,9 +56,12 @@ impl<'a> Stage<'a> {
     /// The stage in this size.
     pub fn new(scenario: &'a Scenario, (width, height): (f64, f64)) -> Self {
         let places = arranged(scenario);
-        let frame = Frame::new(width, height)
-            .of(&scenario.setup.processes, &places)
-            .showing(View::default(), &places);
+        let processes = &scenario.setup.processes;
+        let frame = match scenario.setup.protocol.has_log() {
+            true => Frame::new(width - log::WIDTH, height).for_log(processes),
+            false => Frame::new(width, height).of(processes, &places),
+        };
+        let frame = frame.showing(View::default(), &places);
         Self {
             scenario,
             places,
@@ -102,6 +107,15 @@ impl<'a> Stage<'a> {
         let threads = threads(&names, cluster, self.frame, &figures, &taken);
         let draw = |id: ProcessId| {
             let process = cluster.process(id)?;
+            if let Some(status) = Status::of(cluster, id, None) {
+                return Some(log::process(
+                    pen,
+                    &names,
+                    id,
+                    &status,
+                    figures[usize::from(id.0)],
+                ));
+            }
             let in_both = floor.in_both.contains(&id);
             Some(self.process(
                 cluster,
@@ -113,7 +127,8 @@ impl<'a> Stage<'a> {
             ))
         };
         let ids = self.scenario.setup.ids();
-        let processes = ids.map(|id| draw(id).unwrap_or_default()).collect();
+        let mut processes: Vec<String> = ids.map(|id| draw(id).unwrap_or_default()).collect();
+        processes.extend(log::table(pen, &names, cluster, self.frame));
         let (outlines, words) = (
             pen.outlines(&floor),
             pen.tags(&floor) + &pen.threads(&threads),
@@ -284,6 +299,7 @@ impl<'a> Stage<'a> {
                 let Way { start, end } = Way::between(figure(from), figure(to), 0.0);
                 let line = format!("M{start}L{end}");
                 match (cluster.is_cut(from, to), cluster.is_cut(to, from)) {
+                    (false, false) if cluster.roles(from).client || cluster.roles(to).client => {}
                     (false, false) => whole += &line,
                     // The wall says so.
                     _ if split.parts(from, to) => {}

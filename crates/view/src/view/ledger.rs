@@ -1,0 +1,181 @@
+//! What clients have experienced and what replicas have computed, kept up to date event by event.
+
+use std::ops::Range;
+
+use crate::base::{ProcessId, Value};
+use crate::clients::{Answer, History, Linearizability};
+use crate::history::{LineId, Run};
+use crate::protocol::AnyStep;
+use crate::protocol::multi::{ClientStep, ReplicaStep, Request, Step, Store};
+use crate::simulation::{Cluster, Event, Fact, Millis};
+
+/// One command of a client, from its first request to its end.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Operation {
+    /// Whose it is.
+    pub client: ProcessId,
+    /// The command.
+    pub command: Value,
+    /// When the client first sent it.
+    pub asked: Millis,
+    /// When the client last sent it. Every attempt before that timed out.
+    pub last_asked: Millis,
+    /// When the client received a reply or crashed. `None` while it waits.
+    pub ended: Option<Millis>,
+    /// The reply. An operation that ended without one has failed, and may or may not take effect.
+    pub answer: Option<Answer>,
+}
+
+/// The operations of all clients and the state of all replicas, at a run's cursor.
+#[derive(Clone, Debug)]
+pub struct Ledger {
+    /// The line that was read, how many of its events, and the last of them.
+    read: Option<(LineId, usize, Option<Event>)>,
+    stores: Vec<Store>,
+    /// In the order of their first requests.
+    pub operations: Vec<Operation>,
+    /// The commands that had no effect because a sum was out of range.
+    pub overflows: Vec<Value>,
+    /// Whether the replies are linearizable.
+    pub verdict: Linearizability,
+    /// Whether any reply says only "done", which the verdict cannot check.
+    pub has_bare_replies: bool,
+    /// For a violation: the index of the first reply that no order explains, and then those that it conflicts with.
+    pub conflict: Vec<usize>,
+}
+
+impl Default for Ledger {
+    fn default() -> Self {
+        Self {
+            read: None,
+            stores: Vec::new(),
+            operations: Vec::new(),
+            overflows: Vec::new(),
+            verdict: Linearizability::Unchecked,
+            has_bare_replies: false,
+            conflict: Vec::new(),
+        }
+    }
+}
+
+impl Ledger {
+    /// Follows a run to its cursor. Going forward reads only the new events; anything else starts over.
+    pub fn update(&mut self, run: &Run) {
+        let (events, cluster) = (run.events(), run.cluster());
+        let read = self.read.take().filter(|(line, count, last)| {
+            *line == run.line_id()
+                && count.checked_sub(1).and_then(|last| events.get(last)) == last.as_ref()
+        });
+        if read.is_none() {
+            *self = Self::default();
+        }
+        self.stores
+            .resize_with(run.scenario().setup.processes.len(), Store::default);
+        let mut has_replies = false;
+        for event in events.iter().skip(read.map_or(0, |(_, count, _)| count)) {
+            has_replies |= self.see(event, cluster);
+        }
+        self.read = Some((run.line_id(), events.len(), events.last().cloned()));
+        // Only a reply can change the verdict.
+        if has_replies {
+            let (history, verdict) = History::checked(cluster);
+            for (operation, asked) in self.operations.iter_mut().zip(&history.commands) {
+                operation.answer = asked.answer;
+                self.has_bare_replies |= asked.answer == Some(Answer::Done);
+            }
+            self.verdict = verdict;
+            self.conflict = history
+                .wrong
+                .map_or(Vec::new(), |wrong| conflict(cluster, wrong));
+        }
+    }
+
+    /// Returns the keys and values of a replica's store.
+    pub fn numbers(&self, id: ProcessId) -> impl Iterator<Item = (&str, i64)> {
+        self.stores
+            .get(usize::from(id.0))
+            .into_iter()
+            .flat_map(Store::all)
+    }
+
+    /// Returns whether the event is a client receiving its reply.
+    fn see(&mut self, Event { at, fact }: &Event, cluster: &Cluster) -> bool {
+        let (process, step) = match fact {
+            Fact::Step {
+                process,
+                step: AnyStep::Multi(step),
+            } => (*process, Some(step)),
+            Fact::Crashed { process, .. } if cluster.roles(*process).client => (*process, None),
+            _ => return false,
+        };
+        match step {
+            Some(&Step::Replica(ReplicaStep::Executed { command, .. })) => {
+                if let Ok(request) = Request::parse(cluster.text(command)) {
+                    let store = &mut self.stores[usize::from(process.0)];
+                    if store.overflows(&request) && !self.overflows.contains(&command) {
+                        self.overflows.push(command);
+                    }
+                    store.apply(&request);
+                }
+            }
+            Some(&Step::Client(ClientStep::Asked {
+                command,
+                again: false,
+                ..
+            })) => self.operations.push(Operation {
+                client: process,
+                command,
+                asked: *at,
+                last_asked: *at,
+                ended: None,
+                answer: None,
+            }),
+            Some(Step::Client(ClientStep::Asked { .. })) => {
+                self.pending(process)
+                    .into_iter()
+                    .for_each(|its| its.last_asked = *at);
+            }
+            Some(Step::Client(ClientStep::Told { .. })) | None => {
+                self.pending(process)
+                    .into_iter()
+                    .for_each(|its| its.ended = Some(*at));
+                return step.is_some();
+            }
+            Some(_) => {}
+        }
+        false
+    }
+
+    fn pending(&mut self, client: ProcessId) -> Option<&mut Operation> {
+        let latest = self.operations.iter_mut().rfind(|its| its.client == client);
+        latest.filter(|its| its.ended.is_none())
+    }
+}
+
+/// Returns a wrong reply and the operations that limit what it may say: those on its key that overlap it, and the
+/// last one that ended before it began.
+fn conflict(cluster: &Cluster, wrong: usize) -> Vec<usize> {
+    let all = cluster.operations();
+    let key = |index: usize| {
+        Request::parse(cluster.text(all[index].command)).map(|it| it.key().to_owned())
+    };
+    let end = |index: usize| all[index].told.map_or(u32::MAX, |told| told.at);
+    let others = (0..all.len()).filter(|&index| {
+        index != wrong && all[index].asked < end(wrong) && key(index) == key(wrong)
+    });
+    let (before, overlapping): (Vec<_>, Vec<_>) =
+        others.partition(|&index| end(index) < all[wrong].asked);
+    let last = before.into_iter().max_by_key(|&index| end(index));
+    [wrong].into_iter().chain(last).chain(overlapping).collect()
+}
+
+/// Returns the times that the clients' timeline shows. It advances in steps, so that its bars stand still.
+pub fn window(run: &Run) -> Range<u64> {
+    let step = match run.cluster().is_in_hand() {
+        true => 20,
+        false => 2 * run.scenario().setup.retry.timeout.0.max(50),
+    };
+    let end = (run.cluster().now().0 / step + 1).max(4) * step;
+    end - 4 * step..end
+}

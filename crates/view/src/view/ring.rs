@@ -1,0 +1,108 @@
+//! The layout of a Multi-Paxos cluster: servers in a ring, and clients in a column beside it.
+
+use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place, tidy};
+use crate::simulation::{ProcessSpec, Roles};
+
+use super::cards::Edge;
+use super::geometry::{Point, Shape, within};
+
+/// Room at the edges of the stage, for the leader's crown, the timers and the captions.
+pub(super) const EDGE: Edge = [52.0, 54.0, 68.0, 54.0];
+/// The width and height that a server needs at full size, with its captions.
+const SERVER: (f64, f64) = (104.0, 108.0);
+/// The same for a client.
+const CLIENT: (f64, f64) = (76.0, 66.0);
+/// The largest size of a server for which those edges have room.
+pub(super) const LARGEST: f64 = 1.1;
+/// The most clients in one column.
+const COLUMN: usize = 8;
+
+/// How large servers and clients are, as parts of their full size. Many clients never make the servers smaller.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Ring {
+    pub(super) server: f64,
+    pub(super) client: f64,
+}
+
+impl Ring {
+    /// Returns the sizes at which none of these processes touches another of its kind.
+    pub(super) fn of(nodes: &[(Roles, Point)]) -> Self {
+        let size = |clients: bool, (wide, high): (f64, f64)| {
+            let kind = || {
+                nodes
+                    .iter()
+                    .filter(move |(roles, _)| roles.client == clients)
+            };
+            let mut size: f64 = LARGEST;
+            for (index, (_, one)) in kind().enumerate() {
+                for (_, other) in kind().take(index) {
+                    let apart =
+                        ((one.x - other.x).abs() / wide).max((one.y - other.y).abs() / high);
+                    size = size.min(apart);
+                }
+            }
+            size
+        };
+        Self {
+            server: size(false, SERVER).max(0.25),
+            client: within(size(true, CLIENT), 0.5, 1.0),
+        }
+    }
+
+    pub(super) fn shape(self, roles: Roles) -> Shape {
+        match roles.client {
+            true => Shape::Box(32.0 * self.client, (15.0 * self.client).max(10.0)),
+            false => Shape::Circle(26.0 * self.server),
+        }
+    }
+}
+
+/// Returns where these processes stand unless they were moved. Together they span the whole plane.
+pub fn in_ring(processes: &[ProcessSpec]) -> Vec<Place> {
+    let servers: Vec<ProcessSpec> = processes
+        .iter()
+        .filter(|spec| !spec.roles.client)
+        .cloned()
+        .collect();
+    let clients = processes.len() - servers.len();
+    let columns = clients.div_ceil(COLUMN);
+    let (left, right) = match columns {
+        0 => (100.0, PLANE_WIDTH - 100.0),
+        1 => (290.0, PLANE_WIDTH),
+        _ => (350.0, PLANE_WIDTH),
+    };
+    let servers = tidy(&servers);
+    let stretched = |of: fn(&Place) -> f64, place: &Place| {
+        let low = servers.iter().map(of).fold(f64::MAX, f64::min);
+        let high = servers.iter().map(of).fold(0.0, f64::max);
+        if high > low {
+            (of(place) - low) / (high - low)
+        } else {
+            0.5
+        }
+    };
+    let (mut server, mut client) = (0, 0);
+    let place = |spec: &ProcessSpec| {
+        let (x, y) = if spec.roles.client {
+            let rows = clients.div_ceil(columns);
+            let (column, row) = (client / rows, client % rows);
+            client += 1;
+            (
+                260.0 * column as f64 / columns as f64,
+                (row as f64 + 0.5) / rows as f64,
+            )
+        } else {
+            let place = &servers[server];
+            server += 1;
+            (
+                left + (right - left) * stretched(|it| it.x, place),
+                stretched(|it| it.y, place),
+            )
+        };
+        Place {
+            x: x.round(),
+            y: (y * PLANE_HEIGHT).round(),
+        }
+    };
+    processes.iter().map(place).collect()
+}

@@ -1,0 +1,224 @@
+//! What the stage shows of a Multi-Paxos process: its role, its ballot and what it is waiting for.
+
+use crate::base::{Ballot, Phrase, ProcessId, phrase, shorten_name};
+use crate::protocol::multi::{Node, Phase, Slot};
+use crate::simulation::{Cluster, Names};
+
+use super::area::Area;
+use super::face::{Anchor, Badge, Face, Text, Tint};
+use super::geometry::{Point, Shape};
+use super::letters::{bold_width, phrase_width};
+
+/// The leader's crown, as a path whose base is centered on the origin.
+pub const CROWN: &str = "M-10 0l-2-12l7 5l5-8l5 8l7-5l-2 12z";
+/// The distance from a server's outline to its election timer.
+pub const TIMER_GAP: f64 = 6.0;
+/// The size of a caption's letters, and the height of its lines.
+const LETTERS: f64 = 12.5;
+const LINE: f64 = 15.0;
+
+/// What a process is doing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Role {
+    /// It has a quorum of promises and has heard of no higher ballot.
+    Leader,
+    /// It is collecting promises.
+    Candidate,
+    /// It could lead, but does not.
+    Follower,
+    /// It cannot lead, and votes.
+    Acceptor,
+    /// It only executes the log.
+    Replica,
+    /// It sends commands.
+    Client,
+    /// It has crashed.
+    Down,
+    /// The stage shows another process's knowledge, which does not include this one's role.
+    Unknown,
+}
+
+impl Role {
+    /// Its name, which is also its CSS class.
+    pub fn name(self) -> &'static str {
+        match self {
+            Role::Leader => "leader",
+            Role::Candidate => "candidate",
+            Role::Follower => "follower",
+            Role::Acceptor => "acceptor",
+            Role::Replica => "replica",
+            Role::Client => "client",
+            Role::Down => "down",
+            Role::Unknown => "unknown",
+        }
+    }
+}
+
+/// The state of a process, as far as the stage shows it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Status {
+    /// What it is doing.
+    pub role: Role,
+    /// Its own ballot, or else the highest one that it has heard of.
+    pub ballot: Option<Ballot>,
+    /// What it is waiting for, such as "2 of 3 promises". Empty if it is not waiting.
+    pub waits: String,
+}
+
+impl Status {
+    /// Returns the status of a process, as `viewer` knows it if there is one. `None` unless it runs Multi-Paxos.
+    pub fn of(cluster: &Cluster, id: ProcessId, viewer: Option<ProcessId>) -> Option<Self> {
+        let process = cluster.process(id)?;
+        let node = process.node.multi()?;
+        let heard = |node: &Node| {
+            let promised = node.acceptor.as_ref().and_then(|its| its.promised());
+            promised.max(node.leader.as_ref().and_then(|its| its.heard_of()))
+        };
+        let status = |role, ballot, waits| {
+            Some(Self {
+                role,
+                ballot,
+                waits,
+            })
+        };
+        if !process.up {
+            return status(Role::Down, None, String::new());
+        }
+        if let Some(client) = &node.client {
+            let command = client
+                .wanted()
+                .next()
+                .map(|command| cluster.text(command).to_string());
+            return status(Role::Client, None, command.unwrap_or_default());
+        }
+        if let Some(viewer) = viewer.filter(|viewer| *viewer != id) {
+            return match heard(cluster.process(viewer)?.node.multi()?) {
+                Some(ballot) if ballot.proposer == id => {
+                    status(Role::Leader, Some(ballot), "presumably".into())
+                }
+                _ => status(Role::Unknown, heard(node), String::new()),
+            };
+        }
+        let count = |(have, need), what| format!("{have} of {need} {what}");
+        let quorums = cluster.quorums();
+        let leader = node.leader.as_ref().filter(|leader| !leader.is_outdone());
+        let role = match leader.map(|leader| leader.phase()) {
+            Some(Phase::Preparing {
+                ballot,
+                promised_by,
+                ..
+            }) => {
+                let promises = count(quorums.promises().count(promised_by), "promises");
+                return status(Role::Candidate, Some(*ballot), promises);
+            }
+            Some(Phase::Leading { ballot, .. }) => {
+                let replica = node.replica.as_ref()?;
+                let tallies = match replica.slots().get(replica.chosen() as usize) {
+                    Some(Slot::Open(learner)) => learner.tallies(),
+                    _ => &[],
+                };
+                let own = tallies.iter().find(|tally| tally.vote.ballot == *ballot);
+                let votes = own.map(|tally| count(quorums.votes().count(&tally.voted_by), "votes"));
+                return status(Role::Leader, Some(*ballot), votes.unwrap_or_default());
+            }
+            _ if node.leader.is_some() => Role::Follower,
+            _ if node.acceptor.is_some() => Role::Acceptor,
+            _ => Role::Replica,
+        };
+        status(role, heard(node), String::new())
+    }
+
+    /// Returns its role and ballot, such as "leader 2.C".
+    pub fn title(&self, names: &Names) -> Phrase {
+        match self.ballot {
+            Some(ballot) => phrase![self.role.name(), " ", names.ballot(ballot)],
+            None => phrase![self.role.name()],
+        }
+    }
+
+    /// Lays out the name inside an outline of this shape, and as much of the status below it as has room.
+    pub fn face(&self, names: &Names, name: &str, shape: Shape) -> Face {
+        let (w, h) = (shape.half_width(), shape.half_height());
+        let mut face = Face::default();
+        if let Shape::Circle(radius) = shape {
+            let tint = self.ballot.map_or(Tint::Nobody, Tint::Ballot);
+            face.badge = Some(Badge {
+                at: Point { x: 0.0, y: 0.0 },
+                radius,
+                promise: tint,
+                vote: if self.role == Role::Leader {
+                    tint
+                } else {
+                    Tint::Nobody
+                },
+            });
+        }
+        let mut write = |y: f64, size: f64, kind, says: Phrase| {
+            face.texts.push(Text {
+                at: Point { x: 0.0, y },
+                anchor: Anchor::Middle,
+                size,
+                kind,
+                says,
+            });
+        };
+        let size = if bold_width(name, 16.0) <= 1.2 * w {
+            16.0
+        } else {
+            12.0
+        };
+        let mut short = (1..=12).rev().map(|length| shorten_name(name, length));
+        if let Some(name) = short
+            .find(|name| bold_width(name, size) <= 2.0 * w)
+            .filter(|_| h >= 9.0)
+        {
+            write(size * 0.36, size, "who", phrase![name]);
+        }
+        let area = caption_area(&(Point { x: 0.0, y: 0.0 }, shape));
+        let fits = |says: &Phrase| phrase_width(says, LETTERS) <= 2.0 * area.w + 8.0;
+        let title = [self.title(names), phrase![self.role.name()]]
+            .into_iter()
+            .find(fits);
+        // "1 of 3 promises" can do without its noun, and a command without its number.
+        let brief = self.waits.rsplit_once(' ').map_or("", |(brief, _)| brief);
+        let waits = [&*self.waits, brief]
+            .map(|text| phrase![text.to_owned()])
+            .into_iter()
+            .find(fits);
+        // A client's command says more than its role.
+        let title = title.filter(|_| self.role != Role::Client || self.waits.is_empty());
+        let lines = title
+            .into_iter()
+            .chain(waits.filter(|_| !self.waits.is_empty()));
+        for (line, says) in (1..).zip(lines.take((2.0 * area.h / LINE) as usize)) {
+            write(
+                area.at.y - area.h + LINE * f64::from(line) - 3.0,
+                LETTERS,
+                "caption",
+                says,
+            );
+        }
+        face
+    }
+}
+
+/// Returns the room for the captions below a process. It shrinks with the process, down to nothing.
+pub fn caption_area(&(at, shape): &(Point, Shape)) -> Area {
+    let (w, lines, gap) = match shape {
+        Shape::Circle(radius) => (
+            (2.0 * radius).min(54.0),
+            (radius - 7.0) / 6.0,
+            TIMER_GAP + 2.0,
+        ),
+        _ => (1.4 * shape.half_width(), shape.half_width() / 26.0, 2.0),
+    };
+    let h = f64::from((lines as u8).min(2)) * LINE / 2.0;
+    let y = at.y + shape.half_height() + gap + h;
+    Area {
+        at: Point { y, ..at },
+        w,
+        h,
+    }
+}
