@@ -5,7 +5,7 @@ use paxos_playground::compare::{Comparison, Side};
 use paxos_playground::conform::{Answer, Judging, Reader, Verdict};
 use paxos_playground::export::{Format, export};
 use paxos_playground::history::{Run, Session};
-use paxos_playground::prediction::{has_quiz, predictions};
+use paxos_playground::prediction::predictions;
 use paxos_playground::protocol::{Mutation, ProtocolName};
 use paxos_playground::question::Query;
 use paxos_playground::scenario::{Played, Scenario, built_in};
@@ -28,9 +28,9 @@ const TABLE: &[(&str, Feature, [&str; ProtocolName::ALL.len()])] = &[
     ("link", link, [WORKS, WORKS, WORKS]),
     ("saved session", session, [WORKS, WORKS, WORKS]),
     ("rule switches", switches, [WORKS, WORKS, WORKS]),
-    ("quiz", quiz, [WORKS, WORKS, "no questions about multi-paxos"]),
+    ("quiz", quiz, [WORKS, WORKS, WORKS]),
     ("compare two runs", compare_runs, [WORKS, WORKS, WORKS]),
-    ("compare with a rule", compare_rule, [WORKS, WORKS, NO_RULE]),
+    ("compare with a rule", compare_rule, [WORKS, WORKS, WORKS]),
     ("check", |it| check(it, |_| (), "holds"), [WORKS, WORKS, WORKS]),
     ("check all", |it| check(it, |q| q.property = Some("all".into()), "holds"), [WORKS, WORKS, WORKS]),
     ("check decides", |it| check(it, |q| q.property = Some("decides".into()), "holds"), [WORKS, WORKS, WORKS]),
@@ -149,15 +149,8 @@ fn switches(scenario: Scenario) -> Result<(), String> {
 }
 
 fn quiz(scenario: Scenario) -> Result<(), String> {
-    let protocol = scenario.setup.protocol;
-    assert_eq!(
-        has_quiz(protocol),
-        !predictions(&scenario, &[]).is_empty(),
-        "{protocol:?}"
-    );
-    has_quiz(protocol)
-        .then_some(())
-        .ok_or(format!("no questions about {}", protocol.name()))
+    assert!(!predictions(&scenario, &[]).is_empty());
+    Ok(())
 }
 
 fn compare_runs(scenario: Scenario) -> Result<(), String> {

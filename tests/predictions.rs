@@ -31,12 +31,41 @@ fn held(run: &Run, acceptor: ProcessId) -> Durable {
     process.node.acceptor().unwrap()
 }
 
+/// The same for a replicated log, from the messages that are sent and the slots that are chosen.
+fn brought_in_log(run: &mut Run, question: &Prediction) -> String {
+    let (_, slot) = question.asks.split_once("in slot ").unwrap();
+    let slot: u32 = slot.split([' ', '.', '?']).next().unwrap().parse().unwrap();
+    let (before, was_chosen) = (run.events().len(), run.cluster().chosen_in(slot).is_some());
+    go_to(run, question.decided);
+    let sent = run
+        .events()
+        .iter()
+        .skip(before)
+        .find_map(|event| match &event.fact {
+            Fact::Sent(envelope) if envelope.message.slot() == Some(slot) => {
+                envelope.message.value()
+            }
+            _ => None,
+        });
+    let yes_or_no = |yes| if yes { "Yes" } else { "No" }.to_owned();
+    match question.subject {
+        Subject::Value(_) if &**run.cluster().text(sent.unwrap()) == "no-op" => "A no-op".into(),
+        Subject::Value(_) => format!("“{}”", run.cluster().text(sent.unwrap())),
+        Subject::Vote(_) => yes_or_no(sent.is_some()),
+        _ => yes_or_no(!was_chosen && run.cluster().chosen_in(slot).is_some()),
+    }
+}
+
 /// What the run brings, found without the words of the question: the texts of the answers that are right.
 fn brought(run: &mut Run, question: &Prediction) -> BTreeSet<String> {
     let texts = |right: &dyn Fn(&str) -> bool| -> BTreeSet<String> {
         let answers = question.answers.iter().map(|answer| answer.text.clone());
         answers.filter(|text| right(text)).collect()
     };
+    if run.scenario().setup.protocol.has_log() {
+        let right = brought_in_log(run, question);
+        return texts(&|text| text == right);
+    }
     let voters: BTreeSet<ProcessId> = run
         .cluster()
         .processes()

@@ -119,6 +119,8 @@ fn every_sample_trace_gets_its_verdict() {
             .map(|arg| {
                 if std::fs::exists(path(arg)).unwrap() {
                     path(arg)
+                } else if arg == "saved.json" {
+                    format!("{}/{arg}", env!("CARGO_TARGET_TMPDIR"))
                 } else {
                     arg.into()
                 }

@@ -1,7 +1,11 @@
 //! Multi-Paxos as the simulator plays it: a log that stays one whatever happens, and is executed in the end.
 
+mod chaos;
 mod clients;
 mod heartbeats;
+mod live;
+mod parity;
+mod picture;
 mod record;
 use crate::support;
 

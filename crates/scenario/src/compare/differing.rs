@@ -73,6 +73,27 @@ impl<'a> Pair<'a> {
             && self.votes(vote, others_vote)
             && self.votes(learned(one), learned(other))
             && self.is_as_far(one, other)
+            && self.has_same_log(one, other)
+    }
+
+    /// Whether two Multi-Paxos servers have voted for and executed the same commands.
+    fn has_same_log(&self, one: &Process, other: &Process) -> bool {
+        fn parts(process: &Process) -> (&[Option<Vote>], &[Value]) {
+            let node = process.node.multi();
+            let votes = node.and_then(|node| Some(node.acceptor.as_ref()?.votes()));
+            let done = node.and_then(|node| Some(node.replica.as_ref()?.done()));
+            (votes.unwrap_or_default(), done.unwrap_or_default())
+        }
+        let ((votes, done), (other_votes, other_done)) = (parts(one), parts(other));
+        (votes.len(), done.len()) == (other_votes.len(), other_done.len())
+            && votes
+                .iter()
+                .zip(other_votes)
+                .all(|(a, b)| self.votes(*a, *b))
+            && done
+                .iter()
+                .zip(other_done)
+                .all(|(a, b)| self.values(Some(*a), Some(*b)))
     }
 
     /// Whether two proposers are equally far with the same.
@@ -92,7 +113,7 @@ impl<'a> Pair<'a> {
         self.is_namesake(one.from, other.from)
             && self.is_namesake(one.to, other.to)
             && one.held == other.held
-            && a.kind() == b.kind()
+            && (a.kind(), a.slot()) == (b.kind(), b.slot())
             && self.ballots(a.ballot(), b.ballot())
             && self.values(a.value(), b.value())
             && self.votes(a.reported(), b.reported())

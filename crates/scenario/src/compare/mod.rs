@@ -10,7 +10,7 @@ mod parting;
 mod rule;
 
 use crate::history::Run;
-use crate::protocol::Mutation;
+use crate::protocol::{AnyMutation, Mutation};
 use crate::scenario::limits;
 use crate::simulation::{Millis, SetupError};
 
@@ -72,6 +72,8 @@ pub struct Comparison {
     pub sides: [Side; 2],
     /// The rule that is kept on one side and broken on the other, if that is what is compared.
     pub rule: Option<Mutation>,
+    /// The same for a rule of any protocol; `rule` has only those of single-decree Paxos.
+    pub any_rule: Option<AnyMutation>,
     /// Where they part; `None` if the same happens in both.
     pub parting: Option<Parting>,
     /// When the last thing happens in the longer one.
@@ -86,6 +88,7 @@ impl Comparison {
             parting: Parting::of(&sides[0].run, &sides[1].run),
             sides,
             rule: None,
+            any_rule: None,
             end,
         }
     }
@@ -95,18 +98,28 @@ impl Comparison {
     /// # Errors
     /// If the protocol of the run has no such rule.
     pub fn of_rule(run: &Run, rule: Mutation) -> Result<Self, SetupError> {
-        Self::of_rule_within(run, rule, limits::LINK_EVENTS)
+        Self::of_any_rule(run, rule.into())
     }
 
-    fn of_rule_within(run: &Run, rule: Mutation, most: u64) -> Result<Self, SetupError> {
+    /// The same for a rule of any protocol. Where protocols share the name of a rule, the run's own is meant.
+    ///
+    /// # Errors
+    /// If the protocol of the run has no such rule.
+    pub fn of_any_rule(run: &Run, rule: AnyMutation) -> Result<Self, SetupError> {
+        let own = run.scenario().setup.protocol.rule_named(rule.name());
+        Self::of_rule_within(run, own.unwrap_or(rule), limits::LINK_EVENTS)
+    }
+
+    fn of_rule_within(run: &Run, rule: AnyMutation, most: u64) -> Result<Self, SetupError> {
         let (run, other) = (run.clone(), rule::toggled(run, rule)?);
-        let (kept, broken) = match run.scenario().setup.mutations.has(rule) {
+        let (kept, broken) = match run.scenario().setup.has_rule(rule) {
             true => (other, run),
             false => (run, other),
         };
         let (with, without) = rule::titles(rule);
         Ok(Self {
-            rule: Some(rule),
+            rule: rule.single(),
+            any_rule: Some(rule),
             ..Self::new([
                 Side::within(kept, "With the rule".into(), with.into(), most),
                 Side::within(broken, "Without it".into(), without.into(), most),
@@ -114,22 +127,35 @@ impl Comparison {
         })
     }
 
-    /// Returns the rule that has the most to show in a run: one without which something goes wrong, or
-    /// else anything differs.
+    /// Returns the single-decree rule that has the most to show in a run: see [`Comparison::most_telling`].
     pub fn telling_rule(run: &Run) -> Mutation {
-        let broken = run.scenario().setup.mutations.iter().next();
+        let rule = Self::most_telling(run).single();
+        rule.unwrap_or(Mutation::PromiseHidesVote)
+    }
+
+    /// Returns the rule that has the most to show in a run: one that is broken there, one without which something goes
+    /// wrong, or else one without which anything differs.
+    pub fn most_telling(run: &Run) -> AnyMutation {
+        let setup = &run.scenario().setup;
         // All of them are tried, so each gets a share.
         let most = limits::LINK_EVENTS / 10;
-        let tells = |rule: &Mutation| match Self::of_rule_within(run, *rule, most) {
-            Ok(both) if both.sides[1].standing(usize::MAX).wrong => 2,
-            Ok(both) if both.parting.is_some() => 1,
-            _ => 0,
+        let tells = |rule: &AnyMutation| match Self::of_rule_within(run, *rule, most) {
+            Ok(both) if both.sides[1].standing(usize::MAX).wrong => 3,
+            Ok(both) if both.parting.is_some() => 2,
+            Ok(_) => 1,
+            Err(_) => 0,
         };
-        broken.unwrap_or_else(|| {
-            // Of several the first one, which is why they are asked from the last to the first.
-            let all = Mutation::ALL.into_iter().rev();
-            all.max_by_key(tells).unwrap_or(Mutation::PromiseHidesVote)
-        })
+        // `max_by_key` returns the last of equals, and the first is wanted.
+        let telling = || {
+            setup
+                .protocol
+                .mutations()
+                .into_iter()
+                .rev()
+                .max_by_key(tells)
+        };
+        let rule = setup.rules().first().copied().or_else(telling);
+        rule.unwrap_or(Mutation::PromiseHidesVote.into())
     }
 
     /// Returns a moment of both in words: "120 ms", or "act 3" if the network is in hand.

@@ -18,8 +18,10 @@ pub struct Standing {
 /// All that a run comes to.
 #[derive(Clone, Debug)]
 pub struct Outcome {
-    /// Each choice: the number of its event, and the value.
-    choices: Vec<(usize, String)>,
+    /// Each choice: the number of its event, the value, and its slot if there is a replicated log.
+    choices: Vec<(usize, String, Option<u32>)>,
+    /// The number of each event that chose a slot for the first time.
+    slots: Vec<usize>,
     /// Each invariant that was broken, likewise.
     broken: Vec<(usize, Invariant)>,
     events: usize,
@@ -29,16 +31,22 @@ impl Outcome {
     /// Of a run that has been played to its end.
     pub fn of(run: &Run) -> Self {
         let names = Names::new(&run.scenario().setup, run.cluster()).knowing(run.values());
-        let (mut choices, mut broken) = (Vec::new(), Vec::new());
+        let (mut choices, mut slots, mut broken) = (Vec::new(), Vec::new(), Vec::new());
         for (index, event) in run.recorded().iter().enumerate() {
             match &event.fact {
-                Fact::Chosen { vote, .. } => choices.push((index, names.value_text(vote.value))),
+                Fact::Chosen {
+                    vote, slot, before, ..
+                } => {
+                    choices.push((index, names.value_text(vote.value), *slot));
+                    slots.extend((slot.is_some() && before.is_none()).then_some(index));
+                }
                 Fact::Violated { invariant } => broken.push((index, *invariant)),
                 _ => {}
             }
         }
         Self {
             choices,
+            slots,
             broken,
             events: run.recorded().len(),
         }
@@ -46,8 +54,18 @@ impl Outcome {
 
     /// How things stand after so many events.
     pub fn after(&self, events: usize) -> Standing {
-        let chosen = self.choices.iter().filter(|(index, _)| *index < events);
-        let chosen: Vec<&str> = chosen.map(|(_, value)| &**value).collect();
+        let so_far = || self.choices.iter().filter(|(index, ..)| *index < events);
+        let broken = self.broken.iter().find(|(index, _)| *index < events);
+        // The choices of a replicated log compete only within a slot. The event before a violation of agreement is the
+        // second choice in one.
+        let disputed = self
+            .broken
+            .iter()
+            .find(|(index, invariant)| *index < events && *invariant == Invariant::Agreement);
+        let slot = disputed.and_then(|(at, _)| so_far().rfind(|(index, ..)| index < at)?.2);
+        let chosen = so_far().filter(|(.., its)| *its == slot);
+        let chosen: Vec<&str> = chosen.map(|(_, value, _)| &**value).collect();
+        let slots = self.slots.partition_point(|index| *index < events);
         let mut values: Vec<String> = Vec::new();
         for value in &chosen {
             let quoted = format!("“{value}”");
@@ -55,8 +73,11 @@ impl Outcome {
                 values.push(quoted);
             }
         }
-        let broken = self.broken.iter().find(|(index, _)| *index < events);
         let mut says = match (&*values, chosen.len()) {
+            ([], _) if slots == 1 => "One slot is chosen.".into(),
+            ([], _) if slots > 0 => {
+                format!("{slots} slots are chosen, each with one command.")
+            }
             ([], _) if events >= self.events => "No value is chosen.".into(),
             ([], _) => "Nothing is chosen yet.".into(),
             ([value], 1) => format!("{value} is chosen."),
@@ -65,13 +86,22 @@ impl Outcome {
             ([one, other], _) => format!("Two values chosen: {one} and {other}."),
             (all, _) => format!("{} values chosen: {}.", all.len(), all.join(", ")),
         };
+        let is_chosen = |slot| so_far().any(|(.., its)| *its == Some(slot));
+        let last = so_far().filter_map(|(.., slot)| *slot).max();
+        if let Some(slot) = slot {
+            says = format!("Slot {slot}: {says}");
+        } else if let Some(last) = last.filter(|last| *last as usize > slots)
+            && let Some(gap) = (1..last).rfind(|slot| !is_chosen(*slot))
+        {
+            says += &format!(" Slot {gap} is a gap.");
+        }
         // Two values say themselves what is wrong.
         if let (Some((_, invariant)), 0..=1) = (broken, values.len()) {
             says += &format!(" Invariant violated: {}.", invariant.name());
         }
         Standing {
             wrong: broken.is_some(),
-            chosen: !values.is_empty(),
+            chosen: so_far().next().is_some(),
             says,
         }
     }

@@ -1,17 +1,25 @@
 //! A rule as something that is kept on one side and broken on the other.
 
 use crate::history::Run;
-use crate::protocol::Mutation;
+use crate::protocol::{AnyMutation, Mutation};
 use crate::simulation::SetupError;
 
 /// The same run with this rule broken, or kept if it is broken there.
-pub fn toggled(run: &Run, rule: Mutation) -> Result<Run, SetupError> {
-    let now = run.scenario().setup.mutations;
-    run.under(now.with(rule, !now.has(rule)))
+pub fn toggled(run: &Run, rule: AnyMutation) -> Result<Run, SetupError> {
+    let mut setup = run.scenario().setup.clone();
+    setup.set_rule(rule, !setup.has_rule(rule));
+    run.under_setup(setup)
 }
 
 /// What happens with a rule, and what without it, in as few words as a title has room for.
-pub fn titles(rule: Mutation) -> (&'static str, &'static str) {
+pub fn titles(rule: AnyMutation) -> (&'static str, &'static str) {
+    match rule {
+        AnyMutation::Single(rule) => single_decree(rule),
+        _ => ("standard Multi-Paxos", rule.label()),
+    }
+}
+
+fn single_decree(rule: Mutation) -> (&'static str, &'static str) {
     match rule {
         Mutation::SharedBallots => (
             "no two proposers use the same ballot",

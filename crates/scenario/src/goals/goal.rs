@@ -1,7 +1,7 @@
 //! A goal, and whether it is reached.
 
-use crate::base::Amnesia;
-use crate::scenario::{Place, Scenario, built_in};
+use crate::base::{Amnesia, ProcessId};
+use crate::scenario::{FIRST, LIVE, Place, Scenario, built_in};
 use crate::simulation::{Cluster, Command, Event, Millis, Network, Roles, Setup};
 
 /// A goal.
@@ -15,8 +15,8 @@ pub struct Goal {
     pub task: &'static str,
     /// What helps.
     pub hint: &'static str,
-    /// Whether a second proposer takes part.
-    pub(super) duel: bool,
+    /// Who takes part.
+    pub(super) cast: Cast,
     /// Whether rules may be broken.
     pub(super) lawless: bool,
     /// Whether no schedule does it, so that the checker is to be asked.
@@ -25,6 +25,19 @@ pub struct Goal {
     pub by_hand: bool,
     /// How an attempt stands.
     pub(super) reached: fn(&Attempt) -> Result<String, String>,
+}
+
+/// The cluster in which a goal starts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Cast {
+    /// That of the first lesson.
+    Alone,
+    /// The same with a second proposer.
+    Duel,
+    /// The live Multi-Paxos cluster.
+    Live,
+    /// Three of its servers, of which the first receives two commands at once.
+    Pipeline,
 }
 
 /// What was tried: the cluster as it stands, all that happened, and what the reader asked for.
@@ -63,8 +76,11 @@ impl PartialEq for Goal {
 impl Goal {
     /// Where it starts.
     fn scenario(&self) -> Scenario {
-        let hello = built_in("hello");
-        let mut scenario = hello.expect("the first scenario is there: see its test");
+        let base = built_in(match self.cast {
+            Cast::Alone | Cast::Duel => FIRST,
+            Cast::Live | Cast::Pipeline => LIVE,
+        });
+        let mut scenario = base.expect("it is in the library");
         // Under its own id the page would take this for the first lesson, and say at its end what
         // was seen.
         scenario.id = format!("goal-{}", self.id);
@@ -73,7 +89,36 @@ impl Goal {
         // They tell of a run in which nobody interferes.
         scenario.notes.clear();
         scenario.expect = Default::default();
-        if self.duel {
+        if self.cast == Cast::Pipeline {
+            let mut setup = scenario.setup.clone();
+            setup.processes.truncate(3);
+            setup.workload = None;
+            let process = ProcessId(0);
+            let propose = |value: &str| {
+                (
+                    Millis(0),
+                    Command::Propose {
+                        process,
+                        value: value.into(),
+                    },
+                )
+            };
+            let Scenario {
+                setup,
+                places,
+                script,
+                until,
+                ..
+            } = Scenario::new(setup, ["set x 1", "set y 2"].map(propose).into());
+            scenario = Scenario {
+                setup,
+                places,
+                script,
+                until,
+                ..scenario
+            };
+        }
+        if self.cast == Cast::Duel {
             // The only proposer stands in the middle: it makes room for the second one.
             scenario.places[0].y = 150.0;
             scenario.add(Roles::PROPOSER, Place { x: 90.0, y: 450.0 });
@@ -156,7 +201,7 @@ impl StartedGoal {
         if joined || !self.is_about(attempt.setup) {
             return Standing::Void("The cluster has changed. Restart the challenge.");
         }
-        let broken = attempt.setup.mutations.iter().next().is_some();
+        let broken = !attempt.setup.rules().is_empty();
         if !self.goal.lawless && (broken || attempt.commands.iter().filter(forgets).count() > 0) {
             return Standing::Void("This challenge allows no broken rules and no amnesia.");
         }

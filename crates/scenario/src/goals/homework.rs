@@ -1,6 +1,6 @@
 //! Exercises as courses set them: a state to reach with the network in hand.
 
-use super::goal::Goal;
+use super::goal::{Cast, Goal};
 
 /// Each exercise, in the order of the course.
 pub(super) const HOMEWORK: [Goal; 3] = [OUTVOTED, DIVIDED, COMPLETED];
@@ -11,7 +11,7 @@ const OUTVOTED: Goal = Goal {
     title: "B votes for X, but Y wins",
     task: "Get Y chosen while B’s latest vote is for X. You are the network: choose which messages arrive.",
     hint: "One vote is not a majority. Deliver P’s Accept only to B, then let Q ask the other two.",
-    duel: true,
+    cast: Cast::Duel,
     lawless: false,
     impossible: false,
     by_hand: true,
@@ -30,7 +30,7 @@ const DIVIDED: Goal = Goal {
     title: "Two votes, two values",
     task: "Reach a state where A’s latest vote is for X, B’s is for Y, C has not voted, and nothing is chosen.",
     hint: "Q can propose Y only if no acceptor in its majority reports X. Which have not voted for X?",
-    duel: true,
+    cast: Cast::Duel,
     lawless: false,
     impossible: false,
     by_hand: true,
@@ -55,7 +55,7 @@ const COMPLETED: Goal = Goal {
     title: "Q finishes what P began",
     task: "Let only A vote in P’s ballot. Then get X chosen in one of Q’s ballots, although Q wants Y.",
     hint: "Q must see A’s vote before it sends its Accepts.",
-    duel: true,
+    cast: Cast::Duel,
     lawless: false,
     impossible: false,
     by_hand: true,

@@ -2,6 +2,7 @@
 
 mod goal;
 mod homework;
+mod logs;
 mod puzzles;
 #[cfg(test)]
 mod tests;
@@ -9,11 +10,13 @@ mod tests;
 pub use goal::{Attempt, Goal, Standing, StartedGoal};
 
 use homework::HOMEWORK;
+use logs::LOGS;
 use puzzles::PUZZLES;
 
-/// All goals: the puzzles, the easier ones first, and the homework.
-pub const GOALS: [Goal; 10] = {
+/// All goals: the puzzles, the easier ones first; the homework; and those about Multi-Paxos.
+pub const GOALS: [Goal; 13] = {
     let [a, b, c, d, e, f, g] = PUZZLES;
     let [one, two, three] = HOMEWORK;
-    [a, b, c, d, e, f, g, one, two, three]
+    let [x, y, z] = LOGS;
+    [a, b, c, d, e, f, g, one, two, three, x, y, z]
 };

@@ -3,7 +3,7 @@
 use crate::protocol::{Invariant, Milestone};
 use crate::simulation::{Command, Event, Fact};
 
-use super::goal::Goal;
+use super::goal::{Cast, Goal};
 
 /// Each puzzle, the easier ones first.
 pub(super) const PUZZLES: [Goal; 7] = [
@@ -12,7 +12,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
         title: "The later proposer wins",
         task: "P proposes “Hello” first. Get “World” chosen anyway.",
         hint: "A proposal alone decides nothing. Keep P’s Accepts from reaching a majority, then let Q propose “World”.",
-        duel: true,
+        cast: Cast::Duel,
         lawless: false,
         impossible: false,
         by_hand: false,
@@ -29,7 +29,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
         title: "One crash stops it all",
         task: "Use a single crash, and nothing else, so that no value can ever be chosen.",
         hint: "The cluster survives the loss of any one acceptor. Which process is essential?",
-        duel: false,
+        cast: Cast::Alone,
         lawless: false,
         impossible: false,
         by_hand: false,
@@ -53,7 +53,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
         title: "Chosen but never learned",
         task: "Get a value chosen that L never learns, and play the run to its end.",
         hint: "The acceptors’ votes choose a value, but L learns of them only through messages.",
-        duel: false,
+        cast: Cast::Alone,
         lawless: false,
         impossible: false,
         by_hand: false,
@@ -78,7 +78,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
         title: "Six messages",
         task: "Get a value chosen after delivering at most six messages.",
         hint: "A quorum of two needs two Prepares, two Promises and two Accepts. How can you stop the other messages?",
-        duel: false,
+        cast: Cast::Alone,
         lawless: false,
         impossible: false,
         by_hand: false,
@@ -101,7 +101,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
         title: "Five wasted rounds",
         task: "Let two proposers preempt each other until an acceptor promises a round 5 ballot, with nothing chosen.",
         hint: "Send a higher Prepare before the rival’s Accepts arrive: press Retry now on each proposer in turn.",
-        duel: true,
+        cast: Cast::Duel,
         lawless: false,
         impossible: false,
         by_hand: false,
@@ -128,7 +128,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
         task: "Get two different values chosen. Which rule has to go? Break one under Rules.",
         hint: "With own-value-always a proposer ignores earlier votes. Get “Hello” chosen, then \
                let Q propose “World”.",
-        duel: true,
+        cast: Cast::Duel,
         lawless: true,
         impossible: false,
         by_hand: false,
@@ -146,7 +146,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
         title: "Two values, by the rules",
         task: "Now get two different values chosen without breaking a rule. Try it, then run the model checker.",
         hint: "“Check every schedule” tries them all.",
-        duel: true,
+        cast: Cast::Duel,
         lawless: false,
         impossible: true,
         by_hand: false,

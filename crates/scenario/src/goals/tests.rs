@@ -97,10 +97,10 @@ fn each_has_a_solution_and_is_not_reached_by_doing_nothing() {
         assert!(is_reached(standing.clone()), "{id}: {standing:?}");
     }
     let solved = solutions.iter().map(|(id, ..)| *id);
-    // Those with the network in hand are solved where they are.
+    // Those with the network in hand are solved where they are, and those about logs in `tests/logs/parity.rs`.
     let possible = GOALS
         .iter()
-        .filter(|goal| !goal.impossible && !goal.by_hand);
+        .filter(|goal| !goal.impossible && !goal.by_hand && !super::LOGS.contains(goal));
     assert!(
         possible.map(|goal| goal.id).eq(solved),
         "all are solved here"

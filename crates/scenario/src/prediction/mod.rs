@@ -5,6 +5,7 @@
 //! scenario can be asked about. A [`Prediction`] is asked before anything shows the answer, and never
 //! about something that has only one.
 
+mod log;
 mod question;
 mod watch;
 mod words;
@@ -28,32 +29,30 @@ const WITHOUT_NOTES: usize = 3;
 ///
 /// This plays the scenario as far as its last note, or for as long as its notes are looked for.
 pub fn predictions(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
-    with_protocol!(scenario.setup.protocol, P => P::QUESTIONS)
-        .map_or_else(Vec::new, |find| find(scenario, beats))
+    let most = match beats.len() {
+        0 => WITHOUT_NOTES,
+        notes => (notes / NOTES).max(1),
+    };
+    let find = with_protocol!(scenario.setup.protocol, P => P::QUESTIONS);
+    chosen(&find(scenario, beats), most)
 }
-
-/// Whether quiz mode has questions about runs of this protocol.
-pub fn has_quiz(protocol: crate::protocol::ProtocolName) -> bool {
-    with_protocol!(protocol, P => P::QUESTIONS).is_some()
-}
-
-type FindQuestions = fn(&Scenario, &[Beat]) -> Vec<Prediction>;
 
 /// What each protocol supplies to quiz mode.
 trait Quiz {
-    const QUESTIONS: Option<FindQuestions>;
+    /// Finds every question that can be asked about a run.
+    const QUESTIONS: fn(&Scenario, &[Beat]) -> Vec<Prediction>;
 }
 
 impl Quiz for Single {
-    const QUESTIONS: Option<FindQuestions> = Some(about_one_value);
+    const QUESTIONS: fn(&Scenario, &[Beat]) -> Vec<Prediction> = about_one_value;
 }
 
 impl Quiz for Naive {
-    const QUESTIONS: Option<FindQuestions> = Some(about_one_value);
+    const QUESTIONS: fn(&Scenario, &[Beat]) -> Vec<Prediction> = about_one_value;
 }
 
 impl Quiz for Multi {
-    const QUESTIONS: Option<FindQuestions> = None;
+    const QUESTIONS: fn(&Scenario, &[Beat]) -> Vec<Prediction> = log::questions;
 }
 
 fn about_one_value(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
@@ -71,11 +70,7 @@ fn about_one_value(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
         watch.see(&cluster, &events);
         events.clear();
     }
-    let most = match beats.len() {
-        0 => WITHOUT_NOTES,
-        notes => (notes / NOTES).max(1),
-    };
-    chosen(&watch.end(&cluster), most)
+    watch.end(&cluster)
 }
 
 /// The best of these, each about something else, and none while another one is open; in the order in which they

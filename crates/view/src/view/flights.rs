@@ -61,6 +61,12 @@ impl Flight {
         Rc::as_ptr(&self.label) as usize
     }
 
+    /// Whether another message is in the same place all the way, as pipelined ones are on a link with a fixed delay.
+    pub fn travels_with(&self, other: &Self) -> bool {
+        let trip = |it: &Envelope| (it.from, it.to, it.since, it.arrives, it.held);
+        trip(&self.envelope) == trip(&other.envelope)
+    }
+
     /// Where it is at an instant while time passes, in virtual milliseconds: on its way, which leads
     /// through the place where it was seen at rest, if it was, and when.
     pub fn at(&self, instant: f64, from: Option<(f64, Point)>) -> Point {

@@ -129,7 +129,8 @@ pub struct Chip {
 impl LogTable {
     /// The table with so many columns at most; nothing if the cluster has no log.
     pub fn of(cluster: &Cluster, most: usize) -> Option<Self> {
-        let mut table = Self::without_numbers(cluster, most)?;
+        // One more than anybody has heard of: that is where the next command goes.
+        let mut table = Self::of_slots(cluster, ending(slots_in_use(cluster) + 1, most))?;
         let done = table.rows.iter().map(|row| {
             let node = cluster.process(row.id).and_then(|its| its.node.multi());
             node.and_then(|node| node.replica.as_ref())
@@ -142,8 +143,17 @@ impl LogTable {
         Some(table)
     }
 
-    /// The same with every [`Row::numbers`] empty, at a cost that does not grow with the log.
-    pub fn without_numbers(cluster: &Cluster, most: usize) -> Option<Self> {
+    /// The newest slots, with every [`Row::numbers`] empty. The first slot that is not chosen stays in view, because
+    /// everything after it waits.
+    pub fn newest(cluster: &Cluster, most: usize) -> Option<Self> {
+        // A narrow table has no room for an empty column.
+        let mut slots = ending(slots_in_use(cluster) + u32::from(most > 4), most);
+        let open = (1..slots[0]).find(|slot| cluster.chosen_in(*slot).is_none());
+        slots[0] = open.unwrap_or(slots[0]);
+        Self::of_slots(cluster, slots)
+    }
+
+    fn of_slots(cluster: &Cluster, slots: Vec<u32>) -> Option<Self> {
         let all = cluster
             .processes()
             .filter_map(|(id, process)| Some((id, process.up, process.node.multi()?)));
@@ -151,12 +161,7 @@ impl LogTable {
         if nodes.is_empty() {
             return None;
         }
-        // One more than anybody has heard of: that is where the next command goes.
-        let last = slots_in_use(cluster) + 1;
-        let first = (last + 1)
-            .saturating_sub(u32::try_from(most.max(1)).unwrap_or(u32::MAX))
-            .max(1);
-        let columns = (first..=last.max(first + most.clamp(1, 4) as u32 - 1)).map(|slot| Column {
+        let columns = slots.into_iter().map(|slot| Column {
             slot,
             chosen: cluster.chosen_in(slot).map(|vote| vote.value),
             is_gap: false,
@@ -178,7 +183,7 @@ impl LogTable {
             let ends = [envelope.from, envelope.to];
             match clients.iter_mut().find(|client| ends.contains(&client.id)) {
                 Some(client) => put(&mut client.messages, envelope),
-                None => place(&mut rows, envelope, first),
+                None => place(&mut rows, envelope, &slots),
             }
         }
         Some(Self {
@@ -198,6 +203,13 @@ impl LogTable {
                 .map(|column| (column.slot, column.chosen.is_some())),
         )
     }
+}
+
+/// Returns at most `most` slots that end with `last`. A short log is padded to four.
+fn ending(last: u32, most: usize) -> Vec<u32> {
+    let most = u32::try_from(most.max(1)).unwrap_or(u32::MAX);
+    let last = last.max(most.min(4));
+    (last.saturating_sub(most) + 1..=last).collect()
 }
 
 /// Describes a log, given each slot and whether it is chosen.
@@ -313,7 +325,7 @@ fn numbers(values: &[Arc<str>], done: &[&[Value]]) -> Vec<Vec<(String, i64)>> {
 }
 
 /// Puts a message to the server that it concerns: who is asked, or who answers.
-fn place(rows: &mut [Row], envelope: &Envelope, first: u32) {
+fn place(rows: &mut [Row], envelope: &Envelope, slots: &[Column]) {
     let answers = envelope.message.kind().is_answer();
     let one = if answers { envelope.from } else { envelope.to };
     let Some(row) = rows.iter_mut().find(|row| row.id == one) else {
@@ -321,12 +333,9 @@ fn place(rows: &mut [Row], envelope: &Envelope, first: u32) {
     };
     let chips = match envelope.message.slot() {
         None => &mut row.messages,
-        Some(slot) => match slot
-            .checked_sub(first)
-            .map(|place| row.cells.get_mut(place as usize))
-        {
-            Some(Some(cell)) => &mut cell.messages,
-            _ => return,
+        Some(slot) => match slots.iter().position(|column| column.slot == slot) {
+            Some(place) => &mut row.cells[place].messages,
+            None => return,
         },
     };
     put(chips, envelope);
@@ -417,5 +426,16 @@ mod tests {
         assert_eq!(table.slots[0].slot, 4);
         let paxos = built_in("hello").unwrap().cluster().unwrap();
         assert_eq!(LogTable::of(&paxos, 8), None);
+    }
+
+    #[test]
+    fn a_gap_stays_in_view_until_it_is_filled() {
+        let mut cluster = built_in("log-gap").unwrap().cluster().unwrap();
+        let mut shown = |at| {
+            cluster.run_until(Millis(at), &mut Vec::new());
+            let slots = LogTable::newest(&cluster, 2).unwrap().slots;
+            slots.iter().map(|column| column.slot).collect::<Vec<_>>()
+        };
+        assert_eq!([shown(0), shown(620), shown(700)], [[1, 2], [2, 4], [3, 4]]);
     }
 }

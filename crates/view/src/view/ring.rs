@@ -1,6 +1,6 @@
 //! The layout of a Multi-Paxos cluster: servers in a ring, and clients in a column beside it.
 
-use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place, tidy};
+use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place, sine, tidy};
 use crate::simulation::{ProcessSpec, Roles};
 
 use super::cards::Edge;
@@ -71,7 +71,10 @@ pub fn in_ring(processes: &[ProcessSpec]) -> Vec<Place> {
         1 => (290.0, PLANE_WIDTH),
         _ => (350.0, PLANE_WIDTH),
     };
-    let servers = tidy(&servers);
+    let servers = match clients {
+        0 => tidy(&servers),
+        _ => open_to_the_left(servers.len()),
+    };
     let stretched = |of: fn(&Place) -> f64, place: &Place| {
         let low = servers.iter().map(of).fold(f64::MAX, f64::min);
         let high = servers.iter().map(of).fold(0.0, f64::max);
@@ -105,4 +108,17 @@ pub fn in_ring(processes: &[ProcessSpec]) -> Vec<Place> {
         }
     };
     processes.iter().map(place).collect()
+}
+
+/// Returns a ring with a gap on its left, so that a client's messages pass between the nearest servers.
+fn open_to_the_left(count: usize) -> Vec<Place> {
+    let place = |index: usize| {
+        // The first server is on the right, beside the log.
+        let turn = (index as f64 - ((count + 1) % 2) as f64 / 2.0) / count as f64;
+        Place {
+            x: (PLANE_WIDTH * (1.0 + sine(turn + 0.25))).round(),
+            y: (PLANE_WIDTH * (1.0 + sine(turn))).round(),
+        }
+    };
+    (0..count).map(place).collect()
 }

@@ -197,7 +197,8 @@ fn wall(
     let walls = (0..DIRECTIONS).filter_map(|index| {
         // Half a turn has all directions: the other half would give the same lines again.
         let turn = f64::from(index) / 2.0 / f64::from(DIRECTIONS);
-        let (across, along) = ((sine(turn + 0.25), sine(turn)), (-turn.sin(), turn.cos()));
+        let (cos, sin) = (sine(turn + 0.25), sine(turn));
+        let (across, along) = ((cos, sin), (-sin, cos));
         // Which part of the way across the stage a side takes.
         let span = |side: &[(Point, Shape)]| {
             let parts = side.iter().map(|(at, shape)| {

@@ -60,7 +60,7 @@ pub fn process(
 
 /// Draws the head and each row of the table, to the right of the stage. Empty if the cluster has no log.
 pub fn table(pen: Pen, names: &Names, cluster: &Cluster, stage: Frame) -> Vec<String> {
-    let Some(table) = LogTable::without_numbers(cluster, SLOTS) else {
+    let Some(table) = LogTable::newest(cluster, SLOTS) else {
         return Vec::new();
     };
     let rows = &table.rows[..table.rows.len().min(ROWS)];

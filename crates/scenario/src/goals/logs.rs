@@ -1,0 +1,79 @@
+//! The challenges about Multi-Paxos.
+
+use crate::protocol::multi::{LeaderStep, NOOP, Step};
+use crate::protocol::{AnyStep, Invariant};
+use crate::simulation::Fact;
+
+use super::goal::{Attempt, Cast, Goal};
+
+pub(super) const LOGS: [Goal; 3] = [
+    Goal {
+        id: "two-leaders",
+        title: "Two leaders",
+        task: "Multi-Paxos: get two running servers to act as leader at the same time.",
+        hint: "A leader steps down only when it hears of a higher ballot. Partition it from the majority once it is idle, and wait.",
+        cast: Cast::Pipeline,
+        lawless: false,
+        impossible: false,
+        by_hand: false,
+        reached: two_leaders,
+    },
+    Goal {
+        id: "no-op",
+        title: "Fill a gap",
+        task: "Multi-Paxos: A receives two commands. Get a no-op chosen.",
+        hint: "Pause when A sends its Accepts, and drop both for slot 1. Crash A once slot 2 is chosen.",
+        cast: Cast::Pipeline,
+        lawless: false,
+        impossible: false,
+        by_hand: false,
+        reached: |attempt| {
+            let filled = attempt.events.iter().find_map(|event| match event.fact {
+                Fact::Chosen { vote, slot, .. } if vote.value == NOOP => slot,
+                _ => None,
+            });
+            let says = filled.map(|slot| format!("A new leader filled slot {slot} with a no-op."));
+            says.ok_or("No slot holds a no-op yet.".into())
+        },
+    },
+    Goal {
+        id: "run-twice",
+        title: "Run it twice",
+        task: "Multi-Paxos: get one command executed twice. Which rule has to go? Break one under Rules.",
+        hint: "With no-sessions a server cannot tell a retry from a new command. Drop a Reply, so that Ann retries.",
+        cast: Cast::Live,
+        lawless: true,
+        impossible: false,
+        by_hand: false,
+        reached: |attempt| match attempt.cluster.failure(Invariant::ExactlyOnce) {
+            Some(failure) => Ok(format!(
+                "A command ran twice at {}.",
+                attempt.cluster.moment(failure.at)
+            )),
+            None => Err("No command has run twice.".into()),
+        },
+    },
+];
+
+/// Every election briefly has two leaders, so both must have sent a heartbeat since the later one was elected.
+fn two_leaders(attempt: &Attempt) -> Result<String, String> {
+    let mut newest = None;
+    for event in attempt.events {
+        if let Fact::Step {
+            step: AnyStep::Multi(Step::Leader(LeaderStep::Beat { ballot, .. })),
+            ..
+        } = event.fact
+        {
+            match newest.filter(|newest| *newest > ballot) {
+                Some(_) => {
+                    return Ok(
+                        "Two servers send heartbeats, but only one can get a quorum of votes."
+                            .into(),
+                    );
+                }
+                None => newest = Some(ballot),
+            }
+        }
+    }
+    Err("At most one server is sending heartbeats.".into())
+}

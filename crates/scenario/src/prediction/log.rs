@@ -1,0 +1,172 @@
+//! Questions about a Multi-Paxos run: what a new leader proposes, whether an acceptor votes, and when a slot is chosen.
+
+use crate::base::{Ballot, ProcessId, Value};
+use crate::protocol::AnyStep;
+use crate::protocol::multi::{AcceptorStep, LeaderStep, NOOP, Source, Step};
+use crate::scenario::{About, Beat, Limit, Meter, Scenario, limits};
+use crate::simulation::{Cluster, Event, Fact, Names};
+
+use super::question::{Answer, Prediction, Subject};
+
+type Question = (Subject, String, Vec<Answer>);
+
+/// Returns every question that can be asked, each about the very next step. Those about gaps come first.
+pub fn questions(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
+    let Ok(mut cluster) = scenario.cluster() else {
+        return Vec::new();
+    };
+    let mut meter = Meter::new(Limit::of_events(limits::STORY_EVENTS), &cluster);
+    let (mut gaps, mut others, mut events) = (Vec::new(), Vec::new(), Vec::new());
+    // After the last note the page does not stop any more.
+    for steps in 0..beats.last().map_or(u64::MAX, |last| last.steps) {
+        if cluster.next_due().is_none_or(|due| due > scenario.until)
+            || meter.reached(&cluster, scenario.until).is_some()
+        {
+            break;
+        }
+        // A note that comes before the answer is read before the question.
+        let read = beats.iter().rfind(|beat| beat.steps == steps);
+        let time = read.map_or(cluster.now(), |beat| beat.time.max(cluster.now()));
+        events.clear();
+        cluster.step(&mut events);
+        let Some(Fact::Delivered(envelope)) = events.first().map(|event| &event.fact) else {
+            continue;
+        };
+        let asker = Asker {
+            names: Names::new(&scenario.setup, &cluster),
+            cluster: &cluster,
+            events: &events,
+        };
+        for (is_gap, (subject, asks, answers)) in
+            events.iter().filter_map(|event| asker.ask(&event.fact))
+        {
+            let question = Prediction {
+                subject,
+                asks,
+                answers,
+                about: vec![About::Process(envelope.to), About::Message(envelope.id)],
+                steps,
+                time,
+                decided: steps + 1,
+            };
+            if is_gap { &mut gaps } else { &mut others }.push(question.shuffled());
+        }
+    }
+    gaps.append(&mut others);
+    gaps
+}
+
+/// One step of the run, and the cluster after it.
+struct Asker<'a> {
+    names: Names<'a>,
+    cluster: &'a Cluster,
+    events: &'a [Event],
+}
+
+impl Asker<'_> {
+    /// Returns a question about this fact, and whether it is about a gap.
+    fn ask(&self, fact: &Fact) -> Option<(bool, Question)> {
+        let &Fact::Step {
+            process,
+            step: AnyStep::Multi(ref step),
+        } = fact
+        else {
+            return None;
+        };
+        // The event's own sentence is true whichever rules are broken.
+        let why = || format!("{}.", self.names.fact(fact));
+        let question = match *step {
+            Step::Leader(LeaderStep::Asked {
+                slot,
+                value,
+                source,
+                ..
+            }) if source != Source::Own => {
+                return Some((
+                    source == Source::Gap,
+                    self.proposal(process, slot, value, why()),
+                ));
+            }
+            Step::Acceptor(AcceptorStep::AcceptRefused { slot, ballot, .. }) => {
+                self.vote(process, slot, ballot, false, why())
+            }
+            Step::Acceptor(AcceptorStep::Voted { slot, vote, before })
+                if before.is_some_and(|before| before != vote.ballot) =>
+            {
+                self.vote(process, slot, vote.ballot, true, why())
+            }
+            Step::Acceptor(AcceptorStep::Voted { slot, vote, .. }) => {
+                self.choice(process, slot, vote.value)?
+            }
+            _ => return None,
+        };
+        Some((false, question))
+    }
+
+    fn proposal(&self, leader: ProcessId, slot: u32, value: Value, why: String) -> Question {
+        let name = self.names.name(leader);
+        let mut answers = vec![Answer::new("A no-op", value == NOOP, "")];
+        if value != NOOP {
+            answers.push(Answer::new(
+                format!("“{}”", self.names.value_text(value)),
+                true,
+                "",
+            ));
+        }
+        answers.push(Answer::new("A new command", false, ""));
+        if value == NOOP {
+            answers.push(Answer::new("Nothing", false, ""));
+        }
+        answers
+            .iter_mut()
+            .filter(|answer| answer.right)
+            .for_each(|answer| answer.why = why.clone());
+        (
+            Subject::Value(leader),
+            format!("What will {name} propose in slot {slot}?"),
+            answers,
+        )
+    }
+
+    fn vote(
+        &self,
+        acceptor: ProcessId,
+        slot: u32,
+        ballot: Ballot,
+        votes: bool,
+        why: String,
+    ) -> Question {
+        let (name, ballot) = (self.names.name(acceptor), self.names.ballot_text(ballot));
+        let asks = format!("Will {name} vote in slot {slot} of ballot {ballot}?");
+        (Subject::Vote(acceptor), asks, yes_or_no(votes, why))
+    }
+
+    fn choice(&self, acceptor: ProcessId, slot: u32, value: Value) -> Option<Question> {
+        let choice = self
+            .events
+            .iter()
+            .find(|event| matches!(event.fact, Fact::Chosen { before: None, .. }));
+        let why = match choice {
+            Some(event) => format!("{}.", self.names.fact(&event.fact)),
+            None if self.cluster.chosen_in(slot).is_none() => {
+                "Its ballot does not have a quorum of votes in that slot yet.".into()
+            }
+            None => return None,
+        };
+        let (name, value) = (self.names.name(acceptor), self.names.value_text(value));
+        let asks = format!(
+            "{name} is about to vote for “{value}” in slot {slot}. Is the slot chosen then?"
+        );
+        Some((
+            Subject::Choice(acceptor),
+            asks,
+            yes_or_no(choice.is_some(), why),
+        ))
+    }
+}
+
+fn yes_or_no(yes: bool, why: String) -> Vec<Answer> {
+    let answer =
+        |(text, right): (&str, bool)| Answer::new(text, right, if right { &why } else { "" });
+    [("Yes", yes), ("No", !yes)].map(answer).into()
+}

@@ -1,0 +1,131 @@
+//! What the stage says about a Multi-Paxos cluster, and whether it has room.
+
+use paxos_playground::base::ProcessId;
+use paxos_playground::history::Run;
+use paxos_playground::scenario::Scenario;
+use paxos_playground::simulation::{Command, Millis, Names, Roles};
+use paxos_playground::view::area::Area;
+use paxos_playground::view::arrange::arranged;
+use paxos_playground::view::frame::Frame;
+use paxos_playground::view::log_status::{chosen_slots, leadership, minorities};
+use paxos_playground::view::server::{Role, Status, caption_area};
+
+use super::live::{A, ANN, crash, live, until};
+
+fn says(run: &Run) -> [String; 2] {
+    let names = Names::new(&run.scenario().setup, run.cluster());
+    [
+        leadership(run.cluster(), &names),
+        minorities(run.cluster(), &names),
+    ]
+}
+
+fn roles(run: &Run, viewer: Option<ProcessId>) -> Vec<Role> {
+    let known = viewer.map(|id| run.known_by(id));
+    let cluster = known.as_ref().unwrap_or(run.cluster());
+    (0..5)
+        .map(|id| Status::of(cluster, ProcessId(id), viewer).unwrap().role)
+        .collect()
+}
+
+#[test]
+fn an_election_goes_from_timers_to_a_candidate_to_a_leader() {
+    let mut run = until(live(), 700);
+    assert_eq!(chosen_slots(run.cluster()), "Slots 1 to 3 are chosen.");
+    let mut seen = vec![says(&run)[0].clone()];
+    run.apply(crash(A));
+    while run.cluster().now() < Millis(2_000) {
+        seen.push(says(&run)[0].clone());
+        run.step();
+    }
+    seen.dedup();
+    assert_eq!(
+        seen[..3],
+        [
+            "A is the leader.",
+            "Waiting for an election timer to run out.",
+            "An election is under way."
+        ]
+    );
+    assert!(
+        seen[3].ends_with(" is the leader.") && seen.len() == 4,
+        "{seen:?}"
+    );
+}
+
+#[test]
+fn a_minority_says_what_it_lacks() {
+    let mut run = until(live(), 700);
+    let groups = vec![vec![A, ProcessId(1), ANN], (2..5).map(ProcessId).collect()];
+    run.apply(Command::Partition { groups });
+    assert_eq!(says(&run)[1], "A can get only 2 of the 3 votes it needs.");
+    run.run_until(Millis(4_000));
+    let [leader, stuck] = says(&run);
+    assert!(
+        leader.starts_with(['C', 'D', 'E']) && stuck.contains("can get only 2 of the 3 promises"),
+        "{leader} {stuck}"
+    );
+}
+
+#[test]
+fn a_follower_does_not_know_that_its_leader_has_crashed() {
+    let mut run = until(live(), 700);
+    run.apply(crash(A));
+    assert_eq!(
+        roles(&run, None)[..3],
+        [Role::Down, Role::Follower, Role::Follower]
+    );
+    assert_eq!(
+        roles(&run, Some(ProcessId(1)))[..3],
+        [Role::Leader, Role::Follower, Role::Unknown]
+    );
+}
+
+fn cluster(servers: usize, clients: usize) -> Scenario {
+    let mut scenario = live();
+    let (server, place) = (scenario.setup.spec(A).roles, scenario.places[0]);
+    scenario.setup.processes.clear();
+    for roles in [vec![server; servers], vec![Roles::CLIENT; clients]].concat() {
+        scenario.add(roles, place);
+    }
+    Scenario::new(scenario.setup, Vec::new())
+}
+
+#[test]
+fn no_process_or_caption_covers_another_process_or_leaves_the_stage() {
+    // The canvas on two laptops, on a phone, and in a 680 px embed.
+    for size in [
+        (690.0, 620.0),
+        (737.0, 470.0),
+        (390.0, 350.0),
+        (366.0, 340.0),
+    ] {
+        for (servers, clients) in
+            (1..=9).flat_map(|servers| [0, 1, 3, 8, 16].map(|clients| (servers, clients)))
+        {
+            let scenario = cluster(servers, clients);
+            let frame = Frame::new(size.0, size.1).for_log(&scenario.setup.processes);
+            let figures = scenario.setup.processes.iter().zip(arranged(&scenario));
+            let figures: Vec<_> = figures
+                .map(|(spec, place)| (frame.point(place), frame.shape(spec.roles)))
+                .collect();
+            let case = format!("{servers} servers and {clients} clients in {size:?}");
+            assert!(figures[0].1.half_width() >= 11.0, "{case}");
+            for (index, figure) in figures.iter().enumerate() {
+                for area in [Area::around(*figure), caption_area(figure)] {
+                    assert!(area.is_inside(size), "{case}");
+                    let others = figures
+                        .iter()
+                        .enumerate()
+                        .filter(|(other, _)| *other != index);
+                    assert!(
+                        others
+                            .map(|(_, other)| Area::around(*other))
+                            .all(|other| area.covers(&other) == 0.0),
+                        "{case}"
+                    );
+                }
+            }
+        }
+    }
+}
