@@ -4,7 +4,8 @@
 // the element's methods and events. For JSX, use react.d.ts or preact.d.ts.
 
 import type {
-  Amnesia, EventFields, Invariant, NetworkSettings, PaxosEvent, ProcessState, Rule, Scenario, ScriptMessage, State,
+  Amnesia, EventFields, Invariant, LogRule, NetworkSettings, PaxosEvent, ProcessState, Rule, Scenario, ScriptMessage,
+  State,
 } from "./paxos_playground.js";
 
 /** The element's attributes. In HTML, all values are strings. */
@@ -14,7 +15,7 @@ export interface PaxosPlaygroundAttributes {
   /** A link from *Share*: the full URL, or the part after the `#`. */
   link?: string;
   /** A rule to compare: shows the same run side by side, with the rule intact and broken. */
-  compare?: Rule;
+  compare?: Rule | LogRule;
   /** The URL of the playground's folder. Default: the location of embed.js. Set it if a bundler moves that file. */
   base?: string;
   /** The controls below the stage. Default: `minimal`. */

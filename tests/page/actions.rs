@@ -120,13 +120,17 @@ fn view(dice: &mut Dice, user: &User) -> ViewAction {
 
 fn navigation(dice: &mut Dice, user: &User) -> Action {
     let session = user.page.session.borrow();
-    match dice.below(14) {
+    match dice.below(16) {
+        14 => Action::Open(OpenAction::Starter {
+            log: dice.below(2) == 0,
+        }),
+        15 => Action::Cluster(ClusterAction::SetChaos(dice.below(2) == 0)),
         12 => Action::Open(pick(dice, [OpenAction::Sandbox, OpenAction::Blank])),
         13 => Action::Compare(CompareAction::Telling),
         0 => Action::Open(OpenAction::Next(pick(dice, BUILT_IN).0)),
         1 => Action::Open(OpenAction::Link(session.run().to_link())),
         2 => Action::Goal(GoalAction::Pursue(Some(pick(dice, &GOALS)))),
-        3 => Action::Compare(CompareAction::Rule(pick(dice, Mutation::ALL))),
+        3 => Action::Compare(CompareAction::Rule(pick(dice, Mutation::ALL).into())),
         4 => Action::Compare(CompareAction::Lines(
             [session.run(), pick(dice, session.runs())].map(line_of),
         )),

@@ -34,7 +34,10 @@ fn a_clicker_leads_through_all_lessons_at_any_rhythm() {
 
 #[test]
 fn a_presenter_sees_every_note_in_order_and_the_same_questions_at_any_rhythm() {
-    for (id, _) in BUILT_IN {
+    for (id, _) in BUILT_IN
+        .iter()
+        .filter(|(id, _)| *id != paxos_playground::scenario::LIVE)
+    {
         let questions = [0, 600, 1000, 600_000].map(|pause| {
             let mut user = User::open(&format!("present&scenario={id}"));
             let count = user.run().beats().len();

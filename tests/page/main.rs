@@ -5,6 +5,7 @@ mod canvas;
 #[path = "../../examples/support/dice.rs"]
 mod dice;
 mod lessons;
+mod live;
 mod playback;
 mod random;
 mod sandbox;

@@ -112,10 +112,12 @@ fn start(case: usize, dice: &mut Dice) -> User {
 
 /// Whether Undo covers this action. It does not cover navigation.
 fn is_edit(action: &Action) -> bool {
-    matches!(
-        action,
-        Action::Cluster(_) | Action::Hand(HandAction::Take | HandAction::GiveBack)
-    )
+    // Like Play, the switch only starts things. Each fault is undone by itself.
+    !matches!(action, Action::Cluster(ClusterAction::SetChaos(_)))
+        && matches!(
+            action,
+            Action::Cluster(_) | Action::Hand(HandAction::Take | HandAction::GiveBack)
+        )
 }
 
 /// The cluster's configuration, state, past and script, as text.

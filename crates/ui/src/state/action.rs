@@ -6,7 +6,6 @@ use crate::base::ProcessId;
 use crate::goals::Goal;
 use crate::history::{BranchId, RunId};
 use crate::protocol::AnyMutation;
-use crate::protocol::single::Mutation;
 use crate::scenario::{Place, Scenario};
 use crate::simulation::{Command, Millis, Roles, Setup, Uneven};
 use crate::view::acts::HeldBack;
@@ -127,6 +126,8 @@ pub enum ClusterAction {
     SetUneven(Option<u16>, Option<u16>, Uneven),
     /// Propose the value that was typed on this process, together with those on other proposers.
     ProposeDraft(ProcessId),
+    /// Start or stop injecting random faults.
+    SetChaos(bool),
     /// Put all processes where the page would.
     Tidy,
 }
@@ -146,7 +147,7 @@ pub enum HandAction {
 #[derive(Clone, Debug)]
 pub enum CompareAction {
     /// Show the run with this rule and without it.
-    Rule(Mutation),
+    Rule(AnyMutation),
     /// The same with the rule that has the most to show in this run.
     AnyRule,
     /// Show two lines of the session, the first one on the left.
@@ -168,6 +169,11 @@ pub enum OpenAction {
     BuiltIn(&'static str),
     /// The sandbox, with the user's own cluster if one is shown, or else with a new one.
     Sandbox,
+    /// The sandbox with its starting cluster: a running Multi-Paxos one, or else a single-decree one.
+    Starter {
+        /// Whether it is Multi-Paxos.
+        log: bool,
+    },
     /// The sandbox with no processes.
     Blank,
     /// The lesson after the one that has ended: it is performed.
@@ -372,6 +378,7 @@ impl Action {
                     | ClusterAction::Remove(_)
                     | ClusterAction::SetRoles(..)
                     | ClusterAction::Rename(..)
+                    | ClusterAction::SetChaos(_)
             ) | Self::View(ViewAction::SetTool(_) | ViewAction::Draft(..))
         )
     }

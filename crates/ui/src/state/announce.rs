@@ -68,18 +68,18 @@ impl Page {
                 false => 0,
             };
             let events = run.events();
-            let says = |event: &Event| has_row(&event.fact) && (chatty || matters(&event.fact));
-            let told: Vec<&Event> = events
+            let is_live = run.scenario().setup.workload.is_some();
+            let says =
+                |event: &Event| has_row(&event.fact) && (chatty || matters(&event.fact, is_live));
+            let latest = events
+                .range(from..events.len())
                 .iter()
-                .skip(from)
-                .filter(|event| says(event))
-                .collect();
-            let last = match on {
-                true => told.len().saturating_sub(SAID),
-                false => told.len().saturating_sub(1),
-            };
-            let sentences = told[last..]
+                .rev()
+                .filter(|event| says(event));
+            let told: Vec<&Event> = latest.take(if on { SAID } else { 1 }).collect();
+            let sentences = told
                 .iter()
+                .rev()
                 .map(|event| format!("{}. ", sentence(&names, run, event)));
             let sentences: String = sentences.collect();
             match on {
@@ -93,12 +93,12 @@ impl Page {
     }
 }
 
-/// Whether this is said even while it plays.
-fn matters(fact: &Fact) -> bool {
+/// Whether this is said even while it plays. In a live cluster, choosing a slot is routine.
+fn matters(fact: &Fact, is_live: bool) -> bool {
     match fact {
-        Fact::Step { step, .. } => step.milestone() == Some(Milestone::Learned),
-        Fact::Chosen { .. }
-        | Fact::Violated { .. }
+        Fact::Step { step, .. } => !is_live && step.milestone() == Some(Milestone::Learned),
+        Fact::Chosen { .. } => !is_live,
+        Fact::Violated { .. }
         | Fact::Crashed { .. }
         | Fact::Restarted { .. }
         | Fact::Joined { .. } => true,

@@ -239,13 +239,6 @@ impl Page {
                 if !asks {
                     self.teaching.asked = None;
                 }
-                let protocol = self.scenario().setup.protocol;
-                if asks && !crate::prediction::has_quiz(protocol) {
-                    self.notify(
-                        format!("Quiz mode has no questions about {}.", protocol.name()),
-                        false,
-                    );
-                }
             }
             TeachAction::Answer(said) => {
                 let asked = self.teaching.asked.as_ref();

@@ -96,6 +96,8 @@ impl Page {
             let proposals = done
                 .chain(wanted)
                 .filter(|command| matches!(command, Command::Propose { .. }));
+            // A workload sends its own commands again.
+            let proposals = proposals.filter(|_| scenario.setup.workload.is_none());
             scenario.script = (0..)
                 .map(|place| Millis(place * APART))
                 .zip(proposals.cloned())
@@ -115,7 +117,8 @@ impl Page {
 
     /// Whether nothing is left to happen unless somebody asks for it.
     pub fn is_at_rest(&self) -> bool {
-        is_at_rest(self.session.borrow().run(), self.held_back)
+        let session = self.session.borrow();
+        is_at_rest(session.run(), self.held_back) && !self.has_chaos(session.run())
     }
 
     /// With the network in hand, the next thing is done for the reader. `false` if nothing is left.

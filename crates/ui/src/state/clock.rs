@@ -70,7 +70,7 @@ impl Page {
             Mode::Reading => Action::Story(StoryAction::GoOn),
             Mode::Stepping => FINISH_STEP,
             _ => {
-                let due = self.session.borrow().run().next_due();
+                let due = self.next_due(self.session.borrow().run());
                 if let Some(due) = due.filter(|_| !self.is_in_hand()) {
                     self.instant
                         .set((due.0 as f64).min(self.next_note_at.get()));
@@ -85,7 +85,7 @@ impl Page {
         let run = session.run();
         let (now, shown) = (run.cluster().now().0 as f64, self.instant.get());
         let note = self.next_note_at.get();
-        match (self.mode, run.next_due().map(|due| due.0 as f64)) {
+        match (self.mode, self.next_due(run).map(|due| due.0 as f64)) {
             (Mode::Rewinding, _) => {
                 let instant = shown + passed * self.pace.get();
                 self.instant.set(instant.max(0.0));

@@ -32,6 +32,7 @@ impl Page {
             ClusterAction::SetUneven(phase1, phase2, uneven) => {
                 self.set_quorums(phase1, phase2, uneven, "Custom quorums.".into());
             }
+            ClusterAction::SetChaos(on) => self.set_chaos(on),
             ClusterAction::Tidy => {
                 self.rearrange("tidy up", &Run::tidy);
                 self.live_region = "Rearranged.".into();

@@ -5,11 +5,12 @@ use std::rc::Rc;
 
 use crate::compare::{Comparison, Side, Standing, differing};
 use crate::history::{Branch, Run, Session};
-use crate::protocol::Mutation;
+use crate::protocol::AnyMutation;
 use crate::scenario::{About, built_in};
 use crate::simulation::Millis;
 use crate::view::address::Controls;
 use crate::view::frame::View;
+use crate::view::geometry::within;
 use crate::view::pace::pace;
 use crate::view::title::of_branch;
 
@@ -18,8 +19,6 @@ use super::{
     Action, Beside, CompareAction, Dialog, DialogAction, LineRef, Mode, Page, Screen, TimeAction,
 };
 
-/// A lesson in which breaking a rule changes the outcome.
-const EXAMPLE: &str = "late-proposer";
 /// How many other branches and runs are played to find one that differs.
 const CANDIDATES: usize = 4;
 
@@ -164,11 +163,12 @@ impl Page {
 
     /// Shows the run with and without the rule that changes it most. If none does, it shows a lesson where one does.
     fn compare_any_rule(&mut self) {
-        let telling = |run: &Run| Comparison::of_rule(run, Comparison::telling_rule(run));
+        let telling = |run: &Run| Comparison::of_any_rule(run, Comparison::most_telling(run));
         let own = telling(self.session.borrow().run());
         match own {
             Ok(same) if same.parting.is_none() => {
-                let example = built_in(EXAMPLE).and_then(|scenario| Run::new(scenario.into()).ok());
+                let example =
+                    built_in(self.example()).and_then(|scenario| Run::new(scenario.into()).ok());
                 let Some(example) = example else { return };
                 if let Ok(comparison) = telling(&example) {
                     let text = format!(
@@ -184,23 +184,32 @@ impl Page {
         }
     }
 
+    /// Returns a lesson in which breaking a rule changes the outcome.
+    fn example(&self) -> &'static str {
+        if self.is_log() {
+            "log-asked-twice"
+        } else {
+            "late-proposer"
+        }
+    }
+
     /// Returns the example's run while it is compared in place of the user's.
     pub fn compared_example(&self) -> Option<&Run> {
         let comparison = &self.beside()?.comparison;
         let is_example = |run: &&Run| {
-            run.scenario().id == EXAMPLE && run.scenario().setup.mutations == Default::default()
+            run.scenario().id == self.example() && run.scenario().setup.rules().is_empty()
         };
         let example = comparison
             .sides
             .iter()
             .map(|side| &side.run)
             .find(is_example);
-        example.filter(|_| comparison.rule.is_some() && self.scenario().id != EXAMPLE)
+        example.filter(|_| comparison.any_rule.is_some() && self.scenario().id != self.example())
     }
 
     /// Shows the run as it goes with a rule beside how it goes without it.
-    pub(super) fn compare_rule(&mut self, rule: Mutation) {
-        let compared = Comparison::of_rule(
+    pub(super) fn compare_rule(&mut self, rule: AnyMutation) {
+        let compared = Comparison::of_any_rule(
             self.compared_example()
                 .unwrap_or(self.session.borrow().run()),
             rule,
@@ -386,7 +395,7 @@ impl Page {
             return;
         };
         let (now, end) = (beside.instant.get(), beside.comparison.end.0 as f64);
-        let go = |time: f64| beside.instant.set(time.clamp(0.0, end));
+        let go = |time: f64| beside.instant.set(within(time, 0.0, end));
         let mut mode = Mode::Paused;
         match action {
             TimeAction::Play | TimeAction::PlayThrough => {

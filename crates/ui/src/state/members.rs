@@ -85,9 +85,9 @@ impl Page {
         if is_tidy {
             self.session.borrow_mut().run_mut().tidy();
         }
-        // A new client needs a command next, and the table has no field for it.
+        // A new client needs a command next, unless it sends its own.
         let ids = self.process_ids();
-        if roles.client && ids.len() > before {
+        if roles.client && ids.len() > before && self.scenario().setup.workload.is_none() {
             self.selected = ids.last().copied().map(Thing::Process);
         }
     }

@@ -13,6 +13,7 @@ mod announce;
 mod asking;
 mod begin;
 mod by_hand;
+mod chaos;
 mod choices;
 mod clicker;
 mod clock;

@@ -68,11 +68,24 @@ impl Page {
             return advice;
         }
         advice.offer(cluster, "Heal".into(), Command::Heal { link: None });
-        if is_told || self.goal.is_some() || cluster.chosen().is_some() {
-            return advice;
-        }
         let names = Names::new(setup, cluster);
         let name = |id: ProcessId| names.name(id).to_string();
+        let restarts = |advice: &mut Advice| {
+            for (process, _) in cluster.processes().filter(|(_, its)| !its.up) {
+                let label = format!("Bring {} back", name(process));
+                advice.offer(cluster, label, Command::Restart { process });
+            }
+        };
+        if is_told || self.goal.is_some() {
+            return advice;
+        }
+        if cluster.chosen().is_some() || setup.workload.is_some() {
+            // A replicated log is never finished.
+            if self.is_log() {
+                restarts(&mut advice);
+            }
+            return advice;
+        }
         let add = |what: &str, roles| {
             (
                 format!("Add {what}"),
@@ -108,13 +121,7 @@ impl Page {
         }
         // Nothing needs to come back before the first proposal.
         if obstacle.is_some() || !cluster.values().is_empty() {
-            for (process, _) in cluster.processes().filter(|(_, its)| !its.up) {
-                advice.offer(
-                    cluster,
-                    format!("Bring {} back", name(process)),
-                    Command::Restart { process },
-                );
-            }
+            restarts(&mut advice);
         }
         advice
     }

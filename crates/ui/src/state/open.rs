@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::goals::StartedGoal;
 use crate::history::{Run, Session};
-use crate::scenario::{Scenario, built_in, limits};
+use crate::scenario::{LIVE, Scenario, built_in, limits};
 use crate::view::address::{BETWEEN, Wanted};
 use crate::view::frame::View;
 
@@ -59,7 +59,7 @@ impl Page {
             }
             opened
         });
-        if let Some(rule) = wanted.compare
+        if let Some(rule) = wanted.compare_any
             && has_tools()
             && opened != Some(false)
             && page.unavailable.is_none()
@@ -122,10 +122,14 @@ impl Page {
                     self.selected = None;
                     let own = self.is_own();
                     self.begin_and_keep(scenario, None, own);
+                    if id == LIVE {
+                        self.mode = Mode::Playing;
+                    }
                 }
             }
+            OpenAction::Starter { log: true } => self.reduce_open(OpenAction::BuiltIn(LIVE)),
             OpenAction::Sandbox if !self.has_story() => {}
-            OpenAction::Sandbox => self.open_sandbox(false),
+            OpenAction::Sandbox | OpenAction::Starter { .. } => self.open_sandbox(false),
             OpenAction::Blank => self.open_sandbox(true),
             OpenAction::Next(id) => {
                 self.reduce_open(OpenAction::BuiltIn(id));

@@ -11,7 +11,7 @@ use crate::base::ProcessId;
 use crate::compare::Comparison;
 use crate::goals::StartedGoal;
 use crate::history::{Run, RunId, Session};
-use crate::protocol::Mutation;
+use crate::protocol::AnyMutation;
 use crate::scenario::{About, Scenario};
 use crate::view::acts::HeldBack;
 use crate::view::address::{Controls, Wanted};
@@ -79,7 +79,7 @@ pub struct Page {
     /// On a page beside another one: what is not the same there.
     pub(super) differing: Option<Rc<[About]>>,
     /// The rule with and without which an embedded page shows what it is given.
-    pub(super) asked_rule: Option<Mutation>,
+    pub(super) asked_rule: Option<AnyMutation>,
     /// What is asked of the reader, and whether the page is shown to a hall.
     pub teaching: Teaching,
     /// The goal that the reader is after.
@@ -94,6 +94,8 @@ pub struct Page {
     pub(super) reading: u32,
     /// A run that comes to where it was before, and from when to when its last round is.
     pub round: Option<(RunId, (Millis, Millis))>,
+    /// The run in which chaos is on.
+    pub(super) chaos: Option<RunId>,
     /// Whether the run may go on beyond the end of its scenario.
     pub(super) past_end: bool,
     /// What changes of the cluster can be taken back, the latest last, and what was taken back.
@@ -199,7 +201,7 @@ impl Page {
             note: None,
             compared: None,
             differing: None,
-            asked_rule: wanted.compare.filter(|_| wanted.embed.is_some()),
+            asked_rule: wanted.compare_any.filter(|_| wanted.embed.is_some()),
             teaching: Teaching {
                 asks: wanted.asks,
                 presents: wanted.presents && wanted.embed.is_none(),
@@ -211,6 +213,7 @@ impl Page {
             left_at: None,
             reading: 0,
             round: None,
+            chaos: None,
             past_end: false,
             undo_stack: Vec::new(),
             started_together: Vec::new(),
@@ -244,7 +247,12 @@ impl Page {
                 stop.map(|beat| beat.time)
             }
             _ => {
-                self.pace.set(pace(run));
+                // With nothing in flight, the next fault comes within a second.
+                let fault = self
+                    .next_fault(run)
+                    .filter(|_| run.cluster().count_under_way() == 0);
+                let wait = fault.map_or(0, |at| at.since(run.cluster().now()).0);
+                self.pace.set(pace(run).max(wait as f64 / 1_000.0));
                 run.next_beat()
             }
         };
@@ -306,7 +314,7 @@ impl Page {
 
     /// Whose knowledge the stage shows of this run; all there is, if it is nobody's.
     pub fn seen_as(&self, run: &Run) -> Option<ProcessId> {
-        let (of, id) = self.seen_as?;
+        let (of, id) = self.seen_as.filter(|_| super::edition::has_tools())?;
         // In another run the number is somebody else's.
         let is_there = of == run.id() && run.cluster().process(id).is_some();
         is_there.then_some(id)

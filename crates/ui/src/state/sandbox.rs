@@ -24,7 +24,7 @@ impl Page {
             }
     }
 
-    /// Whether the cluster runs Multi-Paxos, which is drawn as a table.
+    /// Whether the cluster runs Multi-Paxos.
     pub fn is_log(&self) -> bool {
         self.scenario().setup.protocol.has_log()
     }
@@ -41,6 +41,7 @@ impl Page {
         let scenario = self.scenario();
         let (processes, places) = (&scenario.setup.processes, arranged(&scenario));
         let frame = match self.is_sandbox() {
+            _ if self.is_log() => size.for_log(processes),
             true => size.canvas(processes),
             false => size.of(processes, &places),
         };

@@ -1,6 +1,6 @@
 //! Which screen is shown, and where the reader was before.
 
-use crate::scenario::built_in;
+use crate::scenario::{LIVE, built_in};
 
 use super::{Action, GoalAction, LogAction, Mode, OpenAction, Page, Screen, ScreenAction, Stop};
 
@@ -9,11 +9,13 @@ impl Page {
     pub(super) fn screen_for(&self, action: &Action) -> Screen {
         match action {
             // What the library has is told; what is one's own is there to build on.
+            Action::Open(OpenAction::BuiltIn(LIVE)) => Screen::Build,
             Action::Open(OpenAction::BuiltIn(_) | OpenAction::Next(_)) => Screen::Lesson,
             Action::Open(OpenAction::Log(LogAction::Close)) => self.screen,
             Action::Open(
                 OpenAction::Own(_)
                 | OpenAction::Sandbox
+                | OpenAction::Starter { .. }
                 | OpenAction::Blank
                 | OpenAction::Link(_)
                 | OpenAction::Files { .. }

@@ -3,6 +3,7 @@
 use crate::history::Run;
 use crate::simulation::Millis;
 
+use super::chaos::{inject, violation};
 use super::full::{is_full, room};
 use super::{Mode, Page, TimeAction};
 
@@ -34,7 +35,10 @@ fn run_to(run: &mut Run, time: Millis, room: u64) {
     if run.end().time >= time {
         return run.seek(time);
     }
-    let time = time.min(run.scenario().until);
+    let time = match run.scenario().setup.workload {
+        Some(_) => time,
+        None => time.min(run.scenario().until),
+    };
     if play_on(run, time, room) {
         run.run_until(time);
     }
@@ -131,18 +135,22 @@ impl Page {
         let asks = |run: &Run| question.is_some_and(|steps| run.cursor().steps >= steps);
         let before = length(run);
         // One event at a time, since each may be the one at which time is to stop.
-        while self.mode == Mode::Playing && run.next_due().is_some_and(|due| due <= time) {
+        while self.mode == Mode::Playing && self.next_due(run).is_some_and(|due| due <= time) {
             if is_full(run, room) {
                 self.mode = Mode::Paused;
                 break;
             }
-            run.step();
-            if arrived(run) || asks(run) || length(run) > before {
+            match self.next_fault(run) {
+                Some(at) => inject(run, at),
+                None => drop(run.step()),
+            }
+            let is_found = self.has_chaos(run) && violation(run.cluster()).is_some();
+            if arrived(run) || asks(run) || length(run) > before || is_found {
                 self.mode = Mode::Paused;
             }
         }
         // A run ends at its last event: no time passes where nothing is left to happen.
-        if self.mode != Mode::Paused && run.next_due().is_some_and(|due| due > time) {
+        if self.mode != Mode::Paused && self.next_due(run).is_some_and(|due| due > time) {
             run.run_until(time);
             if arrived(run) {
                 self.mode = Mode::Paused;
@@ -154,6 +162,7 @@ impl Page {
             drop(session);
             self.pause_if_long(before);
             self.is_full();
+            self.stop_chaos_at_violation();
             self.sync_clock();
             if asks {
                 self.arrive_at_question();
@@ -169,7 +178,7 @@ impl Page {
         let until = run.scenario().until;
         // On its way to the next event, what is after the end was asked for.
         let time = match self.mode {
-            Mode::Playing if !self.past_end => shown.min(until),
+            Mode::Playing if self.stops_at_end(run) => shown.min(until),
             _ => shown,
         };
         // Not beyond the note that is next: what comes after it is not to be seen yet.
@@ -235,13 +244,18 @@ impl Page {
         let run = session.run();
         let now = Millis(self.instant.get() as u64);
         let due = run.next_due().filter(|&due| due <= now);
-        !self.past_end && due.is_some_and(|due| due > run.scenario().until)
+        self.stops_at_end(run) && due.is_some_and(|due| due > run.scenario().until)
+    }
+
+    /// Whether playback pauses at the scenario's `until`. With a workload or chaos there is always more to see.
+    fn stops_at_end(&self, run: &Run) -> bool {
+        !self.past_end && run.scenario().setup.workload.is_none() && !self.has_chaos(run)
     }
 
     /// Whether nothing is left to happen.
     pub(super) fn is_idle(&self) -> bool {
         let session = self.session.borrow();
-        session.run().next_due().is_none()
+        self.next_due(session.run()).is_none()
     }
 
     /// Lets the next thing happen, at once.

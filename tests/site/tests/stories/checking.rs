@@ -427,8 +427,7 @@ fn safe_is_withdrawn_after_a_crash_with_amnesia() {
         open_check(&page, "?scenario=log-one-leader").await;
         page.press("Check").await;
         ends(&page, "holds").await;
-        page.ask::<()>("document.querySelector('.log-stage .server').click(); return null")
-            .await;
+        page.select_process("A").await;
         page.press("Crash with amnesia").await;
         page.press("Crash, forgetting everything").await;
         assert!(ends(&page, "vacuous").await.contains("Out of date"));

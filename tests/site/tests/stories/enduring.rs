@@ -39,7 +39,7 @@ const CHECK: &str = "const d = document.documentElement.dataset, wrong = [];
     is(Number(d.time) >= 0, 'time is ' + d.time);
     is(document.querySelector('[role=alertdialog]') === null, 'it has failed');
     const stages = document.querySelector('.pair') ? 2 : 1;
-    is(document.querySelectorAll('svg.stage, .log-stage').length === stages, 'a stage');
+    is(document.querySelectorAll('svg.stage').length === stages, 'a stage');
     is(document.querySelectorAll('dialog[open]').length <= 1, 'one dialog');
     is(document.documentElement.scrollWidth <= innerWidth, 'as wide as the window');
     for (const e of document.querySelectorAll('svg [data-process]'))

@@ -73,8 +73,8 @@ fn a_command_is_asked_for_and_what_is_none_is_said() {
         page.type_into("Command", "add x 5").await;
         page.press("Propose").await;
         executed(&page, 3, "add x 5").await;
-        let numbers = "return document.querySelector('.log-stage td.numbers b').innerText";
-        assert_eq!(page.ask::<String>(numbers).await, "7");
+        let numbers = "return document.querySelector('.log-stage td.numbers').innerText";
+        assert_eq!(page.ask::<String>(numbers).await, "x=7");
     });
 }
 
@@ -101,7 +101,7 @@ fn clients_are_told_what_one_server_would_have_told_them() {
     story(async |page| {
         page.open("?scenario=log-clients&speed=50").await;
         page.press("Play").await;
-        let told = "return [...document.querySelectorAll('.clients > li')].map(client => client.innerText)";
+        let told = "return [...document.querySelectorAll('.clients svg')].map(lane => lane.getAttribute('aria-label'))";
         let has = async |page: &Page, client: usize, says: &str| {
             let clients: Vec<String> = page.ask(told).await;
             clients.get(client).is_some_and(|it| it.contains(says))
@@ -136,8 +136,10 @@ fn a_server_and_a_message_have_cards_by_keyboard() {
             page.has_button("Crash A").await
         })
         .await;
-        page.ask::<bool>("document.querySelector('.log-stage .chip').focus(); return true")
-            .await;
+        page.ask::<bool>(
+            "document.querySelector('.flight[tabindex]:last-child').focus(); return true",
+        )
+        .await;
         page.strike(key::ENTER).await;
         page.wait_until("the message can be dropped", async |page| {
             page.has_button("Drop").await
@@ -169,11 +171,8 @@ fn a_log_fits_a_phone() {
         page.press("Play").await;
         all_is_chosen(&page).await;
         // The last slots are there, and say which they are.
-        let slots = "return [...document.querySelectorAll('.log-stage .entry')].map(entry => entry.dataset.slot)";
-        assert_eq!(
-            page.ask::<Vec<String>>(slots).await[..4],
-            ["2", "3", "4", "5"]
-        );
+        let slots = "return [...document.querySelectorAll('.log-stage th[data-slot]')].map(head => head.dataset.slot)";
+        assert_eq!(page.ask::<Vec<String>>(slots).await, ["2", "3", "4"]);
         let wide = "const stage = document.querySelector('.log-stage');
             return stage.scrollWidth - stage.clientWidth";
         assert_eq!(page.ask::<f64>(wide).await, 0.0);

@@ -30,6 +30,7 @@ mod keyboard;
 mod lazy;
 mod legible;
 mod library;
+mod live;
 mod logs;
 mod module;
 mod offline;

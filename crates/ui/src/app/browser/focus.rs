@@ -10,7 +10,7 @@ use super::dom::find;
 
 /// Puts the focus on the stage, where it must not fall out of the page with what had it.
 pub fn focus_stage() {
-    if let Some(stage) = find::<Element>("svg.stage, .log-stage") {
+    if let Some(stage) = find::<Element>("svg.stage") {
         // On a phone the reader has scrolled to what they do, and stays there.
         let stay = FocusOptions::new();
         stay.set_prevent_scroll(true);

@@ -11,7 +11,7 @@ use crate::app::state::{
     line_of,
 };
 use crate::history::{BranchId, RunId, Session};
-use crate::protocol::Mutation;
+use crate::protocol::AnyMutation;
 
 /// The header.
 pub fn header(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Html {
@@ -20,7 +20,7 @@ pub fn header(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Html {
         Callback::from(move |_: MouseEvent| dispatch.dispatch(action.clone()))
     };
     let session = page.session.borrow();
-    let about = match beside.comparison.rule {
+    let about = match beside.comparison.any_rule {
         Some(rule) => format!("What if… {}?", lower(rule.label())),
         None => session.run().scenario().title.clone(),
     };
@@ -51,15 +51,15 @@ fn lower(label: &str) -> String {
 /// What else can be compared: another rule, or the left run with another.
 fn other(session: &Session, beside: &Beside, dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
-    if let Some(rule) = beside.comparison.rule {
+    if let Some(rule) = beside.comparison.any_rule {
         let protocol = session.run().scenario().setup.protocol;
-        let rules = Mutation::ALL.into_iter();
-        let rules = rules.filter(|rule| protocol.has_rule_of(*rule));
+        let rules = protocol.mutations().into_iter();
+        let rules = rules.filter(|rule| protocol.has(*rule));
         let options: Vec<_> = rules
             .map(|rule| (rule.name().into(), rule.label().into()))
             .collect();
         let onchoose = Callback::from(move |name: String| {
-            if let Some(rule) = Mutation::named(&name) {
+            if let Some(rule) = AnyMutation::named(&name) {
                 dispatch.dispatch(Action::Compare(CompareAction::Rule(rule)));
             }
         });

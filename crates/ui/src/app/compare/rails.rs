@@ -195,10 +195,19 @@ impl Part<'_> {
                 ))
             })
             .collect();
-        let choices: Vec<(Point, f64, String)> = marks
+        // A replicated log chooses several slots at once. The first label keeps its place.
+        let mut choices: Vec<(Point, f64, String)> = Vec::new();
+        for (at, wide, says) in marks
             .iter()
             .filter_map(|(mark, at)| self.choice(mark, *at, scale))
-            .collect();
+        {
+            let is_clear = |(other, its, _): &(Point, f64, String)| {
+                (other.y - at.y).abs() >= 12.0 || other.x + its <= at.x || at.x + wide <= other.x
+            };
+            if !self.its().run.scenario().setup.protocol.has_log() || choices.iter().all(is_clear) {
+                choices.push((at, wide, says));
+            }
+        }
         // These words have their place first, and those along the lines keep off them.
         let covers = |(at, wide, _): &(Point, f64, String)| {
             let (at, steps) = (*at, (wide / 13.0).ceil() as usize);

@@ -1,4 +1,5 @@
-//! Multi-Paxos as a table.
+//! What stands beside the canvas of a Multi-Paxos cluster: the replicated log and the clients' timeline.
 
-pub mod log_clients;
+mod clients;
 pub mod log_stage;
+mod table;

@@ -89,13 +89,8 @@ fn code(
     let switch = |&rule: &AnyMutation| {
         let is = broken(&rule);
         let name = format!("Compare with and without it: {}", rule.label());
-        let compare = match rule {
-            AnyMutation::Single(rule) => {
-                let action = Action::Compare(CompareAction::Rule(rule));
-                button(dispatch, action, None, "Compare".into(), Some(name.into()))
-            }
-            _ => Html::default(),
-        };
+        let action = Action::Compare(CompareAction::Rule(rule));
+        let compare = button(dispatch, action, None, "Compare".into(), Some(name.into()));
         let dispatch = dispatch.clone();
         let onchange = Callback::from(move |_: Event| {
             dispatch.dispatch(Action::Cluster(ClusterAction::SetMutation(rule, !is)))

@@ -45,6 +45,8 @@ pub struct Signature {
     pub kind: Kind,
     /// Whether it is a copy.
     pub copy: bool,
+    /// Whether it is drawn small.
+    pub quiet: bool,
     /// Whether it is held.
     pub held: bool,
     /// Whether its card is open.
@@ -69,6 +71,7 @@ impl Flight {
         Signature {
             kind: message.kind(),
             copy: *copy,
+            quiet: flights::is_quiet(&self.flies.envelope),
             held: self.held,
             selected: self.selected,
             label: self.has_label.then(|| self.flies.label.clone()),
@@ -93,6 +96,8 @@ pub struct Surroundings {
     pub size: (f64, f64),
     /// When each retry timer fires.
     pub dues: Vec<f64>,
+    /// If timers are rings: the time that a full one stands for.
+    pub full_timer: Option<f64>,
 }
 
 /// Knows the nodes that move.
@@ -104,6 +109,10 @@ pub struct Painter {
     pub leaving: NodeRef,
     /// The group with a text for each retry timer.
     pub timers: NodeRef,
+    /// The table of the replicated log, if there is one.
+    pub table: NodeRef,
+    /// The slot that the pointer is on, through a message or a column of that table.
+    lit_slot: Cell<Option<u32>>,
     /// The slider in the transport bar.
     pub scrubber: NodeRef,
     /// The rest of the stage.
@@ -159,17 +168,20 @@ impl Painter {
 
     /// Decides which messages show their labels where they are now.
     fn label(&self, flights: &[Flight], still: bool) {
-        let is_candidate = |flight: &&Flight| {
+        let is_loud = |flight: &Flight| !flights::is_quiet(&flight.flies.envelope);
+        let is_candidate = |index: usize, flight: &Flight| {
+            // Later messages are drawn on top, and would cover its label.
+            let covers = |later: &Flight| later.flies.travels_with(&flight.flies) && is_loud(later);
             if still {
                 flight.flies.labelled
             } else {
-                flight.has_label
+                flight.has_label && is_loud(flight) && !flights[index + 1..].iter().any(covers)
             }
         };
         let placed = |index: usize, child: &Child| {
             flights
                 .get(index)
-                .filter(is_candidate)
+                .filter(|flight| is_candidate(index, flight))
                 .zip(child.last.get())
         };
         let mut labels = Vec::new();
@@ -278,16 +290,23 @@ impl Painter {
             .timers
             .cast::<Element>()
             .and_then(|timers| timers.first_element_child());
-        for due in &self.around.borrow().dues {
-            let Some(text) = timer else { break };
-            let says = format!(
-                "retry in {} ms",
-                ((due - instant).max(0.0) as u64).next_multiple_of(10)
-            );
-            if text.text_content().as_ref() != Some(&says) {
-                text.set_text_content(Some(&says));
+        let around = self.around.borrow();
+        for due in &around.dues {
+            let Some(node) = timer else { break };
+            let left = (due - instant).max(0.0);
+            if let Some(full) = around.full_timer {
+                set(
+                    &node,
+                    "stroke-dasharray",
+                    &format!("{} 100", px(left * 100.0 / full)),
+                );
+            } else {
+                let says = format!("retry in {} ms", (left as u64).next_multiple_of(10));
+                if node.text_content().as_ref() != Some(&says) {
+                    node.set_text_content(Some(&says));
+                }
             }
-            timer = text.next_element_sibling();
+            timer = node.next_element_sibling();
         }
         self.point(instant);
     }
@@ -300,6 +319,48 @@ impl Painter {
                 flights.get(index).map(|it| it.flies.envelope.id) == message && message.is_some();
             let _ = child.node.toggle_attribute_with_force("data-lit", is_meant);
         });
+    }
+
+    /// Returns the slot that a message on the stage is about.
+    pub fn slot_of(&self, id: MessageId) -> Option<u32> {
+        let flights = self.flights.borrow();
+        let flight = flights
+            .iter()
+            .find(|flight| flight.flies.envelope.id == id)?;
+        flight.flies.envelope.message.slot()
+    }
+
+    /// Highlights a slot's column in the table together with its messages on the stage.
+    pub fn light_slot(&self, slot: Option<u32>) {
+        if self.lit_slot.replace(slot).or(slot).is_none() {
+            return;
+        }
+        let flights = self.flights.borrow();
+        self.nodes.each(|index, child| {
+            let its = flights
+                .get(index)
+                .and_then(|it| it.flies.envelope.message.slot());
+            let _ = child
+                .node
+                .toggle_attribute_with_force("data-lit", slot.is_some() && its == slot);
+        });
+        let columns = self
+            .table
+            .cast::<Element>()
+            .and_then(|table| table.first_element_child());
+        let mut column = columns.and_then(|columns| columns.first_element_child());
+        while let Some(node) = column {
+            let its = node
+                .get_attribute("data-slot")
+                .and_then(|slot| slot.parse().ok());
+            let _ = node.toggle_attribute_with_force("data-lit", slot.is_some() && its == slot);
+            column = node.next_element_sibling();
+        }
+    }
+
+    /// Applies that highlight again, after a rendering has replaced messages or columns.
+    pub fn relight(&self) {
+        self.light_slot(self.lit_slot.get());
     }
 
     /// Puts the cursor of the space-time diagram where this instant is.

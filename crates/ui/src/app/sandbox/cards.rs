@@ -39,12 +39,20 @@ pub fn process_actions(
         true => (Command::Crash { process, amnesia }, format!("Crash {name}")),
         false => (Command::Restart { process }, format!("Restart {name}")),
     };
+    let leader = cluster
+        .process(process)
+        .and_then(|its| its.node.multi()?.leader.as_ref());
+    let timeout = match leader.filter(|leader| leader.has_heartbeats()) {
+        Some(leader) if leader.leads() => "Send heartbeat",
+        Some(_) => "Start election",
+        None => "Retry now",
+    };
     html! {
         <>
             { command_button(cluster, dispatch, switch, label) }
             // Without ballots nobody tries again.
-            if setup.spec(process).roles.proposer && setup.protocol.has_ballots() {
-                { command_button(cluster, dispatch, Command::Timeout { process }, "Retry now") }
+            if setup.spec(process).roles.can_be_asked() && setup.protocol.has_ballots() {
+                { command_button(cluster, dispatch, Command::Timeout { process }, timeout) }
             }
         </>
     }

@@ -14,6 +14,7 @@ use crate::app::shell::buttons::{button, press};
 use crate::app::stage::links;
 use crate::app::state::has_tools;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
+use crate::view::server::Status;
 
 /// No more links than this are listed.
 const PEERS: usize = 24;
@@ -38,8 +39,8 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
                 <h2 id="inspector-title">{ shorten(&spec.name, NAME_LIMIT) }</h2>
                 <button type="button" class="icon" aria-label={format!("Close the card of {name}")} onclick={close}>{ "×" }</button>
             </header>
-            // What a client was told is in the table.
-            if !spec.roles.client { { condition(&Look::new(setup, cluster), process) } }
+            // What a client was told is in its timeline.
+            if !spec.roles.client { { condition(&Look::new(setup, cluster), process, Status::of(cluster, id, None)) } }
             if spec.roles.can_be_asked() && page.is_sandbox() { { propose_form(page, dispatch, id) } }
             <div class="actions">
                 { process_actions(setup, cluster, dispatch, id) }
@@ -71,8 +72,14 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
 }
 
 /// What a process holds, in a list.
-fn condition(look: &Look, process: &Process) -> Html {
-    let lines = look.condition(process);
+fn condition(look: &Look, process: &Process, status: Option<Status>) -> Html {
+    let mut lines = look.condition(process);
+    lines.splice(
+        ..0,
+        status
+            .filter(|_| process.up)
+            .map(|status| status.title(&look.names)),
+    );
     if lines.is_empty() {
         return html! { <p class="nothing">{ "It has done nothing yet." }</p> };
     }

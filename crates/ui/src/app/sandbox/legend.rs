@@ -6,8 +6,7 @@ use crate::protocol::ProtocolName;
 
 /// The legend of the signs of this protocol.
 pub fn legend(protocol: ProtocolName) -> Html {
-    // A log has a legend of its own.
-    if !protocol.has_ballots() || protocol.has_log() {
+    if !protocol.has_ballots() {
         return Html::default();
     }
     let sign = |sign: Html, means: &'static str| {
@@ -18,8 +17,13 @@ pub fn legend(protocol: ProtocolName) -> Html {
     };
     html! {
         <ul class="legend" aria-label="Legend">
-            { sign(html! { <circle class="asks" cx="12" cy="7" r="4" /> }, "promised") }
-            { sign(html! { <circle class="answers" cx="12" cy="7" r="4" /> }, "voted") }
+            if protocol.has_log() {
+                { sign(html! { <path class="asks" d="M11 1.5a5.5 5.5 0 1 1 -5.5 5.5" /> }, "election timer") }
+                { sign(html! { <circle class="answers" cx="12" cy="7" r="3" /> }, "Heartbeat") }
+            } else {
+                { sign(html! { <circle class="asks" cx="12" cy="7" r="4" /> }, "promised") }
+                { sign(html! { <circle class="answers" cx="12" cy="7" r="4" /> }, "voted") }
+            }
             { sign(message("6", "asks"), "Prepare") }
             { sign(message("6", "answers"), "Promise") }
             { sign(message("2", "asks"), "Accept") }

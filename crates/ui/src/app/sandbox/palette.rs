@@ -10,7 +10,6 @@ use crate::scenario::Place;
 use crate::simulation::Roles;
 
 use crate::app::browser::focus::focus_soon;
-use crate::app::shell::buttons::press;
 use crate::app::stage::Standing;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::view::arrange::arranged;
@@ -21,6 +20,14 @@ use crate::view::geometry::{Point, length};
 const SLACK: f64 = 6.0;
 /// The size of what is dragged.
 const SIGN: f64 = 64.0;
+
+/// The roles of a Multi-Paxos server.
+const SERVER: Roles = Roles {
+    proposer: true,
+    acceptor: true,
+    learner: true,
+    client: false,
+};
 
 /// What the palette needs.
 #[derive(Clone, Properties, PartialEq)]
@@ -101,7 +108,7 @@ impl Table {
 
     fn add(&self, roles: Roles, place: Option<Place>) {
         // A new proposer needs a value next. On the button, its letters would be shortcuts.
-        if roles.proposer {
+        if roles == Roles::PROPOSER {
             focus_soon(".value-fields .vacant:last-child input");
         }
         let add = Action::Cluster(ClusterAction::Add(roles, place));
@@ -144,33 +151,19 @@ pub fn Palette(props: &PaletteProps) -> Html {
         let (x, y) = (drag.now.0 - SIGN / 2.0, drag.now.1 - SIGN / 2.0);
         html! { <svg class="ghost"><g transform={format!("translate({})", Point { x, y })}>{ sign(drag.roles) }</g></svg> }
     });
-    html! {
-        <div class="palette" role="group" aria-label="Add a process">
-            { button(Roles::PROPOSER, "proposer") }
-            { button(Roles::ACCEPTOR, "acceptor") }
-            { button(Roles::LEARNER, "learner") }
-            // Always there, so that the buttons keep their nodes during a drag.
-            <div key="ghost" aria-hidden="true">{ for ghost }</div>
-        </div>
-    }
-}
-
-/// The same for a log, in whose table everybody has a place.
-pub fn to_a_log(dispatch: &Dispatch) -> Html {
-    let server = Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER);
-    let button = |roles: Roles, name: &'static str| {
-        let add = Action::Cluster(ClusterAction::Add(roles, None));
-        html! {
-            <button key={name} type="button" class="place" aria-label={format!("Add {name}")} onclick={press(dispatch, add, None)}>
-                { sign(roles) }
-                <span>{ name }</span>
-            </button>
-        }
+    let offered: &[(Roles, &str)] = match props.page.is_log() {
+        true => &[(SERVER, "server"), (Roles::CLIENT, "client")],
+        false => &[
+            (Roles::PROPOSER, "proposer"),
+            (Roles::ACCEPTOR, "acceptor"),
+            (Roles::LEARNER, "learner"),
+        ],
     };
     html! {
         <div class="palette" role="group" aria-label="Add a process">
-            { button(server, "server") }
-            { button(Roles::CLIENT, "client") }
+            { for offered.iter().map(|&(roles, name)| button(roles, name)) }
+            // Always there, so that the buttons keep their nodes during a drag.
+            <div key="ghost" aria-hidden="true">{ for ghost }</div>
         </div>
     }
 }
@@ -178,7 +171,7 @@ pub fn to_a_log(dispatch: &Dispatch) -> Html {
 /// The little picture of a role.
 pub fn sign(roles: Roles) -> Html {
     let shape = match roles {
-        Roles::ACCEPTOR => html! { <circle r="6.5" /> },
+        Roles::ACCEPTOR | SERVER => html! { <circle r="6.5" /> },
         Roles::LEARNER => {
             html! { <rect x="-5.2" y="-5.2" width="10.4" height="10.4" rx="1.5" transform="rotate(45)" /> }
         }

@@ -49,8 +49,7 @@ pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
     });
     html! {
         <div class="sides" role="group" aria-labelledby="sides-hint">
-            // The table has nothing to draw on.
-            <p id="sides-hint">{ if page.is_log() { "Pick one side:" } else { "Draw a line across the stage, or pick one side:" } }</p>
+            <p id="sides-hint">{ "Draw a line across the stage, or pick one side:" }</p>
             { for listed.map(side) }
             <button type="button" class="splits" aria-disabled={off.is_some().to_string()} {onclick}>{ "Split" }</button>
         </div>

@@ -19,10 +19,8 @@ use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
 
 /// The gap between the card and its subject, and between the card and the edge of the window.
 const GAP: f64 = 10.0;
-/// The selected button in the Multi-Paxos table.
-const PRESSED: &str = ".log-stage [aria-pressed=true]";
 
-/// The card, if something is selected. `anchor` is where that is on the stage; the table has no such coordinates.
+/// The card, if something is selected. `anchor` is where that is on the stage.
 pub fn popover(page: &Page, dispatch: &Dispatch, anchor: Option<Area>) -> Html {
     let is_shown = page.has_card() && !page.teaching.presents && page.embed != Some(Controls::None);
     let Some(thing) = page.selected.filter(|_| is_shown) else {
@@ -64,8 +62,7 @@ fn Popover(props: &PopoverProps) -> Html {
     // An action closes the card. A keyboard user then continues from its subject.
     let resize = position.clone();
     let after = Rc::new(move |by_keys: bool| {
-        let subject =
-            find::<Element>(&format!(".stage .selected[tabindex], {PRESSED}")).filter(|_| by_keys);
+        let subject = find::<Element>(".stage .selected[tabindex]").filter(|_| by_keys);
         // The node of a message is replaced when it loses the selection.
         let flight = subject
             .as_ref()
@@ -119,7 +116,7 @@ fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
         };
         Area { at, w, h }
     };
-    let stage = on_screen(&find("svg.stage, .log-stage")?);
+    let stage = on_screen(&find("svg.stage")?);
     let Area { at, w, h } = match anchor {
         Some(area) => Area {
             at: Point {
@@ -128,19 +125,11 @@ fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
             },
             ..area
         },
-        None => {
-            // The card stays open while commands fill the table, so it keeps clear of all of it.
-            let subject =
-                find::<Element>(PRESSED).and_then(|button| button.closest("table, li").ok()?);
-            subject.map_or(
-                Area {
-                    w: 0.0,
-                    h: 0.0,
-                    ..stage
-                },
-                |subject| on_screen(&subject),
-            )
-        }
+        None => Area {
+            w: 0.0,
+            h: 0.0,
+            ..stage
+        },
     };
     let (width, height) = window_size();
     // The toolbar stays within reach.

@@ -10,7 +10,7 @@ use crate::app::browser::dom::{on_typed, set_lengths};
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 
-/// The form in the card of a process. A crowd and the Multi-Paxos table have no other.
+/// The form in the card of a process. A crowd and a Multi-Paxos cluster have no other.
 pub fn propose_form(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     let (called, example) = match page.is_log() {
         true => ("Command", "set x 1"),

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::base::ProcessId;
 use crate::history::Run;
-use crate::simulation::Setup;
 
 use super::cards::card_name;
 use crate::app::shell::buttons::press;
@@ -25,7 +24,7 @@ pub fn see_as(page: &Page, dispatch: &Dispatch) -> Html {
         cluster.process(id).is_some() && (asks || seen_as == Some(id))
     };
     let offered: Vec<ProcessId> = setup.ids().filter(|&id| counts(id)).collect();
-    if rows_tell(setup) || run.is_fresh() || offered.is_empty() || offered.len() > MOST {
+    if run.is_fresh() || offered.is_empty() || offered.len() > MOST {
         return Html::default();
     }
     let choice = |id: Option<ProcessId>, name: String| {
@@ -52,9 +51,6 @@ pub fn see_as(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// The same on the card of a process.
 pub fn see_as_button(page: &Page, run: &Run, dispatch: &Dispatch, id: ProcessId) -> Html {
-    if rows_tell(&run.scenario().setup) {
-        return Html::default();
-    }
     let is_seen = page.seen_as(run) == Some(id);
     let (label, next) = match is_seen {
         true => ("See everything".into(), None),
@@ -65,9 +61,4 @@ pub fn see_as_button(page: &Page, run: &Run, dispatch: &Dispatch, id: ProcessId)
     };
     let onclick = press(dispatch, Action::View(ViewAction::SeeAs(next)), None);
     html! { <button type="button" {onclick}>{ label }</button> }
-}
-
-/// Whether there is nothing to choose: each row of a log is what one server knows.
-fn rows_tell(setup: &Setup) -> bool {
-    setup.protocol.has_log()
 }

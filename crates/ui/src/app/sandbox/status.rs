@@ -6,12 +6,12 @@ use crate::base::{Ballot, ProcessId, Value};
 use crate::history::Run;
 use crate::protocol::single::Tally;
 use crate::simulation::{Cluster, Obstacle, Phrase, Token};
-use crate::view::log_table::LogTable;
+use crate::view::log_status::{chosen_slots, leadership, minorities};
 
 use crate::app::browser::focus::focus_soon;
 use crate::app::look::Look;
-use crate::app::shell::buttons::press;
-use crate::app::state::{Action, Advice, Dispatch, Page, Screen};
+use crate::app::shell::buttons::{button, press};
+use crate::app::state::{Action, Advice, Dispatch, Page, Screen, ViewAction};
 
 /// The line has room for more of a value than a card has.
 const SHOWN: usize = 60;
@@ -21,12 +21,11 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     if let Some(id) = page.seen_as(run) {
-        return knowledge_of(run, id);
+        return knowledge_of(run, id, dispatch);
     }
     let cluster = run.cluster();
     let look = Look::new(&run.scenario().setup, cluster).shortened(SHOWN);
-    let log = LogTable::of(cluster, usize::MAX);
-    let is_log = log.is_some();
+    let is_log = page.is_log();
     let Advice {
         obstacle,
         why,
@@ -34,6 +33,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     } = page.advice();
     let obstacle = obstacle.map(|obstacle| {
         let effect = match (cluster.chosen(), obstacle) {
+            (Some(_), _) if is_log => "No further slot can be chosen",
             (Some(_), _) => "No further ballot can succeed",
             (None, Obstacle::SplitVote { .. }) => "Nothing can ever be chosen",
             (None, Obstacle::NoAcceptor | Obstacle::TooFewAcceptors { .. }) => {
@@ -48,11 +48,23 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
             html! { <p class="open">{ format!("Nothing is chosen yet. {why}") }</p> }
         }
         None if obstacle.is_some() => Html::default(),
-        None if log.is_none() => html! { <p class="open">{ "Nothing is chosen yet." }</p> },
-        _ if log.is_some() => {
-            html! { <p class="open">{ log.map(|table| table.says()) }</p> }
+        _ if is_log => {
+            let progress = match run.scenario().setup.workload {
+                _ if obstacle.is_some() => String::new(),
+                Some(_) => format!(
+                    "{} {}",
+                    leadership(cluster, &look.names),
+                    minorities(cluster, &look.names)
+                ),
+                None => format!(
+                    "{} {}",
+                    chosen_slots(cluster),
+                    minorities(cluster, &look.names)
+                ),
+            };
+            html! { if !progress.is_empty() { <p class="open">{ progress.trim_end() }</p> } }
         }
-        None => Html::default(),
+        None => html! { <p class="open">{ "Nothing is chosen yet." }</p> },
         Some(vote) => {
             let tally = cluster.votes_cast().iter().find(|tally| tally.vote == vote);
             let who = tally.map_or_else(Phrase::default, |tally| match tally.voted_by.len() {
@@ -116,9 +128,24 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
 }
 
 /// Whether one process can tell that a value is chosen.
-fn knowledge_of(run: &Run, id: ProcessId) -> Html {
+fn knowledge_of(run: &Run, id: ProcessId, dispatch: &Dispatch) -> Html {
+    let setup = &run.scenario().setup;
+    if setup.protocol.has_log() {
+        let says = format!(
+            "You see only what {} has done and heard.",
+            setup.spec(id).shown()
+        );
+        let back = button(
+            dispatch,
+            Action::View(ViewAction::SeeAs(None)),
+            None,
+            "See everything".into(),
+            None,
+        );
+        return html! { <div class="status" role="status"><p class="open">{ says }</p>{ back }</div> };
+    }
     let known = run.known_by(id);
-    let look = Look::new(&run.scenario().setup, &known);
+    let look = Look::new(setup, &known);
     let mut says = vec![look.names.process(id)];
     match known.chosen() {
         Some(vote) => says.extend([

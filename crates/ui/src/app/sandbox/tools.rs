@@ -2,10 +2,12 @@
 
 use yew::prelude::*;
 
-use super::palette::{Palette, to_a_log};
+use super::palette::Palette;
 use crate::app::browser::focus::focus_soon;
-use crate::app::shell::buttons::button;
-use crate::app::state::{Action, ClusterAction, Dispatch, HandAction, Page, Tool, ViewAction};
+use crate::app::shell::buttons::{button, press};
+use crate::app::state::{
+    Action, ClusterAction, Dispatch, HandAction, OpenAction, Page, Tool, ViewAction,
+};
 use crate::view::geometry::Point;
 
 /// How much closer one press brings the stage.
@@ -42,22 +44,44 @@ pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
     };
     html! {
         <div class="build">
-            if page.is_log() {
-                { to_a_log(dispatch) }
-            } else {
-                <Palette page={page.clone()} dispatch={dispatch.clone()} svg={svg.clone()} />
-            }
+            <Palette page={page.clone()} dispatch={dispatch.clone()} svg={svg.clone()} />
             <button type="button" aria-pressed={parting.to_string()} onclick={toggle}
                 title="Split the network in two (X)">{ "Partition" }</button>
+            // The single-decree toolbar is full, so its switch is in the menu.
+            if page.is_log() || page.embed.is_some() { { chaos(page, dispatch) } }
         </div>
     }
 }
 
-/// Tidying up and zooming. The Multi-Paxos table has neither.
-pub fn view_tools(page: &Page, dispatch: &Dispatch) -> Html {
-    if page.is_log() {
-        return Html::default();
+/// The switch that injects random faults.
+pub fn chaos(page: &Page, dispatch: &Dispatch) -> Html {
+    let on = page.has_chaos(page.session.borrow().run());
+    let onclick = press(
+        dispatch,
+        Action::Cluster(ClusterAction::SetChaos(!on)),
+        None,
+    );
+    html! {
+        <button type="button" class="chaos" aria-pressed={on.to_string()} {onclick}
+            title="Inject random faults until an invariant is violated">{ "Chaos" }</button>
     }
+}
+
+/// The switch between the starting clusters of the two protocols.
+pub fn protocols(page: &Page, dispatch: &Dispatch) -> Html {
+    let choice = |log: bool, name: &'static str| {
+        let is = page.is_log() == log;
+        let onclick =
+            (!is).then(|| press(dispatch, Action::Open(OpenAction::Starter { log }), None));
+        html! { <button type="button" aria-pressed={is.to_string()} {onclick}>{ name }</button> }
+    };
+    html! {
+        <div class="protocols" role="group" aria-label="Protocol">{ choice(false, "Single-decree") }{ choice(true, "Multi-Paxos") }</div>
+    }
+}
+
+/// Tidying up and zooming.
+pub fn view_tools(page: &Page, dispatch: &Dispatch) -> Html {
     let reached = |scale: f64, why: &'static str| (page.view.scale == scale).then_some(why);
     let whole = reached(1.0, "everything is shown");
     let close = reached(crate::view::frame::CLOSEST, "this is the maximum zoom");

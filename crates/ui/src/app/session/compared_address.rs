@@ -10,7 +10,7 @@ pub fn address(page: &Page) -> String {
         return String::new();
     };
     let comparison = &beside.comparison;
-    let Some(rule) = comparison.rule else {
+    let Some(rule) = comparison.any_rule else {
         let [one, other] = comparison.sides.each_ref().map(|side| side.run.to_link());
         return format!("#{one}{BETWEEN}{other}");
     };

@@ -28,6 +28,7 @@ pub fn enter(dispatch: &Dispatch, door: &str) {
         "lessons" => vec![open(Dialog::Scenarios)],
         "goals" => vec![open(Dialog::Goals)],
         "build" => vec![Action::Open(OpenAction::Sandbox)],
+        "live" => vec![Action::Open(OpenAction::Starter { log: true })],
         "empty" => vec![Action::Open(OpenAction::Blank)],
         "trace" => vec![open(Dialog::Log)],
         "help" => vec![open(Dialog::Help)],

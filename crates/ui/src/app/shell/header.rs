@@ -18,7 +18,7 @@ use crate::app::panels::rules::badge;
 use crate::app::panels::tabs::reveal_tabs;
 use crate::app::playback::controls::speed;
 use crate::app::present::presents;
-use crate::app::sandbox::tools::{build_tools, take_or_give_back, view_tools};
+use crate::app::sandbox::tools::{build_tools, chaos, protocols, take_or_give_back, view_tools};
 use crate::app::session::share::share;
 use crate::app::state::{Action, Dialog, Dispatch, Page, Screen, ScreenAction, Tab, ViewAction};
 use crate::app::timeline::any_rule;
@@ -117,6 +117,8 @@ pub fn header(
             { panels.clone() }
             { share(page, dispatch) }
             <Menu label="More" sign="⋯" class="popup">
+                { protocols(page, dispatch) }
+                if !page.is_log() { { chaos(page, dispatch) } }
                 { panels }
                 { tab("Rules", Tab::Mutations) }
                 { badge(page, dispatch) }

@@ -67,7 +67,7 @@ pub fn scene(
         flights::flights(&look.names, cluster, MOST, frame, figures, written, still)
     };
     let about = page.spotlight(run);
-    let told = ShownNote::now(page, run).filter(|_| is_on_stage(page));
+    let told = ShownNote::now(page, run).filter(|_| is_on_stage(page) && !frame.is_log());
     // A note is read while time stands still. That the run was changed is said at any time.
     let shown = told
         .as_ref()
@@ -198,6 +198,7 @@ pub fn point(painter: &Rc<Painter>, on: bool) -> Callback<PointerEvent> {
         if on || event.buttons() == 0 {
             painter.catch(on);
         }
+        painter.light_slot(id.and_then(|id| painter.slot_of(MessageId(id))));
         painter.onpoint.borrow().emit(id.map(MessageId));
         painter.onforesee.borrow().emit(id.map(MessageId));
     })
@@ -261,6 +262,7 @@ fn template(document: &Document, flight: &Flight) -> Option<Element> {
     for (is, name) in [
         (held, " held"),
         (copy, " copy"),
+        (signature.quiet, " quiet"),
         (flight.selected, " selected"),
     ] {
         if is {
@@ -385,7 +387,7 @@ fn rectangle(document: &Document, class: &str, w: f64, h: f64, radius: f64) -> O
 
 fn body(document: &Document, kind: Kind, w: f64, h: f64) -> Option<Element> {
     if kind != Kind::Nack {
-        let round = matches!(kind, Kind::Prepare | Kind::Promise);
+        let round = matches!(kind, Kind::Prepare | Kind::Promise | Kind::Heartbeat);
         return rectangle(document, "body", w, h, if round { h } else { 2.0 });
     }
     let cut = h * 0.6;

@@ -46,12 +46,12 @@ pub(super) fn links(
     let ids: Vec<ProcessId> = cluster.processes().map(|(id, _)| id).collect();
     let is_cut = |from, to| cluster.is_cut(from, to) || cluster.is_cut(to, from);
     let many = are_many(setup);
-    let is_drawn = |from, to| {
-        !many
-            || match selected {
-                Some(Thing::Process(id)) => id == from || id == to,
-                _ => is_cut(from, to),
-            }
+    // Every client has a link to every server, and those would hide the cluster.
+    let is_drawn = |from, to| match selected {
+        _ if !many && !roles(from).client && !roles(to).client => true,
+        Some(Thing::Process(id)) if many || roles(id).client => id == from || id == to,
+        Some(Thing::Link(one, other)) if (one, other) == (from, to) => true,
+        _ => is_cut(from, to),
     };
     let mut pairs = Vec::new();
     for (index, &from) in ids.iter().enumerate() {

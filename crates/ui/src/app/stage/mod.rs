@@ -13,6 +13,7 @@ mod overlays;
 pub(crate) mod plans;
 mod process;
 mod quorums;
+mod server;
 
 use std::rc::Rc;
 
@@ -50,6 +51,7 @@ pub use drag::{Standing, on_stage};
 use drawings::Drawings;
 use ground::use_ground;
 use process::Figure;
+use server::Servers;
 
 /// How far an arrow key moves a process, in pixels.
 const NUDGE: f64 = 16.0;
@@ -59,7 +61,7 @@ const MARKED: usize = 4;
 const NOWHERE: Point = Point { x: -1e6, y: -1e6 };
 
 /// What the stage needs.
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct StageProps {
     /// The page.
     pub page: Page,
@@ -105,8 +107,11 @@ pub fn Stage(props: &StageProps) -> Html {
     let links = use_links(run, cluster, page.selected, frame, &figures);
     // From here on each part keeps off what those before it have taken.
     let floor = Floor::new(cluster, &look.names, frame, &figures);
-    let timers = overlays::timers(page, cluster, frame, &figures, &floor.written);
     let mut written = floor.written.clone();
+    let timers = match frame.is_log() {
+        true => overlays::election_timers(cluster, &figures),
+        false => overlays::timers(page, cluster, frame, &figures, &written),
+    };
     written.extend(timers.iter().map(|(area, _)| area));
     let plans = plans::plans(page, run, frame, &figures, &written);
     written.extend(plans.iter().map(|plan| plan.area));
@@ -124,10 +129,27 @@ pub fn Stage(props: &StageProps) -> Html {
             taken: scene.taken,
             size: (frame.width, frame.height),
             dues,
+            // The first timeout is at most twice `retry.timeout`.
+            full_timer: frame.is_log().then_some(2.0 * setup.retry.timeout.0 as f64),
         },
     );
 
     let drawings = use_mut_ref(Drawings::default);
+    let servers = use_mut_ref(Servers::default);
+    let processes = match frame.is_log() {
+        true => servers
+            .borrow_mut()
+            .draw(page, run, cluster, &figures, &look),
+        false => processes(
+            page,
+            run,
+            cluster,
+            frame,
+            &floor,
+            &look,
+            &mut drawings.borrow_mut(),
+        ),
+    };
     let gestures = drag.gestures(&standing);
     let held = gestures.clone();
     let class = looks(page, run, frame, &floor);
@@ -146,11 +168,11 @@ pub fn Stage(props: &StageProps) -> Html {
                 onpointerdown={gestures.down} onpointermove={gestures.shift}
                 onpointerup={gestures.up} onpointercancel={gestures.cancel}
                 onclick={gestures.click} onkeydown={keys(dispatch, frame, standing)}>
-                { processes(page, run, cluster, frame, &floor, &look, &mut drawings.borrow_mut()) }
+                { processes }
             </g>
             <g class="tags" aria-hidden="true">{ floor::tags(&floor, &look) }</g>
             <g class="threads" aria-hidden="true">{ scene.lines }</g>
-            <g class="timers" aria-hidden="true" ref={painter.0.timers.clone()}>{ overlays::draw_timers(&timers) }</g>
+            <g class="timers" aria-hidden="true" ref={painter.0.timers.clone()}>{ overlays::draw_timers(&timers, frame.is_log()) }</g>
             // Renderings leave these groups empty and alone: the painter keeps the nodes in them.
             <g class={classes!("swarm", many)} aria-hidden="true" ref={painter.0.swarm_layer.clone()}
                 onpointermove={flights::point(&painter.0, true)} onpointerout={flights::point(&painter.0, false)}></g>
@@ -242,7 +264,8 @@ fn use_links(
     let many = links::are_many(&scenario.setup);
     // Only what the links look different for may be part of `about`: else every click would draw a
     // thousand of them anew.
-    let picked = selected.filter(|thing| matches!(thing, Thing::Link(..)) || many);
+    let picked =
+        selected.filter(|thing| matches!(thing, Thing::Link(..)) || many || frame.is_log());
     let cuts = cluster.cuts().to_vec();
     let about = (
         figures.to_vec(),
@@ -292,6 +315,7 @@ fn use_painting(
         *painter.flights.borrow_mut() = nodes;
         painter.around.replace(around);
         painter.until.set(until);
+        painter.relight();
         match still {
             true => painter.pose(instant),
             false => painter.animate(instant),
@@ -444,7 +468,7 @@ fn keys(dispatch: &Dispatch, frame: Frame, standing: Standing) -> Callback<Keybo
 
 fn may_retry(process: &Process) -> bool {
     let waits = |proposer: &Proposer| proposer.unfinished().is_some();
-    process.up && process.node.proposer().is_some_and(waits)
+    process.up && (process.node.multi().is_some() || process.node.proposer().is_some_and(waits))
 }
 
 /// Whose votes made the value chosen first.

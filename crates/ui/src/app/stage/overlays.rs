@@ -1,4 +1,4 @@
-//! What the sandbox adds to a proposer: the field for its value, and its retry timer.
+//! What the stage adds to a process: the field for its value, and its timer.
 
 use yew::prelude::*;
 
@@ -12,6 +12,7 @@ use crate::view::area::Area;
 use crate::view::face::{Tint, face};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, px};
+use crate::view::server::TIMER_GAP;
 
 /// Half the width and height of a timer's text.
 const TIMER: (f64, f64) = (54.0, 8.0);
@@ -89,9 +90,23 @@ pub(super) fn timers(
     cluster.processes().filter_map(timer).collect()
 }
 
-/// An empty text for each timer. The painter counts them down.
-pub(super) fn draw_timers(timers: &[(Area, f64)]) -> Html {
-    let text =
-        |(area, _): &(Area, f64)| html! { <text x={px(area.at.x)} y={px(area.at.y + 4.0)}></text> };
-    timers.iter().map(text).collect()
+/// The ring around each Multi-Paxos server whose timeout is running, and when that fires.
+pub(super) fn election_timers(cluster: &Cluster, figures: &[(Point, Shape)]) -> Vec<(Area, f64)> {
+    let timer = |(id, process): (ProcessId, &Process)| {
+        let due = process.retries_at().filter(|_| !cluster.roles(id).client)?;
+        let ring = Area::around(figures[usize::from(id.0)]).grown(TIMER_GAP);
+        Some((ring, due.0 as f64))
+    };
+    cluster.processes().filter_map(timer).collect()
+}
+
+/// An empty text or a ring for each timer. The painter counts them down.
+pub(super) fn draw_timers(timers: &[(Area, f64)], as_rings: bool) -> Html {
+    let draw = |(area, _): &(Area, f64)| match as_rings {
+        true => {
+            html! { <circle r={px(area.w)} pathLength="100" transform={format!("translate({}) rotate(-90)", area.at)} /> }
+        }
+        false => html! { <text x={px(area.at.x)} y={px(area.at.y + 4.0)}></text> },
+    };
+    timers.iter().map(draw).collect()
 }

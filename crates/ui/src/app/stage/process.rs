@@ -472,7 +472,7 @@ fn width(line: &Phrase) -> f64 {
     line.to_string().chars().count() as f64 * CHARACTER + PLATE
 }
 
-fn shape(class: impl Into<Classes>, shape: Shape) -> Html {
+pub(super) fn shape(class: impl Into<Classes>, shape: Shape) -> Html {
     let class = class.into();
     match shape {
         Shape::Circle(r) => html! { <circle {class} r={px(r)} /> },

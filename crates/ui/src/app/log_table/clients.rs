@@ -1,0 +1,140 @@
+//! What clients experience: a timeline of their operations, and whether the replies are linearizable.
+
+use yew::prelude::*;
+
+use crate::base::{ProcessId, hundredths, shorten, shorten_name};
+use crate::clients::{Answer, Linearizability};
+use crate::history::Run;
+use crate::simulation::Millis;
+use crate::view::ledger::{Ledger, Operation, window};
+use crate::view::letters::width;
+
+/// The most operations that are described in words: per client, and of a conflict.
+const TOLD: usize = 4;
+/// The most operations that are drawn.
+const DRAWN: usize = 300;
+/// The width of the clients' names, in pixels.
+const NAMES: f64 = 64.0;
+
+/// Returns what became of an operation, in a word or a number.
+fn outcome(operation: &Operation) -> String {
+    match (operation.answer, operation.ended) {
+        (Some(Answer::Number(Some(number))), _) => number.to_string(),
+        (Some(Answer::Number(None)), _) => "nothing".into(),
+        (Some(Answer::Done), _) => "done".into(),
+        (None, Some(_)) => "failed".into(),
+        (None, None) => "pending".into(),
+    }
+}
+
+fn describe(run: &Run, operation: &Operation) -> String {
+    let command = shorten(run.cluster().text(operation.command), 40);
+    format!("{command} → {}", outcome(operation))
+}
+
+/// A lane for each client. A bar is an operation's last attempt, and a dotted line the attempts that timed out.
+pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
+    let (setup, cluster, window) = (&run.scenario().setup, run.cluster(), window(run));
+    let clients: Vec<ProcessId> = cluster
+        .processes()
+        .map(|(id, _)| id)
+        .filter(|&id| cluster.roles(id).client)
+        .collect();
+    let latest = ledger.operations.iter().enumerate().rev().take(DRAWN);
+    let is_shown = |its: &Operation| its.ended.is_none_or(|ended| ended.0 > window.start);
+    let shown: Vec<(usize, &Operation)> = latest.filter(|(_, its)| is_shown(its)).collect();
+    let share =
+        |at: Millis| at.0.saturating_sub(window.start) as f64 / (window.end - window.start) as f64;
+    let percent = |share: f64| format!("{}%", hundredths(100.0 * share));
+    let bar = |&(index, operation): &(usize, &Operation)| {
+        let (start, end) = (
+            share(operation.last_asked),
+            share(operation.ended.unwrap_or(cluster.now())),
+        );
+        let state = match (operation.answer, operation.ended) {
+            _ if ledger.conflict.contains(&index) => "conflict",
+            (Some(_), _) => "answered",
+            (None, Some(_)) => "failed",
+            (None, None) => "pending",
+        };
+        let whole = describe(run, operation);
+        let fits = |text: &String| width(text, 12.0) + 2.0 <= (end - start) * (room - NAMES);
+        let label = [whole.clone(), outcome(operation)].into_iter().find(fits);
+        html! {
+            <g key={index} class={state}>
+                <title>{ format!("{whole}, sent at {}", cluster.moment(operation.asked)) }</title>
+                <line x1={percent(share(operation.asked))} x2={percent(start)} y1="50%" y2="50%" />
+                <rect x={percent(start)} width={percent((end - start).max(0.004))} y="8%" height="84%" rx="3" />
+                <text x={percent((start + end) / 2.0)} y="50%" dy="4">{ label }</text>
+            </g>
+        }
+    };
+    let lane = |&client: &ProcessId| {
+        let own = || shown.iter().filter(|(_, its)| its.client == client);
+        let told: Vec<String> = own()
+            .take(TOLD)
+            .map(|(_, its)| describe(run, its))
+            .collect();
+        let name = &setup.spec(client).name;
+        html! {
+            <li data-client={name.to_string()}>
+                <b>{ shorten_name(name, 6) }</b>
+                <svg role="img" aria-label={format!("Operations, latest first: {}", told.join("; "))}>{ for own().map(bar) }</svg>
+            </li>
+        }
+    };
+    html! {
+        if !clients.is_empty() {
+            <ul class={classes!("clients", (clients.len() > 4).then_some("many"))} aria-label="Clients">{ for clients.iter().map(lane) }</ul>
+        }
+    }
+}
+
+/// Whether a single server could have given the same replies.
+pub(super) fn verdict(run: &Run, ledger: &Ledger) -> Html {
+    let mut conflict = ledger
+        .conflict
+        .iter()
+        .filter_map(|&index| ledger.operations.get(index))
+        .map(|operation| {
+            let client = shorten_name(&run.scenario().setup.spec(operation.client).name, 12);
+            format!("{client}’s “{}”", describe(run, operation))
+        });
+    let (linearizable, mut says) = match ledger.verdict {
+        Linearizability::Violated => {
+            let wrong = conflict.next().unwrap_or_default();
+            let others: Vec<String> = conflict.take(TOLD).collect();
+            let says = match others.is_empty() {
+                true => format!("✗ Not linearizable: no order of the commands explains {wrong}."),
+                false => format!(
+                    "✗ Not linearizable: {wrong} conflicts with {}.",
+                    others.join(" and ")
+                ),
+            };
+            (Some("false"), says)
+        }
+        Linearizability::Holds => (
+            Some("true"),
+            "✓ Linearizable: as if from a single server.".into(),
+        ),
+        Linearizability::Unknown => (
+            Some("unknown"),
+            "Linearizability unknown: too many concurrent commands.".into(),
+        ),
+        // Its row is there from the start, so that the first reply moves nothing.
+        Linearizability::Unchecked if !ledger.operations.is_empty() => {
+            (None, "Linearizability: no result to check yet.".into())
+        }
+        Linearizability::Unchecked => (None, String::new()),
+    };
+    if ledger.verdict == Linearizability::Holds && ledger.has_bare_replies {
+        says += " Replies that say only “done” have no result to check.";
+    }
+    for command in ledger.overflows.iter().rev().take(TOLD) {
+        says += &format!(
+            " “{}” overflowed and had no effect.",
+            shorten(run.cluster().text(*command), 60)
+        );
+    }
+    html! { <p class="sees" data-linearizable={linearizable}>{ says }</p> }
+}

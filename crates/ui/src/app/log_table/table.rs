@@ -1,0 +1,155 @@
+//! The end of the replicated log as a table: a slot is a column, and a server a row.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::app::browser::dom::closest;
+use crate::app::look::Look;
+use crate::app::playback::painter::Painter;
+use crate::app::state::{Page, Thing};
+use crate::base::shorten_name;
+use crate::history::Run;
+use crate::scenario::About;
+use crate::simulation::Cluster;
+use crate::view::ledger::Ledger;
+use crate::view::log_table::{Cell, Column, LogTable, Row, State};
+
+/// The width of a slot, and of the names and stores beside the slots, in pixels.
+const SLOT: f64 = 84.0;
+const MARGIN: f64 = 104.0;
+/// The height of a row with ballots, and of everything but the rows.
+const ROW: f64 = 42.0;
+const REST: f64 = 110.0;
+
+/// The room that the table shares with the clients' timeline, in pixels.
+#[derive(Clone, Copy)]
+pub(super) struct Room {
+    pub(super) width: f64,
+    pub(super) height: f64,
+}
+
+/// The table, with as many of the newest slots as fit.
+pub(super) fn table(
+    page: &Page,
+    run: &Run,
+    ledger: &Ledger,
+    painter: &Rc<Painter>,
+    room: Room,
+) -> Html {
+    let viewer = page.seen_as(run);
+    let known = viewer.map(|id| run.known_by(id));
+    let cluster = known.as_ref().unwrap_or(run.cluster());
+    let has_stores = room.width >= MARGIN + 3.0 * SLOT;
+    let most = ((room.width - MARGIN) / SLOT).max(3.0) as usize;
+    let Some(table) = LogTable::newest(cluster, most) else {
+        return Html::default();
+    };
+    let setup = &run.scenario().setup;
+    let (look, about) = (Look::new(setup, cluster), page.spotlight(run));
+    let is_selected = |id| page.selected == Some(Thing::Message(id));
+    let selected = cluster
+        .under_way()
+        .find(|envelope| is_selected(envelope.id));
+    let selected = selected.and_then(|envelope| envelope.message.slot());
+    let column = |column: &Column| {
+        let class = classes!(
+            column.is_gap.then_some("gap"),
+            (selected == Some(column.slot)).then_some("selected")
+        );
+        html! { <col {class} data-slot={column.slot.to_string()} /> }
+    };
+    let row = |row: &Row| {
+        let class = classes!(
+            (!row.up).then_some("down"),
+            row.leads
+                .filter(|&(_, leads)| leads && row.up)
+                .map(|_| "leads"),
+            (!about.is_empty() && !about.contains(&About::Process(row.id))).then_some("dim"),
+        );
+        let numbers = ledger
+            .numbers(row.id)
+            .filter(|_| viewer.is_none_or(|viewer| viewer == row.id));
+        let numbers: Vec<String> = numbers
+            .take(8)
+            .map(|(key, number)| format!("{key}={number}"))
+            .collect();
+        html! {
+            <tr {class}>
+                <th scope="row">{ shorten_name(&setup.spec(row.id).name, 6) }</th>
+                { for row.cells.iter().zip(&table.slots).map(|(its, column)| cell(its, column, cluster, &look)) }
+                if has_stores { <td class="numbers" title={numbers.join(" ")}><div>{ numbers.join(" ") }</div></td> }
+            </tr>
+        }
+    };
+    let point = |is_over: bool| {
+        let painter = painter.clone();
+        Callback::from(move |event: PointerEvent| {
+            let slot = closest(&event, "[data-slot]").filter(|_| is_over);
+            painter.light_slot(slot.and_then(|it| it.get_attribute("data-slot")?.parse().ok()));
+        })
+    };
+    let is_tight = table.rows.len() as f64 * ROW + REST > room.height;
+    html! {
+        <table class={classes!(is_tight.then_some("tight"))} ref={painter.table.clone()} aria-label="Replicated log"
+            onpointerover={point(true)} onpointerout={point(false)}>
+            <colgroup><col class="names" />{ for table.slots.iter().map(column) }if has_stores { <col class="stores" /> }</colgroup>
+            <thead>
+                <tr>
+                    <th scope="col">{ "slot" }</th>
+                    { for table.slots.iter().map(|column| head(column, cluster)) }
+                    if has_stores { <th scope="col">{ "state" }</th> }
+                </tr>
+            </thead>
+            <tbody>{ for table.rows.iter().map(row) }</tbody>
+            <caption>
+                { for [State::Voted, State::Chosen, State::Executed].map(|state| html! {
+                    <span class={state.name()}><i>{ state.sign() }</i>{ state.name() }</span>
+                }) }
+            </caption>
+        </table>
+    }
+}
+
+/// A slot's number, and whether something is chosen there.
+fn head(column: &Column, cluster: &Cluster) -> Html {
+    let chosen = column.chosen.map(|value| cluster.text(value).to_string());
+    let (class, says) = match (&chosen, column.is_gap) {
+        (Some(command), _) => ("chosen", format!(": {command} is chosen")),
+        (None, true) => ("gap", ": gap".into()),
+        (None, false) => ("open", ": nothing is chosen yet".into()),
+    };
+    html! {
+        <th scope="col" {class} data-slot={column.slot.to_string()} data-chosen={chosen}>
+            { column.slot }<span class={(!column.is_gap).then_some("unseen")}>{ says }</span>
+        </th>
+    }
+}
+
+fn cell(cell: &Cell, column: &Column, cluster: &Cluster, look: &Look) -> Html {
+    let class = classes!(
+        "entry",
+        cell.state.name(),
+        cell.vote.map(|vote| look.hue(vote.ballot)),
+        // An Accept for this cell is on its way.
+        cell.messages
+            .iter()
+            .any(|chip| !chip.kind.is_answer())
+            .then_some("awaited"),
+    );
+    let (command, ballot) = cell.vote.map_or_else(Default::default, |vote| {
+        (
+            cluster.text(vote.value).to_string(),
+            look.names.ballot_text(vote.ballot),
+        )
+    });
+    html! {
+        <td data-slot={column.slot.to_string()}>
+            <div {class} title={cell.vote.map(|_| format!("{command}, {} in {ballot}", cell.state.name()))}>
+                <span class="says">{ command }</span>
+                <span class="ballot">{ ballot }</span>
+                <i role="img" aria-label={cell.state.name()}>{ cell.state.sign() }</i>
+            </div>
+        </td>
+    }
+}

@@ -1,0 +1,90 @@
+//! Chaos: while the run plays at its end, the page injects random faults as if the user had.
+
+use crate::history::Run;
+use crate::simulation::{Cluster, Millis};
+
+use super::edition::has_tools;
+use super::{Mode, NoticeAction, Page};
+
+/// Describes the first invariant that is violated, if any.
+pub(super) fn violation(cluster: &Cluster) -> Option<String> {
+    let mut invariants = cluster.invariants();
+    invariants.find_map(|(invariant, failure)| {
+        Some(format!(
+            "{} was violated at {}",
+            invariant.name(),
+            cluster.moment(failure?.at)
+        ))
+    })
+}
+
+/// Lets time pass until a fault is due, and injects it.
+pub(super) fn inject(run: &mut Run, at: Millis) {
+    run.run_until(at);
+    if let Some(fault) = run.cluster().fault(run.scenario().setup.seed) {
+        run.apply(fault);
+    }
+}
+
+impl Page {
+    /// Whether chaos is on in this run.
+    #[inline(always)]
+    pub fn has_chaos(&self, run: &Run) -> bool {
+        has_tools() && self.chaos == Some(run.id())
+    }
+
+    /// Returns when the next fault is due, if nothing else is due before. The recorded past already has its faults.
+    pub(super) fn next_fault(&self, run: &Run) -> Option<Millis> {
+        let is_live = self.has_chaos(run)
+            && self.mode == Mode::Playing
+            && run.cursor().steps == run.end().steps;
+        let at = is_live.then(|| run.cluster().next_fault_at())?;
+        run.next_due().is_none_or(|due| at < due).then_some(at)
+    }
+
+    /// Returns when the next event or fault is due.
+    pub(super) fn next_due(&self, run: &Run) -> Option<Millis> {
+        self.next_fault(run).or(run.next_due())
+    }
+
+    pub(super) fn set_chaos(&mut self, on: bool) {
+        let (id, is_violated, is_empty) = {
+            let session = self.session.borrow();
+            let cluster = session.run().cluster();
+            (
+                session.run().id(),
+                violation(cluster).is_some(),
+                cluster.quorums().acceptors().is_empty(),
+            )
+        };
+        let why = match () {
+            () if !on => return self.chaos = None,
+            () if self.is_in_hand() => "in manual delivery you inject every fault yourself",
+            () if is_empty => "there is nothing to break yet; add an acceptor or a server first",
+            () if is_violated => "an invariant is already violated; rewind or restart first",
+            () => {
+                self.chaos = Some(id);
+                self.mode = Mode::Playing;
+                // Values that are typed start with it, as they do with Play.
+                return self.propose_all(self.prepared());
+            }
+        };
+        self.reduce_notice(NoticeAction::Explain(why));
+    }
+
+    /// Turns chaos off if it has found a violation.
+    pub(super) fn stop_chaos_at_violation(&mut self) {
+        let found = {
+            let session = self.session.borrow();
+            self.has_chaos(session.run())
+                .then(|| violation(session.run().cluster()))
+        };
+        if let Some(found) = found.flatten() {
+            self.chaos = None;
+            self.notify(
+                format!("Chaos stopped: {found}. Rewind to see how it happened."),
+                false,
+            );
+        }
+    }
+}

@@ -1,0 +1,107 @@
+//! The live cluster and chaos.
+
+use paxos_playground::history::Run;
+use paxos_playground::protocol::Mutation;
+use paxos_playground::simulation::Roles;
+use paxos_ui::state::{
+    Action, ClusterAction, CompareAction, HandAction, Mode, OpenAction, Screen, TimeAction,
+};
+
+use crate::user::User;
+
+fn live() -> User {
+    let mut user = User::open("");
+    user.act(Action::Open(OpenAction::Starter { log: true }));
+    user.act(Action::Time(TimeAction::SetSpeed(16.0)));
+    user
+}
+
+#[test]
+fn the_live_cluster_starts_at_once_and_does_not_end() {
+    let mut user = live();
+    assert_eq!(
+        (user.page.mode, user.page.screen),
+        (Mode::Playing, Screen::Build)
+    );
+    user.wait_until("time is past the scenario's end", |user| {
+        user.time() > 3_000
+    });
+    assert_eq!(user.page.mode, Mode::Playing);
+    assert_eq!(User::open("scenario=live-cluster").page.mode, Mode::Playing);
+    for query in ["autoplay=false", "embed"] {
+        assert_eq!(
+            User::open(&format!("scenario=live-cluster&{query}"))
+                .page
+                .mode,
+            Mode::Paused
+        );
+    }
+    user.act(Action::Open(OpenAction::Starter { log: false }));
+    assert!(!user.page.is_log());
+}
+
+#[test]
+fn a_client_joins_the_live_cluster_without_stopping_it() {
+    let mut user = live();
+    user.wait_until("a slot is chosen", |user| user.chosen().is_some());
+    user.add(Roles::CLIENT);
+    assert_eq!((user.page.mode, user.page.selected), (Mode::Playing, None));
+}
+
+#[test]
+fn chaos_is_recorded_like_the_users_own_commands() {
+    for mut user in [live(), User::open("speed=16")] {
+        user.edit(ClusterAction::SetChaos(true));
+        user.wait_until("there are faults", |user| {
+            user.run().commands().count() >= 20
+        });
+        user.act(Action::Time(TimeAction::Pause));
+        let (end, events) = (user.time(), user.events());
+        assert_eq!(
+            Run::from_link(&user.run().to_link()).unwrap().cluster(),
+            user.run().cluster()
+        );
+        user.act(Action::Time(TimeAction::Seek(Default::default())));
+        user.act(Action::Time(TimeAction::PlayThrough));
+        user.wait_until("the past has replayed", |user| user.time() > end);
+        assert_eq!(user.events()[..events.len()], events);
+        assert_eq!(user.run().branches().len(), 1);
+        user.edit(ClusterAction::SetChaos(false));
+        let count = user.run().commands().count();
+        user.wait(3_000);
+        assert_eq!(user.run().commands().count(), count);
+    }
+}
+
+#[test]
+fn chaos_stops_at_a_violation_and_is_refused_where_it_cannot_work() {
+    let mut user = User::open("speed=16");
+    user.edit(ClusterAction::SetMutation(
+        Mutation::OwnValueAlways.into(),
+        true,
+    ));
+    user.edit(ClusterAction::SetChaos(true));
+    user.wait_until("it pauses", |user| user.page.mode == Mode::Paused);
+    assert!(user.is_told("Chaos stopped: ") && !user.page.has_chaos(&user.run()));
+    user.edit(ClusterAction::SetChaos(true));
+    assert!(user.is_told("already violated"));
+    user.act(Action::Open(OpenAction::Blank));
+    user.edit(ClusterAction::SetChaos(true));
+    assert!(user.is_told("nothing to break") && user.page.mode == Mode::Paused);
+    let mut user = live();
+    user.act(Action::Hand(HandAction::Take));
+    user.edit(ClusterAction::SetChaos(true));
+    assert!(user.is_told("manual delivery") && !user.page.has_chaos(&user.run()));
+}
+
+#[test]
+fn a_log_is_compared_with_one_of_its_own_rules() {
+    let rule = |user: &User| user.page.beside().unwrap().comparison.any_rule.unwrap();
+    for name in ["own-value-always", "gap-left-open"] {
+        let user = User::open(&format!("scenario=log-gap&compare={name}"));
+        assert_eq!((rule(&user).name(), rule(&user).single()), (name, None));
+    }
+    let mut user = live();
+    user.act(Action::Compare(CompareAction::AnyRule));
+    assert_eq!(rule(&user).single(), None);
+}
