@@ -1,7 +1,7 @@
 // Serves dist/, or the folder SITE, on this machine and opens it in fresh windows of Chromium: for the benchmarks.
 
 import { spawn } from 'node:child_process';
-import { createReadStream, readFileSync } from 'node:fs';
+import { createReadStream, readFileSync, readdirSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname } from 'node:path';
 import { createGzip } from 'node:zlib';
@@ -21,7 +21,7 @@ export const address = `http://127.0.0.1:${site.address().port}/`;
 
 const driver = spawn('chromedriver', ['--port=0'], { stdio: ['ignore', 'pipe', 'ignore'] });
 /** The process from which all of the browser descends. */
-export const driverProcess = driver.pid;
+const driverProcess = driver.pid;
 const driverPort = await new Promise(found => {
   driver.stdout.on('data', text => {
     const told = /successfully on port (\d+)/.exec(text);
@@ -50,6 +50,26 @@ export async function inWindow(use) {
 
 /** Runs a script that calls its last argument when it is done. */
 export const run = (session, script) => ask('POST', `${session}/execute/async`, { script, args: [] });
+
+/** The share of memory, in bytes, of the processes of our browser that have this option. */
+export function memory(option = '') {
+  const parents = new Map();
+  for (const name of readdirSync('/proc').filter(name => /^\d+$/.test(name))) {
+    try {
+      const [, parent] = /^PPid:\s+(\d+)/m.exec(readFileSync(`/proc/${name}/status`, 'utf8'));
+      parents.set(Number(name), Number(parent));
+    } catch { /* It has ended meanwhile. */ }
+  }
+  const isOurs = pid => pid === driverProcess || (pid > 1 && isOurs(parents.get(pid) ?? 0));
+  let sum = 0;
+  for (const pid of parents.keys()) {
+    if (pid === driverProcess || !isOurs(pid)) continue;
+    if (!readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes(option)) continue;
+    const [, kilobytes] = /^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8')) ?? [];
+    sum += Number(kilobytes ?? 0) * 1024;
+  }
+  return sum;
+}
 
 /** Nothing is left running. */
 export function close() {

@@ -1,9 +1,8 @@
 // Puts ten embeds on a long page of another origin, in Chromium, and prints how long the first one
 // takes to be there, what each one costs in memory, and how much is computed while one is seen.
 
-import { readFileSync, readdirSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { address, ask, close, driverProcess, inWindow, run } from './bench-browser.mjs';
+import { address, ask, close, inWindow, memory, run } from './bench-browser.mjs';
 
 const one = '<paxos-playground scenario="duel-ends" autoplay></paxos-playground><div class="gap"></div>';
 const page = count => `<!doctype html><title>Blog</title><style>.gap { height: 3000px }</style>
@@ -18,25 +17,6 @@ const blogAddress = `http://127.0.0.1:${blog.address().port}/`;
 
 const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
 const cdp = (window, cmd, params = {}) => ask('POST', `${window}/goog/cdp/execute`, { cmd, params });
-
-/** The share of memory, in bytes, of all processes of our browser. */
-function memory() {
-  const parents = new Map();
-  for (const name of readdirSync('/proc').filter(name => /^\d+$/.test(name))) {
-    try {
-      const [, parent] = /^PPid:\s+(\d+)/m.exec(readFileSync(`/proc/${name}/status`, 'utf8'));
-      parents.set(Number(name), Number(parent));
-    } catch { /* It has ended meanwhile. */ }
-  }
-  const isOurs = pid => pid === driverProcess || (pid > 1 && isOurs(parents.get(pid) ?? 0));
-  let sum = 0;
-  for (const pid of parents.keys()) {
-    if (pid === driverProcess || !isOurs(pid)) continue;
-    const [, kilobytes] = /^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8')) ?? [];
-    sum += Number(kilobytes ?? 0) * 1024;
-  }
-  return sum;
-}
 
 const busy = async window => {
   const { metrics } = await cdp(window, 'Performance.getMetrics');

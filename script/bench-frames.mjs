@@ -1,7 +1,7 @@
 // Plays crowded clusters in Chromium, and prints how much script a frame of the page takes: from
 // the start of its callback until all that this has set off is done.
 
-import { address, ask, close, inWindow, run } from './bench-browser.mjs';
+import { address, ask, close, inWindow, memory, run } from './bench-browser.mjs';
 
 /** A cluster in which about so many messages fly at any time. */
 function scenario(proposers, acceptors, delay, retry, duplicate) {
@@ -78,6 +78,30 @@ const watch = compares => `
     done({ frames, median: at(0.5), p95: at(0.95), longest: at(1), counts, processes: document.querySelectorAll('[data-process]').length });
   })();`;
 
+/** Plays the live cluster quickly up to a virtual time, and leaves it paused at normal speed. */
+const reach = time => `
+  const done = arguments[0];
+  const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
+  (async () => {
+    while (!(Number(document.documentElement.dataset.time) >= ${time})) await pause(5);
+    document.querySelector('button[aria-label=Pause]').click();
+    const speed = document.querySelector('select[aria-label=Speed]');
+    speed.value = '1';
+    speed.dispatchEvent(new Event('change', { bubbles: true }));
+    done();
+  })();`;
+
+/** Virtual milliseconds in a minute at normal speed. */
+const MINUTE = 2_400;
+
+/** Plays for eight seconds and prints the result. */
+async function report(window, compares, what) {
+  const { frames, median, p95, longest, counts, processes } = await run(window, watch(compares));
+  await ask('POST', `${window}/goog/cdp/execute`, { cmd: 'HeapProfiler.collectGarbage', params: {} });
+  const megabytes = (memory('--type=renderer') / 1e6).toFixed(0);
+  console.log(`${what ?? `${processes} processes`}, ${counts.join(' ')} messages in flight: ${frames.toFixed(0)} frames/s, script a frame: median ${median.toFixed(1)} ms, p95 ${p95.toFixed(1)} ms, longest ${longest.toFixed(1)} ms, ${megabytes} MB`);
+}
+
 try {
   const crowd = scenario(10, 14, [300, 600], 500, 1);
   for (const [shown, compares, at] of [[crowd, false], [scenario(10, 90, [300, 600], 700, 0.1), false], [crowd, true], [log(), false, LONG]]) {
@@ -86,8 +110,15 @@ try {
       await ask('POST', `${window}/url`, { url: address });
       await run(window, keep(session(shown, at)));
       await ask('POST', `${window}/url`, { url: `${address}?bench` });
-      const { frames, median, p95, longest, counts, processes } = await run(window, watch(compares));
-      console.log(`${processes} processes, ${counts.join(' ')} messages in flight: ${frames.toFixed(0)} frames/s, script a frame: median ${median.toFixed(1)} ms, p95 ${p95.toFixed(1)} ms, longest ${longest.toFixed(1)} ms`);
+      await report(window, compares);
+    });
+  }
+  for (const minutes of [1, 30]) {
+    await inWindow(async window => {
+      await ask('POST', `${window}/timeouts`, { script: 600_000 });
+      await ask('POST', `${window}/url`, { url: `${address}?scenario=live-cluster&speed=50` });
+      await run(window, reach(minutes * MINUTE));
+      await report(window, false, `the live cluster in minute ${minutes}`);
     });
   }
 } finally {

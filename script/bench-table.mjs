@@ -65,10 +65,10 @@ const LINES = {
       ([, what, median, fastest, slowest]) => row(`${what}, ten fresh windows`, { 'median, ms': median, 'fastest, ms': fastest, 'slowest, ms': slowest })],
   ],
   frames: [
-    [/^(\d+) processes, ([\d ]+) messages in flight: (\d+) frames\/s, script a frame: median ([\d.]+) ms, p95 ([\d.]+) ms, longest ([\d.]+) ms/,
-      ([, processes, counts, frames, median, p95, longest]) => row(`${processes} processes`, {
+    [/^(.+), ([\d ]+) messages in flight: (\d+) frames\/s, script a frame: median ([\d.]+) ms, p95 ([\d.]+) ms, longest ([\d.]+) ms(?:, (\d+) MB)?/,
+      ([, what, counts, frames, median, p95, longest, memory]) => row(what, {
         'messages in flight': String(Math.round(counts.split(' ').reduce((sum, one) => sum + Number(one), 0) / counts.split(' ').length)),
-        'frames/s': frames, 'median, ms': median, 'p95, ms': p95, 'longest, ms': longest,
+        'frames/s': frames, 'median, ms': median, 'p95, ms': p95, 'longest, ms': longest, ...memory && { 'renderer, MB': memory },
       })],
   ],
   tab: [
