@@ -2,13 +2,17 @@
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::history::Run;
-use paxos_playground::scenario::Scenario;
+use paxos_playground::protocol::multi::Mutation;
+use paxos_playground::scenario::{Scenario, built_in};
 use paxos_playground::simulation::{Command, Millis, Names, Roles};
 use paxos_playground::view::area::Area;
 use paxos_playground::view::arrange::arranged;
 use paxos_playground::view::frame::Frame;
+use paxos_playground::view::geometry::{Point, Shape};
 use paxos_playground::view::log_status::{chosen_slots, leadership, minorities};
+use paxos_playground::view::log_table::LogTable;
 use paxos_playground::view::server::{Role, Status, caption_area};
+use paxos_playground::view::wall::Split;
 
 use super::live::{A, ANN, crash, live, until};
 
@@ -59,6 +63,7 @@ fn a_minority_says_what_it_lacks() {
     let groups = vec![vec![A, ProcessId(1), ANN], (2..5).map(ProcessId).collect()];
     run.apply(Command::Partition { groups });
     assert_eq!(says(&run)[1], "A can get only 2 of the 3 votes it needs.");
+    assert!(Status::of(run.cluster(), A, None).unwrap().is_stale());
     run.run_until(Millis(4_000));
     let [leader, stuck] = says(&run);
     assert!(
@@ -128,4 +133,39 @@ fn no_process_or_caption_covers_another_process_or_leaves_the_stage() {
             }
         }
     }
+}
+
+#[test]
+fn a_client_that_reaches_both_sides_does_not_join_them() {
+    let mut run = until(live(), 700);
+    let groups = vec![vec![A, ProcessId(1), ANN], (2..=5).map(ProcessId).collect()];
+    run.apply(Command::Partition { groups });
+    let figure = |_| (Point { x: 0.0, y: 0.0 }, Shape::Circle(1.0));
+    assert_eq!(
+        Split::of(run.cluster(), figure, Frame::UNMEASURED)
+            .sides
+            .len(),
+        2
+    );
+}
+
+#[test]
+fn only_the_entries_that_show_a_violation_are_marked() {
+    let marked = |scenario: Scenario| {
+        let cluster = scenario.play(|_, _| ()).unwrap();
+        let table = LogTable::newest(&cluster, 8).unwrap();
+        let is_marked = |place: &usize| {
+            table
+                .rows
+                .iter()
+                .any(|row| table.is_wrong(row, *place, &cluster))
+        };
+        (0..table.slots.len()).filter(is_marked).count()
+    };
+    let mut twice = built_in("log-asked-twice").unwrap();
+    assert_eq!(marked(twice.clone()), 0);
+    twice.setup.set_rule(Mutation::NoSessions.into(), true);
+    assert_eq!(marked(twice), 2);
+    assert_eq!(marked(built_in("log-gap").unwrap()), 0);
+    assert_eq!(marked(built_in("log-whole-log").unwrap()), 1);
 }

@@ -1,8 +1,9 @@
 //! The live cluster and chaos.
 
+use paxos_playground::base::ProcessId;
 use paxos_playground::history::Run;
 use paxos_playground::protocol::Mutation;
-use paxos_playground::simulation::Roles;
+use paxos_playground::simulation::{Command, Roles};
 use paxos_ui::state::{
     Action, ClusterAction, CompareAction, HandAction, Mode, OpenAction, Screen, TimeAction,
 };
@@ -104,4 +105,54 @@ fn a_log_is_compared_with_one_of_its_own_rules() {
     let mut user = live();
     user.act(Action::Compare(CompareAction::AnyRule));
     assert_eq!(rule(&user).single(), None);
+}
+
+#[test]
+fn adding_a_server_starts_a_new_run_that_keeps_playing() {
+    let mut user = live();
+    user.wait_until("a slot is chosen", |user| user.chosen().is_some());
+    user.add(Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER));
+    assert!(user.is_told("Acceptors are fixed within a run"));
+    assert_eq!((user.page.mode, user.runs()), (Mode::Playing, 2));
+}
+
+#[test]
+fn switching_back_returns_to_the_run_that_was_left() {
+    let mut user = User::open("speed=16");
+    user.edit(ClusterAction::SetChaos(true));
+    user.wait_until("there are faults", |user| user.run().commands().count() > 3);
+    let left = user.run().id();
+    user.act(Action::Open(OpenAction::Starter { log: true }));
+    assert!(user.page.is_log());
+    user.act(Action::Open(OpenAction::Starter { log: false }));
+    assert_eq!(user.run().id(), left);
+}
+
+#[test]
+fn the_quiz_asks_about_the_live_cluster_and_says_when_it_ends() {
+    let mut user = User::open("scenario=live-cluster&predict&speed=16");
+    user.wait_until("a question is asked", |user| {
+        user.page.teaching.asked.is_some()
+    });
+    user.edit(ClusterAction::Do(Command::Timeout {
+        process: ProcessId(1),
+    }));
+    assert!(user.is_told("only the unchanged run"));
+}
+
+#[test]
+fn playing_a_comparison_from_its_end_rewinds_both_runs() {
+    for query in [
+        "live-cluster&compare=no-sessions",
+        "late-proposer&compare=own-value-always",
+    ] {
+        let mut user = User::open(&format!("scenario={query}"));
+        let times = |user: &User| {
+            let pages = user.page.beside().unwrap().pages.each_ref();
+            pages.map(|page| page.session.borrow().run().cluster().now().0)
+        };
+        assert!(!times(&user).contains(&0));
+        user.act(Action::Time(TimeAction::Play));
+        assert_eq!(times(&user), [0, 0]);
+    }
 }

@@ -97,7 +97,11 @@ impl Outcome {
         }
         // Two values say themselves what is wrong.
         if let (Some((_, invariant)), 0..=1) = (broken, values.len()) {
-            says += &format!(" Invariant violated: {}.", invariant.name());
+            let violated = format!("Invariant violated: {}.", invariant.name());
+            says = match slots {
+                0 => format!("{says} {violated}"),
+                _ => format!("{violated} It requires: {}", invariant.meaning()),
+            };
         }
         Standing {
             wrong: broken.is_some(),

@@ -19,6 +19,12 @@ impl Page {
         asked.is_some_and(|asked| asked.progress != Progress::Awaited)
     }
 
+    /// Whether questions are asked about a run that has no notes, which would otherwise say what a change has done.
+    pub(super) fn has_open_quiz(&self) -> bool {
+        let session = self.session.borrow();
+        !self.has_story() && !self.questions(session.run(), None).is_empty()
+    }
+
     /// All questions about the run, if any are to be asked.
     fn find_questions(&mut self) {
         // Where no notes are seen, nobody could read them.

@@ -124,6 +124,7 @@ impl Page {
             (session.run().id(), session.run().scenario().clone())
         };
         let anew = before.setup == scenario.setup;
+        let stays_live = self.mode == Mode::Playing && scenario.setup.workload.is_some();
         let begun = self.session.borrow_mut().begin(Arc::new(scenario), keep);
         if let Err(error) = begun {
             self.notify(format!("Cannot do that: {error}."), true);
@@ -148,7 +149,9 @@ impl Page {
         self.redo_stack.clear();
         self.past_end = false;
         self.sync_clock();
-        self.mode = Mode::Paused;
+        if !stays_live {
+            self.mode = Mode::Paused;
+        }
         keep
     }
 

@@ -341,7 +341,12 @@ impl Page {
         };
         let plays = self.mode == Mode::Playing;
         let turn = usize::from(due(1) < due(0));
-        let follows = |side: usize| !plays || side == turn;
+        // Playing again from the end takes both back at once.
+        let is_ahead = before
+            .pages
+            .iter()
+            .any(|page| page.session.borrow().run().cluster().now() > now);
+        let follows = |side: usize| !plays || is_ahead || side == turn;
         for (side, page) in before.pages.iter().enumerate() {
             if follows(side) {
                 page.session.borrow_mut().run_mut().seek(now);

@@ -72,7 +72,8 @@ impl Page {
             match page.tells() || page.has_story() && wanted.link.is_none() {
                 _ if page.beside().is_some() => page.play_beside(),
                 true => page.reduce_story(StoryAction::Begin, None),
-                false => page.mode = Mode::Playing,
+                false if page.has_story() => page.mode = Mode::Playing,
+                false => page.perform(),
             }
         }
         page.latest_mode.set(page.clock_mode());
@@ -123,10 +124,11 @@ impl Page {
                     let own = self.is_own();
                     self.begin_and_keep(scenario, None, own);
                     if id == LIVE {
-                        self.mode = Mode::Playing;
+                        self.perform();
                     }
                 }
             }
+            OpenAction::Starter { log } if self.returns_to_protocol(log) => {}
             OpenAction::Starter { log: true } => self.reduce_open(OpenAction::BuiltIn(LIVE)),
             OpenAction::Sandbox if !self.has_story() => {}
             OpenAction::Sandbox | OpenAction::Starter { .. } => self.open_sandbox(false),

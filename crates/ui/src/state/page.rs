@@ -96,6 +96,8 @@ pub struct Page {
     pub round: Option<(RunId, (Millis, Millis))>,
     /// The run in which chaos is on.
     pub(super) chaos: Option<RunId>,
+    /// The run that was last left with the protocol switch, and whether it has a replicated log.
+    pub(super) left_by_switch: Option<(RunId, bool)>,
     /// Whether the run may go on beyond the end of its scenario.
     pub(super) past_end: bool,
     /// What changes of the cluster can be taken back, the latest last, and what was taken back.
@@ -214,6 +216,7 @@ impl Page {
             reading: 0,
             round: None,
             chaos: None,
+            left_by_switch: None,
             past_end: false,
             undo_stack: Vec::new(),
             started_together: Vec::new(),

@@ -43,8 +43,16 @@ impl Page {
             matches!(action, Action::Cluster(_)) && page.is_sandbox() && page.has_story();
         // Catching up may reach the note that Next was to hurry to. It has not been seen yet.
         let arrived = self.mode == Mode::Playing && page.mode.is_still();
+        let had_quiz = page.has_open_quiz();
+        let is_edit = matches!(action, Action::Cluster(_));
         if !(arrived && matches!(action, Action::Story(StoryAction::Next))) {
             page.reduce_with(action);
+        }
+        if had_quiz && is_edit && page.session.borrow().run().is_touched() {
+            page.notify(
+                "The quiz covers only the unchanged run. Restart for its questions.".into(),
+                false,
+            );
         }
         // The events take the place of notes that an edit has made obsolete, so that the canvas keeps its size.
         page.details |= had_notes && !page.has_story();
@@ -165,6 +173,8 @@ impl Page {
             ViewAction::SeeAs(id) => {
                 let run = self.session.borrow().run().id();
                 self.seen_as = id.map(|id| (run, id));
+                // The card would cover the log.
+                self.selected = self.selected.filter(|_| !self.is_log());
             }
         }
     }

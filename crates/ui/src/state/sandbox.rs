@@ -64,6 +64,25 @@ impl Page {
         }
     }
 
+    /// Shows the run that the user left by switching protocols, and returns whether there is one.
+    pub(super) fn returns_to_protocol(&mut self, log: bool) -> bool {
+        let (shown, is_log) = (self.session.borrow().run().id(), self.is_log());
+        let left = self
+            .left_by_switch
+            .take()
+            .filter(|(_, was_log)| *was_log == log && is_log != log);
+        self.left_by_switch = (is_log != log).then_some((shown, is_log));
+        let returns = left.is_some_and(|(run, _)| self.session.borrow_mut().show(run));
+        if returns {
+            self.goal = None;
+            self.on_run_switched();
+            if self.scenario().setup.workload.is_some() {
+                self.perform();
+            }
+        }
+        returns
+    }
+
     /// Returns what is typed on this process.
     pub fn draft(&self, id: ProcessId) -> &str {
         let scenario = self.scenario();

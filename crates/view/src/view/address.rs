@@ -206,8 +206,8 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
         && !wanted.presents;
     if let Some(found) = scenario {
         // A live cluster has no beginning to look at. An embed still waits for its reader.
-        wanted.autoplay |=
-            found.setup.workload.is_some() && !names_autoplay && wanted.embed.is_none();
+        let is_alone = wanted.embed.is_none() && wanted.compare_any.is_none();
+        wanted.autoplay |= found.setup.workload.is_some() && !names_autoplay && is_alone;
         wanted.scenario = found;
     }
     wanted

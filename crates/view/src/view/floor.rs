@@ -9,6 +9,7 @@ use super::frame::Frame;
 use super::geometry::{Point, Shape};
 use super::outlines::{CAPTIONS, Outline, Tag, crack, outlines};
 use super::partial_quorums::{PartialQuorum, in_both, partial_quorums};
+use super::server::{Role, Status, caption_area, crown_area};
 
 /// The floor of a stage.
 pub struct Floor<'a> {
@@ -46,7 +47,13 @@ impl<'a> Floor<'a> {
                 .iter()
                 .filter_map(|&each| frame.caption(each))
                 .collect(),
-            None if frame.is_log() => figures.iter().map(super::server::caption_area).collect(),
+            None if frame.is_log() => {
+                let leads =
+                    |id| Status::of(cluster, id, None).is_some_and(|it| it.role == Role::Leader);
+                let leaders = cluster.processes().filter(|&(id, _)| leads(id));
+                let crowns = leaders.map(|(id, _)| crown_area(&figures[usize::from(id.0)]));
+                figures.iter().map(caption_area).chain(crowns).collect()
+            }
             None if frame.has_captions() => figures.iter().map(captions_of).collect(),
             None => Vec::new(),
         };

@@ -213,15 +213,16 @@ impl Frame {
 
     /// The same stage for the servers and clients of a replicated log. It spans the whole plane.
     pub fn for_log(self, processes: &[ProcessSpec]) -> Self {
+        let (edge, largest) = ring::room(self.height);
         let frame = Self {
-            edge: ring::EDGE,
+            edge,
             processes: processes.len(),
             ..self
         };
         let node = |(spec, place): (&ProcessSpec, Place)| (spec.roles, frame.point(place));
         let nodes: Vec<_> = processes.iter().zip(in_ring(processes)).map(node).collect();
         Self {
-            ring: Some(Ring::of(&nodes)),
+            ring: Some(Ring::of(&nodes, largest)),
             ..frame
         }
     }
@@ -277,7 +278,7 @@ impl Frame {
     /// when there are very many.
     pub fn size(&self) -> f64 {
         if let Some(ring) = self.ring {
-            return (ring.server * self.view.scale).min(ring::LARGEST);
+            return (ring.server * self.view.scale).min(ring::room(self.height).1);
         }
         let (width, height) = self.inner();
         // The side of the square that each process has for itself, if they share the stage evenly.

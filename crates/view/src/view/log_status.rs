@@ -1,13 +1,10 @@
 //! The status line of a Multi-Paxos run: who leads, how far the log is chosen, and what prevents progress.
 
-use crate::base::{ProcessId, ProcessSet};
+use crate::base::ProcessId;
 use crate::simulation::{Cluster, Names};
 
 use super::log_table::{progress, slots_in_use};
-use super::server::{Role, Status};
-
-/// The most servers whose trouble is explained at once.
-const EXPLAINED: usize = 2;
+use super::server::{Role, Status, shortfall};
 
 /// Returns how far the log is chosen.
 pub fn chosen_slots(cluster: &Cluster) -> String {
@@ -30,7 +27,7 @@ pub fn leadership(cluster: &Cluster, names: &Names) -> String {
     }
 }
 
-/// Explains why a leader or candidate that cannot reach a quorum makes no progress. Empty if there is none.
+/// Explains why the first leader or candidate that cannot reach a quorum makes no progress. Empty if there is none.
 pub fn minorities(cluster: &Cluster, names: &Names) -> String {
     let explain = |(id, status): (ProcessId, Status)| {
         let (have, need) = shortfall(cluster, id, status.role)?;
@@ -46,11 +43,7 @@ pub fn minorities(cluster: &Cluster, names: &Names) -> String {
             "{name} can get only {have} of the {need} {what} it needs."
         ))
     };
-    let all: Vec<String> = contenders(cluster)
-        .filter_map(explain)
-        .take(EXPLAINED)
-        .collect();
-    all.join(" ")
+    contenders(cluster).find_map(explain).unwrap_or_default()
 }
 
 fn contenders(cluster: &Cluster) -> impl Iterator<Item = (ProcessId, Status)> {
@@ -58,18 +51,4 @@ fn contenders(cluster: &Cluster) -> impl Iterator<Item = (ProcessId, Status)> {
         .processes()
         .filter_map(|(id, _)| Some((id, Status::of(cluster, id, None)?)));
     all.filter(|(_, status)| matches!(status.role, Role::Leader | Role::Candidate))
-}
-
-/// Returns how much of its quorum a server can reach and how much it needs, if that is too little.
-fn shortfall(cluster: &Cluster, id: ProcessId, role: Role) -> Option<(u16, u16)> {
-    let is_linked = |other| !cluster.is_cut(id, other) && !cluster.is_cut(other, id);
-    let reached = cluster
-        .processes()
-        .filter(|&(other, its)| its.up && cluster.roles(other).acceptor && is_linked(other));
-    let reached: ProcessSet = reached.map(|(other, _)| other).collect();
-    let quorum = match role {
-        Role::Leader => cluster.quorums().votes(),
-        _ => cluster.quorums().promises(),
-    };
-    (!quorum.is_filled_by(&reached)).then(|| quorum.count(&reached))
 }

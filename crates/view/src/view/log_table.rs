@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::base::{Ballot, ProcessId, Value, Vote};
-use crate::protocol::multi::{Node, Phase, Replica, Request, Slot, Store};
-use crate::protocol::{AnyMessage, Kind};
+use crate::protocol::multi::{NOOP, Node, Phase, Replica, Request, Slot, Store};
+use crate::protocol::{AnyMessage, Invariant, Kind};
 use crate::simulation::{Cluster, Envelope, MessageId};
 
 /// The table of a log at an instant.
@@ -195,6 +195,25 @@ impl LogTable {
 }
 
 impl LogTable {
+    /// Whether a cell shows a violation: a command that its replica executed twice, or a slot that has two commands.
+    pub fn is_wrong(&self, row: &Row, place: usize, cluster: &Cluster) -> bool {
+        let decided = |cell: &Cell| Some(cell.vote.filter(|_| cell.state != State::Voted)?.value);
+        let Some(own) = decided(&row.cells[place]) else {
+            return false;
+        };
+        let mut known = self
+            .rows
+            .iter()
+            .filter_map(|row| decided(&row.cells[place]));
+        let runs = |cell: &&Cell| cell.state == State::Executed && decided(cell) == Some(own);
+        let is_repeated = cluster.failure(Invariant::ExactlyOnce).is_some()
+            && own != NOOP
+            && row.cells.iter().filter(runs).count() > 1;
+        is_repeated
+            || known.any(|other| other != own)
+            || self.slots[place].chosen.is_some_and(|first| first != own)
+    }
+
     /// How far the log is, in a sentence or two.
     pub fn says(&self) -> String {
         progress(

@@ -6,16 +6,23 @@ use crate::simulation::{ProcessSpec, Roles};
 use super::cards::Edge;
 use super::geometry::{Point, Shape, within};
 
-/// Room at the edges of the stage, for the leader's crown, the timers and the captions.
-pub(super) const EDGE: Edge = [52.0, 54.0, 68.0, 54.0];
+/// Room at the edges of the stage, for the leader's crown, the timers and the captions, and the largest size of a
+/// server for which that is enough.
+const ROOMY: (Edge, f64) = ([52.0, 54.0, 68.0, 54.0], 1.1);
+/// The same on a stage that is lower than `LOW`, as in a comparison.
+const COMPACT: (Edge, f64) = ([38.0, 38.0, 42.0, 38.0], 0.7);
+const LOW: f64 = 240.0;
 /// The width and height that a server needs at full size, with its captions.
 const SERVER: (f64, f64) = (104.0, 108.0);
 /// The same for a client.
-const CLIENT: (f64, f64) = (76.0, 66.0);
-/// The largest size of a server for which those edges have room.
-pub(super) const LARGEST: f64 = 1.1;
+const CLIENT: (f64, f64) = (98.0, 66.0);
 /// The most clients in one column.
 const COLUMN: usize = 8;
+
+/// Returns the room at the edges of a stage of this height, and the largest size of a server on it.
+pub(super) fn room(height: f64) -> (Edge, f64) {
+    if height < LOW { COMPACT } else { ROOMY }
+}
 
 /// How large servers and clients are, as parts of their full size. Many clients never make the servers smaller.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -26,14 +33,14 @@ pub(super) struct Ring {
 
 impl Ring {
     /// Returns the sizes at which none of these processes touches another of its kind.
-    pub(super) fn of(nodes: &[(Roles, Point)]) -> Self {
+    pub(super) fn of(nodes: &[(Roles, Point)], largest: f64) -> Self {
         let size = |clients: bool, (wide, high): (f64, f64)| {
             let kind = || {
                 nodes
                     .iter()
                     .filter(move |(roles, _)| roles.client == clients)
             };
-            let mut size: f64 = LARGEST;
+            let mut size = largest;
             for (index, (_, one)) in kind().enumerate() {
                 for (_, other) in kind().take(index) {
                     let apart =

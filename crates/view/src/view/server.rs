@@ -1,6 +1,6 @@
 //! What the stage shows of a Multi-Paxos process: its role, its ballot and what it is waiting for.
 
-use crate::base::{Ballot, Phrase, ProcessId, phrase, shorten_name};
+use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, phrase, shorten_name};
 use crate::protocol::multi::{Node, Phase, Slot};
 use crate::simulation::{Cluster, Names};
 
@@ -13,6 +13,8 @@ use super::letters::{bold_width, phrase_width};
 pub const CROWN: &str = "M-10 0l-2-12l7 5l5-8l5 8l7-5l-2 12z";
 /// The distance from a server's outline to its election timer.
 pub const TIMER_GAP: f64 = 6.0;
+/// The caption of a leader that cannot reach a quorum. It is never shortened to its first word.
+const NO_QUORUM: &str = "no\u{a0}quorum";
 /// The size of a caption's letters, and the height of its lines.
 const LETTERS: f64 = 12.5;
 const LINE: f64 = 15.0;
@@ -98,7 +100,7 @@ impl Status {
                 Some(ballot) if ballot.proposer == id => {
                     status(Role::Leader, Some(ballot), "presumably".into())
                 }
-                _ => status(Role::Unknown, heard(node), String::new()),
+                _ => status(Role::Unknown, None, String::new()),
             };
         }
         let count = |(have, need), what| format!("{have} of {need} {what}");
@@ -112,6 +114,12 @@ impl Status {
             }) => {
                 let promises = count(quorums.promises().count(promised_by), "promises");
                 return status(Role::Candidate, Some(*ballot), promises);
+            }
+            // The leader itself cannot tell.
+            Some(Phase::Leading { ballot, .. })
+                if viewer.is_none() && shortfall(cluster, id, Role::Leader).is_some() =>
+            {
+                return status(Role::Leader, Some(*ballot), NO_QUORUM.into());
             }
             Some(Phase::Leading { ballot, .. }) => {
                 let replica = node.replica.as_ref()?;
@@ -128,6 +136,11 @@ impl Status {
             _ => Role::Replica,
         };
         status(role, heard(node), String::new())
+    }
+
+    /// Whether it believes that it leads, but cannot reach a quorum.
+    pub fn is_stale(&self) -> bool {
+        self.waits == NO_QUORUM
     }
 
     /// Returns its role and ballot, such as "leader 2.C".
@@ -204,6 +217,16 @@ impl Status {
     }
 }
 
+/// Returns what the crown of a leader covers.
+pub fn crown_area(&(at, shape): &(Point, Shape)) -> Area {
+    let y = at.y - shape.half_height() - TIMER_GAP - 8.0;
+    Area {
+        at: Point { y, ..at },
+        w: 12.0,
+        h: 8.0,
+    }
+}
+
 /// Returns the room for the captions below a process. It shrinks with the process, down to nothing.
 pub fn caption_area(&(at, shape): &(Point, Shape)) -> Area {
     let (w, lines, gap) = match shape {
@@ -221,4 +244,18 @@ pub fn caption_area(&(at, shape): &(Point, Shape)) -> Area {
         w,
         h,
     }
+}
+
+/// Returns how much of its quorum a server can reach and how much it needs, if that is too little.
+pub fn shortfall(cluster: &Cluster, id: ProcessId, role: Role) -> Option<(u16, u16)> {
+    let is_linked = |other| !cluster.is_cut(id, other) && !cluster.is_cut(other, id);
+    let reached = cluster
+        .processes()
+        .filter(|&(other, its)| its.up && cluster.roles(other).acceptor && is_linked(other));
+    let reached: ProcessSet = reached.map(|(other, _)| other).collect();
+    let quorum = match role {
+        Role::Leader => cluster.quorums().votes(),
+        _ => cluster.quorums().promises(),
+    };
+    (!quorum.is_filled_by(&reached)).then(|| quorum.count(&reached))
 }

@@ -168,8 +168,18 @@ fn border(one: Point, other: Point, sites: &[(usize, Point)], far: f64) -> Optio
 
 fn sides(cluster: &Cluster) -> Vec<Vec<ProcessId>> {
     // Where one direction still works, messages come through, and there is no wall.
-    let joined = |a, b| !(cluster.is_cut(a, b) && cluster.is_cut(b, a));
-    let mut left: Vec<ProcessId> = cluster.processes().map(|(id, _)| id).collect();
+    let is_open = |a, b| !(cluster.is_cut(a, b) && cluster.is_cut(b, a));
+    // A client forwards nothing, so it joins no sides. One that reaches every server is on neither.
+    let is_client = |id| cluster.roles(id).client;
+    let joined = |a, b| is_open(a, b) && (!is_client(a) || is_client(b));
+    let ids = cluster.processes().map(|(id, _)| id);
+    let (clients, mut left): (Vec<ProcessId>, Vec<ProcessId>) = ids.partition(|&id| is_client(id));
+    let is_split =
+        !clients.is_empty() && left.iter().any(|&a| left.iter().any(|&b| !is_open(a, b)));
+    let has_side =
+        |client: &ProcessId| !is_split || left.iter().any(|&server| !is_open(*client, server));
+    let clients: Vec<ProcessId> = clients.into_iter().filter(has_side).collect();
+    left.extend(clients);
     let mut sides = Vec::new();
     while let Some(first) = left.first().copied() {
         let mut side = vec![first];

@@ -106,7 +106,7 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
     write("Value for P", "cats").await;
     let acceptors = [page.place_of("B").await, page.place_of("C").await];
     // The pointer of a test is slower than a hand, and cannot follow a message.
-    page.ask::<()>("document.activeElement.blur(); return null")
+    page.ask::<()>("document.querySelector('svg.stage').focus(); return null")
         .await;
     for _ in 0..3 {
         page.strike("<").await;

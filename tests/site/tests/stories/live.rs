@@ -2,7 +2,7 @@
 
 use site_tests::{Page, Pointer, story};
 
-use crate::embedding::read;
+use crate::embedding::{read, wait_for};
 
 /// The names of the servers that believe that they lead.
 async fn leaders(page: &Page) -> Vec<String> {
@@ -43,6 +43,9 @@ fn the_leader_is_crashed_in_three_clicks_from_the_front_page() {
             .await;
         let timers = "return document.querySelectorAll('.timers circle').length";
         assert_eq!(page.ask::<usize>(timers).await, 4);
+        for _ in 0..3 {
+            page.strike(">").await;
+        }
         page.wait_until("another server leads", async |page| {
             leaders(page).await.iter().any(|new| *new != old)
         })
@@ -58,17 +61,10 @@ fn a_leader_in_a_minority_is_shown_to_lack_votes() {
         page.press("Partition").await;
         page.tap(Pointer::Mouse, page.place_of(&old).await).await;
         page.press("Split").await;
-        page.wait_until("there are two leaders", async |page| {
-            leaders(page).await.len() == 2
-        })
-        .await;
-        let status: String = page
-            .ask("return document.querySelector('.status').innerText")
-            .await;
-        assert!(
-            status.contains(&format!("{old} can get only 1 of the 3 votes")),
-            "{status}"
+        let says = format!(
+            "/[^{old}] is the leader. {old} can get only 1 of the 3/.test(document.querySelector('.status').innerText)"
         );
+        until(&page, "the majority has elected another", &says).await;
         page.press("Heal").await;
         page.wait_until("one leader is left", async |page| {
             leaders(page).await.len() == 1
@@ -81,7 +77,7 @@ fn a_leader_in_a_minority_is_shown_to_lack_votes() {
 fn chaos_injects_faults_after_a_switch_of_protocol() {
     story(async |page| {
         page.open("?speed=16").await;
-        page.press("Multi-Paxos").await;
+        page.press_in("More", "Multi-Paxos").await;
         working(&page).await;
         page.press("Chaos").await;
         until(
@@ -90,15 +86,16 @@ fn chaos_injects_faults_after_a_switch_of_protocol() {
             "document.querySelector('[data-role=down]')",
         )
         .await;
-        page.press("Single-decree").await;
+        page.press_in("More", "Single-decree").await;
         until(
             &page,
             "the log is gone",
             "!document.querySelector('.log-stage')",
         )
         .await;
-        let chaos = "return document.querySelector('button.chaos').getAttribute('aria-pressed')";
-        assert_eq!(page.ask::<String>(chaos).await, "false");
+        assert!(!page.has_button("Stop chaos").await);
+        page.press_in("More", "Chaos").await;
+        page.button("Stop chaos").await;
     });
 }
 
@@ -155,6 +152,7 @@ fn an_embed_shows_the_leader_the_log_and_the_verdict() {
     story(async |page| {
         let tag = "<paxos-playground scenario=live-cluster speed=8 autoplay></paxos-playground>";
         let _blog = read(&page, tag).await;
+        wait_for(&page, "ready").await;
         page.enter(0).await;
         working(&page).await;
         assert!(page.ask::<bool>(ALL_IN_VIEW).await);
@@ -162,6 +160,25 @@ fn an_embed_shows_the_leader_the_log_and_the_verdict() {
             &page,
             "a slot is executed",
             "document.querySelector('.entry.executed')",
+        )
+        .await;
+    });
+}
+
+#[test]
+fn an_embedded_comparison_gets_the_height_that_it_needs() {
+    story(async |page| {
+        let _blog = read(
+            &page,
+            "<paxos-playground scenario=log-gap compare=gap-left-open></paxos-playground>",
+        )
+        .await;
+        wait_for(&page, "ready").await;
+        page.enter(0).await;
+        until(
+            &page,
+            "nothing is clipped",
+            "document.querySelector('.figure').scrollHeight <= innerHeight",
         )
         .await;
     });

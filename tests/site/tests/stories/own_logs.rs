@@ -271,6 +271,6 @@ fn a_phone_goes_from_the_front_page_through_an_error_to_the_verdict_and_the_next
         )
         .await;
         answer(&page, "conforms").await;
-        assert_eq!(page.processes().await, Vec::<String>::new());
+        assert!(page.title().await.contains("A trace, slot "));
     });
 }

@@ -202,7 +202,7 @@ impl Part<'_> {
             .filter_map(|(mark, at)| self.choice(mark, *at, scale))
         {
             let is_clear = |(other, its, _): &(Point, f64, String)| {
-                (other.y - at.y).abs() >= 12.0 || other.x + its <= at.x || at.x + wide <= other.x
+                other.x + its <= at.x || at.x + wide <= other.x
             };
             if !self.its().run.scenario().setup.protocol.has_log() || choices.iter().all(is_clear) {
                 choices.push((at, wide, says));

@@ -260,7 +260,7 @@ impl Host {
     /// Says how high the page has to be: all but the stage as it is, and the stage at its lowest.
     fn send_height(&self) {
         let lowest = || {
-            let stage = find::<Element>(".figure svg.stage, .figure .absent")?;
+            let stage = find::<Element>(".figure :is(.log-stage, svg.stage, .absent)")?;
             let whole = find::<Element>(".figure")?;
             let style = web_sys::window()?.get_computed_style(&stage).ok()??;
             let least = style.get_property_value("min-height").ok()?;

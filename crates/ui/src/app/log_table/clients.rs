@@ -59,9 +59,18 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
         };
         let whole = describe(run, operation);
         let fits = |text: &String| width(text, 12.0) + 2.0 <= (end - start) * (room - NAMES);
-        let label = [whole.clone(), outcome(operation)].into_iter().find(fits);
+        // A read repeats the previous number, which must not look like a repeated command.
+        let is_read = whole.starts_with("get ");
+        let brief = format!(
+            "{}{}",
+            if is_read { "get " } else { "" },
+            outcome(operation)
+        );
+        let label = [whole.clone(), brief, outcome(operation)]
+            .into_iter()
+            .find(fits);
         html! {
-            <g key={index} class={state}>
+            <g key={index} class={classes!(state, is_read.then_some("read"))}>
                 <title>{ format!("{whole}, sent at {}", cluster.moment(operation.asked)) }</title>
                 <line x1={percent(share(operation.asked))} x2={percent(start)} y1="50%" y2="50%" />
                 <rect x={percent(start)} width={percent((end - start).max(0.004))} y="8%" height="84%" rx="3" />
@@ -115,19 +124,22 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger) -> Html {
         }
         Linearizability::Holds => (
             Some("true"),
-            "✓ Linearizable: as if from a single server.".into(),
+            "✓ The replies are linearizable, as if from one server.".into(),
         ),
         Linearizability::Unknown => (
             Some("unknown"),
             "Linearizability unknown: too many concurrent commands.".into(),
         ),
+        Linearizability::Unchecked if ledger.has_bare_replies => {
+            (None, "Linearizability unchecked.".into())
+        }
         // Its row is there from the start, so that the first reply moves nothing.
         Linearizability::Unchecked if !ledger.operations.is_empty() => {
             (None, "Linearizability: no result to check yet.".into())
         }
         Linearizability::Unchecked => (None, String::new()),
     };
-    if ledger.verdict == Linearizability::Holds && ledger.has_bare_replies {
+    if ledger.verdict != Linearizability::Violated && ledger.has_bare_replies {
         says += " Replies that say only “done” have no result to check.";
     }
     for command in ledger.overflows.iter().rev().take(TOLD) {

@@ -13,7 +13,8 @@ use crate::history::Run;
 use crate::scenario::About;
 use crate::simulation::Cluster;
 use crate::view::ledger::Ledger;
-use crate::view::log_table::{Cell, Column, LogTable, Row, State};
+use crate::view::log_table::{Column, LogTable, Row, State};
+use crate::view::server::{Role, shortfall};
 
 /// The width of a slot, and of the names and stores beside the slots, in pixels.
 const SLOT: f64 = 84.0;
@@ -63,7 +64,9 @@ pub(super) fn table(
         let class = classes!(
             (!row.up).then_some("down"),
             row.leads
-                .filter(|&(_, leads)| leads && row.up)
+                .filter(|&(_, leads)| leads
+                    && row.up
+                    && shortfall(cluster, row.id, Role::Leader).is_none())
                 .map(|_| "leads"),
             (!about.is_empty() && !about.contains(&About::Process(row.id))).then_some("dim"),
         );
@@ -77,7 +80,7 @@ pub(super) fn table(
         html! {
             <tr {class}>
                 <th scope="row">{ shorten_name(&setup.spec(row.id).name, 6) }</th>
-                { for row.cells.iter().zip(&table.slots).map(|(its, column)| cell(its, column, cluster, &look)) }
+                { for (0..table.slots.len()).map(|place| cell(&table, row, place, cluster, &look)) }
                 if has_stores { <td class="numbers" title={numbers.join(" ")}><div>{ numbers.join(" ") }</div></td> }
             </tr>
         }
@@ -126,18 +129,34 @@ fn head(column: &Column, cluster: &Cluster) -> Html {
     }
 }
 
-fn cell(cell: &Cell, column: &Column, cluster: &Cluster, look: &Look) -> Html {
+fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Look) -> Html {
+    let (cell, column) = (&row.cells[place], &table.slots[place]);
     let class = classes!(
         "entry",
         cell.state.name(),
         cell.vote.map(|vote| look.hue(vote.ballot)),
+        table.is_wrong(row, place, cluster).then_some("wrong"),
         // An Accept for this cell is on its way.
         cell.messages
             .iter()
             .any(|chip| !chip.kind.is_answer())
             .then_some("awaited"),
     );
-    let (command, ballot) = cell.vote.map_or_else(Default::default, |vote| {
+    // A row without entries would look as if the server had lost its log.
+    let lags = |executed: &u32| {
+        place == 0
+            && (1..column.slot).contains(executed)
+            && row.cells.iter().all(|it| it.vote.is_none())
+    };
+    let empty = || {
+        (
+            row.executed
+                .filter(lags)
+                .map_or(String::new(), |slot| format!("← at slot {slot}")),
+            String::new(),
+        )
+    };
+    let (command, ballot) = cell.vote.map_or_else(empty, |vote| {
         (
             cluster.text(vote.value).to_string(),
             look.names.ballot_text(vote.ballot),

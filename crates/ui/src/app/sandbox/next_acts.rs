@@ -178,6 +178,9 @@ fn message_of(command: &Command) -> Option<crate::simulation::MessageId> {
 
 /// The sign of a kind of message, as it is on the stage.
 fn sign(kind: crate::protocol::Kind) -> Html {
+    if kind == crate::protocol::Kind::Heartbeat {
+        return html! { <svg viewBox="0 0 14 14" aria-hidden="true"><circle class="answers" cx="7" cy="7" r="3" /></svg> };
+    }
     let round = if kind.is_first_phase() { "6" } else { "2" };
     let class = if kind.is_answer() { "answers" } else { "asks" };
     html! { <svg viewBox="0 0 14 14" aria-hidden="true"><rect {class} x="1" y="1" width="12" height="12" rx={round} /></svg> }

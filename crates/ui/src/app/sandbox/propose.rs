@@ -17,12 +17,17 @@ pub fn propose_form(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
         false => ("Value", "Type a value"),
     };
     let obstacle = page.proposal(id).err();
+    let onsubmit = match obstacle {
+        // The form already says why.
+        Some(_) => Callback::from(|event: SubmitEvent| event.prevent_default()),
+        None => submit(dispatch, id, !page.is_log()),
+    };
     html! {
-        <form class="propose actions" onsubmit={submit(dispatch, id, obstacle.is_none() && !page.is_log())} aria-label="Propose a value">
+        <form class="propose actions" {onsubmit} aria-label="Propose a value">
             <input type="text" aria-label={called} autocomplete="off" spellcheck="false" enterkeyhint="go" placeholder={example}
                 value={page.draft(id).to_owned()} oninput={draft(dispatch, id)} />
             <button type="submit" aria-disabled={obstacle.is_some().to_string()} aria-describedby="propose-why">{ "Propose" }</button>
-            <p id="propose-why" class="why">{ obstacle }</p>
+            <p id="propose-why" class="why" aria-live="polite">{ obstacle }</p>
         </form>
     }
 }

@@ -11,7 +11,7 @@ use crate::view::log_status::{chosen_slots, leadership, minorities};
 use crate::app::browser::focus::focus_soon;
 use crate::app::look::Look;
 use crate::app::shell::buttons::{button, press};
-use crate::app::state::{Action, Advice, Dispatch, Page, Screen, ViewAction};
+use crate::app::state::{Action, Advice, ClusterAction, Dispatch, Mode, Page, Screen, ViewAction};
 
 /// The line has room for more of a value than a card has.
 const SHOWN: usize = 60;
@@ -51,6 +51,9 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         _ if is_log => {
             let progress = match run.scenario().setup.workload {
                 _ if obstacle.is_some() => String::new(),
+                Some(_) if run.is_fresh() && page.mode == Mode::Paused => {
+                    "Press Play to start the cluster.".into()
+                }
                 Some(_) => format!(
                     "{} {}",
                     leadership(cluster, &look.names),
@@ -104,11 +107,14 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         None if page.tells() => None,
         None => cluster.invariants().find_map(|(invariant, failure)| {
             let at = failure?.at;
-            let says = format!(
+            let mut says = format!(
                 "{} was violated at {}.",
                 invariant.name(),
                 cluster.moment(at)
             );
+            if is_log {
+                says += &format!(" It requires: {}", invariant.meaning());
+            }
             Some(html! { <p class="obstacle">{ says }</p> })
         }),
     };
@@ -123,7 +129,14 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         });
         html! { <button type="button" {onclick}>{ label }</button> }
     };
-    let moves = moves.into_iter().map(offer);
+    // Where its switch is in the menu, nothing else shows that chaos is on.
+    let stop = (page.has_chaos(run) && !is_log && page.embed.is_none()).then(|| {
+        (
+            "Stop chaos".into(),
+            Action::Cluster(ClusterAction::SetChaos(false)),
+        )
+    });
+    let moves = moves.into_iter().chain(stop).map(offer);
     html! { <div class="status" {role}>{ line }{ for broken }{ for obstacle }{ for moves }</div> }
 }
 

@@ -18,6 +18,9 @@ const MANY: usize = 80;
 /// of a million lines keeps a browser busy for a minute.
 const MOST: usize = 5_000;
 
+/// The most clients whose links are drawn during a partition.
+const LINKED_CLIENTS: usize = 4;
+
 /// Whether only some links are drawn.
 pub(super) fn are_many(setup: &Setup) -> bool {
     // There are few kinds of processes, however many processes there are.
@@ -46,9 +49,11 @@ pub(super) fn links(
     let ids: Vec<ProcessId> = cluster.processes().map(|(id, _)| id).collect();
     let is_cut = |from, to| cluster.is_cut(from, to) || cluster.is_cut(to, from);
     let many = are_many(setup);
-    // Every client has a link to every server, and those would hide the cluster.
+    // Every client has a link to every server, and those would hide the cluster. In a partition they show its side.
+    let clients = ids.iter().filter(|&&id| roles(id).client).count();
+    let shows_clients = split.sides.len() > 1 && clients <= LINKED_CLIENTS;
     let is_drawn = |from, to| match selected {
-        _ if !many && !roles(from).client && !roles(to).client => true,
+        _ if !many && (shows_clients || !roles(from).client && !roles(to).client) => true,
         Some(Thing::Process(id)) if many || roles(id).client => id == from || id == to,
         Some(Thing::Link(one, other)) if (one, other) == (from, to) => true,
         _ => is_cut(from, to),

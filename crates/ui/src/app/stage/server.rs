@@ -89,6 +89,7 @@ impl Server {
         let conditions = classes!(
             "server",
             status.role.name(),
+            status.is_stale().then_some("stale"),
             self.selected.then_some("selected"),
             self.stranger.then_some("stranger"),
             self.dim.then_some("dim"),
