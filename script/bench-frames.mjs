@@ -29,7 +29,7 @@ function log() {
   const script = [];
   for (let i = 0; i < 1_000; i += 1) script.push(asks(i, 'A', `add x ${i}`));
   script.push({ at: LONG, do: 'network', delay: [300, 600] });
-  for (let i = 0; i < 120; i += 1) script.push(asks(LONG + 100 * i, 'A', `set y ${i}`));
+  for (let i = 0; i < 120; i += 1) script.push(asks(LONG + 200 * i, 'A', `set y ${i}`));
   for (let i = 0; i < 30; i += 1) script.push(asks(LONG + 400 * i, ['Ann', 'Ben', 'Cleo'][i % 3], 'add z 1'));
   return JSON.stringify({
     version: 1, id: 'log', title: 'Log', protocol: 'multi-paxos', processes, script, until: 1e6,
