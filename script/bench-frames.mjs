@@ -29,7 +29,7 @@ function log() {
   const script = [];
   for (let i = 0; i < 1_000; i += 1) script.push(asks(i, 'A', `add x ${i}`));
   script.push({ at: LONG, do: 'network', delay: [300, 600] });
-  for (let i = 0; i < 120; i += 1) script.push(asks(LONG + 200 * i, 'A', `set y ${i}`));
+  for (let i = 0; i < 120; i += 1) script.push(asks(LONG + 140 * i, 'A', `set y ${i}`));
   for (let i = 0; i < 30; i += 1) script.push(asks(LONG + 400 * i, ['Ann', 'Ben', 'Cleo'][i % 3], 'add z 1'));
   return JSON.stringify({
     version: 1, id: 'log', title: 'Log', protocol: 'multi-paxos', processes, script, until: 1e6,
@@ -37,10 +37,10 @@ function log() {
   });
 }
 
-/** The scenario as a session that the page has kept, at this time. */
-const session = (scenario, at = 0) => JSON.stringify({
+/** The scenario as a session that the page has kept. */
+const session = scenario => JSON.stringify({
   version: 1, current: 0,
-  runs: [{ scenario, branches: [{ id: 0, places: [0, 0, 0, 0, 0, 0] }], shown: 0, cursor: [at, 0] }],
+  runs: [{ scenario, branches: [{ id: 0, places: [0, 0, 0, 0, 0, 0] }], shown: 0, cursor: [0, 0] }],
 });
 
 const keep = text => `const done = arguments[0]; localStorage.setItem('paxos-session', ${JSON.stringify(text)}); done();`;
@@ -78,7 +78,7 @@ const watch = compares => `
     done({ frames, median: at(0.5), p95: at(0.95), longest: at(1), counts, processes: document.querySelectorAll('[data-process]').length });
   })();`;
 
-/** Plays the live cluster quickly up to a virtual time, and leaves it paused at normal speed. */
+/** Waits until quick playback reaches a virtual time, and leaves it paused at normal speed. */
 const reach = time => `
   const done = arguments[0];
   const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
@@ -104,12 +104,13 @@ async function report(window, compares, what) {
 
 try {
   const crowd = scenario(10, 14, [300, 600], 500, 1);
-  for (const [shown, compares, at] of [[crowd, false], [scenario(10, 90, [300, 600], 700, 0.1), false], [crowd, true], [log(), false, LONG]]) {
+  for (const [shown, compares, at] of [[crowd, false], [scenario(10, 90, [300, 600], 700, 0.1), false], [crowd, true], [log(), false, LONG + 800]]) {
     await inWindow(async window => {
-      await ask('POST', `${window}/timeouts`, { script: 60_000 });
+      await ask('POST', `${window}/timeouts`, { script: 600_000 });
       await ask('POST', `${window}/url`, { url: address });
-      await run(window, keep(session(shown, at)));
-      await ask('POST', `${window}/url`, { url: `${address}?bench` });
+      await run(window, keep(session(shown)));
+      await ask('POST', `${window}/url`, { url: `${address}?bench${at ? '&speed=100&autoplay' : ''}` });
+      if (at) await run(window, reach(at));
       await report(window, compares);
     });
   }
