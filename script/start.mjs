@@ -7,7 +7,8 @@
 //
 // A module that waits by itself, outside of a function, would hang the whole tab in WebKit, when it waits in a
 // frame that is taken out of its page: there, JavaScriptCore asks again and again for the rest of the module.
-// And a page that is being left has no time to say that it was not loaded to its end.
+// And a page that is being left has no time to say that it was not loaded to its end. Firefox cancels its requests
+// as soon as the navigation starts, which can be seconds before the page goes.
 //
 // node script/start.mjs [FOLDER]
 
@@ -33,6 +34,9 @@ const [, glue, wasm] = take(
   /<script type="module">\s*import init[^]*? from '(\S+?)';[^]*?module_or_path: '(\S+?)'[^]*?<\/script>/,
 );
 const start = `<script type="module" async>
+let patience = 1000;
+const leave = () => { patience = 30000; };
+addEventListener('beforeunload', leave);
 (async () => {
   const root = document.documentElement;
   let given;
@@ -58,8 +62,9 @@ const start = `<script type="module" async>
   const { default: init } = await import(isSmall ? './playground_embed.js' : '${glue}');
   if (document.readyState === 'loading') await new Promise(then => addEventListener('DOMContentLoaded', then));
   await init({ module_or_path: wasm });
+  removeEventListener('beforeunload', leave);
   await given;
-})().catch(error => setTimeout(() => { throw Object.assign(error, { whileLoading: true }); }, 1000));
+})().catch(error => setTimeout(() => { throw Object.assign(error, { whileLoading: true }); }, patience));
 
 // What is pasted or dropped before the page is there is given to it once it is.
 async function early(root) {
