@@ -83,8 +83,12 @@ const reach = time => `
   const done = arguments[0];
   const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
   (async () => {
-    while (!(Number(document.documentElement.dataset.time) >= ${time})) await pause(5);
-    document.querySelector('button[aria-label=Pause]').click();
+    while (!(Number(document.documentElement.dataset.time) >= ${time})) {
+      // A long run pauses every 200,000 events.
+      document.querySelector('button[aria-label=Play]')?.click();
+      await pause(50);
+    }
+    document.querySelector('button[aria-label=Pause]')?.click();
     const speed = document.querySelector('select[aria-label=Speed]');
     speed.value = '1';
     speed.dispatchEvent(new Event('change', { bubbles: true }));
@@ -109,7 +113,7 @@ try {
       await ask('POST', `${window}/timeouts`, { script: 600_000 });
       await ask('POST', `${window}/url`, { url: address });
       await run(window, keep(session(shown)));
-      await ask('POST', `${window}/url`, { url: `${address}?bench${at ? '&speed=100&autoplay' : ''}` });
+      await ask('POST', `${window}/url`, { url: `${address}?bench${at ? '&speed=100' : ''}` });
       if (at) await run(window, reach(at));
       await report(window, compares);
     });
