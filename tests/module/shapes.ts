@@ -19,6 +19,7 @@ import {
   type Invariant,
   type Link,
   type LogRule,
+  type LogState,
   type Message,
   type MessageKind,
   type PaxosEvent,
@@ -75,7 +76,6 @@ const kind = word<MessageKind>({
   request: true,
   reply: true,
   heartbeat: true,
-  workload: true,
 });
 const invariant = word<Invariant>({
   agreement: true,
@@ -295,6 +295,17 @@ const learner = object<NonNullable<ProcessState["learner"]>>({
   earlier: number,
   learned: or(vote),
 });
+const numbers = (value: unknown): value is Record<string, number> =>
+  typeof value === "object" && value !== null && !(value instanceof Map) && Object.values(value).every(number);
+const logState = object<LogState>({
+  slots: list(or(text)),
+  servers: list(object<LogState["servers"][number]>({ process: text, executed: number, numbers, leads: flag })),
+  clients: list(object<LogState["clients"][number]>({ client: text, command: text, answered: flag, told: or(number) })),
+  unanswered: number,
+  linearizable: or(flag),
+  linearizability: word<LogState["linearizability"]>({ holds: true, violated: true, unchecked: true, unknown: true }),
+  overflows: list(text),
+});
 const state = object<State>({
   time: number,
   processes: list(
@@ -314,7 +325,8 @@ const state = object<State>({
   violations: list(object<State["violations"][number]>({ invariant, at: number })),
   network: object<State["network"]>({ delay: pair, loss: number, duplicate: number, hold: flag, hand: flag }),
   nextDue: or(number),
-});
+  log: logState,
+}, new Set(["log"]));
 
 const progress = object<CheckProgress>({
   distinct: number,
