@@ -61,7 +61,15 @@ pub fn use_clock(
                 });
                 (Some(timer), None)
             }
-            Clock::Frames => (None, Some(Frames::start(move |passed| tick(Some(passed))))),
+            Clock::Frames => {
+                // Firefox gives a hidden page about one frame a second.
+                let frame = move |passed| {
+                    if !is_hidden() {
+                        tick(Some(passed));
+                    }
+                };
+                (None, Some(Frames::start(frame)))
+            }
         };
         move || drop(running)
     });
