@@ -5,10 +5,13 @@ use site_tests::{Page, key, story};
 
 use crate::embedding::{read, told};
 
-/// What stands in the log of each server, slot by slot: how far it is, and what is there.
-const ENTRIES: &str = "return [...document.querySelectorAll('.log-stage tbody tr')].map(row =>
-    [...row.querySelectorAll('.entry')].map(entry =>
-        [entry.className.split(' ')[1], entry.querySelector('.says')?.textContent ?? '']));";
+/// The log of each server from slot 1: each entry's state and command, or nothing for a slot that is not shown.
+const ENTRIES: &str = "return [...document.querySelectorAll('.log-stage tbody tr')].map(row => {
+    const entries = [];
+    for (const entry of row.querySelectorAll('.entry'))
+        entries[entry.parentNode.dataset.slot - 1] = [entry.className.split(' ')[1], entry.querySelector('.says').textContent];
+    return Array.from(entries, entry => entry ?? ['', '']);
+});";
 
 async fn entries(page: &Page) -> Vec<Vec<(String, String)>> {
     page.ask(ENTRIES).await

@@ -90,8 +90,8 @@ const MINUTE: &str = "
     const [address, scenario, minute] = given;
     const { Cluster } = await import(address + 'paxos_playground.js');
     const { default: core } = await import(address + 'paxos_core.js');
-    const { memory } = await core();
-    const cluster = window.duel ??= new Cluster(scenario);
+    // Firefox loads the modules again for each call.
+    const { memory, cluster } = window.duel ??= { memory: (await core()).memory, cluster: new Cluster(scenario) };
     let events = 0;
     for (let second = 1; second <= 60; second += 1) {
         events += cluster.runUntil(1000 * (60 * minute + second)).length;
