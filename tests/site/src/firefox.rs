@@ -30,6 +30,13 @@ const QUICK: [&str; 3] = [
 /// Frames a second: without a graphics card drawing is most of the work, and no story needs more.
 const FRAMES: (&str, u32) = ("layout.frame_rate", 30);
 
+/// Milliseconds after which a touch is no longer a tap, and becomes a long press. The driver sends the two halves of a
+/// tap separately, and on a busy machine they arrive further apart than the default of 300.
+const TAP_LIMITS: [(&str, u32); 2] = [
+    ("apz.max_tap_time", 10_000),
+    ("ui.click_hold_context_menus.delay", 10_000),
+];
+
 /// The preferences of the browser that a story sets.
 const SCROLLBARS: &str = "ui.useOverlayScrollbars";
 const COLOURS: &str = "layout.css.prefers-color-scheme.content-override";
@@ -177,6 +184,7 @@ async fn start() -> Outcome<Running> {
     let (driver, port) = start_telling(command, port).await;
     let mut prefs = HashMap::from(QUICK.map(|name| (name, json!(false))));
     prefs.insert(FRAMES.0, json!(FRAMES.1));
+    prefs.extend(TAP_LIMITS.map(|(name, limit)| (name, json!(limit))));
     let wanted = json!({
         "browserName": "firefox",
         "webSocketUrl": true,
