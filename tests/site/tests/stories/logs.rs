@@ -76,7 +76,7 @@ fn a_command_is_asked_for_and_what_is_none_is_said() {
         page.type_into("Command", "add x 5").await;
         page.press("Propose").await;
         executed(&page, 3, "add x 5").await;
-        let numbers = "return document.querySelector('.log-stage td.numbers').innerText";
+        let numbers = "return document.querySelector('.log-stage td.numbers').innerText.trim()";
         assert_eq!(page.ask::<String>(numbers).await, "x=7");
     });
 }
