@@ -362,7 +362,7 @@
       this.#theme = theme;
       // A frame of another scheme than its page would not be transparent.
       if (theme === 'light' || theme === 'dark') this.#frame.style.setProperty('color-scheme', theme);
-      if (this.#greeted) this.#call('theme', { theme }).catch(() => {});
+      this.#send({ do: 'theme', theme });
     }
 
     #size() {
@@ -409,6 +409,11 @@
       if (Number.isFinite(data.height) && data.height > 0) {
         this.#told = Math.min(data.height, 4000);
         this.#size();
+      }
+      // A frame that has crashed answers nothing until it is reloaded.
+      if (typeof data.crashed === 'string') {
+        this.#failed = `The playground has crashed: ${data.crashed}`;
+        this.#reject(this.#failed);
       }
       if (Array.isArray(data.tell)) {
         for (const told of data.tell) {

@@ -62,7 +62,7 @@
   let around = null, untold = null;
   function tell(message) {
     untold = around === null ? message : null;
-    if (around !== null) parent.postMessage({ paxos: 1, tell: [["error", { message }]] }, around);
+    if (around !== null) parent.postMessage({ paxos: 1, tell: [["error", { message }]], crashed: message }, around);
   }
   if (parent !== window) window.addEventListener("message", ({ source, origin, data }) => {
     if (around !== null || source !== parent || data?.paxos !== 1 || data.do !== "hello") return;

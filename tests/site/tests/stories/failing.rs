@@ -251,6 +251,31 @@ fn a_failure_inside_is_told_and_the_same_is_loaded_again() {
 }
 
 #[test]
+fn a_crash_rejects_pending_and_later_calls() {
+    story(async |page| {
+        page.expect_on_console("a fault of the core");
+        let _blog = read(&page, HELLO).await;
+        call(&page, "state()").await;
+        page.enter(0).await;
+        // From now on the frame hears no call, as if it had crashed while answering.
+        let deaf = "Object.defineProperty(MessageEvent.prototype, 'data', { get: () => null }); return null";
+        page.ask::<()>(deaf).await;
+        page.leave().await;
+        let pending = "window.pending = document.querySelector('paxos-playground').seek(100).catch(String); return null";
+        page.ask::<()>(pending).await;
+        page.enter(0).await;
+        page.ask::<()>(FAIL).await;
+        page.leave().await;
+        let rejection = json!("Error: The playground has crashed: a fault of the core");
+        assert_eq!(
+            page.promised::<Value>("return await pending").await,
+            rejection
+        );
+        assert_eq!(call(&page, "state()").await, rejection);
+    });
+}
+
+#[test]
 fn a_failure_is_told_to_nobody_who_has_not_greeted() {
     story(async |page| {
         let html = "<!doctype html><html lang=en><title>A page</title>
@@ -276,8 +301,7 @@ fn a_failure_is_told_to_nobody_who_has_not_greeted() {
         let greet =
             "frames[0].postMessage({ paxos: 1, do: 'hello', visible: true }, '*'); return null";
         page.ask::<()>(greet).await;
-        let error =
-            json!({ "paxos": 1, "tell": [["error", { "message": "a fault of the core" }]] });
+        let error = json!({ "paxos": 1, "tell": [["error", { "message": "a fault of the core" }]], "crashed": "a fault of the core" });
         page.wait_until("it is told", async |page| {
             heard(page)
                 .await
