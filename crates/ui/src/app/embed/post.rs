@@ -21,7 +21,7 @@
 //! | `tell: [[name, detail], …]` | what happened, in its order |
 //! | `height` | how high it has to be, in CSS pixels |
 //!
-//! Where the core has failed, `www/rescue.js` tells that as an `error`, to whom has greeted.
+//! After a crash, `www/rescue.js` sends the parent that greeted it an `error` event, with the message also in `crashed`.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
