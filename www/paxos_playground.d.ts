@@ -50,6 +50,24 @@ export type LogRule =
   | "amnesia-promise"
   | "amnesia-vote";
 
+/** A rule of the model `lease` that can be broken. */
+export type LeaseRule =
+  | "reads-without-lease"
+  | "no-guard"
+  | "promise-ignores-lease"
+  | "restart-forgets-grant"
+  | "counts-from-the-answer";
+
+/** A property of the model `lease`. */
+export type LeaseProperty = "fresh-reads" | "lease-excludes";
+
+/** A rule of the model `reconfiguration` that can be broken. */
+export type ReconfigurationRule =
+  | "takes-effect-at-once"
+  | "window-ignored"
+  | "old-config-for-one-more-slot"
+  | "phase-1-in-old-config";
+
 /** A safe alternative to a standard rule of Paxos or Multi-Paxos. */
 export type Variant =
   | "strict-accept"
@@ -77,6 +95,22 @@ export type Invariant =
 export interface CheckOptions {
   /** The protocol to check when there is no scenario. Default: `paxos`. */
   protocol?: "paxos" | "multi-paxos";
+  /**
+   * Checks an extension of Multi-Paxos instead, without a scenario. `lease` takes `acceptors`, `lease` and `clockError`;
+   * `reconfiguration` takes `old`, `new`, `alpha`, `values`, `slots` and `ballots`. Both take `break` and `property`.
+   * The simulator cannot play their traces, so `counterexample` is null.
+   */
+  model?: "lease" | "reconfiguration";
+  /** How many ticks a grant lasts, 1 to 63. Default: 2. */
+  lease?: number;
+  /** How many ticks the leaseholder's clock may miss; less than `lease`. Default: 1. */
+  clockError?: number;
+  /** The names of the acceptors before the change. Default: `["A"]`. */
+  old?: string[];
+  /** The names of the acceptors after it. Default: `["B"]`. */
+  new?: string[];
+  /** The window: a change in slot s takes effect in slot s + `alpha`. 1 to 6. Default: 1. */
+  alpha?: number;
   /** The number of Multi-Paxos log slots, 1 to 6. Default: 2. */
   slots?: number;
   /**
@@ -105,7 +139,7 @@ export interface CheckOptions {
   /** Acceptor weights, by name. Default: 1. Quorum sizes then mean total weight. */
   weights?: Record<string, number>;
   /** Rules to break, in addition to those that the scenario breaks. */
-  break?: (Rule | LogRule)[];
+  break?: (Rule | LogRule | LeaseRule | ReconfigurationRule)[];
   /** Safe variants to use, in addition to the scenario's. */
   variants?: Variant[];
   /**
@@ -113,7 +147,7 @@ export interface CheckOptions {
    * rule selects the property that it threatens. `decides` is liveness: a value is eventually chosen. `commands-once`
    * (Multi-Paxos only) means that no command is chosen in two slots.
    */
-  property?: Invariant | "commands-once" | "all" | "decides";
+  property?: Invariant | LeaseProperty | "commands-once" | "all" | "decides";
   /**
    * For `decides`: the processes assumed to keep taking steps while they can. Give acceptors by name and proposers by
    * ballot (`2` or `1.Q`, or `2:starts` if the proposer may stop after phase 1). Default: the last ballot's proposer
@@ -172,7 +206,7 @@ export interface CheckStep {
   /**
    * Lamport's name for the action, or `Forget` for a crash that loses durable state. The `first-vote` protocol uses
    * `Suggest` (proposer), `Vote` (acceptor) and `Forget`. Multi-Paxos adds `Execute` (replica) and `Answer` (leader to
-   * client).
+   * client). The models `lease` and `reconfiguration` use the names in their TLA+ modules.
    */
   action:
     | "Phase1a"
@@ -183,7 +217,17 @@ export interface CheckStep {
     | "Vote"
     | "Forget"
     | "Execute"
-    | "Answer";
+    | "Answer"
+    | "Decide"
+    | "Request"
+    | "Grant"
+    | "Tick"
+    | "SlowTick"
+    | "Restart"
+    | "Promise2"
+    | "Vote2"
+    | "Ack2"
+    | "Read1";
   acceptor?: number;
   /** Multi-Paxos only: the executing replica, which is the leader of the ballot with this number. */
   replica?: number;
@@ -222,6 +266,10 @@ export interface CheckModel {
   /** The scenario, or null if there was none. */
   scenario: { id: string; title: string; file?: string } | null;
   protocol: Protocol;
+  /** The parameters of the `model` option, if it was given. `guard` is what the holder subtracts from its lease. */
+  model?:
+    | { name: "lease"; lease: number; clockError: number; guard: number }
+    | { name: "reconfiguration"; old: string[]; new: string[]; alpha: number };
   acceptors: number;
   values: number;
   /** The number of ballots. For `first-vote`, which has no ballots, the number of proposals. */
@@ -233,10 +281,10 @@ export interface CheckModel {
   phase2: number;
   /** The phase 1 and phase 2 quorums, or null if both are plain sizes. */
   quorums: [string, string] | null;
-  broken: (Rule | LogRule)[];
+  broken: (Rule | LogRule | LeaseRule | ReconfigurationRule)[];
   /** The safe variants in use. */
   variants: Variant[];
-  property: Invariant | "commands-once" | "all" | "decides" | "reach";
+  property: Invariant | LeaseProperty | "commands-once" | "all" | "decides" | "reach";
   /** The `reach` option as it was given, or null. */
   reach: string | null;
   /** Why this property was checked: you asked for it, the scenario expects it to fail, or it is the default. */
@@ -277,7 +325,7 @@ export interface CheckResult {
    */
   vacuous: string | null;
   /** The property that was checked or the invariant that was violated, or `reach` for a state search. */
-  property: Invariant | "commands-once" | "all" | "decides" | "reach";
+  property: Invariant | LeaseProperty | "commands-once" | "all" | "decides" | "reach";
   distinct: number;
   generated: number;
   depth: number;

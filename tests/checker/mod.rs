@@ -6,6 +6,7 @@ mod built_in;
 mod comfort;
 mod counts;
 mod coverage;
+mod extensions;
 mod log_features;
 mod logs;
 mod parts;

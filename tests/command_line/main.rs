@@ -6,6 +6,7 @@ mod check;
 mod conform;
 mod docs;
 mod export;
+mod extensions;
 mod install;
 mod logs;
 mod questions;

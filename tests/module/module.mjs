@@ -269,6 +269,14 @@ test("a log is checked as a value is", async () => {
   });
 });
 
+test("leases and reconfiguration are checked", async () => {
+  assert.equal((await check(null, { model: "lease", lease: 2, clockError: 1 })).distinct, 4_566);
+  assert.equal((await check(null, { model: "reconfiguration", old: ["A"], new: ["B"], alpha: 1 })).distinct, 36_937);
+  const stale = await check(null, { model: "lease", break: ["no-guard"] });
+  assert.deepEqual([stale.property, stale.steps, stale.counterexample], ["fresh-reads", 13, null]);
+  await assert.rejects(check(null, { model: "lease", clockError: 2 }), /options\.clockError: 2 must be less than the lease/);
+});
+
 test("a check can be stopped, others run beside it, and its errors name the option", async () => {
   const abort = new AbortController();
   let ticks = 0;

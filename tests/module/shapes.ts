@@ -17,6 +17,8 @@ import {
   type ExportFile,
   type ExportFormat,
   type Invariant,
+  type LeaseProperty,
+  type LeaseRule,
   type Link,
   type LogRule,
   type LogState,
@@ -24,6 +26,7 @@ import {
   type MessageKind,
   type PaxosEvent,
   type ProcessState,
+  type ReconfigurationRule,
   type Role,
   type Rule,
   type Variant,
@@ -338,7 +341,9 @@ const progress = object<CheckProgress>({
   seconds: number,
   threads: number,
 });
-const others = word<"all" | "decides" | "reach" | "commands-once">({
+const others = word<"all" | "decides" | "reach" | "commands-once" | LeaseProperty>({
+  "fresh-reads": true,
+  "lease-excludes": true,
   all: true,
   decides: true,
   reach: true,
@@ -359,6 +364,16 @@ const step = object<CheckStep>(
       Forget: true,
       Execute: true,
       Answer: true,
+      Decide: true,
+      Request: true,
+      Grant: true,
+      Tick: true,
+      SlowTick: true,
+      Restart: true,
+      Promise2: true,
+      Vote2: true,
+      Ack2: true,
+      Read1: true,
     }),
     acceptor: number,
     replica: number,
@@ -369,6 +384,22 @@ const step = object<CheckStep>(
   },
   new Set(["acceptor", "replica", "ballot", "slot", "value"]),
 );
+const extensionRule = word<LeaseRule | ReconfigurationRule>({
+  "reads-without-lease": true,
+  "no-guard": true,
+  "promise-ignores-lease": true,
+  "restart-forgets-grant": true,
+  "counts-from-the-answer": true,
+  "takes-effect-at-once": true,
+  "window-ignored": true,
+  "old-config-for-one-more-slot": true,
+  "phase-1-in-old-config": true,
+});
+type Extension = NonNullable<CheckModel["model"]>;
+const extension = (value: unknown): value is Extension =>
+  (value as Extension).name === "lease"
+    ? object<Extract<Extension, { name: "lease" }>>({ name: word({ lease: true }), lease: number, clockError: number, guard: number })(value)
+    : object<Extract<Extension, { name: "reconfiguration" }>>({ name: word({ reconfiguration: true }), old: names, new: names, alpha: number })(value);
 const result = object<CheckResult>({
   verdict: word<CheckResult["verdict"]>({
     holds: true,
@@ -396,6 +427,7 @@ const result = object<CheckResult>({
     {
       scenario: or(object<NonNullable<CheckModel["scenario"]>>({ id: text, title: text, file: text }, new Set(["file"]))),
       protocol: word<CheckModel["protocol"]>({ paxos: true, "first-vote": true, "multi-paxos": true }),
+      model: extension,
       acceptors: number,
       values: number,
       ballots: number,
@@ -404,7 +436,7 @@ const result = object<CheckResult>({
       phase1: number,
       phase2: number,
       quorums: or((value: unknown): value is [string, string] => names(value) && value.length === 2),
-      broken: list((value: unknown): value is Rule | LogRule => rule(value) || logRule(value)),
+      broken: list((value: unknown): value is CheckModel["broken"][number] => rule(value) || logRule(value) || extensionRule(value)),
       variants: list(variant),
       property,
       reach: or(text),
@@ -426,7 +458,7 @@ const result = object<CheckResult>({
       maxMemory: or(number),
       says: list(text),
     },
-    new Set(["slots", "style"]),
+    new Set(["slots", "style", "model"]),
   ),
   counterexample: or((value: unknown): value is Scenario => typeof value === "object" && value !== null),
 });
@@ -624,6 +656,8 @@ const checks = [
   check(cast({ quorum: { phase1: 1, phase2: 1 } })),
   check(cast(), { break: ["amnesia"], forgets: { A: 1 } }),
   check(null, { values: 1 }),
+  check(null, { model: "lease", break: ["no-guard"], property: "fresh-reads" }),
+  check(null, { model: "reconfiguration", break: ["window-ignored"] }),
   check(null, { protocol: "multi-paxos", break: ["executes-out-of-order"], property: "prefix-consistency" }),
   check(null, { protocol: "multi-paxos", maxStates: 1_000, style: "log", slots: 3 }),
 ];

@@ -3,7 +3,7 @@
 use js_sys::{JsString, Object, Reflect};
 use paxos_playground::checker::{Limits, ModelError, Symmetry};
 use paxos_playground::protocol::{ProtocolName, multi};
-use paxos_playground::question::Query;
+use paxos_playground::question::{Extension, Query};
 use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 
@@ -22,7 +22,7 @@ fn wrong(error: impl std::fmt::Display) -> JsError {
 /// The fields of a model are the options of the same names. What a scenario says is no option.
 pub(super) fn of_model(error: ModelError) -> JsError {
     match error.names_an_option() {
-        true => wrong(error),
+        true => wrong(error.to_string().replacen("clock-error:", "clockError:", 1)),
         false => JsError::new(&error.to_string()),
     }
 }
@@ -67,6 +67,12 @@ pub(super) fn read(options: &JsValue) -> Result<(Query, Limits), JsError> {
             "property" => query.property = Some(field(name, value, "a name")?),
             "symmetry" => query.symmetry = Some(one(name, value, Symmetry::named)?),
             "forgets" => query.forgets = budgets(name, &value)?,
+            "model" => query.extension = Some(one(name, value, Extension::named)?),
+            "lease" => query.lease = Some(number(name, value)?),
+            "clockError" => query.clock_error = Some(number(name, value)?),
+            "old" => query.old = Some(field(name, value, "a list of names")?),
+            "new" => query.new = Some(field(name, value, "a list of names")?),
+            "alpha" => query.alpha = Some(number(name, value)?),
             "maxStates" => limits.states = number(name, value)?.into(),
             "maxMemory" => limits.bytes = u64::from(number(name, value)?) << 20,
             // The JavaScript side handles it.

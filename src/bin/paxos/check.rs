@@ -2,6 +2,7 @@
 
 mod duel;
 mod explore;
+mod extension;
 mod help;
 mod request;
 mod words;
@@ -16,13 +17,14 @@ use super::options::option;
 use super::screen::print;
 use super::status::Status;
 use explore::explore;
+use extension::{ExtensionOptions, NamedModel};
 use words::words;
 
 pub use request::Request;
 
 /// Checks the model that the arguments select.
 pub fn command(request: &Request) -> Result<Status, String> {
-    if let Some(patience) = request.duel {
+    if let Some(NamedModel::Duel(patience)) = request.named {
         if let Some(protocol) = request.protocol.filter(|protocol| protocol.has_log()) {
             return Err(option(ModelError::Inapplicable {
                 field: "model",
@@ -32,10 +34,11 @@ pub fn command(request: &Request) -> Result<Status, String> {
         // A duel always follows the rules of Paxos, and its ballots are unbounded.
         let has_others = request.source.is_some()
             || request.model.given().next().is_some()
+            || request.extension != ExtensionOptions::default()
             || request.symmetry.is_some()
             || !request.how.is_default();
         if has_others {
-            return Err("--model can only be combined with --acceptors, --save and --json".into());
+            return Err("--model can only be combined with --acceptors, --save and --json in a livelock check".into());
         }
         return duel::check(
             request.acceptors,
@@ -49,6 +52,10 @@ pub fn command(request: &Request) -> Result<Status, String> {
     query.protocol = request.protocol;
     query.acceptors = request.acceptors;
     query.symmetry = request.symmetry;
+    if let Some(NamedModel::Extension(extension)) = request.named {
+        query.extension = Some(extension);
+    }
+    request.extension.add_to(&mut query);
     let how = &request.how;
     let mut check = query
         .start(scenario, how.limits(), how.threads())

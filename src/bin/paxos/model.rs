@@ -2,7 +2,7 @@
 
 use paxos_playground::checker::FORGET_LIMIT;
 use paxos_playground::protocol::{AnyMutation, ProtocolName, multi};
-use paxos_playground::question::{Query, properties};
+use paxos_playground::question::{Extension, Query, properties};
 use paxos_playground::simulation::WEIGHT_LIMIT;
 
 use super::options::{Parser, one_of, per_acceptor, small, text};
@@ -53,7 +53,7 @@ pub struct ModelOptions {
     style: Option<multi::Style>,
     /// break this rule of the protocol (repeatable)
     #[arg(long = "break", value_name = "rule")]
-    #[arg(value_parser = text().offering(of_all(|protocol| rule_names(protocol, false))))]
+    #[arg(value_parser = text().offering(of_all(|protocol| rule_names(protocol, false))).offering(of_extensions(Extension::rules)))]
     broken: Vec<String>,
     /// use this safe variant of a rule (repeatable)
     #[arg(long, value_name = "name")]
@@ -68,7 +68,7 @@ pub struct ModelOptions {
     /// (default: the one the scenario expects to fail, or else agreement).
     /// In Multi-Paxos, a broken rule selects the property that it threatens
     #[arg(long, value_name = "name", verbatim_doc_comment)]
-    #[arg(value_parser = text().offering(of_all(property_names)))]
+    #[arg(value_parser = text().offering(of_all(property_names)).offering(of_extensions(Extension::properties)))]
     property: Option<String>,
     /// find the shortest path to a state, or to an event listed below. A state
     /// is a comma-separated list of terms that must all hold: A=1:x (A's latest
@@ -156,6 +156,18 @@ fn property_names(protocol: ProtocolName) -> Vec<&'static str> {
         .into_iter()
         .map(|(name, _)| name)
         .collect()
+}
+
+/// The names that an extension has and no protocol does.
+fn of_extensions(
+    described: fn(Extension) -> Vec<(&'static str, &'static str)>,
+) -> Vec<&'static str> {
+    let shared = of_all(property_names);
+    let names = Extension::ALL
+        .into_iter()
+        .flat_map(described)
+        .map(|(name, _)| name);
+    names.filter(|name| !shared.contains(name)).collect()
 }
 
 /// The names that any protocol has, each once.

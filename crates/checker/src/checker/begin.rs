@@ -4,14 +4,16 @@ use crate::protocol::Invariant;
 
 use super::full::Full;
 use super::key::Wide;
+use super::lease::{Lease, LeaseAction, LeaseModel};
 use super::log::{Log, LogAction, LogModel};
 use super::messages::Messages;
+use super::reconfiguration::{Reconfiguration, ReconfigurationAction, ReconfigurationModel};
 use super::search::{Bfs, Limits};
 use super::space::Space;
 use super::votes::Votes;
 use super::{Action, Lead, Model, ModelError, Part, Property, Search, lead, part};
 
-/// A model with bounds, so that all its states can be visited: a [`Model`] of one decision, or a [`LogModel`].
+/// A model with bounds, so that all its states can be visited, such as a [`Model`] or a [`LogModel`].
 pub trait Bounded {
     /// What a step of it is called.
     type Action: Copy + Send + 'static;
@@ -77,6 +79,8 @@ macro_rules! bounded {
 
 bounded!(Model, Action);
 bounded!(LogModel, LogAction);
+bounded!(LeaseModel, LeaseAction);
+bounded!(ReconfigurationModel, ReconfigurationAction);
 
 /// How a search of some space begins.
 trait Begin<A> {
@@ -165,5 +169,19 @@ impl LogModel {
             .map(|space| how.begin(space))
             .or_else(|_| Log::<u128>::new(self).map(|space| how.begin(space)))
             .or_else(|_| Log::<Wide>::new(self).map(|space| how.begin(space)))
+    }
+}
+
+impl LeaseModel {
+    fn begin<B: Begin<LeaseAction>>(&self, how: &B) -> Result<B::Searcher, ModelError> {
+        self.validate()?;
+        Ok(how.begin(Lease::new(self)))
+    }
+}
+
+impl ReconfigurationModel {
+    fn begin<B: Begin<ReconfigurationAction>>(&self, how: &B) -> Result<B::Searcher, ModelError> {
+        self.validate()?;
+        Ok(how.begin(Reconfiguration::new(self)))
     }
 }

@@ -102,6 +102,18 @@ pub enum ModelError {
 }
 
 impl ModelError {
+    /// Refuses a size that is not from 1 to `most`.
+    pub(super) fn unless_within(field: &'static str, value: u32, most: u32) -> Result<(), Self> {
+        match (1..=most).contains(&value) {
+            true => Ok(()),
+            false => Err(Self::OutOfRange {
+                field,
+                value: value.into(),
+                most,
+            }),
+        }
+    }
+
     /// Whether the sentence begins with the option that is wrong.
     pub fn names_an_option(&self) -> bool {
         match self {

@@ -28,7 +28,8 @@
 //! The search walks any `Space`. The naive ways have one of their own, `votes`; what is a ballot for
 //! Paxos is a proposal there: a value, and who asks for it.
 //!
-//! `log` is the space of Multi-Paxos, and `duel` that of two proposers without a last ballot.
+//! `log` is the space of Multi-Paxos, `lease` and `reconfiguration` are those of its extensions, and `duel` is that of
+//! two proposers without a last ballot.
 //!
 //! # Speed
 //!
@@ -49,12 +50,14 @@ mod estimate;
 mod full;
 mod key;
 mod lead;
+mod lease;
 mod log;
 mod messages;
 mod model;
 mod names;
 mod part;
 mod quorums;
+mod reconfiguration;
 mod search;
 mod share;
 mod space;
@@ -74,6 +77,7 @@ pub use begin::Bounded;
 pub use duel::{DUEL_ACCEPTORS, Duel, DuelStep, Patience, duel};
 pub use key::{Key, Wide};
 pub use lead::Lead;
+pub use lease::{LeaseAction, LeaseModel, LeaseProperty, LeaseRule};
 pub use log::{LOG_LIMIT, LogAction, LogModel};
 #[doc(hidden)]
 pub use messages::Choice;
@@ -86,6 +90,10 @@ pub use names::ModelNames;
 pub use names::first_free;
 pub use part::Part;
 pub use quorums::{Sets, WEIGHED_LIMIT};
+pub use reconfiguration::{
+    Configuration, RECONFIGURATION_ACCEPTORS, ReconfigurationAction, ReconfigurationModel,
+    ReconfigurationRule, SlotProposal,
+};
 pub use search::{Limits, Outcome, Progress, Search, Stop, Verdict};
 pub use vacuous::Vacuous;
 pub use wanted::{Fair, Term, Wanted};

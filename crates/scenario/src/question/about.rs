@@ -28,6 +28,9 @@ pub struct About {
     pub scenario: Option<AboutScenario>,
     /// The protocol, as scenario files name it.
     pub protocol: &'static str,
+    /// The extension of the protocol that is modeled, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub model: Option<AboutModel>,
     /// How many acceptors.
     pub acceptors: u32,
     /// How many values.
@@ -82,6 +85,34 @@ pub struct About {
     pub max_memory: Option<u64>,
     /// All of it that is not plain from the numbers, in sentences.
     pub says: Vec<String>,
+}
+
+/// The parameters of an [`Extension`](super::Extension)'s model.
+#[derive(Debug, Serialize)]
+#[serde(
+    tag = "name",
+    rename_all = "camelCase",
+    rename_all_fields = "camelCase"
+)]
+pub enum AboutModel {
+    /// Leader leases. All times are in ticks.
+    Lease {
+        /// How long a grant lasts.
+        lease: u32,
+        /// How much the holder's clock may lag.
+        clock_error: u32,
+        /// How much the holder subtracts from its lease.
+        guard: u32,
+    },
+    /// A membership change.
+    Reconfiguration {
+        /// The acceptors before it.
+        old: Vec<String>,
+        /// The acceptors after it.
+        new: Vec<String>,
+        /// How many slots after its own it takes effect.
+        alpha: u32,
+    },
 }
 
 /// The scenario whose cluster is checked.
@@ -193,6 +224,7 @@ impl About {
         Self {
             scenario: scenario.map(AboutScenario::of),
             protocol: model.protocol.name(),
+            model: None,
             acceptors: model.acceptors,
             values: model.values,
             ballots: model.ballots,

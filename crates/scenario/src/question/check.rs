@@ -9,7 +9,10 @@ use crate::scenario::Scenario;
 
 use super::about::About;
 use super::checkable::Checkable;
+use super::extension::Extension;
+use super::lease::PosedLease;
 use super::query::Query;
+use super::reconfiguration::PosedReconfiguration;
 use super::report::{ActionOf, PosedModel, Report};
 
 /// A check in progress. It does nothing until [`Check::advance`] or [`Check::lead`] is called.
@@ -45,6 +48,26 @@ pub trait Check {
     fn counterexample(&self) -> Option<Result<Scenario, String>>;
 }
 
+/// Evaluates `$body` with the model that answers a query, whatever its type.
+macro_rules! with_posed {
+    ($query:expr, $scenario:expr, $posed:pat => $body:expr) => {
+        match $query.extension {
+            Some(Extension::Lease) => {
+                let $posed = PosedLease::new($query, $scenario)?;
+                $body
+            }
+            Some(Extension::Reconfiguration) => {
+                let $posed = PosedReconfiguration::new($query, $scenario)?;
+                $body
+            }
+            None => with_protocol!($query.protocol_of($scenario)?, P => {
+                let $posed = P::pose(&P::question($query)?, $scenario)?;
+                $body
+            }),
+        }
+    };
+}
+
 impl Query {
     /// Starts the check on this many threads; in wasm, always on one.
     ///
@@ -66,8 +89,7 @@ impl Query {
         limits: Limits,
         threads: usize,
     ) -> Result<Box<dyn Check>, ModelError> {
-        with_protocol!(self.protocol_of(scenario.as_ref())?, P => {
-            let mut posed = P::pose(&P::question(self)?, scenario.as_ref())?;
+        with_posed!(self, scenario.as_ref(), mut posed => {
             self.note_ignored(posed.about_mut());
             Running::start(posed, scenario, limits, threads)
         })
@@ -100,9 +122,7 @@ impl Query {
         me: usize,
         parts: usize,
     ) -> Result<Box<dyn Part>, ModelError> {
-        with_protocol!(self.protocol_of(scenario)?, P => {
-            P::pose(&P::question(self)?, scenario)?.model().part(limits, me, parts)
-        })
+        with_posed!(self, scenario, posed => posed.model().part(limits, me, parts))
     }
 }
 

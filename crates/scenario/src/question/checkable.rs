@@ -157,6 +157,7 @@ fn decree_properties(protocol: ProtocolName) -> Vec<(&'static str, &'static str)
 }
 
 fn decree_question(query: &Query, protocol: ProtocolName) -> Result<Question, ModelError> {
+    query.without_extension()?;
     for (field, is_given) in [
         ("slots", query.slots.is_some()),
         ("style", query.style.is_some()),
@@ -270,6 +271,7 @@ impl Checkable for Multi {
     }
 
     fn question(query: &Query) -> Result<LogQuestion, ModelError> {
+        query.without_extension()?;
         let protocol = ProtocolName::MultiPaxos;
         let named =
             |name: &str| multi::Property::named(name).filter(|its| *its != multi::Property::Reach);

@@ -6,6 +6,7 @@ use crate::protocol::multi::Style;
 use crate::scenario::Scenario;
 
 use super::cluster::QuorumSets;
+use super::extension::Extension;
 
 /// A request to the model checker. Rules and properties are names, which the protocol resolves. Whatever is not given
 /// comes from the scenario or has a default; [`Question`](super::Question) describes the fields.
@@ -44,6 +45,18 @@ pub struct Query {
     pub reach: Option<String>,
     /// The processes that keep taking steps, for the property `decides`.
     pub fair: Vec<String>,
+    /// The extension whose model is checked instead of the protocol's own.
+    pub extension: Option<Extension>,
+    /// How many ticks a grant lasts; 2 by default.
+    pub lease: Option<u32>,
+    /// How many ticks the leaseholder's clock may miss; 1 by default.
+    pub clock_error: Option<u32>,
+    /// The acceptors before a membership change; A by default.
+    pub old: Option<Vec<String>>,
+    /// The acceptors after it; B by default.
+    pub new: Option<Vec<String>>,
+    /// How many slots after its own the change takes effect; 1 by default.
+    pub alpha: Option<u32>,
 }
 
 impl Query {

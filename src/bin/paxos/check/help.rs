@@ -1,11 +1,12 @@
 //! The text around the options in `paxos check --help`.
 
-use paxos_playground::question::{EVENTS, properties};
+use paxos_playground::question::{EVENTS, Extension, properties};
 
 use crate::model::{protocols, rules};
 
 pub const USAGE: &str = "paxos check --acceptors <n> --values <n> --ballots <n> [options]
-       paxos check <file or id> [options]";
+       paxos check <file or id> [options]
+       paxos check --model <name> [options]";
 
 pub const INTRODUCTION: &str = "\
 Model-check a cluster: explore every order, delay, loss and duplication of its messages.
@@ -52,6 +53,17 @@ pub fn notes() -> String {
         section(format!("Rules of {name}, for --break"), described(false));
         section(format!("Variants of {name}"), described(true));
         section(format!("Properties of {name}"), properties(protocol));
+    }
+    for extension in Extension::ALL {
+        let name = extension.name();
+        section(
+            format!("Rules of --model {name}, for --break"),
+            extension.rules(),
+        );
+        section(
+            format!("Properties of --model {name}"),
+            extension.properties(),
+        );
     }
     text
 }

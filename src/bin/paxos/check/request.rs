@@ -3,10 +3,11 @@
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
-use paxos_playground::checker::{Patience, Symmetry};
+use paxos_playground::checker::Symmetry;
 use paxos_playground::protocol::ProtocolName;
 
 use super::explore::How;
+use super::extension::{ExtensionOptions, NamedModel, named_model};
 use super::help;
 use crate::model::{ModelOptions, protocols};
 use crate::options::{Parser, one_of, path, small};
@@ -29,12 +30,14 @@ pub struct Request {
     pub(super) acceptors: Option<u32>,
     #[command(flatten)]
     pub(super) model: ModelOptions,
-    /// check for livelock instead, with two proposers that retry when rejected:
-    /// duel (both retry at once), one-leader (only one retries) or patience
-    /// (each waits while the other is active)
-    #[arg(long = "model", value_name = "name", verbatim_doc_comment)]
-    #[arg(value_parser = one_of(Patience::of_model, Patience::MODELS.map(|(name, _)| name)))]
-    pub(super) duel: Option<Patience>,
+    /// check another model: lease (local reads at a leaseholder) or
+    /// reconfiguration (changing the acceptors through the log). Or check two
+    /// proposers for livelock: duel (both retry at once), one-leader (only one
+    /// retries) or patience (each waits while the other is active)
+    #[arg(long = "model", value_name = "name", value_parser = named_model(), verbatim_doc_comment)]
+    pub(super) named: Option<NamedModel>,
+    #[command(flatten)]
+    pub(super) extension: ExtensionOptions,
     /// merge states that differ only in names: none, acceptors, values or both
     /// (default: none; with a scenario, as much as is sound)
     #[arg(long, value_name = "name", verbatim_doc_comment)]

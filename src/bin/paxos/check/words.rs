@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use paxos_playground::protocol::ProtocolName;
-use paxos_playground::question::{About, Report, Step};
+use paxos_playground::question::{About, AboutModel, Report, Step};
 
 /// Describes the model, the verdict and the trace, and where that was `saved`.
 pub fn words(report: &Report, saved: Option<&Path>) -> String {
@@ -59,14 +59,30 @@ fn asked(about: &About) -> String {
         Some(_) => String::new(),
         None => format!(", quorums {phase1} and {phase2}"),
     };
-    let mut text = match (about.slots, has_ballots(about)) {
-        (Some(slots), _) => format!(
+    let mut text = match (&about.model, about.slots, has_ballots(about)) {
+        (
+            Some(AboutModel::Lease {
+                lease, clock_error, ..
+            }),
+            ..,
+        ) => {
+            format!(
+                "model lease: acceptors {acceptors}, lease {lease}, clock error {clock_error}\n"
+            )
+        }
+        (Some(AboutModel::Reconfiguration { alpha, .. }), slots, _) => format!(
+            "model reconfiguration: acceptors {acceptors}, commands {values}, slots {}, ballots {ballots}, alpha {alpha}\n",
+            slots.unwrap_or_default()
+        ),
+        (None, Some(slots), _) => format!(
             "{protocol}: acceptors {acceptors}, commands {values}, slots {slots}, ballots {ballots}{quorums}\n"
         ),
-        (None, true) => {
+        (None, None, true) => {
             format!("acceptors {acceptors}, values {values}, ballots {ballots}{quorums}\n")
         }
-        (None, false) => format!("acceptors {acceptors}, values {values}, quorums {phase2}\n"),
+        (None, None, false) => {
+            format!("acceptors {acceptors}, values {values}, quorums {phase2}\n")
+        }
     };
     text.extend(
         about
@@ -94,6 +110,7 @@ fn verdict(report: &Report) -> String {
             format!("up to {ballots} and {}", count(slots, "slot")),
             "the log is empty or has a gap",
         ),
+        (None, _) if about.model.is_some() => ("one lease and one write".into(), ""),
         (None, true) => (format!("up to {ballots}"), "nothing is chosen"),
         (None, false) => (count(about.ballots, "proposal"), "nothing is chosen"),
     };

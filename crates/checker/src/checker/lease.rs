@@ -1,0 +1,376 @@
+//! The state space of a leader lease: `tests/tla/Lease.tla`.
+//!
+//! The holder runs on acceptor 0 and answers reads from its own state. A rival leads a higher ballot and may commit a
+//! write that the holder never hears of. Clocks tick together, except that the holder's may miss some ticks.
+
+use crate::base::named_enum;
+use crate::protocol::InvariantSet;
+
+use super::error::ModelError;
+use super::key::{Key, ones};
+use super::model::bits_for;
+use super::space::Space;
+
+/// The most acceptors.
+const ACCEPTORS: u32 = 8;
+/// The longest lease, in ticks.
+const TICKS: u32 = 63;
+
+struct Row {
+    name: &'static str,
+    meaning: &'static str,
+}
+
+named_enum! {
+    /// A way to get leases wrong.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum LeaseRule: Row {
+        /// No lease is needed.
+        ReadsWithoutLease = Row {
+            name: "reads-without-lease",
+            meaning: "The leader answers reads from its own state without holding a lease.",
+        },
+        /// The guard is zero.
+        NoGuard = Row {
+            name: "no-guard",
+            meaning: "The holder does not subtract the largest clock error from its lease.",
+        },
+        /// A grant does not bind.
+        PromiseIgnoresLease = Row {
+            name: "promise-ignores-lease",
+            meaning: "An acceptor promises and votes for another leader while its grant is running.",
+        },
+        /// A grant is not durable.
+        RestartForgetsGrant = Row {
+            name: "restart-forgets-grant",
+            meaning: "An acceptor that restarts forgets its grant.",
+        },
+        /// The time that grants spend in the network is not counted.
+        CountsFromTheAnswer = Row {
+            name: "counts-from-the-answer",
+            meaning: "The holder counts its lease from when the grants arrive, not from when it asked.",
+        },
+    }
+}
+
+impl LeaseRule {
+    /// What goes wrong, in one sentence.
+    pub fn meaning(self) -> &'static str {
+        self.row().meaning
+    }
+}
+
+named_enum! {
+    /// What a lease guarantees.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum LeaseProperty: Row {
+        /// What clients rely on.
+        #[default]
+        FreshReads = Row {
+            name: "fresh-reads",
+            meaning: "A read sees every write that was acknowledged before it.",
+        },
+        /// Why they can.
+        LeaseExcludes = Row {
+            name: "lease-excludes",
+            meaning: "No leader holds a lease once another leader has acknowledged a write.",
+        },
+    }
+}
+
+impl LeaseProperty {
+    /// What it says, in one sentence.
+    pub fn meaning(self) -> &'static str {
+        self.row().meaning
+    }
+}
+
+/// One lease, one rival leader and one write.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LeaseModel {
+    /// The number of acceptors.
+    pub acceptors: u32,
+    /// How many ticks a grant lasts.
+    pub lease: u32,
+    /// How many ticks the holder's clock may miss.
+    pub clock_error: u32,
+    /// The broken rules.
+    pub broken: Vec<LeaseRule>,
+    /// The property to check.
+    pub property: LeaseProperty,
+}
+
+impl LeaseModel {
+    /// A model in which no rule is broken.
+    pub fn new(acceptors: u32, lease: u32, clock_error: u32) -> Self {
+        Self {
+            acceptors,
+            lease,
+            clock_error,
+            broken: Vec::new(),
+            property: LeaseProperty::default(),
+        }
+    }
+
+    /// How many ticks the holder subtracts from its lease.
+    pub fn guard(&self) -> u32 {
+        match self.breaks(LeaseRule::NoGuard) {
+            true => 0,
+            false => self.clock_error,
+        }
+    }
+
+    /// Whether this rule is broken.
+    pub fn breaks(&self, rule: LeaseRule) -> bool {
+        self.broken.contains(&rule)
+    }
+
+    /// Checks the sizes.
+    ///
+    /// # Errors
+    /// If one is out of range, or the clock error is as long as the lease.
+    #[cold]
+    pub fn validate(&self) -> Result<(), ModelError> {
+        ModelError::unless_within("acceptors", self.acceptors, ACCEPTORS)?;
+        ModelError::unless_within("lease", self.lease, TICKS)?;
+        let (lease, error) = (self.lease, self.clock_error);
+        if error >= lease {
+            return Err(ModelError::Quorums {
+                field: "clock-error",
+                why: format!(
+                    "{error} must be less than the lease of {lease}, or the holder could never rely on it"
+                ),
+            });
+        }
+        if Lease::new(self).slip + bits_for(error + 1) > u64::BITS {
+            return Err(ModelError::Quorums {
+                field: "lease",
+                why: format!(
+                    "{lease} ticks are too many for {} acceptors: use a shorter lease or fewer acceptors",
+                    self.acceptors
+                ),
+            });
+        }
+        Ok(())
+    }
+}
+
+/// A step of a [`LeaseModel`]. Numbers are acceptors, from 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeaseAction {
+    /// The holder asks for a lease.
+    Request,
+    /// An acceptor grants it.
+    Grant(u32),
+    /// Its grant reaches the holder.
+    Answer(u32),
+    /// All clocks tick.
+    Tick,
+    /// All clocks tick but the holder's.
+    SlowTick,
+    /// An acceptor restarts and forgets its grant.
+    Restart(u32),
+    /// An acceptor promises the rival's ballot.
+    Promise(u32),
+    /// An acceptor votes for the rival's write.
+    Vote(u32),
+    /// The rival acknowledges the write.
+    Acknowledge,
+    /// The holder answers a read that misses the write. Other reads change no state.
+    Read,
+}
+
+/// The flags in the lowest bits of a state.
+const ASKED: u64 = 1;
+const ACKNOWLEDGED: u64 = 2;
+const STALE: u64 = 4;
+const FLAGS: u32 = 3;
+
+/// The sets of acceptors, which follow the flags in this order.
+#[derive(Clone, Copy)]
+enum Set {
+    Promised,
+    Voted,
+    Granted,
+    Heard,
+}
+
+/// The model with the offsets of its fields.
+pub(super) struct Lease {
+    model: LeaseModel,
+    /// The width of a countdown.
+    width: u32,
+    /// The acceptors' countdowns.
+    grants: u32,
+    /// The holder's countdown.
+    hold: u32,
+    /// The ticks that the holder's clock has missed, in the highest bits.
+    slip: u32,
+}
+
+impl Lease {
+    pub(super) fn new(model: &LeaseModel) -> Self {
+        let width = bits_for(model.lease + 1);
+        let grants = FLAGS + 4 * model.acceptors;
+        let hold = grants + width * model.acceptors;
+        Self {
+            model: model.clone(),
+            width,
+            grants,
+            hold,
+            slip: hold + width,
+        }
+    }
+
+    fn members(&self, state: u64, set: Set) -> u64 {
+        let acceptors = self.model.acceptors;
+        state.field(FLAGS + set as u32 * acceptors, acceptors)
+    }
+
+    fn add(&self, state: u64, set: Set, acceptor: u32) -> u64 {
+        state.with(FLAGS + set as u32 * self.model.acceptors + acceptor, 1)
+    }
+
+    fn is_majority(&self, state: u64, set: Set) -> bool {
+        2 * self.members(state, set).count_ones() > self.model.acceptors
+    }
+
+    fn has_lease(&self, state: u64) -> bool {
+        state.field(self.hold, self.width) > 0 && self.is_majority(state, Set::Heard)
+    }
+
+    fn start_countdown(&self, state: u64) -> u64 {
+        let ticks = self.model.lease - self.model.guard();
+        state.put(self.hold, self.width, ticks.into())
+    }
+
+    fn count_down(&self, state: u64, at: u32) -> u64 {
+        state - (u64::from(state >> at & ones(self.width) > 0) << at)
+    }
+
+    fn grant_at(&self, acceptor: u32) -> u32 {
+        self.grants + acceptor * self.width
+    }
+
+    /// The steps of clocks and leaders, some of which may change nothing.
+    fn leader_steps(&self, state: u64, each: &mut dyn FnMut(LeaseAction, u64)) {
+        let model = &self.model;
+        if state & ASKED == 0 {
+            let counting = match model.breaks(LeaseRule::CountsFromTheAnswer) {
+                true => state,
+                false => self.start_countdown(state),
+            };
+            each(LeaseAction::Request, counting | ASKED);
+        }
+        let ticked = (0..model.acceptors).fold(state, |state, acceptor| {
+            self.count_down(state, self.grant_at(acceptor))
+        });
+        each(LeaseAction::Tick, self.count_down(ticked, self.hold));
+        if model.clock_error > 0 && state >> self.slip < model.clock_error.into() {
+            each(LeaseAction::SlowTick, ticked + (1 << self.slip));
+        }
+        if self.is_majority(state, Set::Voted) {
+            each(LeaseAction::Acknowledge, state | ACKNOWLEDGED);
+        }
+        let still_leads = self.members(state, Set::Promised) & 1 == 0;
+        let may_read = self.has_lease(state) || model.breaks(LeaseRule::ReadsWithoutLease);
+        if still_leads && may_read && state & ACKNOWLEDGED != 0 {
+            each(LeaseAction::Read, state | STALE);
+        }
+    }
+
+    /// The same for one acceptor.
+    fn acceptor_steps(&self, state: u64, acceptor: u32, each: &mut dyn FnMut(LeaseAction, u64)) {
+        let model = &self.model;
+        let is_in = |set| self.members(state, set) >> acceptor & 1 == 1;
+        let grant = self.grant_at(acceptor);
+        if is_in(Set::Granted) {
+            let mut next = self.add(state, Set::Heard, acceptor);
+            let completes =
+                self.is_majority(next, Set::Heard) && !self.is_majority(state, Set::Heard);
+            if completes && model.breaks(LeaseRule::CountsFromTheAnswer) {
+                next = self.start_countdown(next);
+            }
+            each(LeaseAction::Answer(acceptor), next);
+        } else if state & ASKED != 0 && !is_in(Set::Promised) {
+            let next = state.put(grant, self.width, model.lease.into());
+            each(
+                LeaseAction::Grant(acceptor),
+                self.add(next, Set::Granted, acceptor),
+            );
+        }
+        if model.breaks(LeaseRule::RestartForgetsGrant) {
+            each(
+                LeaseAction::Restart(acceptor),
+                state.put(grant, self.width, 0),
+            );
+        }
+        let is_bound = state.field(grant, self.width) > 0 && !is_in(Set::Promised);
+        if !is_bound || model.breaks(LeaseRule::PromiseIgnoresLease) {
+            let promised = self.add(state, Set::Promised, acceptor);
+            each(LeaseAction::Promise(acceptor), promised);
+            if self.is_majority(state, Set::Promised) {
+                each(
+                    LeaseAction::Vote(acceptor),
+                    self.add(promised, Set::Voted, acceptor),
+                );
+            }
+        }
+    }
+}
+
+impl Space for Lease {
+    type Key = u64;
+    type Action = LeaseAction;
+
+    fn is_graded(&self) -> bool {
+        false
+    }
+
+    fn steps(&self, state: u64, mut each: impl FnMut(LeaseAction, u64, InvariantSet)) {
+        let mut changing = |action, next| {
+            if next != state {
+                each(action, next, InvariantSet::default());
+            }
+        };
+        self.leader_steps(state, &mut changing);
+        for acceptor in 0..self.model.acceptors {
+            self.acceptor_steps(state, acceptor, &mut changing);
+        }
+    }
+
+    // Its properties are not invariants that the simulator watches, so a violation is a wanted state.
+    fn broken(&self, _: u64) -> InvariantSet {
+        InvariantSet::default()
+    }
+
+    fn is_wanted(&self, state: u64) -> bool {
+        match self.model.property {
+            LeaseProperty::FreshReads => state & STALE != 0,
+            LeaseProperty::LeaseExcludes => state & ACKNOWLEDGED != 0 && self.has_lease(state),
+        }
+    }
+
+    fn has_choice(&self, state: u64) -> bool {
+        self.is_majority(state, Set::Voted)
+    }
+
+    fn wants_rest(&self) -> bool {
+        false
+    }
+
+    fn may_stop(&self, _: &LeaseAction) -> bool {
+        false
+    }
+
+    fn is_symmetric(&self) -> bool {
+        false
+    }
+
+    fn canonical(&self, state: u64) -> u64 {
+        state
+    }
+}

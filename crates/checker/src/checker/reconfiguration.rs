@@ -1,0 +1,404 @@
+//! The state space of a log that changes its own acceptors: `tests/tla/Reconfig.tla`.
+//!
+//! The change is a command. Once it is decided in slot `s`, the new configuration governs the slots from `s + alpha` on.
+//! A state holds only the messages and the decisions, because each acceptor's promise and votes follow from what it sent.
+
+use crate::base::named_enum;
+use crate::protocol::{Invariant, InvariantSet};
+
+use super::error::ModelError;
+use super::key::{Key, each_bit, ones};
+use super::log::LOG_LIMIT;
+use super::model::bits_for;
+use super::space::Space;
+
+/// The most acceptors of both configurations together.
+pub const RECONFIGURATION_ACCEPTORS: u32 = 10;
+
+struct Row {
+    name: &'static str,
+    meaning: &'static str,
+}
+
+named_enum! {
+    /// A way to get a membership change wrong.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum ReconfigurationRule: Row {
+        /// Slots have no configuration of their own.
+        TakesEffectAtOnce = Row {
+            name: "takes-effect-at-once",
+            meaning: "A leader uses the new configuration for every slot as soon as it hears of the change.",
+        },
+        /// A leader does not wait for the slots that determine a configuration.
+        WindowIgnored = Row {
+            name: "window-ignored",
+            meaning: "A leader that has not heard of the change uses the old configuration beyond the window.",
+        },
+        /// An off-by-one error.
+        OldConfigForOneMoreSlot = Row {
+            name: "old-config-for-one-more-slot",
+            meaning: "A leader may still use the old configuration for the first slot after the window.",
+        },
+        /// Only phase 2 follows the change.
+        Phase1InOldConfig = Row {
+            name: "phase-1-in-old-config",
+            meaning: "A leader relies on the old configuration's promises for the new configuration's slots.",
+        },
+    }
+}
+
+impl ReconfigurationRule {
+    /// What goes wrong, in one sentence.
+    pub fn meaning(self) -> &'static str {
+        self.row().meaning
+    }
+}
+
+/// A log with one possible change of its acceptors. Quorums are majorities, and the property is agreement.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ReconfigurationModel {
+    /// The acceptors before the change, as bits.
+    pub old: u32,
+    /// The acceptors after it.
+    pub new: u32,
+    /// The number of ordinary commands. The change is the value with this number.
+    pub commands: u32,
+    /// The number of slots.
+    pub slots: u32,
+    /// The number of ballots.
+    pub ballots: u32,
+    /// The window: how many slots after its own a change takes effect.
+    pub alpha: u32,
+    /// The broken rules.
+    pub broken: Vec<ReconfigurationRule>,
+}
+
+impl ReconfigurationModel {
+    /// A model with two commands, two slots, two ballots, a window of one slot and no broken rule.
+    pub fn new(old: u32, new: u32) -> Self {
+        Self {
+            old,
+            new,
+            commands: 2,
+            slots: 2,
+            ballots: 2,
+            alpha: 1,
+            broken: Vec::new(),
+        }
+    }
+
+    /// The number of acceptors in either configuration.
+    pub fn acceptors(&self) -> u32 {
+        u32::BITS - (self.old | self.new).leading_zeros()
+    }
+
+    fn breaks(&self, rule: ReconfigurationRule) -> bool {
+        self.broken.contains(&rule)
+    }
+
+    /// Checks the sizes and the rules.
+    ///
+    /// # Errors
+    /// If a configuration is empty, a size is out of range, or two broken rules replace the same rule.
+    #[cold]
+    pub fn validate(&self) -> Result<(), ModelError> {
+        for (field, members) in [("old", self.old), ("new", self.new)] {
+            if members == 0 {
+                let why = "a configuration needs at least one acceptor".into();
+                return Err(ModelError::Quorums { field, why });
+            }
+        }
+        ModelError::unless_within("acceptors", self.acceptors(), RECONFIGURATION_ACCEPTORS)?;
+        for (field, size) in [
+            ("values", self.commands),
+            ("slots", self.slots),
+            ("ballots", self.ballots),
+            ("alpha", self.alpha),
+        ] {
+            ModelError::unless_within(field, size, LOG_LIMIT)?;
+        }
+        let mut replacing = ReconfigurationRule::ALL
+            .into_iter()
+            .filter(|rule| *rule != ReconfigurationRule::Phase1InOldConfig && self.breaks(*rule));
+        if let (Some(one), Some(other)) = (replacing.next(), replacing.next()) {
+            let why = format!(
+                "{} and {} cannot be combined, because each says which configuration governs a slot",
+                one.name(),
+                other.name()
+            );
+            return Err(ModelError::Quorums {
+                field: "break",
+                why,
+            });
+        }
+        match Reconfiguration::new(self).decided_at(self.slots) {
+            bits if bits > u128::BITS => Err(ModelError::TooWide { bits }),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// One of the two configurations of a [`ReconfigurationModel`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Configuration {
+    /// Before the change.
+    Old,
+    /// After it.
+    New,
+}
+
+/// A step of a [`ReconfigurationModel`]. Everything is numbered from 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReconfigurationAction {
+    /// A leader sends `Prepare`.
+    Phase1a {
+        /// Its ballot.
+        ballot: u32,
+    },
+    /// An acceptor promises.
+    Phase1b {
+        /// The acceptor.
+        acceptor: u32,
+        /// The ballot.
+        ballot: u32,
+    },
+    /// A leader sends `Accept`, on the promises of a majority of this configuration.
+    Phase2a(SlotProposal, Configuration),
+    /// This acceptor votes.
+    Phase2b(SlotProposal, u32),
+    /// A leader announces a value as chosen, on the votes of a majority of this configuration.
+    Decide(SlotProposal, Configuration),
+}
+
+/// A value for a slot in a ballot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SlotProposal {
+    /// The ballot.
+    pub ballot: u32,
+    /// The slot.
+    pub slot: u32,
+    /// The value.
+    pub value: u32,
+}
+
+/// The model with the sizes of its fields.
+///
+/// Each ballot has a block: its `Prepare`, who has promised, and for each slot the proposed value plus one and who has
+/// voted for it. After the blocks come the decided values of each slot.
+pub(super) struct Reconfiguration {
+    model: ReconfigurationModel,
+    acceptors: u32,
+    value_width: u32,
+    block: u32,
+}
+
+impl Reconfiguration {
+    pub(super) fn new(model: &ReconfigurationModel) -> Self {
+        let (acceptors, value_width) = (model.acceptors(), bits_for(model.commands + 2));
+        Self {
+            model: model.clone(),
+            acceptors,
+            value_width,
+            block: 1 + acceptors + model.slots * (value_width + acceptors),
+        }
+    }
+
+    fn promises_at(&self, ballot: u32) -> u32 {
+        ballot * self.block + 1
+    }
+
+    fn proposal_at(&self, ballot: u32, slot: u32) -> u32 {
+        self.promises_at(ballot) + self.acceptors + slot * (self.value_width + self.acceptors)
+    }
+
+    fn votes_at(&self, ballot: u32, slot: u32) -> u32 {
+        self.proposal_at(ballot, slot) + self.value_width
+    }
+
+    fn decided_at(&self, slot: u32) -> u32 {
+        self.model.ballots * self.block + slot * (self.model.commands + 1)
+    }
+
+    fn decided(&self, state: u128, slot: u32) -> u64 {
+        state.field(self.decided_at(slot), self.model.commands + 1)
+    }
+
+    fn proposed(&self, state: u128, ballot: u32, slot: u32) -> Option<u32> {
+        let field = state.field(self.proposal_at(ballot, slot), self.value_width);
+        (field as u32).checked_sub(1)
+    }
+
+    fn has_majority(&self, configuration: Configuration, acceptors: u64) -> bool {
+        let members = self.members(configuration);
+        2 * (acceptors & members).count_ones() > members.count_ones()
+    }
+
+    fn members(&self, configuration: Configuration) -> u64 {
+        match configuration {
+            Configuration::Old => self.model.old.into(),
+            Configuration::New => self.model.new.into(),
+        }
+    }
+
+    /// The configurations that a leader may use for a slot. With correct rules, that is one, or none while the slot is
+    /// beyond the window.
+    fn configurations(&self, state: u128, slot: u32) -> &'static [Configuration] {
+        use Configuration::{New, Old};
+        use ReconfigurationRule::{OldConfigForOneMoreSlot, TakesEffectAtOnce, WindowIgnored};
+        let model = &self.model;
+        let at_once = model.breaks(TakesEffectAtOnce);
+        let mut deciding = match at_once {
+            true => 0..model.slots,
+            false => 0..(slot + 1).saturating_sub(model.alpha),
+        };
+        let is_known = deciding.clone().all(|slot| self.decided(state, slot) != 0);
+        let is_changed = deciding.any(|slot| self.decided(state, slot) >> model.commands != 0);
+        let never_waits = at_once || model.breaks(WindowIgnored);
+        let may_lag = never_waits || slot == model.alpha && model.breaks(OldConfigForOneMoreSlot);
+        match (is_known || never_waits, is_changed, may_lag) {
+            (false, ..) => &[],
+            (true, false, _) => &[Old],
+            (true, true, false) => &[New],
+            (true, true, true) => &[New, Old],
+        }
+    }
+
+    /// The values that some majority of a configuration's promises lets a leader propose, as bits.
+    fn safe_values(&self, state: u128, ballot: u32, slot: u32, among: Configuration) -> u64 {
+        let promised = state.field(self.promises_at(ballot), self.acceptors);
+        // Those who have reported no vote above the ballot that is looked at.
+        let mut quiet = promised & self.members(among);
+        let mut values = 0;
+        for earlier in (0..ballot).rev() {
+            let voters = quiet & state.field(self.votes_at(earlier, slot), self.acceptors);
+            if voters != 0
+                && self.has_majority(among, quiet)
+                && let Some(value) = self.proposed(state, earlier, slot)
+            {
+                values |= 1 << value;
+            }
+            quiet &= !voters;
+        }
+        match self.has_majority(among, quiet) {
+            true => ones(self.model.commands + 1),
+            false => values,
+        }
+    }
+
+    fn propose(&self, state: u128, ballot: u32, slot: u32, each: &mut Each) {
+        let mut usable = self.configurations(state, slot);
+        if !usable.is_empty() && self.model.breaks(ReconfigurationRule::Phase1InOldConfig) {
+            usable = &[Configuration::Old];
+        }
+        let mut done = 0;
+        for &among in usable {
+            let values = self.safe_values(state, ballot, slot, among);
+            for value in each_bit(values & !done) {
+                let next = state.with(self.proposal_at(ballot, slot), u64::from(value) + 1);
+                let proposal = SlotProposal {
+                    ballot,
+                    slot,
+                    value,
+                };
+                each(ReconfigurationAction::Phase2a(proposal, among), next);
+            }
+            done |= values;
+        }
+    }
+
+    fn decide(&self, state: u128, proposal: SlotProposal, voters: u64, each: &mut Each) {
+        let next = state.with(self.decided_at(proposal.slot) + proposal.value, 1);
+        if next == state {
+            return;
+        }
+        let mut usable = self.configurations(state, proposal.slot).iter();
+        if let Some(&among) = usable.find(|among| self.has_majority(**among, voters)) {
+            each(ReconfigurationAction::Decide(proposal, among), next);
+        }
+    }
+
+    #[inline(never)]
+    fn all_steps(&self, state: u128, each: &mut Each) {
+        // The acceptors that have not taken part in a higher ballot.
+        let mut willing = ones(self.acceptors);
+        for ballot in (0..self.model.ballots).rev() {
+            let mut taking_part = state.field(self.promises_at(ballot), self.acceptors);
+            for slot in 0..self.model.slots {
+                let Some(value) = self.proposed(state, ballot, slot) else {
+                    self.propose(state, ballot, slot, each);
+                    continue;
+                };
+                let (proposal, votes_at) = (
+                    SlotProposal {
+                        ballot,
+                        slot,
+                        value,
+                    },
+                    self.votes_at(ballot, slot),
+                );
+                let voters = state.field(votes_at, self.acceptors);
+                for acceptor in each_bit(willing & !voters) {
+                    let next = state.with(votes_at + acceptor, 1);
+                    each(ReconfigurationAction::Phase2b(proposal, acceptor), next);
+                }
+                self.decide(state, proposal, voters, each);
+                taking_part |= voters;
+            }
+            willing &= !taking_part;
+            let prepared = state.with(ballot * self.block, 1);
+            if prepared != state {
+                each(ReconfigurationAction::Phase1a { ballot }, prepared);
+                continue;
+            }
+            for acceptor in each_bit(willing) {
+                let next = state.with(self.promises_at(ballot) + acceptor, 1);
+                each(ReconfigurationAction::Phase1b { acceptor, ballot }, next);
+            }
+        }
+    }
+}
+
+/// Receives a step and the state that it leads to.
+type Each<'a> = dyn FnMut(ReconfigurationAction, u128) + 'a;
+
+impl Space for Reconfiguration {
+    type Key = u128;
+    type Action = ReconfigurationAction;
+
+    fn is_graded(&self) -> bool {
+        true
+    }
+
+    fn steps(&self, state: u128, mut each: impl FnMut(ReconfigurationAction, u128, InvariantSet)) {
+        self.all_steps(state, &mut |action, next| {
+            each(action, next, InvariantSet::default())
+        });
+    }
+
+    fn broken(&self, state: u128) -> InvariantSet {
+        let agree = (0..self.model.slots).all(|slot| self.decided(state, slot).count_ones() <= 1);
+        InvariantSet::unless(agree, Invariant::Agreement)
+    }
+
+    fn has_choice(&self, state: u128) -> bool {
+        self.decided(state, 0) != 0
+    }
+
+    fn wants_rest(&self) -> bool {
+        false
+    }
+
+    fn may_stop(&self, _: &ReconfigurationAction) -> bool {
+        false
+    }
+
+    fn is_symmetric(&self) -> bool {
+        false
+    }
+
+    fn canonical(&self, state: u128) -> u128 {
+        state
+    }
+}

@@ -1,0 +1,191 @@
+//! The models of leases and reconfiguration. Counts and lengths are TLC's; `script/validate-exports` compares more.
+
+use paxos_playground::checker::Limits;
+use paxos_playground::question::{Check, Extension, Query};
+
+fn lease(acceptors: u32, ticks: u32, clock_error: u32) -> Query {
+    let mut query = Query::default();
+    query.extension = Some(Extension::Lease);
+    (query.acceptors, query.lease, query.clock_error) =
+        (Some(acceptors), Some(ticks), Some(clock_error));
+    query
+}
+
+fn change(old: &str, new: &str) -> Query {
+    let names = |names: &str| Some(names.chars().map(String::from).collect());
+    let mut query = Query::default();
+    query.extension = Some(Extension::Reconfiguration);
+    (query.old, query.new) = (names(old), names(new));
+    query
+}
+
+fn breaking(mut query: Query, rule: &str) -> Query {
+    query.broken.push(rule.into());
+    query
+}
+
+/// Drives two parts as a page drives its workers.
+fn in_parts(query: &Query) -> Box<dyn Check> {
+    let mut check = query.start(None, Limits::default(), 1).unwrap();
+    check.divide(2).unwrap();
+    let mut parts = [0, 1].map(|me| query.part(None, Limits::default(), me, 2).unwrap());
+    let (mut received, mut told) = ([Vec::new(), Vec::new()], Vec::new());
+    while let Some(order) = check.lead(&told, 500) {
+        let answers = [0, 1].map(|me| parts[me].round(&order, &received[me]));
+        let sent_to = |to: usize| answers.iter().map(|answer| answer[to].clone()).collect();
+        (told, received) = (sent_to(0), [sent_to(1), sent_to(2)]);
+    }
+    check
+}
+
+fn finished(query: &Query, threads: usize) -> Box<dyn Check> {
+    let mut check = query.start(None, Limits::default(), threads).unwrap();
+    while !check.advance(100_000) {}
+    check
+}
+
+fn every_search(query: &Query) -> [Box<dyn Check>; 3] {
+    [finished(query, 1), finished(query, 2), in_parts(query)]
+}
+
+#[test]
+fn correct_rules_hold_in_as_many_states_as_tlc_finds() {
+    for (query, distinct, depth) in [(lease(3, 2, 1), 4_566, 16), (change("A", "B"), 36_937, 21)] {
+        for check in every_search(&query) {
+            let report = check.report(0.0).unwrap();
+            assert_eq!((report.verdict, report.vacuous), ("holds", None));
+            assert_eq!((report.distinct, report.depth), (distinct, depth));
+            assert!(report.stuck.is_none() && check.counterexample().is_none());
+        }
+    }
+}
+
+#[test]
+fn every_broken_rule_has_its_shortest_counterexample() {
+    let of_lease = [
+        ("reads-without-lease", 6),
+        ("no-guard", 13),
+        ("promise-ignores-lease", 11),
+        ("restart-forgets-grant", 12),
+        ("counts-from-the-answer", 13),
+    ];
+    let of_change = [
+        ("takes-effect-at-once", 10),
+        ("window-ignored", 13),
+        ("old-config-for-one-more-slot", 13),
+        ("phase-1-in-old-config", 13),
+    ];
+    for (query, rules, property, last) in [
+        (lease(3, 2, 1), &of_lease[..], "fresh-reads", "Read1"),
+        (change("A", "B"), &of_change[..], "agreement", "Decide"),
+    ] {
+        assert_eq!(rules.len(), query.extension.unwrap().rules().len());
+        for &(rule, steps) in rules {
+            for check in every_search(&breaking(query.clone(), rule)) {
+                let report = check.report(0.0).unwrap();
+                assert_eq!(
+                    (report.verdict, report.property, report.steps),
+                    ("violated", property, Some(steps)),
+                    "{rule}"
+                );
+                assert_eq!(report.trace[steps - 1].action, last, "{rule}");
+                assert!(
+                    check
+                        .counterexample()
+                        .unwrap()
+                        .unwrap_err()
+                        .contains("cannot play")
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn counting_from_the_answer_fails_even_with_perfect_clocks() {
+    let check = finished(&breaking(lease(3, 2, 0), "counts-from-the-answer"), 1);
+    let report = check.report(0.0).unwrap();
+    assert_eq!(report.verdict, "violated");
+    assert!(report.trace.iter().all(|step| step.action != "SlowTick"));
+}
+
+#[test]
+fn a_decision_names_the_configuration_that_made_it() {
+    let check = finished(&breaking(change("A", "B"), "window-ignored"), 1);
+    let trace = check.report(0.0).unwrap().trace;
+    let decisions = trace
+        .iter()
+        .filter(|step| step.action == "Decide" && step.slot == Some(1));
+    let mut by_new: Vec<bool> = decisions
+        .map(|step| step.says.contains("the new configuration"))
+        .collect();
+    by_new.sort_unstable();
+    assert_eq!(by_new, [false, true]);
+}
+
+#[test]
+fn a_check_that_could_not_fail_says_so() {
+    let with = |change_it: fn(&mut Query)| {
+        let mut query = change("A", "B");
+        change_it(&mut query);
+        query
+    };
+    for (query, why) in [
+        (lease(2, 2, 1), "every majority includes A"),
+        (
+            breaking(lease(3, 2, 0), "no-guard"),
+            "no-guard is unsafe in general",
+        ),
+        (change("A", "A"), "are the same"),
+        (with(|query| query.ballots = Some(1)), "one ballot"),
+        (
+            with(|query| query.alpha = Some(2)),
+            "in slot 3 at the earliest",
+        ),
+        // Every majority of the one contains a majority of the other.
+        (
+            breaking(change("A", "AB"), "takes-effect-at-once"),
+            "unsafe in general",
+        ),
+    ] {
+        let check = finished(&query, 1);
+        let vacuous = check.report(0.0).unwrap().vacuous;
+        assert!(
+            vacuous.as_ref().is_some_and(|its| its.contains(why)),
+            "{why}: {vacuous:?}"
+        );
+    }
+}
+
+#[test]
+fn any_sizes_are_searched_or_refused() {
+    let limits = Limits {
+        states: 300,
+        ..Limits::default()
+    };
+    let sizes = [0, 1, 2, 3, 6, 7, 8, 9, 62, 63, 64, u32::MAX];
+    let (mut searched, mut refused) = (0, 0);
+    for (one, two, three) in sizes.into_iter().flat_map(|one| {
+        sizes
+            .into_iter()
+            .flat_map(move |two| sizes.map(|three| (one, two, three)))
+    }) {
+        let mut changed = change("ABC", "BCD");
+        (
+            changed.slots,
+            changed.ballots,
+            changed.values,
+            changed.alpha,
+        ) = (Some(one), Some(two), Some(three), Some(three));
+        for query in [lease(one, two, three), changed] {
+            let Ok(mut check) = query.start(None, limits, 1) else {
+                refused += 1;
+                continue;
+            };
+            while !check.advance(1_000) {}
+            assert_ne!(check.report(0.0).unwrap().verdict, "violated", "{query:?}");
+            searched += 1;
+        }
+    }
+    assert!(searched > 100 && refused > 100, "{searched} {refused}");
+}

@@ -1,0 +1,139 @@
+//! `paxos check --model lease` and `--model reconfiguration`.
+
+use serde_json::json;
+
+use super::check::{check, refused};
+use super::run;
+
+fn words(line: &str) -> Vec<&str> {
+    line.split(' ').collect()
+}
+
+#[test]
+fn the_options_reach_the_model() {
+    let (status, line) = check(&words(
+        "--model lease --lease 3 --clock-error 2 --break no-guard",
+    ));
+    assert_eq!((status, &line["property"]), (1, &json!("fresh-reads")));
+    assert_eq!(
+        line["about"]["model"],
+        json!({ "name": "lease", "lease": 3, "clockError": 2, "guard": 0 })
+    );
+
+    let options =
+        words("--model reconfiguration --protocol multi-paxos --values 1 --alpha 2 --old");
+    let (status, line) = check(&[&options[..], &[" s1, Q ", "--new", "Q"]].concat());
+    assert_eq!(
+        (status, &line["about"]["proposers"]),
+        (3, &json!(["P", "R"]))
+    );
+    let model = json!({ "name": "reconfiguration", "old": ["s1", "Q"], "new": ["Q"], "alpha": 2 });
+    assert_eq!(line["about"]["model"], model);
+}
+
+#[test]
+fn a_counterexample_is_printed_although_it_cannot_be_saved() {
+    let path = format!("{}/stale-read.json", env!("CARGO_TARGET_TMPDIR"));
+    let (status, out, error) = run(
+        &[
+            &words("check --model lease --break no-guard --save")[..],
+            &[&path],
+        ]
+        .concat(),
+        "",
+    );
+    assert_eq!(status, 2);
+    assert!(
+        out.contains("violated: fresh-reads, in 13 steps")
+            && out.contains("P's clock misses the tick"),
+        "{out}"
+    );
+    assert!(
+        error.contains("--save wrote nothing: the simulator cannot play"),
+        "{error}"
+    );
+    assert!(!std::path::Path::new(&path).exists());
+}
+
+#[test]
+fn bad_input_is_refused_with_its_reason() {
+    for (options, why) in [
+        (
+            "--model lease --clock-error 2",
+            "--clock-error: 2 must be less than the lease of 2",
+        ),
+        (
+            "--model lease --lease 0",
+            "--lease is 0, but must be from 1 to 63",
+        ),
+        (
+            "--model lease --lease 63 --acceptors 7",
+            "too many for 7 acceptors",
+        ),
+        (
+            "--model lease --slots 2",
+            "--slots: the model lease does not take this option",
+        ),
+        (
+            "--model lease --alpha 2",
+            "--alpha: the model lease does not take this option",
+        ),
+        ("--model lease --break no-gaurd", "did you mean no-guard?"),
+        (
+            "--model lease --property agreement",
+            "must be one of fresh-reads, lease-excludes",
+        ),
+        (
+            "--model lease hello",
+            "--model: lease cannot be combined with a scenario",
+        ),
+        (
+            "--model lease --protocol paxos",
+            "--model does not apply to the protocol paxos",
+        ),
+        (
+            "--model reconfiguration --new ,",
+            "--new: a configuration needs at least one acceptor",
+        ),
+        (
+            "--model reconfiguration --old A,B,A",
+            "--old: A is listed twice",
+        ),
+        (
+            "--model reconfiguration --old A|B",
+            "--old: \"A|B\" is not a name",
+        ),
+        (
+            "--model reconfiguration --old A,B,C,D,E,F --new G,H,I,J,K",
+            "at most 10 acceptors together",
+        ),
+        (
+            "--model reconfiguration --alpha 0",
+            "--alpha is 0, but must be from 1 to 6",
+        ),
+        (
+            "--model reconfiguration --slots 6 --ballots 6",
+            "bits, which is too many",
+        ),
+        (
+            "--model reconfiguration --acceptors 3",
+            "--acceptors: the model reconfiguration does not take",
+        ),
+        (
+            "--model reconfiguration --break window-ignored --break takes-effect-at-once",
+            "cannot be combined",
+        ),
+        (
+            "--model duel --lease 2",
+            "--model can only be combined with",
+        ),
+        ("--lease 2", "--lease: this option needs the model lease"),
+        (
+            "--protocol multi-paxos --break window-ignored",
+            "window-ignored needs the model reconfiguration",
+        ),
+    ] {
+        let said = refused(&words(options));
+        assert!(said.contains(why), "{options}: {said}");
+    }
+}
