@@ -10,7 +10,10 @@ mod plain;
 use std::thread::available_parallelism;
 use std::time::Instant;
 
-use paxos_playground::checker::{Limits, LogModel, Model, Property, Verdict, check, search_on};
+use paxos_playground::checker::{
+    Bounded, LeaseModel, Limits, LogModel, Model, Property, ReconfigurationModel, Verdict, check,
+    search_on,
+};
 use stateright::{Checker as _, Model as _};
 
 fn main() {
@@ -40,6 +43,9 @@ fn main() {
     symmetric.symmetry.acceptors = true;
     symmetric.symmetry.values = true;
     measure(&symmetric, 1);
+    println!("extensions, one thread:");
+    measure_extension("lease", &LeaseModel::new(5, 3, 1));
+    measure_extension("reconfiguration", &ReconfigurationModel::new(0b011, 0b110));
     println!("others, one thread:");
     for ballots in [3, 4] {
         let plain = plain::Plain {
@@ -67,6 +73,20 @@ fn main() {
         let checker = model().checker().threads(1).spawn_bfs().join();
         checker.unique_state_count()
     });
+}
+
+fn measure_extension(name: &str, model: &impl Bounded) {
+    let run = |_| {
+        let begun = Instant::now();
+        let outcome = check(model, Limits::default()).expect("a sound model");
+        assert!(matches!(outcome.verdict, Verdict::Holds));
+        (begun.elapsed().as_secs_f64(), outcome.progress)
+    };
+    let best = (0..3).map(run).min_by(|one, two| one.0.total_cmp(&two.0));
+    let (seconds, progress) = best.expect("three runs");
+    let states = progress.distinct as f64;
+    let (rate, bytes) = (states / seconds / 1e6, progress.bytes as f64 / states);
+    println!("{name:>40} | {states:9}       | {seconds:7.3} {rate:10.2} {bytes:12.1}");
 }
 
 fn time(name: &str, count: impl Fn() -> usize) {

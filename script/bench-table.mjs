@@ -28,6 +28,9 @@ const LINES = {
       ([, a, v, b, property, count, states, depth, seconds, rate, bytes]) =>
         row(`${a}, ${v}, ${b}: ${grouped(states)} states, depth ${depth}, ${property}, ${threads(count)}`,
           { seconds, 'million states/s': rate, 'bytes a state': bytes })],
+    [/^ *(lease|reconfiguration) \| +(\d+) +\| +([\d.]+) +([\d.]+) +([\d.]+)/,
+      ([, model, states, seconds, rate, bytes]) =>
+        row(`${model}: ${grouped(states)} states`, { seconds, 'million states/s': rate, 'bytes a state': bytes })],
     [/^ *(a plain search|Multi-Paxos|stateright) \| +(\d+) +\| +([\d.]+) +([\d.]+)/,
       ([, who, states, seconds, rate]) => row(`${who}: ${grouped(states)} states`, { seconds, 'million states/s': rate })],
   ],
