@@ -646,6 +646,29 @@ const PROMISES: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "log-replace",
+        &["“replace C with D”", "from slot 4", "D votes"],
+    ),
+    ("log-window", &["Two values are chosen for slot 2!"]),
+    ("log-old-promises", &["Two values are chosen for slot 2!"]),
+    ("log-lease", &["from its own state", "B executes “set x 2”"]),
+    (
+        "log-slow-clock",
+        &["clock", "B executes “set x 2”", "violated: fresh-reads"],
+    ),
+    (
+        "log-forgotten-grant",
+        &[
+            "B restarts",
+            "B executes “set x 2”",
+            "violated: fresh-reads",
+        ],
+    ),
+    (
+        "log-early-read",
+        &["B executes “set x 1”", "violated: fresh-reads"],
+    ),
+    (
         "one-boss",
         &[
             "Boss crashes",

@@ -42,7 +42,9 @@ export type PaxosCommand =
   | { do: "hold" | "release"; message?: ScriptMessage }
   | { do: "delay"; message: ScriptMessage; by: number }
   | ({ do: "network" } & NetworkSettings)
-  | { do: "link"; from: string; to: string; delay: [number, number] | null; oneWay?: boolean };
+  | { do: "link"; from: string; to: string; delay: [number, number] | null; oneWay?: boolean }
+  | { do: "reconfigure"; add?: string[]; remove?: string[]; process?: string }
+  | { do: "clock"; process: string; speed: number };
 
 /** A process. */
 export interface PlaygroundProcess extends ProcessState {

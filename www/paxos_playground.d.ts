@@ -50,9 +50,10 @@ export type LogRule =
   | "amnesia-promise"
   | "amnesia-vote";
 
-/** A rule of the model `lease` that can be broken. */
+/** A rule of leases that can be broken. */
 export type LeaseRule =
   | "reads-without-lease"
+  | "reads-before-recovery"
   | "no-guard"
   | "promise-ignores-lease"
   | "restart-forgets-grant"
@@ -61,7 +62,7 @@ export type LeaseRule =
 /** A property of the model `lease`. */
 export type LeaseProperty = "fresh-reads" | "lease-excludes";
 
-/** A rule of the model `reconfiguration` that can be broken. */
+/** A rule of membership changes that can be broken. */
 export type ReconfigurationRule =
   | "takes-effect-at-once"
   | "window-ignored"
@@ -89,16 +90,17 @@ export type Invariant =
   | "prefix-consistency"
   | "exactly-once"
   | "acked-is-chosen"
-  | "real-time-order";
+  | "real-time-order"
+  | "fresh-reads";
 
 /** Options for the model checker, all optional. */
 export interface CheckOptions {
   /** The protocol to check when there is no scenario. Default: `paxos`. */
   protocol?: "paxos" | "multi-paxos";
   /**
-   * Checks an extension of Multi-Paxos instead, without a scenario. `lease` takes `acceptors`, `lease` and `clockError`;
+   * Checks an extension of Multi-Paxos instead. `lease` takes `acceptors`, `lease` and `clockError`;
    * `reconfiguration` takes `old`, `new`, `alpha`, `values`, `slots` and `ballots`. Both take `break` and `property`.
-   * The simulator cannot play their traces, so `counterexample` is null.
+   * Default: the extension that the scenario's run uses, if any.
    */
   model?: "lease" | "reconfiguration";
   /** How many ticks a grant lasts, 1 to 63. Default: 2. */
@@ -205,8 +207,8 @@ export interface CheckProgress {
 export interface CheckStep {
   /**
    * Lamport's name for the action, or `Forget` for a crash that loses durable state. The `first-vote` protocol uses
-   * `Suggest` (proposer), `Vote` (acceptor) and `Forget`. Multi-Paxos adds `Execute` (replica) and `Answer` (leader to
-   * client). The models `lease` and `reconfiguration` use the names in their TLA+ modules.
+   * `Suggest` (proposer), `Vote` (acceptor) and `Forget`. Multi-Paxos adds `Execute` (replica), and `Answer` and
+   * `LeaseRead` (leader to client). The models `lease` and `reconfiguration` use the names in their TLA+ modules.
    */
   action:
     | "Phase1a"
@@ -218,6 +220,7 @@ export interface CheckStep {
     | "Forget"
     | "Execute"
     | "Answer"
+    | "LeaseRead"
     | "Decide"
     | "Request"
     | "Grant"
@@ -517,7 +520,7 @@ export interface Scenario {
   };
   rules?: {
     /** Rules to break. */
-    break?: (Rule | LogRule)[];
+    break?: (Rule | LogRule | LeaseRule | ReconfigurationRule)[];
     /** Safe variants to use. */
     variants?: Variant[];
     /** Whether an acceptor sends a Nack when it rejects a ballot. Default: true. */
@@ -542,6 +545,18 @@ export interface Scenario {
    * one. Default: clients send only the commands that they are given.
    */
   workload?: number;
+  /**
+   * Multi-Paxos only: allows membership changes. A change that is chosen in slot s takes effect in slot s + `window`.
+   * 1 to 100. Quorums must be majorities.
+   */
+  window?: number;
+  /** Multi-Paxos only: a leader that holds a lease answers reads without using the log. Needs `heartbeat`. */
+  lease?: {
+    /** How long a grant lasts by the granter's clock, in milliseconds. */
+    duration: number;
+    /** How many milliseconds the holder's clock may lose during one lease; less than `duration`. */
+    clockError: number;
+  };
   script?: ScriptEntry[];
   /** Commands that a user gave during the run. `after` is the number of events before each one. */
   asked?: (ScriptEntry & { after: number })[];
@@ -573,7 +588,10 @@ export interface ScenarioProcess {
   /** Its name. */
   id: string;
   roles: Role[];
-  /** Whether the process is absent until a `join` command adds it. An acceptor cannot join late. */
+  /**
+   * Whether the process is absent until a `join` command adds it. An acceptor can be late only with a `window`, and
+   * votes once `reconfigure` has added it.
+   */
   late?: boolean;
   /** The horizontal position, from 0 (left) to 1,000. */
   x?: number;
@@ -599,7 +617,18 @@ export type ScriptEntry = {
   | { do: "delay"; message: ScriptMessage; by: number }
   | ({ do: "network" } & NetworkSettings)
   | { do: "link"; from: string; to: string; delay: [number, number] | null; oneWay?: boolean }
+  | ({ do: "reconfigure" } & MembershipChange)
+  | { do: "clock"; process: string; speed: number }
 );
+
+/** A membership change. It must add or remove at least one server. */
+export interface MembershipChange {
+  /** Servers that the scenario marks as `late`. */
+  add?: string[];
+  remove?: string[];
+  /** The server to ask. Default: the leader. */
+  process?: string;
+}
 
 /** The durable state that a crash erases. */
 export type Amnesia = false | "all" | "promise" | "vote";
@@ -614,8 +643,8 @@ export interface NetworkSettings {
 }
 
 /**
- * Only `first-vote` uses `suggest` and `voted`. Only Multi-Paxos uses `ask`, `tell`, `request`, `reply` and
- * `heartbeat`.
+ * Only `first-vote` uses `suggest` and `voted`. Only Multi-Paxos uses `ask`, `tell`, `request`, `reply`,
+ * `heartbeat` and `grant`.
  */
 export type MessageKind =
   | "prepare"
@@ -629,7 +658,8 @@ export type MessageKind =
   | "tell"
   | "request"
   | "reply"
-  | "heartbeat";
+  | "heartbeat"
+  | "grant";
 
 /** The nth message of a kind from one process to another, even if it has not been sent yet. */
 export interface MessageName {
@@ -797,6 +827,32 @@ export interface EventFields {
   "leader-heard": { process: string; ballot: string };
   /** A server ignores a former leader because it knows of a higher ballot. */
   "leader-ignored": { process: string; ballot: string };
+  /** A leader holds a command back because the window does not reach this slot yet. */
+  "command-deferred": { process: string; slot: number; value: string };
+  /** A server does not count a vote from outside the slot's configuration. */
+  "vote-uncounted": { process: string; ballot: string; slot: number; value: string };
+  /** A leader gives up its ballot because the configuration of that ballot has ended. */
+  "ballot-outlived": { process: string; ballot: string };
+  /** A server learns that it has been removed. */
+  "server-left": { process: string };
+  /** A server that is not a member declines a command. */
+  "command-declined": { process: string; value: string };
+  /** A membership change is chosen, and so is every slot before it. `members` vote from `slot` on. */
+  reconfigured: { slot: number; members: string[] };
+  /** An acceptor grants a lease to the leader of this ballot. */
+  "lease-granted": { process: string; ballot: string };
+  /** An acceptor refuses to grant a lease. */
+  "lease-withheld": { process: string; ballot: string };
+  /** A leader counts a grant that does not extend its lease. */
+  "grant-counted": { process: string; ballot: string };
+  /** A quorum of grants starts or extends the leader's lease. */
+  "lease-acquired": { process: string; ballot: string };
+  /** A running grant keeps a server from promising, voting or starting an election. */
+  "bound-by-grant": { process: string; ballot?: string };
+  /** A leader answers a read from its own state. */
+  "read-locally": { process: string; value: string };
+  /** A process's clock now runs at this percentage of real time. */
+  "clock-changed": { process: string; speed: number };
   /** A client sends a command to a server. */
   "command-asked": { process: string; value: string };
   /** A client queues a command until its previous command is answered. */
@@ -880,8 +936,13 @@ export interface State {
 export interface LogState {
   /** The command that is chosen in each slot, from slot 1, or null in a gap. */
   slots: (string | null)[];
-  /** Each replica: how many slots it has executed, its store, and whether it believes that it leads. */
-  servers: { process: string; executed: number; numbers: Record<string, number>; leads: boolean }[];
+  /**
+   * Each replica: how many slots it has executed, its store, and whether it believes that it leads. A leaseholder also
+   * has `lease`, the milliseconds left by its own clock.
+   */
+  servers: { process: string; executed: number; numbers: Record<string, number>; leads: boolean; lease?: number }[];
+  /** With a `window`: the acceptors of each configuration and its first slot, oldest first. */
+  configurations?: { from: number; members: string[] }[];
   /** The clients' commands in the order in which they were sent. `told` is the number in the reply, if any. */
   clients: { client: string; command: string; answered: boolean; told: number | null }[];
   /** How many of the clients' commands have no reply, including those that are still queued. */
@@ -976,6 +1037,10 @@ export class Cluster {
   timeout(process: string): PaxosEvent[];
   /** Adds a process that the scenario marks as `late`. */
   join(process: string): PaxosEvent[];
+  /** Asks a server to change the membership through the log. The scenario must have a `window`. */
+  reconfigure(change: MembershipChange): PaxosEvent[];
+  /** Sets the speed of the process's clock, from 0 to 100 percent of real time. The scenario must have a `lease`. */
+  clock(process: string, speed: number): PaxosEvent[];
   /** Cancels all remaining script entries. */
   cancel(): PaxosEvent[];
   /** Cancels the script entry with this index, from 0. */

@@ -45,6 +45,19 @@ export class Cluster {
     return this.#apply("join", { process: given(process) });
   }
 
+  /** @param {{ add?: string[], remove?: string[], process?: string }} change */
+  reconfigure(change) {
+    return this.#apply("reconfigure", { ...change });
+  }
+
+  /**
+   * @param {string} process
+   * @param {number} speed
+   */
+  clock(process, speed) {
+    return this.#apply("clock", { process: given(process), speed: given(speed) });
+  }
+
   cancel(...entry) {
     return this.#apply("cancel", entry.length === 0 ? {} : { entry: given(entry[0]) });
   }

@@ -158,6 +158,10 @@ fn logs_break_as_they_promise_or_hold() {
         .filter(|id| built_in(id).unwrap().setup.protocol.has_log());
     for id in logs {
         let scenario = built_in(id).unwrap();
+        // `extensions::a_scenario_selects_its_model` covers these.
+        if scenario.setup.extensions.broken != Default::default() {
+            continue;
+        }
         let posed = LogQuestion::default().pose(Some(&scenario)).unwrap();
         let outcome = check(&posed.model, Limits::default()).unwrap();
         let report = Report::of_log(&posed, &outcome, 0.0);

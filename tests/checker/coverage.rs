@@ -117,7 +117,7 @@ fn a_multi_paxos_check_passes_only_without_unsafe_rules() {
     for rule in multi::Mutation::ALL.map(Some).into_iter().chain([None]) {
         for property in multi::Property::ALL
             .into_iter()
-            .filter(|its| *its != multi::Property::Reach)
+            .filter(|its| its.is_offered())
         {
             let question = LogQuestion {
                 acceptors: Some(1),

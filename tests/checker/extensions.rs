@@ -1,7 +1,10 @@
 //! The models of leases and reconfiguration. Counts and lengths are TLC's; `script/validate-exports` compares more.
 
-use paxos_playground::checker::Limits;
+use paxos_playground::checker::{Limits, LogModel, Verdict, check};
+use paxos_playground::protocol::multi::Property;
+use paxos_playground::protocol::{Invariant, ProtocolName};
 use paxos_playground::question::{Check, Extension, Query};
+use paxos_playground::scenario::{Scenario, built_in};
 
 fn lease(acceptors: u32, ticks: u32, clock_error: u32) -> Query {
     let mut query = Query::default();
@@ -48,6 +51,106 @@ fn every_search(query: &Query) -> [Box<dyn Check>; 3] {
     [finished(query, 1), finished(query, 2), in_parts(query)]
 }
 
+/// The counterexample violates the property in the simulator, also after a round trip through a file, and only because
+/// of its broken rule.
+fn plays(check: &dyn Check, property: &str) {
+    let found = check.counterexample().unwrap().unwrap();
+    let mut scenario = Scenario::parse(&found.to_json()).unwrap();
+    assert_eq!(scenario.story().left_out, []);
+    let invariant = Invariant::named(property).unwrap();
+    assert!(
+        scenario
+            .play(|_, _| {})
+            .unwrap()
+            .failure(invariant)
+            .is_some()
+    );
+    scenario.setup.extensions.broken = Default::default();
+    assert_eq!(scenario.play(|_, _| {}).unwrap().failure(invariant), None);
+}
+
+#[test]
+fn counterexamples_of_other_sizes_play() {
+    let mut played = 0;
+    let wide = |alpha| {
+        let mut query = change("A", "B");
+        (query.alpha, query.slots, query.values) = (Some(alpha), Some(alpha + 1), Some(1));
+        query
+    };
+    for query in [
+        lease(3, 4, 2),
+        lease(4, 2, 1),
+        lease(3, 1, 0),
+        change("AB", "C"),
+        change("A", "BC"),
+        change("ABC", "A"),
+        wide(2),
+    ] {
+        let extension = query.extension.unwrap();
+        for (rule, _) in extension.rules() {
+            let mut query = breaking(query.clone(), rule);
+            query.values = query
+                .values
+                .or(Some(1))
+                .filter(|_| extension == Extension::Reconfiguration);
+            if rule == "reads-before-recovery" {
+                (query.lease, query.clock_error) = (None, None);
+            }
+            let check = finished(&query, 1);
+            let report = check.report(0.0).unwrap();
+            if report.verdict == "violated" {
+                plays(&*check, report.property);
+                played += 1;
+            }
+        }
+    }
+    assert!(played >= 30, "{played}");
+}
+
+#[test]
+fn a_leader_that_recovers_first_never_reads_a_stale_value() {
+    let model = LogModel {
+        property: Property::FreshReads,
+        ..LogModel::new(3, 1, 2, 2)
+    };
+    assert_eq!(
+        check(&model, Limits::default()).unwrap().verdict,
+        Verdict::Holds
+    );
+}
+
+#[test]
+fn a_scenario_selects_its_model() {
+    for (id, verdict, property) in [
+        ("log-replace", "holds", "agreement"),
+        ("log-window", "violated", "agreement"),
+        ("log-old-promises", "violated", "agreement"),
+        ("log-forgotten-grant", "violated", "fresh-reads"),
+        ("log-lease", "holds", "fresh-reads"),
+        ("log-slow-clock", "violated", "fresh-reads"),
+        ("log-early-read", "violated", "fresh-reads"),
+    ] {
+        let mut check = Query::default()
+            .start(built_in(id), Limits::default(), 1)
+            .unwrap();
+        while !check.advance(100_000) {}
+        let report = check.report(0.0).unwrap();
+        assert_eq!(
+            (report.verdict, report.property),
+            (verdict, property),
+            "{id}"
+        );
+    }
+    // The model of a fixed log must not vouch for a rule that it does not have.
+    let mut query = Query::default();
+    (query.protocol, query.slots) = (Some(ProtocolName::MultiPaxos), Some(1));
+    let mut check = query
+        .start(built_in("log-slow-clock"), Limits::default(), 1)
+        .unwrap();
+    while !check.advance(100_000) {}
+    assert!(check.report(0.0).unwrap().vacuous.is_some());
+}
+
 #[test]
 fn correct_rules_hold_in_as_many_states_as_tlc_finds() {
     for (query, distinct, depth) in [(lease(3, 2, 1), 4_566, 16), (change("A", "B"), 36_937, 21)] {
@@ -64,6 +167,7 @@ fn correct_rules_hold_in_as_many_states_as_tlc_finds() {
 fn every_broken_rule_has_its_shortest_counterexample() {
     let of_lease = [
         ("reads-without-lease", 6),
+        ("reads-before-recovery", 12),
         ("no-guard", 13),
         ("promise-ignores-lease", 11),
         ("restart-forgets-grant", 12),
@@ -76,26 +180,24 @@ fn every_broken_rule_has_its_shortest_counterexample() {
         ("phase-1-in-old-config", 13),
     ];
     for (query, rules, property, last) in [
-        (lease(3, 2, 1), &of_lease[..], "fresh-reads", "Read1"),
+        (lease(3, 2, 1), &of_lease[..], "fresh-reads", "Read"),
         (change("A", "B"), &of_change[..], "agreement", "Decide"),
     ] {
         assert_eq!(rules.len(), query.extension.unwrap().rules().len());
         for &(rule, steps) in rules {
-            for check in every_search(&breaking(query.clone(), rule)) {
+            let mut query = breaking(query.clone(), rule);
+            if rule == "reads-before-recovery" {
+                (query.lease, query.clock_error) = (None, None);
+            }
+            for check in every_search(&query) {
                 let report = check.report(0.0).unwrap();
                 assert_eq!(
                     (report.verdict, report.property, report.steps),
                     ("violated", property, Some(steps)),
                     "{rule}"
                 );
-                assert_eq!(report.trace[steps - 1].action, last, "{rule}");
-                assert!(
-                    check
-                        .counterexample()
-                        .unwrap()
-                        .unwrap_err()
-                        .contains("cannot play")
-                );
+                assert!(report.trace[steps - 1].action.contains(last), "{rule}");
+                plays(&*check, property);
             }
         }
     }
@@ -131,7 +233,7 @@ fn a_check_that_could_not_fail_says_so() {
         query
     };
     for (query, why) in [
-        (lease(2, 2, 1), "every majority includes A"),
+        (lease(2, 2, 1), "every majority includes the leaseholder"),
         (
             breaking(lease(3, 2, 0), "no-guard"),
             "no-guard is unsafe in general",

@@ -32,9 +32,9 @@ fn the_options_reach_the_model() {
 }
 
 #[test]
-fn a_counterexample_is_printed_although_it_cannot_be_saved() {
+fn a_counterexample_is_saved_and_runs() {
     let path = format!("{}/stale-read.json", env!("CARGO_TARGET_TMPDIR"));
-    let (status, out, error) = run(
+    let (status, out, _) = run(
         &[
             &words("check --model lease --break no-guard --save")[..],
             &[&path],
@@ -42,17 +42,109 @@ fn a_counterexample_is_printed_although_it_cannot_be_saved() {
         .concat(),
         "",
     );
-    assert_eq!(status, 2);
+    assert_eq!(status, 1);
     assert!(
         out.contains("violated: fresh-reads, in 13 steps")
             && out.contains("P's clock misses the tick"),
         "{out}"
     );
-    assert!(
-        error.contains("--save wrote nothing: the simulator cannot play"),
-        "{error}"
-    );
-    assert!(!std::path::Path::new(&path).exists());
+    let (status, out, _) = run(&["run", &path], "");
+    assert_eq!(status, 0);
+    assert!(out.contains("Invariant violated: fresh-reads"), "{out}");
+}
+
+const HEADER: &str = r#"{"paxos":1,"protocol":"multi-paxos","acceptors":["A"],"complete":true}"#;
+
+/// A trace in which A decides slot 1 and B slot 2. `promiser` is the acceptor whose promise covers slot 2.
+fn trace(declaration: &str, promiser: &str) -> String {
+    let promise = |node, ballot| {
+        format!(
+            r#"{{"node":"{node}","step":"promise","ballot":{ballot},"votes":[],"from":{ballot}}}"#
+        )
+    };
+    let decide = |node, slot| {
+        format!(
+            r#"{{"node":"{node}","step":"accept","ballot":{slot},"slot":{slot},"value":"v"}}{{"node":"L","step":"learn","slot":{slot},"value":"v"}}"#
+        )
+    };
+    [
+        HEADER.into(),
+        promise("A", 1),
+        decide("A", 1),
+        declaration.into(),
+        promise(promiser, 2),
+        decide("B", 2),
+    ]
+    .join("\n")
+}
+
+#[test]
+fn a_trace_can_declare_new_acceptors() {
+    let header = r#"{"paxos":1,"from":2,"acceptors":["B"]}"#;
+    for (declaration, promiser, status, says) in [
+        (header, "B", 0, "1 membership change"),
+        (
+            r#"{"node":"A","step":"reconfigure","from":2,"acceptors":"B"}"#,
+            "B",
+            0,
+            "1 membership change",
+        ),
+        (
+            &format!("{header}\n{header}"),
+            "B",
+            0,
+            "1 membership change",
+        ),
+        (header, "A", 1, "promise"),
+        (
+            r#"{"paxos":1,"from":3,"acceptors":["B"]}"#,
+            "B",
+            1,
+            "slot 2",
+        ),
+        ("", "B", 2, "declare the change"),
+        (
+            r#"{"paxos":1,"from":2,"acceptors":[]}"#,
+            "B",
+            2,
+            "needs at least one",
+        ),
+        (
+            r#"{"paxos":1,"from":-2,"acceptors":["B"]}"#,
+            "B",
+            2,
+            "must be a slot number",
+        ),
+        (
+            &format!("{header}\n{}", header.replace('B', "C")),
+            "B",
+            2,
+            "declares other acceptors from slot 2",
+        ),
+    ] {
+        let (found, out, error) = run(&["conform", "-"], &trace(declaration, promiser));
+        assert!(
+            found == status && (out.clone() + &error).contains(says),
+            "{declaration}: {found} {out}{error}"
+        );
+    }
+}
+
+#[test]
+fn the_simulator_s_own_membership_changes_are_validated() {
+    for (id, expected) in [
+        ("log-replace", 0),
+        ("log-lease", 0),
+        ("log-old-promises", 1),
+    ] {
+        for export in [
+            &["run", id, "--json"][..],
+            &["export", id, "--as", "shiviz"],
+        ] {
+            let (status, out, error) = run(&["conform", "-"], &run(export, "").1);
+            assert_eq!(status, expected, "{export:?}: {out}{error}");
+        }
+    }
 }
 
 #[test]
@@ -85,7 +177,7 @@ fn bad_input_is_refused_with_its_reason() {
         ),
         (
             "--model lease hello",
-            "--model: lease cannot be combined with a scenario",
+            "--model does not apply to the protocol paxos",
         ),
         (
             "--model lease --protocol paxos",
@@ -129,7 +221,7 @@ fn bad_input_is_refused_with_its_reason() {
         ),
         ("--lease 2", "--lease: this option needs the model lease"),
         (
-            "--protocol multi-paxos --break window-ignored",
+            "--acceptors 3 --break window-ignored",
             "window-ignored needs the model reconfiguration",
         ),
     ] {

@@ -288,7 +288,7 @@ fn a_membership_change_is_named() {
             (answer.verdict, answer.line),
             (Verdict::Undecided, Some(10))
         );
-        assert!(answer.help.unwrap().contains("Membership changes"));
+        assert!(answer.help.unwrap().contains("Declare the new acceptors"));
     }
 }
 

@@ -60,7 +60,8 @@ fn every_state_is_whole_and_differs_from_the_one_before() {
         for (index, state) in states.iter().enumerate() {
             assert_eq!(state["#meta"]["index"], index);
             assert_eq!(state.len(), 1 + vars.len());
-            let acceptors = played.cluster().quorums().acceptors().iter().count();
+            let specs = played.scenario().setup.processes.iter();
+            let acceptors = specs.filter(|spec| spec.roles.acceptor).count();
             for var in vars.iter().filter(|var| !["view", "msgs"].contains(var)) {
                 assert_eq!(map(&state[*var]).len(), acceptors, "{id}");
             }

@@ -36,7 +36,14 @@ fn play(id: &str) -> Played {
 
 /// Those of them that this format can say something about.
 fn all_as(format: Format) -> impl Iterator<Item = (&'static str, Played)> {
-    all().filter(move |(_, played)| format.speaks_of(played.scenario().setup.protocol))
+    all().filter(move |(id, played)| {
+        if (format, *id) == (Format::Tla, "log-early-read") {
+            let why = export(format, played).unwrap_err().to_string();
+            assert!(why.contains("has no exported module"), "{why}");
+            return false;
+        }
+        format.speaks_of(played.scenario().setup.protocol)
+    })
 }
 
 /// Every scenario of the library, and others in which everything has an awkward name.

@@ -107,6 +107,7 @@ fn a_module_is_ascii_and_named_like_its_files() {
             }
             "log-no-sessions" => "ExactlyOnce",
             "log-early-answer" => "RealTimeOrder",
+            "log-lease" | "log-slow-clock" | "log-forgotten-grant" => "ReadsAreFresh",
             _ => "Agreement",
         };
         let line = format!("\nINVARIANT {asked}\n");

@@ -208,7 +208,7 @@ fn an_acceptor_cannot_join_since_acceptors_are_the_configuration() {
             .to_string()
             .split(" (")
             .next(),
-        Some("processes[1].late must be false: an acceptor cannot join late")
+        Some("processes[1].late must be false: an acceptor cannot join late without a window")
     );
 }
 

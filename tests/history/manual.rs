@@ -29,6 +29,11 @@ fn state(run: &Run) -> (Vec<String>, Vec<String>) {
 fn every_scenario_can_be_taken_in_hand_at_any_moment() {
     for (id, _) in BUILT_IN {
         let mut run = Run::new(Arc::new(built_in(id).unwrap())).unwrap();
+        if run.scenario().setup.extensions.lease.is_some() {
+            let why = run.in_hand().err().unwrap().to_string();
+            assert!(why.contains("lease"), "{id}: {why}");
+            continue;
+        }
         for time in [0, 60, 130, 250, 400, 700] {
             run.run_until(Millis(time));
             let hand = run.in_hand().unwrap();

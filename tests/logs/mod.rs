@@ -2,6 +2,7 @@
 
 mod chaos;
 mod clients;
+mod extensions;
 mod heartbeats;
 mod live;
 mod parity;

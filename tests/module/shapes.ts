@@ -79,6 +79,7 @@ const kind = word<MessageKind>({
   request: true,
   reply: true,
   heartbeat: true,
+  grant: true,
 });
 const invariant = word<Invariant>({
   agreement: true,
@@ -93,6 +94,7 @@ const invariant = word<Invariant>({
   "exactly-once": true,
   "acked-is-chosen": true,
   "real-time-order": true,
+  "fresh-reads": true,
 });
 const rule = word<Rule>({
   "shared-ballots": true,
@@ -239,6 +241,19 @@ const tables = {
   "heartbeat-sent": inBallot,
   "leader-heard": inBallot,
   "leader-ignored": inBallot,
+  "command-deferred": done,
+  "vote-uncounted": inSlot,
+  "ballot-outlived": inBallot,
+  "server-left": { process: text },
+  "command-declined": ofClient,
+  reconfigured: { slot: number, members: names },
+  "lease-granted": inBallot,
+  "lease-withheld": inBallot,
+  "grant-counted": inBallot,
+  "lease-acquired": inBallot,
+  "bound-by-grant": inBallot,
+  "read-locally": ofClient,
+  "clock-changed": { process: text, speed: number },
   "command-asked": ofClient,
   "command-waits": ofClient,
   "command-done": ofClient,
@@ -278,6 +293,7 @@ const missing: Partial<Record<EventKind, ReadonlySet<string>>> = {
   restarted: new Set(["lost"]),
   "timed-out": new Set(["ballot", "value"]),
   healed: new Set(["link"]),
+  "bound-by-grant": new Set(["ballot"]),
   cancelled: new Set(["process"]),
   waits: new Set(["process"]),
   refused: new Set(["process"]),
@@ -302,13 +318,16 @@ const numbers = (value: unknown): value is Record<string, number> =>
   typeof value === "object" && value !== null && !(value instanceof Map) && Object.values(value).every(number);
 const logState = object<LogState>({
   slots: list(or(text)),
-  servers: list(object<LogState["servers"][number]>({ process: text, executed: number, numbers, leads: flag })),
+  servers: list(
+    object<LogState["servers"][number]>({ process: text, executed: number, numbers, leads: flag, lease: number }, new Set(["lease"])),
+  ),
+  configurations: list(object<NonNullable<LogState["configurations"]>[number]>({ from: number, members: names })),
   clients: list(object<LogState["clients"][number]>({ client: text, command: text, answered: flag, told: or(number) })),
   unanswered: number,
   linearizable: or(flag),
   linearizability: word<LogState["linearizability"]>({ holds: true, violated: true, unchecked: true, unknown: true }),
   overflows: list(text),
-});
+}, new Set(["configurations"]));
 const state = object<State>({
   time: number,
   processes: list(
@@ -364,6 +383,7 @@ const step = object<CheckStep>(
       Forget: true,
       Execute: true,
       Answer: true,
+      LeaseRead: true,
       Decide: true,
       Request: true,
       Grant: true,
@@ -386,6 +406,7 @@ const step = object<CheckStep>(
 );
 const extensionRule = word<LeaseRule | ReconfigurationRule>({
   "reads-without-lease": true,
+  "reads-before-recovery": true,
   "no-guard": true,
   "promise-ignores-lease": true,
   "restart-forgets-grant": true,
@@ -636,6 +657,27 @@ function logs(): void {
   follow(new Cluster({ version: 1, protocol: "multi-paxos", processes: servers, script: cut, ...often }));
 }
 
+/** Membership changes and leases on an unreliable network. */
+function extensions(): void {
+  const server = (id: string) => ({ id, roles: ["proposer", "acceptor", "learner"] as Role[], late: id > "C" });
+  const processes = [...["A", "B", "C", "D"].map(server), { id: "Ann", roles: ["client" as const] }];
+  const network = { delay: [10, 200] as [number, number], loss: 0.1, duplicate: 0.1 };
+  const timers = { heartbeat: 100, workload: 20, retry: { timeout: 300 }, lease: { duration: 600, clockError: 60 } };
+  for (let seed = 0; seed < 10; seed += 1) {
+    const rules: NonNullable<Scenario["rules"]> = { break: seed % 2 === 0 ? [] : ["takes-effect-at-once"] };
+    const cluster = new Cluster({ version: 1, seed, protocol: "multi-paxos", processes, network, rules, window: 1, ...timers });
+    look(cluster.runUntil(2_000));
+    look(cluster.clock("B", 95));
+    look(cluster.reconfigure({ add: ["D"], remove: ["A"] }));
+    look(cluster.propose("D", "set x 1"));
+    for (const name of ["A", "B", "C"]) look(cluster.propose(name, "set y 1"));
+    look(cluster.timeout("C"));
+    follow(cluster);
+    look(cluster.propose("A", "set x 2"));
+  }
+}
+
+extensions();
 faults();
 storms();
 firstVotes();
@@ -657,6 +699,7 @@ const checks = [
   check(cast(), { break: ["amnesia"], forgets: { A: 1 } }),
   check(null, { values: 1 }),
   check(null, { model: "lease", break: ["no-guard"], property: "fresh-reads" }),
+  check(null, { model: "lease", break: ["reads-before-recovery"] }),
   check(null, { model: "reconfiguration", break: ["window-ignored"] }),
   check(null, { protocol: "multi-paxos", break: ["executes-out-of-order"], property: "prefix-consistency" }),
   check(null, { protocol: "multi-paxos", maxStates: 1_000, style: "log", slots: 3 }),

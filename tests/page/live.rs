@@ -108,8 +108,20 @@ fn a_log_is_compared_with_one_of_its_own_rules() {
 }
 
 #[test]
-fn adding_a_server_starts_a_new_run_that_keeps_playing() {
+fn a_server_that_is_added_joins_the_running_cluster() {
     let mut user = live();
+    user.wait_until("a slot is chosen", |user| user.chosen().is_some());
+    user.add(Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER));
+    user.wait_until("it votes", |user| {
+        user.run().cluster().quorums().acceptors().iter().count() == 6
+    });
+    assert_eq!((user.page.mode, user.runs()), (Mode::Playing, 1));
+}
+
+#[test]
+fn without_a_window_adding_a_server_starts_a_new_run_that_keeps_playing() {
+    let mut user = live();
+    user.edit(ClusterAction::SetExtensions(Default::default()));
     user.wait_until("a slot is chosen", |user| user.chosen().is_some());
     user.add(Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER));
     assert!(user.is_told("Acceptors are fixed within a run"));

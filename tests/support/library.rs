@@ -81,6 +81,13 @@ pub const TRANSCRIPTS: &[(&str, &str)] = transcripts![
     "log-no-sessions",
     "log-whole-log",
     "log-early-answer",
+    "log-replace",
+    "log-window",
+    "log-old-promises",
+    "log-lease",
+    "log-slow-clock",
+    "log-forgotten-grant",
+    "log-early-read",
     "one-boss",
     "first-vote-wins",
 ];

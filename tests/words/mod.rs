@@ -58,6 +58,7 @@ fn is_in_a_table(fact: &Fact) {
             ..
         } => {}
         Fact::Joined { .. } | Fact::Cancelled { .. } => {}
+        Fact::Reconfigured { .. } | Fact::ClockChanged { .. } => {}
         Fact::Refused { why, .. } => match why {
             Refusal::UnknownProcess | Refusal::NotJoined => {}
             Refusal::NotAProposer | Refusal::NoServer | Refusal::Down => {}
@@ -67,6 +68,10 @@ fn is_in_a_table(fact: &Fact) {
             Refusal::OwnMessage | Refusal::AlreadyHeld | Refusal::NotHeld => {}
             Refusal::NoChange | Refusal::AlreadyThere | Refusal::NotPlanned => {}
             Refusal::NoSuchMessage | Refusal::InHand => {}
+            // Their sentences are in `logs/extensions.rs`.
+            Refusal::FixedMembership | Refusal::ChangePending | Refusal::EmptyConfiguration => {}
+            Refusal::ReusedName | Refusal::NotAMember | Refusal::AlreadyAMember => {}
+            Refusal::NotAnAcceptor | Refusal::NoLeases | Refusal::FastClock => {}
         },
         Fact::Step {
             step: AnyStep::Single(single::Step::Proposer(step)),

@@ -69,7 +69,9 @@ impl Nemesis {
             Command::Delay { .. } => 9,
             Command::Network { .. } => 10,
             Command::Link { .. } => 11,
+            Command::Clock { .. } => 12,
             Command::Propose { .. }
+            | Command::Reconfigure { .. }
             | Command::Restart { .. }
             | Command::Join { .. }
             | Command::Cancel { .. }

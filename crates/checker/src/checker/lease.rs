@@ -1,10 +1,10 @@
-//! The state space of a leader lease: `tests/tla/Lease.tla`.
+//! The state space of a leader lease: `export/tla/Lease.tla`.
 //!
 //! The holder runs on acceptor 0 and answers reads from its own state. A rival leads a higher ballot and may commit a
 //! write that the holder never hears of. Clocks tick together, except that the holder's may miss some ticks.
 
 use crate::base::named_enum;
-use crate::protocol::InvariantSet;
+use crate::protocol::{ExtensionRule, ExtensionRules, InvariantSet};
 
 use super::error::ModelError;
 use super::key::{Key, ones};
@@ -19,46 +19,6 @@ const TICKS: u32 = 63;
 struct Row {
     name: &'static str,
     meaning: &'static str,
-}
-
-named_enum! {
-    /// A way to get leases wrong.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
-    pub enum LeaseRule: Row {
-        /// No lease is needed.
-        ReadsWithoutLease = Row {
-            name: "reads-without-lease",
-            meaning: "The leader answers reads from its own state without holding a lease.",
-        },
-        /// The guard is zero.
-        NoGuard = Row {
-            name: "no-guard",
-            meaning: "The holder does not subtract the largest clock error from its lease.",
-        },
-        /// A grant does not bind.
-        PromiseIgnoresLease = Row {
-            name: "promise-ignores-lease",
-            meaning: "An acceptor promises and votes for another leader while its grant is running.",
-        },
-        /// A grant is not durable.
-        RestartForgetsGrant = Row {
-            name: "restart-forgets-grant",
-            meaning: "An acceptor that restarts forgets its grant.",
-        },
-        /// The time that grants spend in the network is not counted.
-        CountsFromTheAnswer = Row {
-            name: "counts-from-the-answer",
-            meaning: "The holder counts its lease from when the grants arrive, not from when it asked.",
-        },
-    }
-}
-
-impl LeaseRule {
-    /// What goes wrong, in one sentence.
-    pub fn meaning(self) -> &'static str {
-        self.row().meaning
-    }
 }
 
 named_enum! {
@@ -98,7 +58,7 @@ pub struct LeaseModel {
     /// How many ticks the holder's clock may miss.
     pub clock_error: u32,
     /// The broken rules.
-    pub broken: Vec<LeaseRule>,
+    pub broken: ExtensionRules,
     /// The property to check.
     pub property: LeaseProperty,
 }
@@ -110,22 +70,22 @@ impl LeaseModel {
             acceptors,
             lease,
             clock_error,
-            broken: Vec::new(),
+            broken: ExtensionRules::default(),
             property: LeaseProperty::default(),
         }
     }
 
     /// How many ticks the holder subtracts from its lease.
     pub fn guard(&self) -> u32 {
-        match self.breaks(LeaseRule::NoGuard) {
+        match self.breaks(ExtensionRule::NoGuard) {
             true => 0,
             false => self.clock_error,
         }
     }
 
     /// Whether this rule is broken.
-    pub fn breaks(&self, rule: LeaseRule) -> bool {
-        self.broken.contains(&rule)
+    pub fn breaks(&self, rule: ExtensionRule) -> bool {
+        self.broken.has(rule)
     }
 
     /// Checks the sizes.
@@ -259,7 +219,7 @@ impl Lease {
     fn leader_steps(&self, state: u64, each: &mut dyn FnMut(LeaseAction, u64)) {
         let model = &self.model;
         if state & ASKED == 0 {
-            let counting = match model.breaks(LeaseRule::CountsFromTheAnswer) {
+            let counting = match model.breaks(ExtensionRule::CountsFromTheAnswer) {
                 true => state,
                 false => self.start_countdown(state),
             };
@@ -276,7 +236,7 @@ impl Lease {
             each(LeaseAction::Acknowledge, state | ACKNOWLEDGED);
         }
         let still_leads = self.members(state, Set::Promised) & 1 == 0;
-        let may_read = self.has_lease(state) || model.breaks(LeaseRule::ReadsWithoutLease);
+        let may_read = self.has_lease(state) || model.breaks(ExtensionRule::ReadsWithoutLease);
         if still_leads && may_read && state & ACKNOWLEDGED != 0 {
             each(LeaseAction::Read, state | STALE);
         }
@@ -291,7 +251,7 @@ impl Lease {
             let mut next = self.add(state, Set::Heard, acceptor);
             let completes =
                 self.is_majority(next, Set::Heard) && !self.is_majority(state, Set::Heard);
-            if completes && model.breaks(LeaseRule::CountsFromTheAnswer) {
+            if completes && model.breaks(ExtensionRule::CountsFromTheAnswer) {
                 next = self.start_countdown(next);
             }
             each(LeaseAction::Answer(acceptor), next);
@@ -302,14 +262,14 @@ impl Lease {
                 self.add(next, Set::Granted, acceptor),
             );
         }
-        if model.breaks(LeaseRule::RestartForgetsGrant) {
+        if model.breaks(ExtensionRule::RestartForgetsGrant) {
             each(
                 LeaseAction::Restart(acceptor),
                 state.put(grant, self.width, 0),
             );
         }
         let is_bound = state.field(grant, self.width) > 0 && !is_in(Set::Promised);
-        if !is_bound || model.breaks(LeaseRule::PromiseIgnoresLease) {
+        if !is_bound || model.breaks(ExtensionRule::PromiseIgnoresLease) {
             let promised = self.add(state, Set::Promised, acceptor);
             each(LeaseAction::Promise(acceptor), promised);
             if self.is_majority(state, Set::Promised) {

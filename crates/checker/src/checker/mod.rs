@@ -77,7 +77,7 @@ pub use begin::Bounded;
 pub use duel::{DUEL_ACCEPTORS, Duel, DuelStep, Patience, duel};
 pub use key::{Key, Wide};
 pub use lead::Lead;
-pub use lease::{LeaseAction, LeaseModel, LeaseProperty, LeaseRule};
+pub use lease::{LeaseAction, LeaseModel, LeaseProperty};
 pub use log::{LOG_LIMIT, LogAction, LogModel};
 #[doc(hidden)]
 pub use messages::Choice;
@@ -92,7 +92,7 @@ pub use part::Part;
 pub use quorums::{Sets, WEIGHED_LIMIT};
 pub use reconfiguration::{
     Configuration, RECONFIGURATION_ACCEPTORS, ReconfigurationAction, ReconfigurationModel,
-    ReconfigurationRule, SlotProposal,
+    SlotProposal,
 };
 pub use search::{Limits, Outcome, Progress, Search, Stop, Verdict};
 pub use vacuous::Vacuous;

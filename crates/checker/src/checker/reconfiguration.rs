@@ -1,10 +1,9 @@
-//! The state space of a log that changes its own acceptors: `tests/tla/Reconfig.tla`.
+//! The state space of a log that changes its own acceptors: `export/tla/Reconfig.tla`.
 //!
 //! The change is a command. Once it is decided in slot `s`, the new configuration governs the slots from `s + alpha` on.
 //! A state holds only the messages and the decisions, because each acceptor's promise and votes follow from what it sent.
 
-use crate::base::named_enum;
-use crate::protocol::{Invariant, InvariantSet};
+use crate::protocol::{ExtensionRule, ExtensionRules, Invariant, InvariantSet};
 
 use super::error::ModelError;
 use super::key::{Key, each_bit, ones};
@@ -14,46 +13,6 @@ use super::space::Space;
 
 /// The most acceptors of both configurations together.
 pub const RECONFIGURATION_ACCEPTORS: u32 = 10;
-
-struct Row {
-    name: &'static str,
-    meaning: &'static str,
-}
-
-named_enum! {
-    /// A way to get a membership change wrong.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
-    pub enum ReconfigurationRule: Row {
-        /// Slots have no configuration of their own.
-        TakesEffectAtOnce = Row {
-            name: "takes-effect-at-once",
-            meaning: "A leader uses the new configuration for every slot as soon as it hears of the change.",
-        },
-        /// A leader does not wait for the slots that determine a configuration.
-        WindowIgnored = Row {
-            name: "window-ignored",
-            meaning: "A leader that has not heard of the change uses the old configuration beyond the window.",
-        },
-        /// An off-by-one error.
-        OldConfigForOneMoreSlot = Row {
-            name: "old-config-for-one-more-slot",
-            meaning: "A leader may still use the old configuration for the first slot after the window.",
-        },
-        /// Only phase 2 follows the change.
-        Phase1InOldConfig = Row {
-            name: "phase-1-in-old-config",
-            meaning: "A leader relies on the old configuration's promises for the new configuration's slots.",
-        },
-    }
-}
-
-impl ReconfigurationRule {
-    /// What goes wrong, in one sentence.
-    pub fn meaning(self) -> &'static str {
-        self.row().meaning
-    }
-}
 
 /// A log with one possible change of its acceptors. Quorums are majorities, and the property is agreement.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,7 +31,7 @@ pub struct ReconfigurationModel {
     /// The window: how many slots after its own a change takes effect.
     pub alpha: u32,
     /// The broken rules.
-    pub broken: Vec<ReconfigurationRule>,
+    pub broken: ExtensionRules,
 }
 
 impl ReconfigurationModel {
@@ -85,7 +44,7 @@ impl ReconfigurationModel {
             slots: 2,
             ballots: 2,
             alpha: 1,
-            broken: Vec::new(),
+            broken: ExtensionRules::default(),
         }
     }
 
@@ -94,8 +53,8 @@ impl ReconfigurationModel {
         u32::BITS - (self.old | self.new).leading_zeros()
     }
 
-    fn breaks(&self, rule: ReconfigurationRule) -> bool {
-        self.broken.contains(&rule)
+    fn breaks(&self, rule: ExtensionRule) -> bool {
+        self.broken.has(rule)
     }
 
     /// Checks the sizes and the rules.
@@ -119,9 +78,9 @@ impl ReconfigurationModel {
         ] {
             ModelError::unless_within(field, size, LOG_LIMIT)?;
         }
-        let mut replacing = ReconfigurationRule::ALL
+        let mut replacing = ExtensionRule::ALL
             .into_iter()
-            .filter(|rule| *rule != ReconfigurationRule::Phase1InOldConfig && self.breaks(*rule));
+            .filter(|rule| *rule != ExtensionRule::Phase1InOldConfig && self.breaks(*rule));
         if let (Some(one), Some(other)) = (replacing.next(), replacing.next()) {
             let why = format!(
                 "{} and {} cannot be combined, because each says which configuration governs a slot",
@@ -246,7 +205,7 @@ impl Reconfiguration {
     /// beyond the window.
     fn configurations(&self, state: u128, slot: u32) -> &'static [Configuration] {
         use Configuration::{New, Old};
-        use ReconfigurationRule::{OldConfigForOneMoreSlot, TakesEffectAtOnce, WindowIgnored};
+        use ExtensionRule::{OldConfigForOneMoreSlot, TakesEffectAtOnce, WindowIgnored};
         let model = &self.model;
         let at_once = model.breaks(TakesEffectAtOnce);
         let mut deciding = match at_once {
@@ -289,7 +248,7 @@ impl Reconfiguration {
 
     fn propose(&self, state: u128, ballot: u32, slot: u32, each: &mut Each) {
         let mut usable = self.configurations(state, slot);
-        if !usable.is_empty() && self.model.breaks(ReconfigurationRule::Phase1InOldConfig) {
+        if !usable.is_empty() && self.model.breaks(ExtensionRule::Phase1InOldConfig) {
             usable = &[Configuration::Old];
         }
         let mut done = 0;

@@ -400,7 +400,9 @@ impl Model {
                 Takes::Nothing
             }
             // Of logs.
-            PrefixConsistency | ExactlyOnce | AckedIsChosen | RealTimeOrder => Takes::Nothing,
+            PrefixConsistency | ExactlyOnce | AckedIsChosen | RealTimeOrder | FreshReads => {
+                Takes::Nothing
+            }
         }
     }
 

@@ -187,7 +187,10 @@ impl Answer {
             Ruling::Membership(line) => {
                 answer.point_at(log, line);
                 answer.says = "the set of acceptors seems to change here".into();
-                answer.help = Some("Membership changes are not supported. Check a run with a fixed set of acceptors.".into());
+                answer.help = Some(format!(
+                    "Declare the new acceptors and their first slot, as in {}.",
+                    super::changes::CHANGE
+                ));
             }
             Ruling::NoAcceptors => {
                 let seen = crate::base::shorten(&log.header.acceptors.join(","), 200);

@@ -10,6 +10,7 @@ use crate::scenario::json::Node;
 use crate::simulation::PROCESS_LIMIT;
 
 use super::ballots::{self, Label};
+use super::changes::CHANGE;
 use super::header::{Declarations, Header};
 use super::log::{Entry, Log, Place, Slot, Step, Strand, Votes, numbered, rank};
 use super::source::Source;
@@ -143,9 +144,26 @@ impl Builder {
                 shorten(&header.acceptors.join(", "), 200),
             );
             let why = format!(
-                "node is {name:?}, which is not an acceptor ({known}); membership changes are not supported"
+                "node is {name:?}, which is not an acceptor ({known}); if it joined later, declare the change, as in {CHANGE}"
             );
             return Err((entry.line, why));
+        }
+        let has_slots = self
+            .places
+            .items()
+            .iter()
+            .any(|place| place.slot == Slot::Number);
+        let has_votes = self.entries.iter().any(|entry| entry.step.is_in_slot());
+        if let Some(line) = self
+            .declarations
+            .changes
+            .first_line()
+            .filter(|_| has_votes && !has_slots)
+        {
+            return Err((
+                line,
+                "from names a slot, but no step has a slot number".into(),
+            ));
         }
         self.settle_protocol(&mut header)?;
         Ok((header, acceptors))

@@ -86,7 +86,7 @@ impl<'a> Cast<'a> {
     }
 
     /// Their cluster, in which all messages are held.
-    pub fn setup(&self, mutations: Mutations) -> Setup {
+    pub fn setup(&self, mutations: Mutations, quorums: &crate::base::Quorums) -> Setup {
         let roles = [Roles::PROPOSER, Roles::ACCEPTOR, Roles::LEARNER];
         let header = &self.judge.log.header;
         let all = [&self.proposers, &header.acceptors, &self.learners];
@@ -98,7 +98,14 @@ impl<'a> Cast<'a> {
             names.iter().map(spec)
         });
         let moved = |id: ProcessId| ProcessId(self.first + id.0);
-        let quorums = &header.quorums;
+        let mut processes: Vec<ProcessSpec> = processes.collect();
+        // The acceptors of other configurations only look on.
+        for id in (0..header.acceptors.len() as u16)
+            .map(ProcessId)
+            .filter(|id| !quorums.is_acceptor(*id))
+        {
+            processes[usize::from(moved(id).0)].roles = Roles::LEARNER;
+        }
         let size = |quorum: &Quorum| match quorum {
             Quorum::Size(need) | Quorum::Weight { need, .. } => Some(*need),
             Quorum::Sets(_) => None,
@@ -117,7 +124,7 @@ impl<'a> Cast<'a> {
             _ => Vec::new(),
         };
         Setup {
-            processes: processes.collect(),
+            processes,
             phase1: size(quorums.promises()),
             phase2: size(quorums.votes()),
             uneven: Uneven {

@@ -165,12 +165,12 @@ impl Walk<'_, '_> {
     }
 
     fn completes_quorum(&mut self, proposal: Proposal, by: ProcessId) -> bool {
-        if !self.awaits_votes[proposal as usize] {
+        let quorums = self.index.log.quorums(self.index.proposal(proposal).0);
+        if !self.awaits_votes[proposal as usize] || !quorums.is_acceptor(by) {
             return false;
         }
         let voters = self.voters.entry(proposal).or_default();
-        let is_chosen =
-            voters.insert(by) && self.index.log.header.quorums.votes().is_filled_by(voters);
+        let is_chosen = voters.insert(by) && quorums.votes().is_filled_by(voters);
         if is_chosen {
             self.voters.remove(&proposal);
             self.awaits_votes[proposal as usize] = false;
@@ -188,7 +188,8 @@ impl Walk<'_, '_> {
             let about = index.log.strand(entry).about;
             let list = index.promises.range(&[about, rank(vote.ballot)]).next();
             let is_covered = list.is_some_and(|list| self.covered[list] <= entry.slot)
-                && self.proposers.is_unopposed[at];
+                && self.proposers.is_unopposed[at]
+                && index.log.header.changes.is_empty();
             let given = || {
                 index.promises(about, vote.ballot, entry.slot, |promise| {
                     self.order.is_done[promise as usize]
@@ -196,7 +197,12 @@ impl Walk<'_, '_> {
             };
             if let Some(list) = list.filter(|_| {
                 is_covered
-                    || allows(&given(), vote.value, index.log.header.quorums.promises()).is_ok()
+                    || allows(
+                        &given(),
+                        vote.value,
+                        index.log.quorums(index.log.decision_of(entry)).promises(),
+                    )
+                    .is_ok()
             }) {
                 self.covered[list] = self.covered[list].min(entry.slot);
                 self.proposers.standing[at] = Standing::Sent;

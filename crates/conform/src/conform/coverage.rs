@@ -145,6 +145,16 @@ pub fn notes(judge: &Judge) -> Vec<String> {
         let acceptors = Words(judge).acceptors(header.quorums.acceptors().iter());
         all.push(format!("assumed majorities of {acceptors}; --acceptors, --phase1 and --phase2 declare other quorums"));
     }
+    if !header.changes.is_empty() {
+        let changes = count(
+            header.changes.len() as _,
+            "membership change",
+            "membership changes",
+        );
+        all.push(format!(
+            "took {changes} as declared, without checking that the log chose them"
+        ));
+    }
     all.extend(
         judge
             .log

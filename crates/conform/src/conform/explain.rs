@@ -97,7 +97,9 @@ pub fn explain(index: &Index, Finding { entry: at, why, .. }: Finding) -> Vec<Ex
                 add(Mutation::OneVoteLearns.name(), !voters.is_empty());
                 add(
                     Mutation::LearnerAddsBallots.name(),
-                    log.header.quorums.votes().is_filled_by(&voters),
+                    log.quorums(log.decision_of(entry))
+                        .votes()
+                        .is_filled_by(&voters),
                 );
             }
             _ => proposer(index, at, entry, why == Why::Circular, &mut add),
@@ -144,7 +146,7 @@ fn proposer(
     add: &mut dyn FnMut(&'static str, bool),
 ) {
     let (log, vote, promises) = (index.log, index.vote(at), index.promises_for(at));
-    let quorum = log.header.quorums.promises();
+    let quorum = log.quorums_at(at).promises();
     let is_quorum = |counts: &dyn Fn(&&Promise) -> bool| {
         quorum.is_filled_by(&promises.iter().filter(counts).map(|its| its.by).collect())
     };

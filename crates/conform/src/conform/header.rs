@@ -9,6 +9,7 @@ use crate::scenario::json::{Json, Node, parse_start};
 use crate::scenario::read_quorum;
 use crate::simulation::{PROCESS_LIMIT, ProcessSpec, Setup};
 
+use super::changes::Changes;
 use super::value::{Object, canonical, field, name, node, quoted, unquoted, word};
 use super::variant::Variant;
 
@@ -41,7 +42,10 @@ pub struct Header {
     pub is_protocol_declared: bool,
     /// Quorums refer to acceptors by their positions in this list.
     pub acceptors: Vec<Arc<str>>,
+    /// The first configuration.
     pub quorums: Quorums,
+    /// The later ones, in the order of their first slots.
+    pub changes: Vec<(u64, Quorums)>,
     pub basis: Basis,
     /// A later proposer wins a tie between rounds.
     pub proposers: Vec<Arc<str>>,
@@ -68,6 +72,7 @@ pub struct Declarations {
     options: Vec<(&'static str, String)>,
     lines: Vec<(&'static str, String)>,
     defaults: Vec<(&'static str, String)>,
+    pub changes: Changes,
     /// The first header line.
     pub line: Option<u32>,
 }
@@ -83,7 +88,7 @@ pub fn is_header_field(name: &str) -> bool {
     OTHERS
         .iter()
         .chain(&QUORUM)
-        .chain(&["paxos", "quorum"])
+        .chain(&["paxos", "quorum", "from"])
         .any(|known| known.eq_ignore_ascii_case(name))
 }
 
@@ -142,6 +147,26 @@ impl Declarations {
         self.defaults.push((name, json));
     }
 
+    /// Adds a line that declares acceptors from a slot on. Returns false if it is not such a line.
+    pub fn add_change(&mut self, line: u32, object: &Object) -> Result<bool, String> {
+        let (Some(from), Some(acceptors)) = (field(object, "from"), field(object, "acceptors"))
+        else {
+            return Ok(false);
+        };
+        if let Some(name) = QUORUM
+            .iter()
+            .chain(&["quorum"])
+            .find(|name| field(object, name).is_some())
+        {
+            return Err(format!(
+                "{name} cannot be combined with from: a later configuration uses majorities"
+            ));
+        }
+        self.changes
+            .add(line, from, names(acceptors, "acceptors")?)
+            .map(|()| true)
+    }
+
     /// Adds a header line. Returns false if it names other acceptors than an earlier one.
     pub fn add(&mut self, line: u32, object: &Object) -> Result<bool, String> {
         if let Some(version) = field(object, "paxos").filter(|version| word(version) != Some("1")) {
@@ -149,6 +174,14 @@ impl Declarations {
             return Err(format!(
                 "paxos is {shown}, but must be 1, the version of the trace format"
             ));
+        }
+        // The first configuration may name its first slot too.
+        let is_first = !self.has_acceptors()
+            && field(object, "from")
+                .and_then(word)
+                .is_some_and(|from| matches!(from, "0" | "1"));
+        if !is_first && self.add_change(line, object)? {
+            return Ok(true);
         }
         self.line.get_or_insert(line);
         let quorum = match field(object, "quorum").map(|node| &node.json) {
@@ -233,7 +266,7 @@ impl Declarations {
                 .map(|node| Field::alone(node).called(name).bool().map_err(|why| why.0))
                 .transpose()
         };
-        let (acceptors, basis) = match get("acceptors") {
+        let (mut acceptors, basis) = match get("acceptors") {
             None if self.line.is_some() => {
                 return Err(
                     "acceptors is missing: list all acceptors, as in [\"A\",\"B\",\"C\"]".into(),
@@ -276,6 +309,7 @@ impl Declarations {
                 },
                 &acceptors,
             )?,
+            changes: self.changes.quorums(&mut acceptors)?,
             acceptors,
             basis,
             proposers: list("proposers")?,

@@ -135,8 +135,7 @@ impl<'a> Index<'a> {
         for proposal in 0..self.proposals() {
             if self
                 .log
-                .header
-                .quorums
+                .quorums(self.proposal(proposal).0)
                 .votes()
                 .is_filled_by(&self.voters(proposal))
             {
@@ -204,9 +203,9 @@ impl<'a> Index<'a> {
         self.entries(proposal).filter_map(|at| {
             let entry = self.log.entry(at);
             Some((
-                self.log
-                    .acceptor(entry.strand)
-                    .filter(|_| entry.step.needs_acceptor())?,
+                self.log.acceptor(entry.strand).filter(|by| {
+                    entry.step.needs_acceptor() && self.log.quorums_at(at).is_acceptor(*by)
+                })?,
                 at,
             ))
         })
@@ -248,10 +247,11 @@ impl<'a> Index<'a> {
         slot: u32,
         counts: impl Fn(u32) -> bool,
     ) -> Vec<Promise> {
-        let mut promises = Vec::new();
+        let (mut promises, members) =
+            (Vec::new(), self.log.quorums(self.log.decision(about, slot)));
         for [.., acceptor, at] in self.promises.with(&[about, rank(ballot)]) {
             let (by, entry) = (ProcessId(acceptor as u16), self.log.entry(at));
-            if entry.slot > slot || !counts(at) {
+            if entry.slot > slot || !members.is_acceptor(by) || !counts(at) {
                 continue;
             }
             if let Some(reports) = self.log.reports(entry) {

@@ -109,7 +109,7 @@ impl<'a> Judge<'a> {
         {
             return false;
         }
-        let others = missing(&self.index, &self.index.promises_for(at));
+        let others = missing(log.quorums_at(at), &self.index.promises_for(at));
         !others.is_empty()
             && !log
                 .acceptors
@@ -213,7 +213,7 @@ impl<'a> Judge<'a> {
         allows(
             &self.index.promises_for(at),
             self.index.vote(at).value,
-            self.log.header.quorums.promises(),
+            self.log.quorums_at(at).promises(),
         )
         .err()
     }

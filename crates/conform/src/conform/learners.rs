@@ -80,7 +80,12 @@ fn deciding_vote(index: &Index, proposal: Proposal) -> Option<u32> {
         .into_iter()
         .map(|at| votes[at as usize]);
     let deciding = in_order.find(|(by, _)| {
-        voters.insert(*by) && index.log.header.quorums.votes().is_filled_by(&voters)
+        voters.insert(*by)
+            && index
+                .log
+                .quorums(index.proposal(proposal).0)
+                .votes()
+                .is_filled_by(&voters)
     });
     deciding.map(|(_, entry)| entry)
 }

@@ -79,6 +79,14 @@ impl<'a> Line<'a, '_> {
     fn unknown(&mut self, step: &Node, called: &str) -> Result<(), String> {
         match noise::unknown_step(self.words, self.object, called) {
             Unknown::Harmless => {}
+            Unknown::Membership
+                if self
+                    .builder
+                    .declarations
+                    .add_change(self.number, self.object)? =>
+            {
+                return Ok(());
+            }
             Unknown::Membership => _ = self.builder.source.membership.get_or_insert(self.number),
             Unknown::Suspect => {
                 let (known, called) = (

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::base::{Ballot, ProcessId, Round, Value, Vote};
+use crate::base::{Ballot, ProcessId, Quorums, Round, Value, Vote};
 use crate::protocol::ProtocolName;
 use crate::protocol::multi::SlotVote;
 
@@ -181,9 +181,30 @@ impl Log {
         self.header.protocol.has_log()
     }
 
-    /// Whether the acceptors are known and stay the same throughout.
+    /// Whether the acceptors of every slot are known.
     pub(super) fn knows_quorums(&self) -> bool {
         self.header.basis != Basis::Unknown && self.source.membership.is_none()
+    }
+
+    /// Returns the configuration that governs a decision.
+    pub(super) fn quorums(&self, decision: u32) -> &Quorums {
+        let changes = &self.header.changes;
+        if changes.is_empty() {
+            return &self.header.quorums;
+        }
+        let slot = match self.is_multi() {
+            true => self.slots.get(decision as usize).copied().unwrap_or(0),
+            false => self.abouts[decision as usize].number,
+        };
+        let earlier = &changes[..changes.partition_point(|(from, _)| *from <= slot)];
+        earlier
+            .last()
+            .map_or(&self.header.quorums, |(_, quorums)| quorums)
+    }
+
+    /// Returns the configuration of an entry's slot.
+    pub(super) fn quorums_at(&self, entry: u32) -> &Quorums {
+        self.quorums(self.decision_of(self.entry(entry)))
     }
 
     /// Whether nothing rules out that the trace is of a CASPaxos register.

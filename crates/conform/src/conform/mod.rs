@@ -48,6 +48,7 @@ mod scope;
 // Reporting.
 mod answer;
 mod cast;
+mod changes;
 mod coverage;
 mod explain;
 mod harm;

@@ -39,7 +39,14 @@ pub struct Picture<'a> {
     pub only: Option<HashSet<u32>>,
 }
 
-impl Picture<'_> {
+impl<'a> Picture<'a> {
+    /// The configuration of the slot that is played.
+    fn quorums(&self) -> &'a crate::base::Quorums {
+        self.judge
+            .log
+            .quorums(self.judge.log.decision(self.about, self.slot))
+    }
+
     /// Whether the simulator has the trace's variants.
     pub fn is_playable(&self) -> bool {
         let mut variants = self.judge.findings.variants.iter();
@@ -68,8 +75,14 @@ impl Picture<'_> {
         let mut player = Player::new(self, mutations)?;
         let log = self.judge.log;
         let before = self.until_trouble();
-        for index in &before {
-            player.play(&log.entries[*index as usize])?;
+        for entry in before.iter().map(|index| log.entry(*index)) {
+            // An acceptor of another configuration has no say in this slot.
+            let is_outsider = log
+                .acceptor(entry.strand)
+                .is_some_and(|id| !self.quorums().is_acceptor(id));
+            if !(is_outsider && entry.step.needs_acceptor()) {
+                player.play(entry)?;
+            }
         }
         // What was left out must have changed nothing.
         if self.only.is_some() && !player.stands_as_after(&before) {
@@ -167,7 +180,7 @@ impl<'a> Player<'a> {
         let cast = Cast::new(picture.judge, picture.about, &|index| {
             picture.is_played(index)
         })?;
-        let setup = cast.setup(mutations);
+        let setup = cast.setup(mutations, picture.quorums());
         Some(Self {
             cluster: Cluster::new(&setup).ok()?,
             picture,
@@ -345,7 +358,7 @@ impl<'a> Player<'a> {
         let Some(value) = self.cast.wanted.get(&ballot) else {
             return;
         };
-        let quorum = judge.log.header.quorums.promises();
+        let quorum = self.picture.quorums().promises();
         let mut heard = false;
         for by in leading_to(promises, *value, quorum) {
             let from = ProcessId(self.cast.first + by.0);
@@ -373,7 +386,7 @@ impl<'a> Player<'a> {
             Some((ballot, index.voters(proposal)))
         });
         let mut votes: Vec<(Ballot, ProcessSet)> = played.collect();
-        let quorum = judge.log.header.quorums.votes();
+        let quorum = judge.log.quorums(decision).votes();
         // A ballot that has chosen it, or else whatever there is.
         crate::base::sort_by_numbers(&mut votes, |(_, by)| {
             (u64::from(!quorum.is_filled_by(by)), 0)

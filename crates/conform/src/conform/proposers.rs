@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use crate::base::{Ballot, ProcessSet};
+use crate::base::{ProcessSet, Quorums};
 
 use super::finding::{Findings, Why};
 use super::header::Basis;
@@ -82,7 +82,7 @@ impl Proposers {
         findings: &mut Findings,
         proposals: std::ops::Range<Proposal>,
     ) {
-        let header = &index.log.header;
+        let quorums = index.log.quorums(index.proposal(proposals.start).0);
         // The first proposal of the current ballot, and the lowest one that every phase 1 quorum has to report.
         let (mut holder, mut binding) = (proposals.start, None::<Proposal>);
         for proposal in proposals {
@@ -107,10 +107,9 @@ impl Proposers {
                 }
                 Some(_) => {}
                 None => {
-                    let mut others = header.quorums.acceptors().clone();
+                    let mut others = quorums.acceptors().clone();
                     others.remove_all(&index.voters(proposal));
-                    binding =
-                        (!header.quorums.promises().is_filled_by(&others)).then_some(proposal);
+                    binding = (!quorums.promises().is_filled_by(&others)).then_some(proposal);
                 }
             }
         }
@@ -123,7 +122,11 @@ impl Proposers {
         }
         let (author, header) = (index.author(proposal), &index.log.header);
         let (promises, vote) = (index.promises_for(author), index.vote(author));
-        let Err(obstacle) = allows(&promises, vote.value, header.quorums.promises()) else {
+        let Err(obstacle) = allows(
+            &promises,
+            vote.value,
+            index.log.quorums_at(author).promises(),
+        ) else {
             self.standing[proposal as usize] = Standing::Allowed;
             return;
         };
@@ -149,7 +152,7 @@ impl Proposers {
                     Obstacle::Bound(..) => {
                         overwrites
                             || header.is_complete()
-                            || has_every_answer(index, findings, &promises, vote.ballot)
+                            || has_every_answer(index, findings, &promises, author)
                     }
                 };
                 // A trace without promises has this doubt in every ballot, and only the first can be reported.
@@ -174,7 +177,8 @@ impl Proposers {
             return false;
         };
         let (entry, vote) = (index.log.entry(author), index.vote(author));
-        let quorum = index.log.header.quorums.promises();
+        let quorums = index.log.quorums_at(author);
+        let quorum = quorums.promises();
         let promise = |by| {
             let last = index.vote_below(by, index.log.decision_of(entry), rank(vote.ballot), NONE);
             Promise {
@@ -186,7 +190,7 @@ impl Proposers {
         let all: Vec<Promise> = promises
             .iter()
             .copied()
-            .chain(missing(index, promises).iter().map(promise))
+            .chain(missing(quorums, promises).iter().map(promise))
             .collect();
         let is_enough = allows(&all, vote.value, quorum).is_ok();
         if is_enough && assumed.insert((index.log.strand(entry).about, rank(vote.ballot))) {
@@ -199,18 +203,14 @@ impl Proposers {
 
 /// Whether the trace has what every acceptor reported for a ballot. A late answer may repeat one that is missing, and
 /// acceptors that answer lower ballots may have answered again with a newer vote.
-fn has_every_answer(
-    index: &Index,
-    findings: &Findings,
-    promises: &[Promise],
-    ballot: Ballot,
-) -> bool {
+fn has_every_answer(index: &Index, findings: &Findings, promises: &[Promise], author: u32) -> bool {
+    let ballot = index.vote(author).ballot;
     let mut first = promises.to_vec();
     first.retain(|promise| {
         index.log.reports(index.log.entry(promise.entry)).is_some()
             && promise.vote.is_none_or(|vote| vote.ballot < ballot)
     });
-    missing(index, &first).is_empty()
+    missing(index.log.quorums_at(author), &first).is_empty()
         && findings
             .variants
             .iter()
@@ -218,8 +218,8 @@ fn has_every_answer(
 }
 
 /// Returns the acceptors that have none of these promises.
-pub fn missing(index: &Index, promises: &[Promise]) -> ProcessSet {
-    let mut missing = index.log.header.quorums.acceptors().clone();
+pub fn missing(quorums: &Quorums, promises: &[Promise]) -> ProcessSet {
+    let mut missing = quorums.acceptors().clone();
     for promise in promises {
         missing.remove(promise.by);
     }

@@ -58,6 +58,15 @@ impl Runs {
             }
             "crashed" => (text(event, "process")?, Place::NOWHERE, Step::Crash),
             "restarted" => (text(event, "process")?, Place::NOWHERE, Step::Restart),
+            "reconfigured" => {
+                let [from, members] = ["slot", "members"].map(|name| {
+                    field(event, name)
+                        .cloned()
+                        .ok_or_else(|| format!("{name} is missing"))
+                });
+                let change = [("from".into(), from?), ("acceptors".into(), members?)];
+                return builder.declarations.add_change(line, &change).map(drop);
+            }
             _ => return Ok(()),
         };
         if builder.len() == 0 {

@@ -242,8 +242,7 @@ impl Words<'_> {
         match self
             .0
             .log
-            .header
-            .quorums
+            .quorums(self.0.index.proposal(proposal).0)
             .votes()
             .is_filled_by(&self.0.index.voters(proposal))
         {
@@ -262,7 +261,7 @@ impl Words<'_> {
         match allows(
             &given,
             index.vote(at).value,
-            self.0.log.header.quorums.promises(),
+            self.0.log.quorums_at(at).promises(),
         ) {
             Err(Obstacle::Bound(promise, vote)) => {
                 let (who, value) = (self.node(promise.entry), self.value(vote.value));
@@ -350,7 +349,7 @@ impl Words<'_> {
                 }
                 let is_first = promises.is_empty() && log.entry(at).step.ballot().is_some_and(|ballot| log.ballots.first() == Some(&log.label(ballot)));
                 let skips = if is_first { " If the first ballot skips phase 1 by design, pass --variant first-ballot-skips-phase-1." } else { "" };
-                match self.acceptors(missing(index, &promises).iter()) {
+                match self.acceptors(missing(log.quorums_at(at), &promises).iter()) {
                     others if others.is_empty() => "Log the vote that each promise reports, and log each step before sending its message.".into(),
                     others => format!("Promises from {others} may be missing: log them, or pass --partial to assume them.{skips}"),
                 }

@@ -31,7 +31,7 @@ pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), Wrong> 
         };
         if let Some((event, json)) = says
             .rsplit_once(CONFIGURATION_MARK)
-            .filter(|_| builder.declarations.line.is_none())
+            .filter(|_| builder.declarations.line.is_none() || has_slots)
             && let Ok((
                 crate::scenario::json::Node {
                     json: Json::Object(header),

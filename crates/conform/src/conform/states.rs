@@ -66,6 +66,13 @@ pub fn itf(builder: &mut Builder, root: &Object, states: &[Node]) -> Result<(), 
         && let Some(Json::Object(header)) = field(meta, "paxos").map(|header| &header.json)
     {
         builder.declarations.add(0, header)?;
+        if let Some(Json::List(changes)) = field(meta, "changes").map(|changes| &changes.json) {
+            for change in changes {
+                if let Json::Object(change) = &change.json {
+                    builder.declarations.add_change(0, change)?;
+                }
+            }
+        }
     }
     let mut trace = States::new(builder, 0);
     for (number, state) in (0..).zip(states) {

@@ -146,14 +146,7 @@ impl Comparison {
             Err(_) => 0,
         };
         // `max_by_key` returns the last of equals, and the first is wanted.
-        let telling = || {
-            setup
-                .protocol
-                .mutations()
-                .into_iter()
-                .rev()
-                .max_by_key(tells)
-        };
+        let telling = || setup.possible_rules().into_iter().rev().max_by_key(tells);
         let rule = setup.rules().first().copied().or_else(telling);
         rule.unwrap_or(Mutation::PromiseHidesVote.into())
     }

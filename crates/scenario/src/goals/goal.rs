@@ -89,6 +89,8 @@ impl Goal {
         // They tell of a run in which nobody interferes.
         scenario.notes.clear();
         scenario.expect = Default::default();
+        // A challenge is about one fixed cluster.
+        scenario.setup.extensions = Default::default();
         if self.cast == Cast::Pipeline {
             let mut setup = scenario.setup.clone();
             setup.processes.truncate(3);

@@ -119,6 +119,10 @@ impl Run {
         let mut scenario = Scenario::clone(&self.scenario);
         // Tried on a copy, so that a name that is refused leaves the run as it was.
         scenario.rename(id, name)?;
+        // Membership changes name their servers in the log. A run that is too long to replay keeps the old names there.
+        if scenario.setup.extensions.window.is_some() && self.replay_as(scenario.clone()).is_ok() {
+            return Ok(());
+        }
         self.scenario = Arc::new(scenario);
         // Notes call processes by their names, so their texts are made anew.
         self.story = OnceLock::new();

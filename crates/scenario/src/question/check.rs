@@ -3,14 +3,15 @@
 use paxos_sim::with_protocol;
 
 use crate::checker::{
-    Bounded, Lead, Limits, ModelError, Outcome, Part, Progress, Search, Stop, Verdict,
+    Bounded, Lead, LeaseModel, Limits, ModelError, Outcome, Part, Progress, ReconfigurationModel,
+    Search, Stop, Verdict,
 };
 use crate::scenario::Scenario;
 
 use super::about::About;
 use super::checkable::Checkable;
 use super::extension::Extension;
-use super::lease::PosedLease;
+use super::lease::{PosedLease, pose_recovery, reads_before_recovery};
 use super::query::Query;
 use super::reconfiguration::PosedReconfiguration;
 use super::report::{ActionOf, PosedModel, Report};
@@ -51,7 +52,11 @@ pub trait Check {
 /// Evaluates `$body` with the model that answers a query, whatever its type.
 macro_rules! with_posed {
     ($query:expr, $scenario:expr, $posed:pat => $body:expr) => {
-        match $query.extension {
+        match $query.extension_for($scenario) {
+            Some(Extension::Lease) if reads_before_recovery($query, $scenario) => {
+                let $posed = pose_recovery($query, $scenario)?;
+                $body
+            }
             Some(Extension::Lease) => {
                 let $posed = PosedLease::new($query, $scenario)?;
                 $body
@@ -68,7 +73,43 @@ macro_rules! with_posed {
     };
 }
 
+/// The model of an extension, for exports.
+pub enum ExtensionModel {
+    /// Of leases.
+    Lease(LeaseModel),
+    /// Of a membership change.
+    Reconfiguration(ReconfigurationModel),
+}
+
 impl Query {
+    /// That extension's model, and why a passing check would prove nothing.
+    ///
+    /// # Errors
+    /// As [`Query::start`].
+    #[doc(hidden)]
+    pub fn extension_model(
+        &self,
+        scenario: Option<&Scenario>,
+    ) -> Result<Option<(ExtensionModel, Option<String>)>, ModelError> {
+        Ok(match self.extension_for(scenario) {
+            None => None,
+            Some(Extension::Lease) => {
+                let posed = PosedLease::new(self, scenario)?;
+                Some((
+                    ExtensionModel::Lease(posed.model().clone()),
+                    posed.vacuous().or(posed.about().warning()),
+                ))
+            }
+            Some(Extension::Reconfiguration) => {
+                let posed = PosedReconfiguration::new(self, scenario)?;
+                Some((
+                    ExtensionModel::Reconfiguration(posed.model().clone()),
+                    posed.vacuous().or(posed.about().warning()),
+                ))
+            }
+        })
+    }
+
     /// Starts the check on this many threads; in wasm, always on one.
     ///
     /// ```

@@ -266,15 +266,14 @@ impl Checkable for Multi {
     fn properties() -> Vec<(&'static str, &'static str)> {
         let all = multi::Property::ALL
             .into_iter()
-            .filter(|its| *its != multi::Property::Reach);
+            .filter(|its| its.is_offered());
         all.map(|its| (its.name(), its.meaning())).collect()
     }
 
     fn question(query: &Query) -> Result<LogQuestion, ModelError> {
         query.without_extension()?;
         let protocol = ProtocolName::MultiPaxos;
-        let named =
-            |name: &str| multi::Property::named(name).filter(|its| *its != multi::Property::Reach);
+        let named = |name: &str| multi::Property::named(name).filter(|its| its.is_offered());
         Ok(LogQuestion {
             acceptors: query.acceptors,
             values: query.values,

@@ -145,15 +145,26 @@ impl Scenario {
         model
     }
 
+    /// Whether it removes a server and never restarts it, which is the safe way to deal with a lost disk.
+    fn retires(&self, server: ProcessId) -> bool {
+        let commands = || self.commands().map(|(_, command)| command);
+        commands().any(|its| matches!(its, Command::Reconfigure { change, .. } if change.remove.contains(&server)))
+            && !commands().any(|its| *its == Command::Restart { process: server })
+    }
+
     /// The storage rule that each of its amnesia crashes breaks.
     pub(super) fn storage_faults(&self) -> impl Iterator<Item = Mutation> {
         self.commands().filter_map(|(_, command)| match command {
-            Command::Crash { amnesia, .. } => match (amnesia.promise, amnesia.vote) {
-                (true, true) => Some(Mutation::Amnesia),
-                (true, false) => Some(Mutation::AmnesiaPromise),
-                (false, true) => Some(Mutation::AmnesiaVote),
-                (false, false) => None,
-            },
+            Command::Crash { process, amnesia }
+                if !amnesia.is_none() && !self.retires(*process) =>
+            {
+                match (amnesia.promise, amnesia.vote) {
+                    (true, true) => Some(Mutation::Amnesia),
+                    (true, false) => Some(Mutation::AmnesiaPromise),
+                    (false, true) => Some(Mutation::AmnesiaVote),
+                    (false, false) => None,
+                }
+            }
             _ => None,
         })
     }
@@ -191,8 +202,14 @@ impl Scenario {
     }
 
     pub(super) fn names(&self, wanted: fn(&crate::simulation::Roles) -> bool) -> Vec<Arc<str>> {
-        let specs = self.setup.processes.iter();
-        let specs = specs.filter(|spec| wanted(&spec.roles));
+        // An acceptor that joins later is not part of the first configuration.
+        let ids = self
+            .setup
+            .ids()
+            .filter(|&id| !(self.setup.late.contains(id) && self.setup.spec(id).roles.acceptor));
+        let specs = ids
+            .map(|id| self.setup.spec(id))
+            .filter(|spec| wanted(&spec.roles));
         specs.map(|spec| spec.name.clone()).collect()
     }
 }

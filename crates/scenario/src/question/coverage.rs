@@ -6,7 +6,8 @@
 use crate::protocol::Invariant;
 use crate::scenario::{Limit, Scenario};
 
-use super::about::{About, listed};
+use super::about::{About, AboutModel, listed};
+use super::extension::Extension;
 
 /// Marks the last sentence of [`About::says`] as a warning.
 const WARNING: &str = "warning: ";
@@ -51,6 +52,37 @@ impl About {
                 "{level}the scenario's own run violates {violated}; the model only checks property {property}, {scope}"
             ));
         }
+    }
+}
+
+impl About {
+    /// Adds what the model leaves out of a scenario's membership changes, leases and broken rules.
+    #[cold]
+    pub(super) fn note_extensions(&mut self, scenario: &Scenario) {
+        let (used, last) = (
+            scenario.setup.extensions,
+            self.says.pop_if(|says| says.starts_with(WARNING)),
+        );
+        for (extension, is_on) in [
+            (Extension::Reconfiguration, used.window.is_some()),
+            (Extension::Lease, used.lease.is_some()),
+        ] {
+            if is_on && self.model.as_ref().map(AboutModel::extension) != Some(extension) {
+                self.says.push(format!(
+                    "not checked: the scenario's {}, which the model {} covers",
+                    extension.subject(),
+                    extension.name()
+                ));
+            }
+        }
+        let mut rules = scenario.setup.rules().into_iter();
+        let left_out = rules.find(|rule| !rule.is_variant() && !self.broken.contains(&rule.name()));
+        self.says.extend(last.or(left_out.map(|rule| {
+            format!(
+                "{WARNING}the scenario breaks {}, which this model does not have",
+                rule.name()
+            )
+        })));
     }
 }
 

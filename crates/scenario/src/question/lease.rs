@@ -1,19 +1,24 @@
 //! A query about leader leases, and its answer in words.
 
 use crate::checker::{
-    LeaseAction, LeaseModel, LeaseProperty, LeaseRule, Model, ModelError, ModelNames, Progress,
+    LeaseAction, LeaseModel, LeaseProperty, LogModel, Model, ModelError, ModelNames, Progress,
     Stop, Verdict,
 };
+use crate::protocol::ExtensionRule;
+use crate::protocol::multi::Property;
 use crate::scenario::Scenario;
 
 use super::about::{About, AboutModel, because, listed};
-use super::extension::{EXTENDED, Extension};
+use super::extension::{EXTENDED, Extension, refusal};
+use super::lease_replay;
+use super::log::{LogQuestion, PosedLog, fill};
 use super::query::Query;
 use super::report::{PosedModel, Step, more_room};
 
 /// The lease model that answers a query.
 pub(super) struct PosedLease {
     model: LeaseModel,
+    names: ModelNames,
     about: About,
 }
 
@@ -21,10 +26,15 @@ impl PosedLease {
     #[cold]
     pub(super) fn new(query: &Query, scenario: Option<&Scenario>) -> Result<Self, ModelError> {
         Extension::Lease.accepts(query, scenario)?;
-        let (lease, clock_error) = (query.lease.unwrap_or(2), query.clock_error.unwrap_or(1));
-        let mut model = LeaseModel::new(query.acceptors.unwrap_or(3), lease, clock_error);
-        let is_broken = |rule: &LeaseRule| query.broken.iter().any(|name| name == rule.name());
-        model.broken = LeaseRule::ALL.into_iter().filter(is_broken).collect();
+        let terms = scenario.and_then(|scenario| scenario.setup.extensions.lease);
+        let has_error = terms.is_none_or(|terms| terms.clock_error > 0);
+        let (lease, clock_error) = (
+            query.lease.unwrap_or(2),
+            query.clock_error.unwrap_or(has_error.into()),
+        );
+        let (acceptors, mut names) = acceptors(query, scenario);
+        let mut model = LeaseModel::new(acceptors, lease, clock_error);
+        model.broken = Extension::Lease.broken(query, scenario);
         let property = query.property.as_deref().and_then(LeaseProperty::named);
         model.property = property.unwrap_or_default();
         model.validate()?;
@@ -33,31 +43,115 @@ impl PosedLease {
             protocol: EXTENDED,
             ..Model::new(model.acceptors, 1, 2)
         };
-        let mut names = ModelNames::usual(&cluster);
         names.values = vec!["set x 1".into()];
+        names.fill(&cluster);
+        let [holder, rival, first] = [
+            &names.proposers[0],
+            &names.proposers[1],
+            &names.acceptors[0],
+        ];
         let others = LeaseProperty::ALL
             .into_iter()
             .filter(|its| *its != model.property);
         let guard = model.guard();
-        let about = About {
-            model: Some(AboutModel::Lease { lease, clock_error, guard }),
+        let mut about = About {
+            model: Some(AboutModel::Lease {
+                lease,
+                clock_error,
+                guard,
+            }),
             broken: model.broken.iter().map(|rule| rule.name()).collect(),
             property: model.property.name(),
             property_because: because(property.is_some(), None),
             says: vec![
-                "leaders: P runs on A, asks once for a lease and answers reads; Q leads a higher ballot and may commit one write".into(),
                 format!(
-                    "clocks: a grant lasts {}, P's clock may miss {}, and P counts its lease as {}",
+                    "leaders: {holder} runs on {first}, asks once for a lease and answers reads; {rival} leads a higher ballot and may commit one write"
+                ),
+                format!(
+                    "clocks: a grant lasts {}, {holder}'s clock may miss {}, and {holder} counts its lease as {}",
                     ticks(lease),
                     ticks(clock_error),
                     ticks(lease - guard)
                 ),
-                format!("not checked: {}", listed("and", others.map(|its| its.name().into()).collect())),
+                format!(
+                    "not checked: {}",
+                    listed("and", others.map(|its| its.name().into()).collect())
+                ),
             ],
-            ..About::of_cluster(None, &cluster, &names)
+            ..About::of_cluster(scenario, &cluster, &names)
         };
-        Ok(Self { model, about })
+        if let Some(scenario) = scenario {
+            about.compare_with(scenario, true);
+            about.note_extensions(scenario);
+        }
+        Ok(Self {
+            model,
+            names,
+            about,
+        })
     }
+}
+
+/// The most acceptors of a scenario that the model uses. With six it has tens of millions of states.
+const SCENARIO_ACCEPTORS: usize = 5;
+
+/// The number of acceptors, and the names that a scenario has for them.
+fn acceptors(query: &Query, scenario: Option<&Scenario>) -> (u32, ModelNames) {
+    let mut names = ModelNames::default();
+    let Some(scenario) = scenario else {
+        return (query.acceptors.unwrap_or(3), names);
+    };
+    names.acceptors = scenario.names(|roles| roles.acceptor);
+    names.acceptors.truncate(SCENARIO_ACCEPTORS);
+    (names.acceptors.len() as u32, names)
+}
+
+/// Whether the rule is broken that only a model with a log can show.
+pub(super) fn reads_before_recovery(query: &Query, scenario: Option<&Scenario>) -> bool {
+    Extension::Lease
+        .broken(query, scenario)
+        .has(ExtensionRule::ReadsBeforeRecovery)
+}
+
+/// The model for that rule: one slot, one write, and a second leader that holds a perfect lease.
+#[cold]
+pub(super) fn pose_recovery(
+    query: &Query,
+    scenario: Option<&Scenario>,
+) -> Result<PosedLog, ModelError> {
+    Extension::Lease.accepts(query, scenario)?;
+    let rule = ExtensionRule::ReadsBeforeRecovery.name();
+    let property = query.property.as_deref().and_then(LeaseProperty::named);
+    if query.lease.or(query.clock_error).is_some()
+        || query.broken.iter().any(|name| name != rule)
+        || property.unwrap_or_default() != LeaseProperty::FreshReads
+    {
+        return Err(refusal(
+            "break",
+            format!(
+                "{rule} has a model without clocks, which takes no other rule, property or time"
+            ),
+        ));
+    }
+    let (acceptors, mut names) = acceptors(query, scenario);
+    let model = LogModel {
+        property: Property::FreshReads,
+        reads_before_recovery: true,
+        ..LogModel::new(acceptors, 1, 1, 2)
+    };
+    model.validate()?;
+    fill(&mut names, &model);
+    let mut about = About::of_log(&LogQuestion::default(), scenario, &model, &names);
+    about.broken = vec![rule];
+    about.says.push(format!(
+        "reads: {} holds a lease once it is elected, and answers from its own state",
+        names.proposers[1]
+    ));
+    Ok(PosedLog {
+        model,
+        names,
+        about,
+    })
 }
 
 fn ticks(count: u32) -> String {
@@ -80,38 +174,49 @@ impl PosedModel for PosedLease {
     }
 
     fn step(&self, action: &LeaseAction) -> Step {
+        let [holder, rival] = [&self.names.proposers[0], &self.names.proposers[1]];
         let (action, acceptor, says) = match *action {
-            LeaseAction::Request if self.model.breaks(LeaseRule::CountsFromTheAnswer) => {
-                ("Request", None, "P asks for a lease")
+            LeaseAction::Request if self.model.breaks(ExtensionRule::CountsFromTheAnswer) => {
+                ("Request", None, format!("{holder} asks for a lease"))
             }
             LeaseAction::Request => (
                 "Request",
                 None,
-                "P asks for a lease and starts counting it down",
+                format!("{holder} asks for a lease and starts counting it down"),
             ),
             LeaseAction::Grant(who) => (
                 "Grant",
                 Some(who),
-                " grants the lease and starts counting it down",
+                " grants the lease and starts counting it down".into(),
             ),
-            LeaseAction::Answer(who) => ("Answer", Some(who), "'s grant reaches P"),
-            LeaseAction::Tick => ("Tick", None, "all clocks tick"),
+            LeaseAction::Answer(who) => ("Answer", Some(who), format!("'s grant reaches {holder}")),
+            LeaseAction::Tick => ("Tick", None, "all clocks tick".into()),
             LeaseAction::SlowTick => (
                 "SlowTick",
                 None,
-                "the acceptors' clocks tick, but P's clock misses the tick",
+                format!("the acceptors' clocks tick, but {holder}'s clock misses the tick"),
             ),
-            LeaseAction::Restart(who) => ("Restart", Some(who), " restarts and forgets its grant"),
-            LeaseAction::Promise(who) => ("Promise2", Some(who), " promises Q's ballot"),
-            LeaseAction::Vote(who) => ("Vote2", Some(who), " votes for Q's write"),
-            LeaseAction::Acknowledge => ("Ack2", None, "Q tells a client that the write is done"),
+            LeaseAction::Restart(who) => (
+                "Restart",
+                Some(who),
+                " restarts and forgets its grant".into(),
+            ),
+            LeaseAction::Promise(who) => {
+                ("Promise2", Some(who), format!(" promises {rival}'s ballot"))
+            }
+            LeaseAction::Vote(who) => ("Vote2", Some(who), format!(" votes for {rival}'s write")),
+            LeaseAction::Acknowledge => (
+                "Ack2",
+                None,
+                format!("{rival} tells a client that the write is done"),
+            ),
             LeaseAction::Read => (
                 "Read1",
                 None,
-                "P answers a read from its own state, which lacks the write",
+                format!("{holder} answers a read from its own state, which lacks the write"),
             ),
         };
-        let name = acceptor.map_or("", |who| &self.about.acceptor_names[who as usize]);
+        let name = acceptor.map_or("", |who| &self.names.acceptors[who as usize]);
         Step {
             action,
             acceptor,
@@ -121,7 +226,7 @@ impl PosedModel for PosedLease {
     }
 
     fn vacuous(&self) -> Option<String> {
-        let why = "with fewer than 3 acceptors, every majority includes A, so P always hears of Q";
+        let why = "with fewer than 3 acceptors, every majority includes the leaseholder's own, so it always hears of its rival";
         (self.model.acceptors < 3 && self.model.property == LeaseProperty::FreshReads)
             .then(|| why.into())
     }
@@ -144,6 +249,9 @@ impl PosedModel for PosedLease {
         verdict: &Verdict<LeaseAction>,
         _: Option<&Scenario>,
     ) -> Option<Result<Scenario, String>> {
-        matches!(verdict, Verdict::Found { .. }).then(|| Err(Extension::Lease.unplayable()))
+        let Verdict::Found { trace } = verdict else {
+            return None;
+        };
+        Some(lease_replay::of_lease(&self.model, &self.names, trace))
     }
 }

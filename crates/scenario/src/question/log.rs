@@ -70,6 +70,7 @@ impl LogQuestion {
                 && (&own.promise_sets, &own.vote_sets) == (&model.promise_sets, &model.vote_sets)
                 && model.forgets.is_none();
             about.compare_with(scenario, same_cluster);
+            about.note_extensions(scenario);
         }
         Ok(PosedLog {
             model,
@@ -193,6 +194,7 @@ pub(super) fn default_property(scenario: Option<&Scenario>, model: &LogModel) ->
         .map(Invariant::name);
     expected
         .and_then(Property::named)
+        .filter(|its| its.is_offered())
         .unwrap_or_else(|| model.default_property())
 }
 

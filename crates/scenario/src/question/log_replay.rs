@@ -278,6 +278,8 @@ impl<'a> Player<'a> {
                 let waits = node.leader.as_ref()?.waiting().contains(&value);
                 (!waits).then_some(())
             })?,
+            // `lease_replay` plays those traces.
+            LogAction::Read { .. } => return None,
             LogAction::Forget { acceptor, lost } => {
                 let process = self.acceptor(acceptor);
                 self.command(Command::Crash {

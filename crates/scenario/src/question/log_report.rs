@@ -59,6 +59,9 @@ impl PosedModel for PosedLog {
         verdict: &Verdict<LogAction>,
         _: Option<&Scenario>,
     ) -> Option<Result<Scenario, String>> {
+        if let (Property::FreshReads, Verdict::Found { trace }) = (self.model.property, verdict) {
+            return Some(super::lease_replay::of_recovery(&self.names, trace));
+        }
         Some(self.played(verdict)?.map_err(|why| {
             format!(
                 "the simulator cannot follow step {}, “{}”, because its leaders have less freedom than the model's",
@@ -149,13 +152,13 @@ fn property_says(model: &LogModel) -> Vec<String> {
     let named = |checked: bool| {
         let all = Property::ALL
             .into_iter()
-            .filter(|its| !matches!(its, Property::All | Property::Reach));
+            .filter(|its| *its != Property::All && its.is_offered());
         all.filter(|its| model.checks(*its) == checked)
             .map(|its| its.name().to_owned())
             .collect::<Vec<_>>()
     };
     let (what, why) = match model.property {
-        Property::Reach => return Vec::new(),
+        Property::Reach | Property::FreshReads => return Vec::new(),
         Property::All if !model.executes() => (
             listed("and", named(true)),
             "; with one slot, agreement implies the other invariants",
@@ -261,6 +264,7 @@ fn step(names: &ModelNames, action: &LogAction) -> Step {
             Some(slot),
             Some(command),
         ),
+        LogAction::Read { ballot } => of("LeaseRead", None, None, Some(ballot), None, None),
         LogAction::Forget { acceptor, .. } => of("Forget", Some(acceptor), None, None, None, None),
     }
 }
@@ -322,6 +326,10 @@ fn says(names: &ModelNames, action: &LogAction) -> String {
             "{} tells the client that {} is done",
             leader(ballot),
             what(Some(command))
+        ),
+        LogAction::Read { ballot } => format!(
+            "{} answers a read from its own state, which lacks the write",
+            leader(ballot)
         ),
         LogAction::Forget {
             acceptor: who,

@@ -5,14 +5,16 @@ use std::sync::Arc;
 use crate::base::shorten_name;
 use crate::checker::{
     Configuration, Model, ModelError, ModelNames, Progress, RECONFIGURATION_ACCEPTORS,
-    ReconfigurationAction, ReconfigurationModel, ReconfigurationRule, SlotProposal, Stop, Verdict,
+    ReconfigurationAction, ReconfigurationModel, SlotProposal, Stop, Verdict,
 };
 use crate::protocol::multi::Property;
 use crate::scenario::Scenario;
+use crate::simulation::Command;
 
 use super::about::{About, AboutModel, because};
 use super::extension::{EXTENDED, Extension, refusal};
 use super::query::Query;
+use super::reconfiguration_replay;
 use super::report::{PosedModel, Step, more_room};
 
 /// The most characters in an acceptor's name.
@@ -62,27 +64,78 @@ fn configuration(
     Ok(set)
 }
 
+/// The most acceptors of a scenario that the model uses by default. A fourth takes it past a hundred million states.
+const SCENARIO_ACCEPTORS: u16 = 3;
+
+/// The configurations before and after a scenario's first change, as bits, if they are small enough.
+fn first_change(scenario: &Scenario, names: &mut ModelNames) -> Option<(u32, u32)> {
+    let change = scenario.commands().find_map(|(_, command)| match command {
+        Command::Reconfigure { change, .. } => Some(change),
+        _ => None,
+    })?;
+    let old = scenario.setup.quorums().ok()?.acceptors().clone();
+    let all: crate::base::ProcessSet = old.iter().chain(change.add.iter().copied()).collect();
+    if all.len() > SCENARIO_ACCEPTORS {
+        return None;
+    }
+    names.acceptors = all
+        .iter()
+        .map(|id| scenario.setup.spec(id).name.clone())
+        .collect();
+    let bits = |is_member: &dyn Fn(_) -> bool| {
+        (0..)
+            .zip(all.iter())
+            .map(|(place, id)| u32::from(is_member(id)) << place)
+            .sum()
+    };
+    Some((
+        bits(&|id| old.contains(id)),
+        bits(&|id| !change.remove.contains(&id)),
+    ))
+}
+
 impl PosedReconfiguration {
     #[cold]
     pub(super) fn new(query: &Query, scenario: Option<&Scenario>) -> Result<Self, ModelError> {
         Extension::Reconfiguration.accepts(query, scenario)?;
-        let old = query.old.clone().unwrap_or_else(|| vec!["A".into()]);
-        let new = query.new.clone().unwrap_or_else(|| vec!["B".into()]);
         let mut names = ModelNames::default();
-        let mut model = ReconfigurationModel::new(
-            configuration("old", &old, &mut names.acceptors)?,
-            configuration("new", &new, &mut names.acceptors)?,
-        );
-        model.commands = query.values.unwrap_or(model.commands);
+        let own = scenario
+            .filter(|_| query.old.is_none() && query.new.is_none())
+            .and_then(|scenario| first_change(scenario, &mut names));
+        let (old, new) = match own {
+            Some(both) => both,
+            None => (
+                configuration(
+                    "old",
+                    query.old.as_deref().unwrap_or(&["A".into()]),
+                    &mut names.acceptors,
+                )?,
+                configuration(
+                    "new",
+                    query.new.as_deref().unwrap_or(&["B".into()]),
+                    &mut names.acceptors,
+                )?,
+            ),
+        };
+        let mut model = ReconfigurationModel::new(old, new);
+        let members = |set: u32| {
+            let members = (0..)
+                .zip(&names.acceptors)
+                .filter(|(place, _)| set >> place & 1 == 1);
+            members
+                .map(|(_, name)| name.to_string())
+                .collect::<Vec<_>>()
+        };
+        let (old, new) = (members(old), members(new));
+        // One command and the change are already two values that can conflict.
+        model.commands = query
+            .values
+            .or(scenario.map(|_| 1))
+            .unwrap_or(model.commands);
         model.ballots = query.ballots.unwrap_or(model.ballots);
         model.slots = query.slots.unwrap_or(model.slots);
         model.alpha = query.alpha.unwrap_or(model.alpha);
-        let is_broken =
-            |rule: &ReconfigurationRule| query.broken.iter().any(|name| name == rule.name());
-        model.broken = ReconfigurationRule::ALL
-            .into_iter()
-            .filter(is_broken)
-            .collect();
+        model.broken = Extension::Reconfiguration.broken(query, scenario);
         model.validate()?;
 
         let majority = model.old.count_ones() / 2 + 1;
@@ -106,7 +159,7 @@ impl PosedReconfiguration {
             broken: model.broken.iter().map(|rule| rule.name()).collect(),
             property: Property::Agreement.name(),
             property_because: because(query.property.is_some(), None),
-            ..About::of_cluster(None, &cluster, &names)
+            ..About::of_cluster(scenario, &cluster, &names)
         };
         about.says = vec![
             format!(
@@ -119,6 +172,16 @@ impl PosedReconfiguration {
             ),
             "quorums: a majority of the slot's configuration".into(),
         ];
+        if let Some(scenario) = scenario {
+            if own.is_none() && query.old.is_none() && query.new.is_none() {
+                about.says.push(format!(
+                    "note: this checks the rules on the smallest change, not on the scenario's cluster, which is used only \
+                     if its first change involves at most {SCENARIO_ACCEPTORS} acceptors"
+                ));
+            }
+            about.compare_with(scenario, true);
+            about.note_extensions(scenario);
+        }
         Ok(Self {
             model,
             names,
@@ -255,7 +318,13 @@ impl PosedModel for PosedReconfiguration {
         verdict: &Verdict<ReconfigurationAction>,
         _: Option<&Scenario>,
     ) -> Option<Result<Scenario, String>> {
-        matches!(verdict, Verdict::Violated { .. })
-            .then(|| Err(Extension::Reconfiguration.unplayable()))
+        let Verdict::Violated { trace, .. } = verdict else {
+            return None;
+        };
+        Some(reconfiguration_replay::replay(
+            &self.model,
+            &self.names,
+            trace.len(),
+        ))
     }
 }

@@ -52,7 +52,10 @@ pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
 
 /// A cluster of the same processes that breaks no rule.
 fn intact(setup: &Setup) -> Result<Cluster, SetupError> {
+    let mut extensions = setup.extensions;
+    extensions.broken = Default::default();
     Cluster::new(&Setup {
+        extensions,
         mutations: Mutations::NONE,
         log_mutations: Default::default(),
         ..setup.clone()

@@ -79,6 +79,16 @@ impl Configuration {
 pub const CONFIGURATION_MARK: &str = " | configuration: ";
 
 impl Configuration {
+    /// Returns the line of JSON that declares other acceptors from a slot on.
+    #[doc(hidden)]
+    pub fn change_json(setup: &Setup, from: u32, members: &ProcessSet) -> String {
+        let mut json = format!("{{\"paxos\":1,\"from\":{from},\"acceptors\":");
+        list(&mut json, members.iter(), |json, id| {
+            quote(json, &setup.spec(id).name)
+        });
+        json + "}"
+    }
+
     /// Returns it as one line of JSON. Exports write this by hand, because browsers do not load a JSON library.
     #[doc(hidden)]
     pub fn to_json(&self) -> String {

@@ -21,6 +21,8 @@ pub fn event_kind(fact: &Fact) -> &'static str {
         Fact::Crashed { .. } => "crashed",
         Fact::Restarted { .. } => "restarted",
         Fact::Joined { .. } => "joined",
+        Fact::Reconfigured { .. } => "reconfigured",
+        Fact::ClockChanged { .. } => "clock-changed",
         Fact::Cancelled { .. } => "cancelled",
         Fact::Cut { .. } => "cut",
         Fact::Healed { .. } => "healed",

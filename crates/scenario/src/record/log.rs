@@ -28,9 +28,22 @@ pub struct LogState {
     pub linearizability: Linearizability,
     /// The `add` commands that had no effect because the sum was out of range.
     pub overflows: Vec<String>,
+    /// The configurations so far, oldest first, if the membership can change.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub configurations: Vec<ConfigurationState>,
     /// How many replies said only "done".
     #[serde(skip)]
     pub without_result: usize,
+}
+
+/// The acceptors that govern a range of slots.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct ConfigurationState {
+    /// Its first slot.
+    pub from: u32,
+    /// Their names.
+    pub members: Vec<String>,
 }
 
 fn by_name<S: Serializer>(verdict: &Linearizability, serializer: S) -> Result<S::Ok, S::Error> {
@@ -76,6 +89,9 @@ pub struct ServerState {
     pub numbers: BTreeMap<String, Number>,
     /// Whether it is up and believes that it leads.
     pub leads: bool,
+    /// How many milliseconds its lease still lasts by its own clock, if it holds one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lease: Option<u64>,
 }
 
 impl LogState {
@@ -102,6 +118,7 @@ impl LogState {
                     .map(|(key, number)| (key.to_owned(), Number(number)))
                     .collect(),
                 leads: process.up && node.leader.as_ref().is_some_and(|leader| leader.leads()),
+                lease: cluster.lease_of(id),
             })
         };
         let (history, linearizability) = History::checked(cluster);
@@ -115,7 +132,21 @@ impl LogState {
             },
         });
         let slots = chosen_log(cluster).into_iter();
+        let configurations = cluster
+            .membership()
+            .map_or(&[][..], |all| all.configurations())
+            .iter();
+        let configurations = configurations.map(|its| ConfigurationState {
+            from: its.from,
+            members: its
+                .quorums
+                .acceptors()
+                .iter()
+                .map(|id| setup.spec(id).name.to_string())
+                .collect(),
+        });
         Some(Self {
+            configurations: configurations.collect(),
             slots: slots.map(|command| Some(command?.to_string())).collect(),
             servers: cluster.processes().filter_map(server).collect(),
             clients: clients.collect(),

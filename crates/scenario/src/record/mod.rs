@@ -18,7 +18,7 @@ use crate::simulation::{Cluster, Event, Fact, Names, Setup};
 pub use configuration::CONFIGURATION_MARK;
 pub use configuration::{Configuration, QuorumShape};
 pub use kinds::event_kind;
-pub use log::{ClientCommand, LogState, Number, ServerState};
+pub use log::{ClientCommand, ConfigurationState, LogState, Number, ServerState};
 pub use shapes::{Flight, LinkShape, SlotVoteShape, VoteShape};
 pub use snapshot::{
     AcceptorState, Choice, Count, LATEST, LearnerState, ProcessState, ProposerState, Settings,
@@ -82,6 +82,12 @@ pub struct Record {
     /// The command that was refused or waits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub command: Option<&'static str>,
+    /// The acceptors of a new configuration.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub members: Option<Vec<String>>,
+    /// The speed of a clock, as a percentage of real time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub speed: Option<u8>,
 }
 
 impl Record {
@@ -152,6 +158,12 @@ impl Record {
                 self.in_ballot(shapes, *ballot);
             }
             Fact::Joined { process } => self.process = Some(shapes.name(*process)),
+            Fact::Reconfigured { from, members } => {
+                (self.slot, self.members) = (Some(*from), Some(shapes.list(members)))
+            }
+            Fact::ClockChanged { process, speed } => {
+                (self.process, self.speed) = (Some(shapes.name(*process)), Some(*speed))
+            }
             Fact::Crashed {
                 process, stored, ..
             }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use crate::base::ProcessId;
 use crate::checker::first_free;
+use crate::protocol::Extensions;
 use crate::simulation::{Command, Millis, ProcessSpec, Roles, Uneven};
 
 use super::{Place, Scenario, limits};
@@ -58,7 +59,16 @@ impl Scenario {
             let joins = Command::Join { process };
             scenario.commands().all(|(_, command)| *command != joins)
         };
-        self.settle_those(&is_unscripted, joined);
+        // A server that joined through the log was never part of the first configuration.
+        let servers = self
+            .setup
+            .processes
+            .iter()
+            .filter(|spec| spec.roles.acceptor);
+        let servers: Vec<Arc<str>> = servers.map(|spec| spec.name.clone()).collect();
+        self.settle_those(&is_unscripted, &|name| {
+            joined(name) && servers.iter().all(|server| **server != *name)
+        });
     }
 
     fn settle_those(
@@ -69,7 +79,11 @@ impl Scenario {
         // From the end, so that those still to be looked at keep their numbers.
         for id in (0..self.setup.processes.len() as u16).rev() {
             let process = ProcessId(id);
-            if !self.setup.late.contains(process) || !meant(self, process) {
+            let adds = |command: &Command| matches!(command, Command::Reconfigure { change, .. } if change.add.contains(&process));
+            if !self.setup.late.contains(process)
+                || !meant(self, process)
+                || self.commands().any(|(_, command)| adds(command))
+            {
                 continue;
             }
             if joined(&self.setup.spec(process).name) {
@@ -81,6 +95,25 @@ impl Scenario {
             } else {
                 self.remove(process);
             }
+        }
+    }
+
+    /// Switches membership changes and leases on or off, and drops the rules, commands and servers that need what is off.
+    pub fn set_extensions(&mut self, mut extensions: Extensions) {
+        extensions.drop_unused_rules();
+        self.setup.extensions = extensions;
+        let stays = |command: &Command| match command {
+            Command::Reconfigure { .. } => extensions.window.is_some(),
+            Command::Clock { .. } => extensions.lease.is_some(),
+            _ => true,
+        };
+        self.keep_entries(&mut |_, command| stays(command));
+        self.asked.retain(|asked| stays(&asked.command));
+        if extensions.window.is_none() {
+            self.settle_those(
+                &|scenario, id| scenario.setup.spec(id).roles.acceptor,
+                &|_| false,
+            );
         }
     }
 

@@ -174,8 +174,8 @@ impl<'n> Field<'n> {
         let Json::Number(number) = self.node.json else {
             return self.must_be("a number");
         };
-        match number.parse() {
-            Ok(number) if range.contains(&number) => Ok(number),
+        match crate::base::decimal(number) {
+            Some(number) if range.contains(&number) => Ok(number),
             _ => self.must_be(format_args!(
                 "from {} to {}",
                 hundredths(*range.start()),

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use crate::base::ProcessId;
-use crate::protocol::ProtocolName;
 use crate::protocol::single::{Invariant, Kind};
+use crate::protocol::{LeaseTerms, ProtocolName};
 use crate::simulation::{
-    Backoff, Command, Millis, PrepareTo, ProcessSpec, Roles, Setup, as_read, is_name,
+    Backoff, Command, Millis, PrepareTo, ProcessSpec, Roles, Setup, WINDOW_LIMIT, as_read, is_name,
 };
 
 use super::fields::{Field, Object, Read};
@@ -113,7 +113,7 @@ fn read(text: &str, demand: Demand) -> Read<Scenario> {
 }
 
 /// All that a file may have.
-const FIELDS: [&str; 19] = [
+const FIELDS: [&str; 21] = [
     "version",
     "id",
     "title",
@@ -127,6 +127,8 @@ const FIELDS: [&str; 19] = [
     "retry",
     "heartbeat",
     "workload",
+    "window",
+    "lease",
     "script",
     "asked",
     "notes",
@@ -209,6 +211,24 @@ fn setup(file: &Object, demand: Demand) -> Read<(Setup, Vec<Place>)> {
     if let Some(seed) = file.get("seed") {
         setup.seed = seed.whole(0..=limits::SEED)?;
     }
+    if let Some(window) = file.get("window") {
+        setup.extensions.window = Some(window.small(1..=WINDOW_LIMIT)?);
+    }
+    if let Some(field) = file.get("lease") {
+        let lease = field.object(&["duration", "clockError"])?;
+        let duration = lease.need("duration")?.small(1..=limits::MILLIS)?;
+        let clock_error = lease.need("clockError")?;
+        let terms = LeaseTerms {
+            duration,
+            clock_error: clock_error.small(0..=limits::MILLIS)?,
+        };
+        if terms.clock_error >= duration {
+            return clock_error.wrong(format_args!(
+                "must be less than the duration of {duration}, or no lease would be left"
+            ));
+        }
+        setup.extensions.lease = Some(terms);
+    }
     let places = processes(&file.need("processes")?, demand, &mut setup)?;
     // How large a quorum may be depends on the acceptors, which are known by now.
     if let Some(quorum) = file.get("quorum") {
@@ -282,8 +302,8 @@ fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>
         if let Some(late) = process.get("late")
             && late.bool()?
         {
-            if roles.acceptor {
-                return late.wrong("must be false: an acceptor cannot join late");
+            if roles.acceptor && setup.extensions.window.is_none() {
+                return late.wrong("must be false: an acceptor cannot join late without a window");
             }
             setup.late.insert(ProcessId(setup.processes.len() as u16));
         }
@@ -297,7 +317,9 @@ fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>
             _ => return field.wrong("must have both x and y, or neither"),
         });
     }
-    let acceptor = setup.processes.iter().any(|spec| spec.roles.acceptor);
+    let acceptor = setup
+        .ids()
+        .any(|id| setup.spec(id).roles.acceptor && !setup.late.contains(id));
     if demand == Demand::Complete && !acceptor {
         return list.wrong("must include an acceptor, or nothing can be chosen");
     }
@@ -331,7 +353,7 @@ fn rules(field: &Field, setup: &mut Setup) -> Read<()> {
         let Some(list) = rules.get(name) else {
             continue;
         };
-        let known = setup.protocol.mutations().into_iter();
+        let known = setup.protocol.all_rules().into_iter();
         let known = known.filter(|its| its.is_variant() == is_variant);
         let known: Vec<_> = known.map(|its| (its.name(), its)).collect();
         for item in list.items(known.len())? {

@@ -81,6 +81,13 @@ pub const BUILT_IN: &[(&str, &str)] = library![
     "log-no-sessions",
     "log-whole-log",
     "log-early-answer",
+    "log-replace",
+    "log-window",
+    "log-old-promises",
+    "log-lease",
+    "log-slow-clock",
+    "log-forgotten-grant",
+    "log-early-read",
     "one-boss",
     "first-vote-wins",
 ];
@@ -102,12 +109,13 @@ pub const GROUPS: &[(&str, usize)] = &[
     ("Rule variants", 5),
     ("Well-known questions", 16),
     ("Replicated log (Multi-Paxos)", 15),
+    ("Membership changes and leases", 7),
     ("Before Paxos", 2),
 ];
 
 /// The lessons, in the order in which they are taught: one thought each, and the question that leads
 /// to it from the one before.
-pub const LESSONS: [Lesson; 10] = [
+pub const LESSONS: [Lesson; 12] = [
     Lesson {
         id: "hello",
         question: "How do machines agree?",
@@ -157,6 +165,16 @@ pub const LESSONS: [Lesson; 10] = [
         id: "log-gap",
         question: "What must a new leader do first?",
         seen: "It collects the votes in every slot, adopts them and fills the gaps before adding its own commands.",
+    },
+    Lesson {
+        id: "log-replace",
+        question: "How do you replace a server?",
+        seen: "A membership change is a command in the log, so every server agrees on who votes in each slot.",
+    },
+    Lesson {
+        id: "log-lease",
+        question: "Is a read at the leader fresh?",
+        seen: "Only while the leader holds a lease, and only if its clock error stays within the bound.",
     },
 ];
 

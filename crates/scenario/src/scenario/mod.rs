@@ -10,13 +10,15 @@
 //! | `id`, `title`, `summary` | what it is called and shows | empty |
 //! | `protocol` | `paxos`; `first-vote`: each acceptor votes once, for the first value that it gets; or `multi-paxos`: a log, whose values are commands such as `set x 1`, `get x`, `add x 1` and `cas x 1 2` (the same text is the same command, asked for again, unless `#2` or so is behind it) | `paxos` |
 //! | `seed` | where the one generator starts | 0 |
-//! | `processes` | `id`, `roles`, and maybe `x` (0 to 1,000) and `y` (0 to 600) of each; `late`: whether it joins only when the script says so, which an acceptor cannot | an error; it is there from the start |
+//! | `processes` | `id`, `roles`, and maybe `x` (0 to 1,000) and `y` (0 to 600) of each; `late`: whether it joins only when the script says so, which an acceptor can only with a `window` | an error; it is there from the start |
 //! | `quorum` | `phase1`, `phase2`: sizes, lists of sets, or text such as `A,B\|C,D`; `weights` of acceptors; or the `shape` of both phases, such as `grid: A,B\|C,D` | majorities |
 //! | `network` | `delay` in ms as `[40, 80]`, `loss` and `duplicate` from 0 to 1, `hold` | 40 to 80 ms, nothing lost, doubled or held |
 //! | `rules` | `break`, `variants`: names of [`Mutation`](crate::protocol::single::Mutation)s, of a log those of [its own](crate::protocol::multi::Mutation); `nack`; `prepareTo`: `all` or `majority` | Paxos; `true`; `all` |
 //! | `retry` | `timeout` in ms, `backoff`: `none`, `fixed` or `random` | 400 ms; `none` |
 //! | `heartbeat` | of `multi-paxos`: the time between two heartbeats of a leader, in ms, less than the `timeout` of `retry`; whoever hears none for that long and a random time more wants to lead | nobody leads before it is asked for something |
 //! | `workload` | of `multi-paxos`: every client keeps sending commands, each this many ms after the reply to its previous one | clients send only what they are given |
+//! | `window` | of `multi-paxos`: the membership can change, and a change takes effect this many slots after its own | the acceptors are fixed |
+//! | `lease` | of `multi-paxos` with `heartbeat`: a leaseholder answers reads itself; `duration` and `clockError` in ms | reads go through the log |
 //! | `script` | what is done: `at`, `do`, and what that needs; `join` lets a `late` process in, `cancel` drops an `entry` of the script, counted from 0, or all that is left | nothing is done |
 //! | `asked` | what somebody did while it ran: as `script`, and each `after` so many events | nothing was done |
 //! | `notes` | `at` or `on` (`chosen`, `adopted`, `learned`, `violation`), `title`, `text`; in both `{P}` is the name of `P`, `{P.value}` the value that the script has it propose; `about`: what the note speaks of, processes by `id` and messages by `kind`, `from`, `to` and `nth` | none |

@@ -133,7 +133,7 @@ fn limits_and_defaults_are_those_of_the_code() {
         (
             "/properties/rules/properties/break/maxItems",
             ProtocolName::MultiPaxos
-                .mutations()
+                .all_rules()
                 .iter()
                 .filter(|its| !its.is_variant())
                 .count() as u64,

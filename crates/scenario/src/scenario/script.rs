@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::base::{Amnesia, ProcessId};
-use crate::protocol::Kind;
 use crate::protocol::multi::Request;
+use crate::protocol::{Change, Kind};
 use crate::simulation::{
     Command, Link, MessageId, Millis, NetworkChange, Nth, ProcessSpec, Selector, Setup, is_blank,
 };
@@ -25,7 +25,7 @@ pub const AMNESIA: [(&str, Amnesia); 3] = [
 ];
 
 /// Every `do`, with the fields that it may have beside `at` and `do`.
-pub const FORMS: [(&str, &[&str]); 17] = [
+pub const FORMS: [(&str, &[&str]); 19] = [
     ("propose", &["at", "do", "process", "value"]),
     ("crash", &["at", "do", "process", "amnesia"]),
     ("restart", &["at", "do", "process"]),
@@ -43,6 +43,8 @@ pub const FORMS: [(&str, &[&str]); 17] = [
     ("delay", &["at", "do", "message", "by"]),
     ("network", &["at", "do", "delay", "loss", "duplicate"]),
     ("link", &["at", "do", "from", "to", "oneWay", "delay"]),
+    ("reconfigure", &["at", "do", "process", "add", "remove"]),
+    ("clock", &["at", "do", "process", "speed"]),
 ];
 
 /// Finds processes by their names.
@@ -186,6 +188,29 @@ fn command(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<Com
         "join" => Command::Join {
             process: process()?,
         },
+        "reconfigure" => {
+            let servers = |name| {
+                entry
+                    .get(name)
+                    .map_or(Ok(Vec::new()), |list| group(&list, names))
+            };
+            let change = Change {
+                add: servers("add")?,
+                remove: servers("remove")?,
+            };
+            if change.add.is_empty() && change.remove.is_empty() {
+                return field.wrong("must add or remove a server");
+            }
+            let process = entry
+                .get("process")
+                .map(|its| names.find(&its))
+                .transpose()?;
+            Command::Reconfigure { process, change }
+        }
+        "clock" => Command::Clock {
+            process: process()?,
+            speed: entry.need("speed")?.small(0..=100)? as u8,
+        },
         "cancel" => Command::Cancel {
             entry: match entry.get("entry") {
                 // The script of a kept session may be as long as this.
@@ -302,14 +327,17 @@ fn link(entry: &Object, names: &Names) -> Read<Link> {
 fn groups(list: &Field, names: &Names) -> Read<Vec<Vec<ProcessId>>> {
     let mut groups = Vec::new();
     for item in list.items(limits::PROCESSES)? {
-        let members = item.of(list);
-        let mut group = Vec::new();
-        for item in members.items(limits::PROCESSES)? {
-            group.push(names.find(&item.of(&members))?);
-        }
-        groups.push(group);
+        groups.push(group(&item.of(list), names)?);
     }
     Ok(groups)
+}
+
+fn group(list: &Field, names: &Names) -> Read<Vec<ProcessId>> {
+    let mut group = Vec::new();
+    for item in list.items(limits::PROCESSES)? {
+        group.push(names.find(&item.of(list))?);
+    }
+    Ok(group)
 }
 
 /// A message by what a script can know of it in advance, or by its number in the run.
@@ -356,6 +384,24 @@ pub fn arguments(setup: &Setup, command: &Command) -> Vec<Written> {
         Command::Restart { process: who }
         | Command::Timeout { process: who }
         | Command::Join { process: who } => vec![process(*who)],
+        Command::Reconfigure {
+            process: asked,
+            change,
+        } => {
+            let mut all: Vec<Written> = asked.map(process).into_iter().collect();
+            for (name, servers) in [("add", &change.add), ("remove", &change.remove)] {
+                let mut json = String::new();
+                list(&mut json, servers, |into, &id| {
+                    quote(into, &setup.spec(id).name)
+                });
+                all.extend((!servers.is_empty()).then_some((name, json)));
+            }
+            all
+        }
+        Command::Clock {
+            process: whose,
+            speed,
+        } => vec![process(*whose), ("speed", speed.to_string())],
         Command::Cancel { entry } => {
             let entry = entry.map(|entry| ("entry", entry.to_string()));
             entry.into_iter().collect()

@@ -279,6 +279,16 @@ fn settings(out: &mut Out, setup: &Setup) {
             let _ = write!(out.text, "{time}");
         }
     }
+    if let Some(window) = setup.extensions.window {
+        out.line("window");
+        let _ = write!(out.text, "{window}");
+    }
+    out.line_object("lease", |out| {
+        if let Some(terms) = setup.extensions.lease {
+            out.raw("duration", terms.duration);
+            out.raw("clockError", terms.clock_error);
+        }
+    });
 }
 
 fn subject(out: &mut Out, subject: &Subject) {

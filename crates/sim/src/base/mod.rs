@@ -3,6 +3,7 @@
 
 mod amnesia;
 mod ballot;
+mod decimal;
 mod durable;
 mod named_enum;
 mod phrase;
@@ -18,6 +19,8 @@ pub use amnesia::Amnesia;
 pub use ballot::{Ballot, ProcessId, Round, Value, Vote};
 pub use durable::Durable;
 
+#[doc(hidden)]
+pub use decimal::{Hundredths, decimal, hundredths};
 pub use phrase::{Phrase, Token, Vocabulary};
 pub use process_set::ProcessSet;
 pub use quorum::{Quorum, QuorumError, Quorums};
@@ -25,5 +28,5 @@ pub use roles::Roles;
 #[doc(hidden)]
 pub use sort::sort_by_numbers;
 #[doc(hidden)]
-pub use text::{hundredths, is_blank, is_showable};
+pub use text::{is_blank, is_showable};
 pub use text::{shorten, shorten_name, visible};

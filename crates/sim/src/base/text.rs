@@ -120,23 +120,9 @@ pub fn is_blank(text: &str) -> bool {
         .all(|c| c.is_whitespace() || c.is_control() || is_mark(c))
 }
 
-/// Rounds a number for display. The result is finite and never negative zero.
-pub fn hundredths(number: f64) -> f64 {
-    Some((number * 100.0).round() / 100.0 + 0.0)
-        .filter(|it| it.is_finite())
-        .unwrap_or(0.0)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn numbers_are_shown_to_hundredths() {
-        let shown =
-            [-0.001, 1.5, -12.25, 0.05, 99.999, f64::NAN].map(|it| hundredths(it).to_string());
-        assert_eq!(shown, ["0", "1.5", "-12.25", "0.05", "100", "0"]);
-    }
 
     #[test]
     fn a_long_name_keeps_its_beginning_and_its_end() {

@@ -51,7 +51,7 @@ impl History {
         if cluster.operations().is_empty() {
             return (Self::default(), Linearizability::Unchecked);
         }
-        let mut ranks = ranks(cluster);
+        let (mut ranks, has_leases) = (ranks(cluster), cluster.extensions().lease.is_some());
         let processes = cluster
             .processes()
             .last()
@@ -63,21 +63,28 @@ impl History {
         };
         let (mut commands, mut operations) = (Vec::new(), Vec::new());
         for its in cluster.operations() {
+            let command = cluster.text(its.command).clone();
+            let request = Request::parse(&command);
+            // A leaseholder's read has no slot. It sees the state of its server at the time of the reply.
+            let read = match &request {
+                Ok(Request::Get(key)) if has_leases => Some(key.as_str()),
+                _ => None,
+            };
             let answer = its.told.map(|told| {
                 let results = servers[usize::from(told.by.0)]
                     .get_or_insert_with(|| results(cluster, told.by));
-                answer(results, its.command, told)
+                answer(results, its.command, read, told)
             });
-            let command = cluster.text(its.command).clone();
+            let read_at = read.and(its.told).map(|told| 2 * told.after);
             // What is no command does nothing, and is told nothing.
-            if let Ok(request) = Request::parse(&command) {
+            if let Ok(request) = request {
                 operations.push(Operation {
                     session: sessions.of(its.client, its.told.is_some()),
                     request,
                     asked: its.asked,
                     answered: its.told.zip(answer).map(|(told, answer)| (told.at, answer)),
                     place: commands.len(),
-                    rank: ranks[its.command.0 as usize].take(),
+                    rank: read_at.or(ranks[its.command.0 as usize].take()),
                 });
             }
             commands.push(Asked {
@@ -144,11 +151,12 @@ pub fn longest_log(cluster: &Cluster) -> &[Value] {
 }
 
 /// For each value, the position at which a replica executed it. Replicas agree on this unless a rule is broken.
+/// Positions are odd, which leaves the even ones for reads between two commands.
 fn ranks(cluster: &Cluster) -> Vec<Option<u32>> {
     let mut ranks = vec![None; cluster.values().len()];
     for log in logs(cluster) {
         for (rank, command) in (0..).zip(log) {
-            ranks[command.0 as usize].get_or_insert(rank);
+            ranks[command.0 as usize].get_or_insert(2 * rank + 1);
         }
     }
     ranks
@@ -187,8 +195,10 @@ impl Sessions {
     }
 }
 
-/// What a server has carried out, with the number that each command left.
-fn results(cluster: &Cluster, server: ProcessId) -> Vec<(Value, Option<i64>)> {
+/// A command that a server has carried out, and the number that it left.
+type Outcome = (Value, Option<Request>, Option<i64>);
+
+fn results(cluster: &Cluster, server: ProcessId) -> Vec<Outcome> {
     let node = cluster
         .process(server)
         .and_then(|process| process.node.multi());
@@ -197,16 +207,22 @@ fn results(cluster: &Cluster, server: ProcessId) -> Vec<(Value, Option<i64>)> {
     let done = replica.into_iter().flat_map(|replica| replica.done());
     done.map(|command| {
         let request = Request::parse(cluster.text(*command)).ok();
-        (*command, request.and_then(|request| store.apply(&request)))
+        let number = request.as_ref().and_then(|request| store.apply(request));
+        (*command, request, number)
     })
     .collect()
 }
 
-fn answer(results: &[(Value, Option<i64>)], command: Value, told: Told) -> Answer {
+/// The result of a command, or the latest number of the key that it reads.
+fn answer(results: &[Outcome], command: Value, read: Option<&str>, told: Told) -> Answer {
     let by_then = &results[..results.len().min(told.after as usize)];
-    let mut latest = by_then.iter().rev();
-    match latest.find(|(done, _)| *done == command) {
-        Some((_, number)) => Answer::Number(*number),
-        None => Answer::Done,
+    let is_meant = |(done, request, _): &&Outcome| match read {
+        Some(key) => request.as_ref().is_some_and(|request| request.key() == key),
+        None => *done == command,
+    };
+    match (by_then.iter().rfind(is_meant), read) {
+        (Some((.., number)), _) => Answer::Number(*number),
+        (None, Some(_)) => Answer::Number(None),
+        (None, None) => Answer::Done,
     }
 }

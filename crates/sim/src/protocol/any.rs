@@ -25,6 +25,10 @@ pub enum AnyConfig {
 
 /// A process of some protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(
+    clippy::large_enum_variant,
+    reason = "all nodes of a run are of one variant"
+)]
 pub enum AnyNode {
     /// Of Paxos.
     Single(single::Node),

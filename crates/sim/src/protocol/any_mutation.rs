@@ -1,6 +1,6 @@
 //! A broken rule or safe variant of any protocol.
 
-use super::{Mutation, multi};
+use super::{ExtensionRule, Mutation, multi};
 
 /// A broken rule or safe variant of any protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -10,6 +10,8 @@ pub enum AnyMutation {
     Single(Mutation),
     /// Of Multi-Paxos.
     Multi(multi::Mutation),
+    /// Of its membership changes or leases.
+    Extension(ExtensionRule),
 }
 
 macro_rules! forward {
@@ -19,6 +21,7 @@ macro_rules! forward {
             match self {
                 AnyMutation::Single(mutation) => mutation.$method(),
                 AnyMutation::Multi(mutation) => mutation.$method(),
+                AnyMutation::Extension(rule) => rule.$method(),
             }
         }
     )+};
@@ -28,14 +31,16 @@ impl AnyMutation {
     /// Looks up a rule by name, in the first protocol that has it.
     pub fn named(name: &str) -> Option<Self> {
         let single = Mutation::named(name).map(Self::Single);
-        single.or(multi::Mutation::named(name).map(Self::Multi))
+        single
+            .or(multi::Mutation::named(name).map(Self::Multi))
+            .or(ExtensionRule::named(name).map(Self::Extension))
     }
 
     /// Returns the rule if it belongs to single-decree Paxos.
     pub fn single(self) -> Option<Mutation> {
         match self {
             AnyMutation::Single(mutation) => Some(mutation),
-            AnyMutation::Multi(_) => None,
+            AnyMutation::Multi(_) | AnyMutation::Extension(_) => None,
         }
     }
 
@@ -64,5 +69,11 @@ impl From<Mutation> for AnyMutation {
 impl From<multi::Mutation> for AnyMutation {
     fn from(mutation: multi::Mutation) -> Self {
         AnyMutation::Multi(mutation)
+    }
+}
+
+impl From<ExtensionRule> for AnyMutation {
+    fn from(rule: ExtensionRule) -> Self {
+        AnyMutation::Extension(rule)
     }
 }

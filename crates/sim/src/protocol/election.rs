@@ -18,6 +18,8 @@ pub enum Pulse {
     Begins,
     /// It keeps waiting.
     Waits,
+    /// It has left the cluster, so it waits for nothing.
+    Stops,
 }
 
 /// Starts the first timer of a process that has just come up.
@@ -40,6 +42,10 @@ pub(super) fn keep<M>(pulse: Pulse, context: &mut Context<M>) {
         // A new leader announces itself at once.
         Pulse::Leads => beat_after(0, context),
         Pulse::Waits if !was_leading => {}
+        Pulse::Stops => {
+            context.cancel_timer(HEARTBEAT);
+            context.cancel_timer(TimerName::RETRY);
+        }
         Pulse::Waits | Pulse::Hears | Pulse::Begins => wait_for_leader(context),
     }
 }

@@ -7,8 +7,8 @@ use super::naive::{self, Naive};
 use super::single::{self, Learner, Single};
 use super::{
     Any, AnyConfig, AnyMessage, AnyNode, AnyObserver, AnyStep, Attempt, CannotTry, Context,
-    InvariantSet, Nodes, Obstacle, One, Parameters, Protocol, Pulse, Received, Seen, Sent,
-    StepSummary, Tally, TimerName, Timing, Tried, Unfinished,
+    InvariantSet, Membership, Nodes, Notice, Obstacle, One, Parameters, Protocol, Pulse, Received,
+    Seen, Sent, StepSummary, Tally, TimerName, Timing, Tried, Unfinished,
 };
 
 /// Unwraps the named `Any*` values and evaluates the body with `P` as their protocol. Values of different protocols never
@@ -113,6 +113,30 @@ impl Protocol for Any {
     #[inline]
     fn recipient(config: &AnyConfig, message: &AnyMessage, index: usize) -> Option<ProcessId> {
         forward!(config: AnyConfig, message: AnyMessage => P::recipient(config, message, index), else None)
+    }
+
+    fn sends_to(config: &AnyConfig, sender: &AnyNode, message: &AnyMessage, to: ProcessId) -> bool {
+        forward!(config: AnyConfig, sender: AnyNode, message: AnyMessage => P::sends_to(config, sender, message, to), else false)
+    }
+
+    fn notify(config: &AnyConfig, node: &mut AnyNode, notice: &Notice) {
+        forward!(config: AnyConfig, node: AnyNode => P::notify(config, node, notice), else ());
+    }
+
+    fn saw_notice(observer: &mut AnyObserver, notice: &Notice) {
+        forward!(observer: AnyObserver => P::saw_notice(observer, notice));
+    }
+
+    fn membership(observer: &AnyObserver) -> Option<&Membership> {
+        forward!(observer: AnyObserver => P::membership(observer))
+    }
+
+    fn is_changing_membership(node: &AnyNode) -> bool {
+        forward!(node: AnyNode => P::is_changing_membership(node))
+    }
+
+    fn observer_at(config: &AnyConfig, node: &AnyNode) -> AnyObserver {
+        forward!(config: AnyConfig, node: AnyNode => P::observer_at(config, node).into(), else Self::observer(config))
     }
 
     fn timer(step: &AnyStep) -> Timing {

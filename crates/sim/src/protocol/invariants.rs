@@ -104,6 +104,12 @@ named_enum! {
             meaning: "A command issued after the reply to another comes later in the log.",
             source: "PMS §3: no-ops let commands keep their order",
         },
+        /// Of a log with leases. A read that goes through the log is covered by [`Invariant::RealTimeOrder`].
+        FreshReads = Row {
+            name: "fresh-reads",
+            meaning: "A read sees every write that was acknowledged before it.",
+            source: "Paxos Made Live, §5.2",
+        },
     }
 }
 
@@ -182,7 +188,7 @@ mod tests {
             assert_eq!(Invariant::named(invariant.name()), Some(invariant));
             assert!(invariant.meaning().ends_with('.'), "{}", invariant.name());
             let source = invariant.source();
-            let known = ["PMS §", "Voting", "Inv"];
+            let known = ["PMS §", "Voting", "Inv", "Paxos Made Live"];
             assert!(known.iter().any(|known| source.contains(known)), "{source}");
         }
         assert_eq!(Invariant::named("liveness"), None);

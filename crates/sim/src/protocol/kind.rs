@@ -35,6 +35,8 @@ named_enum! {
         Reply = Row { name: "reply" },
         /// Of [`multi`](super::multi): a leader to the other servers, so that they know that it leads.
         Heartbeat = Row { name: "heartbeat" },
+        /// Of [`multi`](super::multi) with leases: an acceptor's answer to a heartbeat.
+        Grant = Row { name: "grant" },
     }
 }
 
@@ -56,7 +58,13 @@ impl Kind {
             self,
             // An `Accepted` answers the proposer's `Accept`, although learners get it too, who
             // asked for nothing.
-            Kind::Promise | Kind::Accepted | Kind::Nack | Kind::Voted | Kind::Tell | Kind::Reply
+            Kind::Promise
+                | Kind::Accepted
+                | Kind::Nack
+                | Kind::Voted
+                | Kind::Tell
+                | Kind::Reply
+                | Kind::Grant
         )
     }
 }

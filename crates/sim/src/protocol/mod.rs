@@ -15,9 +15,11 @@ mod audiences;
 mod by_name;
 mod context;
 mod election;
+mod extension;
 mod forward;
 mod invariants;
 mod kind;
+mod membership;
 pub mod multi;
 mod mutations;
 pub mod naive;
@@ -38,8 +40,10 @@ pub use any_mutation::AnyMutation;
 pub use context::{Context, TimerName, Timing, Unfinished};
 pub(crate) use context::{Effect, Running};
 pub use election::Pulse;
+pub use extension::{Countdown, ExtensionRule, ExtensionRules, Extensions, LeaseTerms, Notice};
 pub use invariants::{Invariant, InvariantSet};
 pub use kind::Kind;
+pub use membership::{Change, Configuration, Membership};
 pub use mutations::{Mutation, Mutations};
 pub use name::{NoSuchRule, ProtocolName};
 pub use nodes::{Nodes, One};
@@ -122,6 +126,32 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
     /// Who gets a message: the first, second, … of them, in the order in which it is sent to them.
     fn recipient(config: &Self::Config, message: &Self::Message, index: usize)
     -> Option<ProcessId>;
+
+    /// Whether a sender sends a message to one of its recipients. It may know that one of them has left the cluster.
+    fn sends_to(_: &Self::Config, _sender: &Self::Node, _: &Self::Message, _to: ProcessId) -> bool {
+        true
+    }
+
+    /// A process finds something out without a message.
+    fn notify(_: &Self::Config, _: &mut Self::Node, _: &Notice) {}
+
+    /// The observer finds out the same.
+    fn saw_notice(_: &mut Self::Observer, _: &Notice) {}
+
+    /// The configurations of a log whose membership can change.
+    fn membership(_: &Self::Observer) -> Option<&Membership> {
+        None
+    }
+
+    /// Whether a node is trying to get a membership change chosen.
+    fn is_changing_membership(_: &Self::Node) -> bool {
+        false
+    }
+
+    /// An observer that starts from what one node knows about the membership.
+    fn observer_at(config: &Self::Config, _: &Self::Node) -> Self::Observer {
+        Self::observer(config)
+    }
 
     /// What a step means for the time that an attempt has.
     fn timer(step: &Self::Step) -> Timing;
@@ -280,6 +310,8 @@ pub struct Seen {
     pub broken: InvariantSet,
     /// How many small things were looked at, for each of what was watched.
     pub looks: [usize; 2],
+    /// The configurations that this step has determined.
+    pub configurations: Vec<Configuration>,
 }
 
 /// A value is chosen.

@@ -5,7 +5,9 @@
 
 use std::fmt;
 
-use super::{AnyMutation, Invariant, InvariantSet, Kind, Mutation, Mutations, multi};
+use super::{
+    AnyMutation, ExtensionRule, Invariant, InvariantSet, Kind, Mutation, Mutations, multi,
+};
 
 /// The name of a protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -70,9 +72,18 @@ impl ProtocolName {
         }
     }
 
+    /// [`ProtocolName::mutations`], followed by the rules of its [extensions](super::Extensions).
+    pub fn all_rules(self) -> Vec<AnyMutation> {
+        let mut rules = self.mutations();
+        if self.has_log() {
+            rules.extend(ExtensionRule::ALL.map(AnyMutation::Extension));
+        }
+        rules
+    }
+
     /// Looks up one of its broken rules or variants by name.
     pub fn rule_named(self, name: &str) -> Option<AnyMutation> {
-        let mut rules = self.mutations().into_iter();
+        let mut rules = self.all_rules().into_iter();
         rules.find(|rule| rule.name() == name && self.has(*rule))
     }
 
@@ -80,7 +91,7 @@ impl ProtocolName {
     pub fn has(self, mutation: AnyMutation) -> bool {
         match mutation {
             AnyMutation::Single(mutation) => self.has_rule_of(mutation),
-            AnyMutation::Multi(_) => self == ProtocolName::MultiPaxos,
+            AnyMutation::Multi(_) | AnyMutation::Extension(_) => self == ProtocolName::MultiPaxos,
         }
     }
 
@@ -112,7 +123,9 @@ impl ProtocolName {
     /// The invariants that say something about it.
     pub fn invariants(self) -> InvariantSet {
         match self {
-            ProtocolName::Paxos => InvariantSet::ALL.without(InvariantSet::of(LOG)),
+            ProtocolName::Paxos => InvariantSet::ALL
+                .without(InvariantSet::of(LOG))
+                .without(InvariantSet::of([Invariant::FreshReads])),
             // The others are about ballots and promises.
             ProtocolName::FirstVote => InvariantSet::of([
                 Invariant::Agreement,
@@ -164,6 +177,7 @@ impl ProtocolName {
                 Kind::Request,
                 Kind::Reply,
                 Kind::Heartbeat,
+                Kind::Grant,
             ],
         }
     }

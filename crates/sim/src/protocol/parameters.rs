@@ -23,6 +23,8 @@ pub struct Parameters {
     pub prepare_to: PrepareTo,
     /// If leaders send heartbeats, how many of them are as long as anybody waits.
     pub patience: Option<u32>,
+    /// Membership changes and leases.
+    pub extensions: super::Extensions,
 }
 
 /// To whom a `Prepare` goes. An `Accept` always goes to every acceptor.

@@ -33,7 +33,10 @@ impl Cluster {
     }
 
     fn draw_fault(&self, rng: &mut Rng) -> Option<Command> {
-        let all = self.processes().map(|(id, _)| id);
+        let all = self
+            .processes()
+            .map(|(id, _)| id)
+            .filter(|&id| !self.is_removed(id));
         let (clients, servers): (Vec<_>, Vec<_>) = all.partition(|&id| self.roles(id).client);
         let is_down = |id: &ProcessId| self.process(*id).is_some_and(|process| !process.up);
         let down: Vec<ProcessId> = servers.iter().copied().filter(is_down).collect();

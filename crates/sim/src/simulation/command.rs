@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::base::{Amnesia, ProcessId};
-use crate::protocol::Kind;
+use crate::protocol::{Change, Kind};
 
 use super::{DelayRange, Envelope, Link, MessageId, NetworkChange};
 
@@ -41,8 +41,22 @@ pub enum Command {
     /// A process that was to come later ([`Setup::late`](super::Setup::late)) is there from now on,
     /// up and with nothing done or heard. Its links are whole, also while others are parted.
     Join {
-        /// Who: a proposer or a learner.
+        /// Who. An acceptor is not a member until [`Command::Reconfigure`] adds it.
         process: ProcessId,
+    },
+    /// A server is asked to change the membership through the log. New servers that have not joined yet join now.
+    Reconfigure {
+        /// The server that is asked; by default the leader.
+        process: Option<ProcessId>,
+        /// The change.
+        change: Change,
+    },
+    /// The process's clock runs at another speed from now on. Only leases read that clock.
+    Clock {
+        /// The process.
+        process: ProcessId,
+        /// The speed as a percentage of real time, from 0 to 100.
+        speed: u8,
     },
     /// What the script was going to do is dropped.
     Cancel {
@@ -158,6 +172,8 @@ impl Command {
             Command::Restart { .. } => "restart",
             Command::Timeout { .. } => "timeout",
             Command::Join { .. } => "join",
+            Command::Reconfigure { .. } => "reconfigure",
+            Command::Clock { .. } => "clock",
             Command::Cancel { .. } => "cancel",
             Command::Cut { .. } => "cut",
             Command::Heal { .. } => "heal",
@@ -180,7 +196,9 @@ impl Command {
             | Command::Crash { process, .. }
             | Command::Restart { process }
             | Command::Join { process }
+            | Command::Clock { process, .. }
             | Command::Timeout { process } => Some(process),
+            Command::Reconfigure { process, .. } => process,
             _ => None,
         }
     }
@@ -265,7 +283,13 @@ impl Command {
             | Command::Crash { process, .. }
             | Command::Restart { process }
             | Command::Join { process }
+            | Command::Clock { process, .. }
             | Command::Timeout { process } => each(process),
+            Command::Reconfigure { process, change } => process
+                .iter_mut()
+                .chain(&mut change.add)
+                .chain(&mut change.remove)
+                .for_each(each),
             Command::Cut { link }
             | Command::Heal { link: Some(link) }
             | Command::Link { link, .. } => {
@@ -344,6 +368,24 @@ pub enum Refusal {
     NotPlanned,
     /// The network is in somebody's hand: every message waits there, and nothing takes time.
     InHand,
+    /// The run's membership cannot change.
+    FixedMembership,
+    /// An earlier membership change has not taken effect.
+    ChangePending,
+    /// No acceptor would be left.
+    EmptyConfiguration,
+    /// The server was removed earlier.
+    ReusedName,
+    /// The server is not in the configuration.
+    NotAMember,
+    /// The server is in the configuration already.
+    AlreadyAMember,
+    /// The process has no acceptor role.
+    NotAnAcceptor,
+    /// The run has no leases, so nothing reads a clock.
+    NoLeases,
+    /// A clock can only run slow.
+    FastClock,
 }
 
 #[cfg(test)]

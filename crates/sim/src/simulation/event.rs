@@ -120,6 +120,20 @@ pub enum Fact<P: Protocol = Any> {
         /// The process that is there now.
         process: ProcessId,
     },
+    /// A membership change is chosen, and so is every slot before it. Like [`Fact::Chosen`], no process may know yet.
+    Reconfigured {
+        /// The first slot of the new configuration.
+        from: u32,
+        /// Its acceptors.
+        members: ProcessSet,
+    },
+    /// A process's clock runs at another speed.
+    ClockChanged {
+        /// The process.
+        process: ProcessId,
+        /// The speed as a percentage of real time.
+        speed: u8,
+    },
     /// What the script was going to do is dropped.
     Cancelled {
         /// What will not be done.
@@ -189,6 +203,7 @@ impl<P: Protocol> Fact<P> {
             | Fact::BacksOff { process, .. }
             | Fact::Crashed { process, .. }
             | Fact::Restarted { process, .. }
+            | Fact::ClockChanged { process, .. }
             | Fact::Joined { process } => Some(*process),
             _ => None,
         }

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::base::{Amnesia, ProcessId};
-use crate::protocol::Protocol;
-use crate::protocol::TimerName;
+use crate::protocol::multi::Request;
+use crate::protocol::{Notice, Protocol, TimerName};
 
 use super::links::Links;
 use super::{
@@ -39,6 +39,16 @@ impl<P: Protocol> Cluster<P> {
             Command::Crash { process, .. } => require(self.known(process)?.up, Refusal::Down),
             Command::Restart { process } => require(!self.known(process)?.up, Refusal::Up),
             Command::Join { process } => self.check_join(process),
+            Command::Reconfigure {
+                process,
+                ref change,
+            } => self.check_change(process, change).map(drop),
+            Command::Clock { process, speed } => {
+                let clock = self.known(process)?.clock;
+                require(self.setup.extensions.lease.is_some(), Refusal::NoLeases)?;
+                require(speed <= 100, Refusal::FastClock)?;
+                require(speed != clock.speed, Refusal::NoChange)
+            }
             Command::Cancel { entry } => require(self.is_planned(entry), Refusal::NotPlanned),
             Command::Cut { link } => {
                 self.check_link(link)?;
@@ -124,10 +134,15 @@ impl<P: Protocol> Cluster<P> {
                 self.record(events, Fact::Restarted { process, stored });
                 self.start(process, events);
             }
-            Command::Join { process } => {
-                self.process_mut(process).joined = true;
-                self.record(events, Fact::Joined { process });
-                self.start(process, events);
+            Command::Join { process } => self.join(process, events),
+            Command::Reconfigure {
+                process,
+                ref change,
+            } => self.reconfigure(process, change, events)?,
+            Command::Clock { process, speed } => {
+                let now = self.now;
+                self.process_mut(process).clock.set_speed(now, speed);
+                self.record(events, Fact::ClockChanged { process, speed });
             }
             Command::Cancel { entry } => self.cancel(entry, events),
             Command::Cut { link } => {
@@ -171,7 +186,13 @@ impl<P: Protocol> Cluster<P> {
         Ok(())
     }
 
-    fn propose(
+    pub(super) fn join(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
+        self.process_mut(process).joined = true;
+        self.record(events, Fact::Joined { process });
+        self.start(process, events);
+    }
+
+    pub(super) fn propose(
         &mut self,
         process: ProcessId,
         value: &Arc<str>,
@@ -182,6 +203,12 @@ impl<P: Protocol> Cluster<P> {
             true => self.intern(&self.numbered(value)),
             false => self.intern(value),
         };
+        if self.setup.extensions.lease.is_some()
+            && matches!(Request::parse(self.text(value)), Ok(Request::Get(_)))
+        {
+            self.notify_all(&Notice::Read(value));
+        }
+        self.show_clock(process);
         let machine = &mut self.processes[usize::from(process.0)];
         let step = P::propose(&self.setup.protocol, &mut machine.node, value)?;
         // A new request is no retry: its back-off begins at the shortest.
@@ -324,7 +351,7 @@ impl<P: Protocol> Cluster<P> {
         Ok(process)
     }
 
-    fn proposer_up(&self, id: ProcessId) -> Result<&Process<P>, Refusal> {
+    pub(super) fn proposer_up(&self, id: ProcessId) -> Result<&Process<P>, Refusal> {
         let process = self.known(id)?;
         require(self.roles(id).can_be_asked(), Refusal::NotAProposer)?;
         require(process.up, Refusal::Down)?;
@@ -372,6 +399,6 @@ impl<P: Protocol> Cluster<P> {
     }
 }
 
-fn require(holds: bool, otherwise: Refusal) -> Result<(), Refusal> {
+pub(super) fn require(holds: bool, otherwise: Refusal) -> Result<(), Refusal> {
     holds.then_some(()).ok_or(otherwise)
 }

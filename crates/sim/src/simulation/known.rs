@@ -50,7 +50,10 @@ impl<P: Protocol> Cluster<P> {
                 _ => {}
             }
         }
-        known.observer = P::observer(&config.protocol);
+        known.observer = match self.processes.get(usize::from(id.0)) {
+            Some(process) => P::observer_at(&config.protocol, &process.node),
+            None => P::observer(&config.protocol),
+        };
         // Invariants are about the whole cluster, and this is not it.
         P::unwatch(&mut known.observer);
         for (process, step) in &steps {

@@ -71,6 +71,9 @@ impl<P: Protocol> Cluster<P> {
         // After the choice, which may be what breaks an invariant: the last event is taken for the
         // cause.
         self.report(seen.broken, events);
+        for configuration in seen.configurations {
+            self.announce(configuration, events);
+        }
     }
 
     /// Says which invariants do not hold any more since the last event.

@@ -40,7 +40,10 @@ impl<P: Protocol> Cluster<P> {
             let to = P::recipient(&self.setup.protocol, &message, index);
             let Some(to) = to else { return };
             // Who joins later has heard nothing of it.
-            if self.process_mut(to).joined {
+            let sender = &self.processes[usize::from(from.0)].node;
+            if self.processes[usize::from(to.0)].joined
+                && P::sends_to(&self.setup.protocol, sender, &message, to)
+            {
                 self.post(from, to, message.clone(), events);
             }
         }

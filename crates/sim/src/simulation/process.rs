@@ -3,6 +3,7 @@
 use crate::base::Amnesia;
 use crate::protocol::{Any, Nodes, One, Protocol, Running, TimerName};
 
+use super::clock::Clock;
 use super::{Millis, Stored};
 
 /// A process: the roles that its protocol gives it, on one machine, which crash together.
@@ -22,6 +23,7 @@ pub struct Process<P: Protocol = Any> {
     pub(super) retries: u32,
     /// What the last crash did to the storage.
     pub(super) stored: Stored,
+    pub(super) clock: Clock,
 }
 
 impl<P: Protocol> Process<P> {
@@ -35,7 +37,13 @@ impl<P: Protocol> Process<P> {
             backs_off: false,
             retries: 0,
             stored: Stored::default(),
+            clock: Clock::EXACT,
         }
+    }
+
+    /// Whether its last crash lost a promise or a vote.
+    pub fn has_lost_state(&self) -> bool {
+        !self.stored.is_unharmed()
     }
 
     /// When it starts the next attempt unless this one is finished by then, or it hears from who leads.

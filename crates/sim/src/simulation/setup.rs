@@ -4,14 +4,16 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::base::{Amnesia, ProcessId, ProcessSet, Quorums, Roles, is_blank, is_showable, shorten};
-use crate::protocol::{AnyMutation, Mutations, Parameters, PrepareTo, ProtocolName, multi};
+use crate::protocol::{
+    AnyMutation, Extensions, Mutations, Parameters, PrepareTo, ProtocolName, multi,
+};
 
-use super::setup_error::{NAME_LIMIT, PROCESS_LIMIT, SetupError};
+use super::setup_error::{ExtensionError, NAME_LIMIT, PROCESS_LIMIT, SetupError, WINDOW_LIMIT};
 use super::uneven::Uneven;
 use super::{Millis, Network};
 
-/// What a run starts from: the processes, of which the acceptors with their quorums are the
-/// configuration, which does not change while the run lasts.
+/// What a run starts from. The acceptors and their quorums are the configuration, which is fixed unless
+/// [`Extensions::window`] is set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setup {
     /// Which protocol the processes follow.
@@ -21,7 +23,7 @@ pub struct Setup {
     /// The processes; a [`ProcessId`] is a position in this list.
     pub processes: Vec<ProcessSpec>,
     /// Who is not there at first, and joins when a [`Command::Join`](super::Command::Join) says so:
-    /// proposers and learners.
+    /// proposers and learners, and acceptors if the membership can change.
     pub late: ProcessSet,
     /// How many promises phase 1 needs; a majority of the acceptors if `None`.
     pub phase1: Option<u16>,
@@ -46,6 +48,8 @@ pub struct Setup {
     pub heartbeat: Option<Millis>,
     /// If set, every client keeps sending commands, each this long after the reply to its previous one.
     pub workload: Option<Millis>,
+    /// Membership changes and leases.
+    pub extensions: Extensions,
 }
 
 /// No processes, majorities, Paxos with all its rules, `Nack` on, no retry.
@@ -67,6 +71,7 @@ impl Default for Setup {
             retry: Retry::default(),
             heartbeat: None,
             workload: None,
+            extensions: Extensions::default(),
         }
     }
 }
@@ -158,6 +163,7 @@ impl Setup {
             && self.quorums() == other.quorums()
             && self.mutations == other.mutations
             && self.log_mutations == other.log_mutations
+            && self.extensions == other.extensions
             && roles(self) == roles(other)
     }
 
@@ -166,12 +172,23 @@ impl Setup {
         match rule {
             AnyMutation::Single(rule) => self.mutations.has(rule),
             AnyMutation::Multi(rule) => self.log_mutations.has(rule),
+            AnyMutation::Extension(rule) => self.extensions.broken.has(rule),
         }
+    }
+
+    /// The broken rules and variants that can be switched on.
+    pub fn possible_rules(&self) -> Vec<AnyMutation> {
+        let mut rules = self.protocol.all_rules();
+        rules.retain(|rule| match *rule {
+            AnyMutation::Extension(rule) => self.extensions.allows(rule),
+            rule => self.protocol.has(rule),
+        });
+        rules
     }
 
     /// The broken rules and variants that are switched on.
     pub fn rules(&self) -> Vec<AnyMutation> {
-        let mut rules = self.protocol.mutations();
+        let mut rules = self.protocol.all_rules();
         rules.retain(|rule| self.has_rule(*rule));
         rules
     }
@@ -180,6 +197,9 @@ impl Setup {
     pub fn set_rule(&mut self, rule: AnyMutation, on: bool) {
         match rule {
             AnyMutation::Single(rule) => self.mutations = self.mutations.with(rule, on),
+            AnyMutation::Extension(rule) => {
+                self.extensions.broken = self.extensions.broken.with(rule, on)
+            }
             AnyMutation::Multi(rule) => {
                 let others = self.log_mutations.iter().filter(|other| *other != rule);
                 self.log_mutations = multi::Mutations::of(others.chain(on.then_some(rule)));
@@ -192,14 +212,14 @@ impl Setup {
         self.mutations.amnesia().or(self.log_mutations.amnesia())
     }
 
-    /// The quorums of this configuration.
+    /// The quorums of the first configuration.
     ///
     /// # Errors
     /// If a size cannot be filled.
     pub fn quorums(&self) -> Result<Quorums, SetupError> {
         let acceptors: ProcessSet = self
             .ids()
-            .filter(|&id| self.spec(id).roles.acceptor)
+            .filter(|&id| self.spec(id).roles.acceptor && !self.late.contains(id))
             .collect();
         // A cluster without acceptors is allowed, and no size would fit it.
         if self.phase1.is_none() && self.phase2.is_none() && self.uneven.is_none() {
@@ -222,6 +242,7 @@ impl Setup {
             log_mutations: self.log_mutations,
             nack: self.nack,
             prepare_to: self.prepare_to,
+            extensions: self.extensions,
             patience: self.heartbeat.map(|every| {
                 let patience = self.retry.timeout.0.div_ceil(every.0.max(1));
                 u32::try_from(patience).unwrap_or(u32::MAX)
@@ -276,9 +297,12 @@ impl Setup {
             }
         }
         let late = |id: &ProcessId| self.late.contains(*id) && self.spec(*id).roles.acceptor;
-        // One more acceptor in the middle of a run would change what a majority is, and two
-        // majorities of different sets need not meet.
-        if let Some(ProcessId(index)) = self.ids().find(late) {
+        // Majorities of different sets need not intersect, so an acceptor can only join through the log.
+        if let Some(ProcessId(index)) = self
+            .ids()
+            .find(late)
+            .filter(|_| self.extensions.window.is_none())
+        {
             let index = index.into();
             return Err(SetupError::LateAcceptor { index });
         }
@@ -300,7 +324,35 @@ impl Setup {
         {
             return Err(SetupError::Workload);
         }
+        self.check_extensions().map_err(SetupError::Extension)?;
         self.quorums().map(drop)
+    }
+
+    fn check_extensions(&self) -> Result<(), ExtensionError> {
+        let Extensions {
+            window,
+            lease,
+            broken,
+            ..
+        } = self.extensions;
+        if let Some(rule) = broken.iter().find(|rule| !self.extensions.allows(*rule)) {
+            return Err(ExtensionError::Rule(rule));
+        }
+        let has_majorities =
+            self.phase1.is_none() && self.phase2.is_none() && self.uneven.is_none();
+        Err(match (window, lease) {
+            (Some(_), _) | (_, Some(_)) if !self.protocol.has_log() => ExtensionError::Protocol,
+            (Some(window), _) if !(1..=WINDOW_LIMIT).contains(&window) => {
+                ExtensionError::Window(window)
+            }
+            (Some(_), _) if !has_majorities => ExtensionError::Quorums,
+            (_, Some(terms)) if terms.clock_error >= terms.duration => {
+                ExtensionError::ClockError(terms)
+            }
+            (_, Some(_)) if self.heartbeat.is_none() => ExtensionError::NoHeartbeat,
+            (_, Some(_)) if self.network.hand => ExtensionError::NoClocks,
+            _ => return Ok(()),
+        })
     }
 
     /// Whether leaders can send heartbeats like this.

@@ -4,7 +4,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use crate::base::QuorumError;
-use crate::protocol::NoSuchRule;
+use crate::protocol::{ExtensionRule, LeaseTerms, NoSuchRule};
 
 use super::Millis;
 
@@ -12,6 +12,8 @@ use super::Millis;
 pub const PROCESS_LIMIT: usize = 1_000;
 /// The longest name of a process, in characters.
 pub const NAME_LIMIT: usize = 40;
+/// The largest window of a membership change, in slots.
+pub const WINDOW_LIMIT: u32 = 100;
 
 /// Why a setup cannot be run. Each names the field, as a scenario file spells it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,6 +67,8 @@ pub enum SetupError {
     LogRule(crate::protocol::multi::Mutation),
     /// A workload without a pause, or in a protocol that has no clients.
     Workload,
+    /// The settings for membership changes or leases are unusable.
+    Extension(ExtensionError),
     /// Heartbeats without any time between them, or so rare that others lose patience.
     Heartbeat {
         /// The time between them.
@@ -112,7 +116,7 @@ impl fmt::Display for SetupError {
             ),
             SetupError::LateAcceptor { index } => write!(
                 f,
-                "processes[{index}].late is true, but an acceptor cannot join later: the set of acceptors is fixed"
+                "processes[{index}].late is true, but an acceptor can join later only in multi-paxos with a window"
             ),
             SetupError::NoSuchRule(why) => why.fmt(f),
             SetupError::Quorum(error) => error.fmt(f),
@@ -124,6 +128,7 @@ impl fmt::Display for SetupError {
                 "workload requires multi-paxos and a pause of at least 1 ms"
             ),
             SetupError::LogRule(rule) => write!(f, "the rule {} requires multi-paxos", rule.name()),
+            SetupError::Extension(why) => why.fmt(f),
             SetupError::NoLeaders => write!(f, "heartbeat requires multi-paxos"),
             SetupError::Heartbeat { every, timeout } => write!(
                 f,
@@ -138,3 +143,56 @@ impl fmt::Display for SetupError {
 }
 
 impl std::error::Error for SetupError {}
+
+/// Why the settings for membership changes or leases are unusable.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ExtensionError {
+    /// The protocol has no log.
+    Protocol,
+    /// The window is 0 or above [`WINDOW_LIMIT`].
+    Window(u32),
+    /// Custom quorums would not fit the next configuration.
+    Quorums,
+    /// The clock error is as long as the lease.
+    ClockError(LeaseTerms),
+    /// Nothing would renew the lease.
+    NoHeartbeat,
+    /// Under manual delivery, no lease would expire.
+    NoClocks,
+    /// A rule is broken whose extension is off.
+    Rule(ExtensionRule),
+}
+
+impl fmt::Display for ExtensionError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            Self::Protocol => f.write_str("window and lease require multi-paxos"),
+            Self::Window(window) => {
+                write!(f, "window is {window} but must be from 1 to {WINDOW_LIMIT}")
+            }
+            Self::Quorums => {
+                f.write_str("window requires majority quorums, because the acceptors can change")
+            }
+            Self::ClockError(LeaseTerms {
+                duration,
+                clock_error,
+            }) => write!(
+                f,
+                "a clock error of {clock_error} ms would use up the whole lease of {duration} ms"
+            ),
+            Self::NoHeartbeat => f.write_str("lease requires heartbeat, which renews it"),
+            Self::NoClocks => {
+                f.write_str("leases need running clocks, which manual delivery does not have")
+            }
+            Self::Rule(rule) => {
+                let needs = if rule.is_of_lease() {
+                    "leases"
+                } else {
+                    "membership changes (a window)"
+                };
+                write!(f, "the rule {} requires {needs}", rule.name())
+            }
+        }
+    }
+}

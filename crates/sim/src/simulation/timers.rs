@@ -107,6 +107,7 @@ impl<P: Protocol> Cluster<P> {
         by_hand: bool,
         events: &mut Vec<Event<P>>,
     ) -> Result<(), Refusal> {
+        self.show_clock(process);
         let (step, effects) = self.handle(process, |config, node, context| {
             P::on_timer(config, node, name, context)
         });

@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use crate::base::{ProcessId, Quorums, Roles, Value, Vote};
 use crate::protocol::multi::Operation;
-use crate::protocol::{Any, AnyObserver, Mutations, Obstacle, Protocol, Sent, Tally, TimerName};
+use crate::protocol::{
+    Any, AnyObserver, Extensions, Mutations, Obstacle, Protocol, Sent, Tally, TimerName,
+};
 
 use super::links::Links;
 use super::plan::{Plan, Scheduled};
@@ -72,6 +74,9 @@ pub(super) struct Config<P: Protocol> {
     pub(super) heartbeat: Option<Millis>,
     /// The pause between a client's commands, if clients keep sending them.
     pub(super) workload: Option<Millis>,
+    pub(super) extensions: Extensions,
+    /// The names that membership changes use in the log. Empty if the membership is fixed.
+    pub(super) names: Vec<Arc<str>>,
     /// What the protocol knows.
     pub(super) protocol: P::Config,
 }
@@ -170,6 +175,15 @@ impl<P: Protocol> Cluster<P> {
                 retry: setup.retry,
                 heartbeat: setup.heartbeat,
                 workload: setup.workload,
+                extensions: setup.extensions,
+                names: match setup.extensions.window {
+                    Some(_) => setup
+                        .processes
+                        .iter()
+                        .map(|spec| spec.name.clone())
+                        .collect(),
+                    None => Vec::new(),
+                },
                 protocol,
             }),
         };
@@ -198,9 +212,15 @@ impl<P: Protocol> Cluster<P> {
         self.now
     }
 
-    /// The acceptors of the configuration and what makes a quorum of them.
+    /// The acceptors of the current configuration and what makes a quorum of them.
     pub fn quorums(&self) -> &Quorums {
-        &self.setup.quorums
+        self.membership()
+            .map_or(&self.setup.quorums, |all| &all.current().quorums)
+    }
+
+    /// The run's settings for membership changes and leases.
+    pub fn extensions(&self) -> Extensions {
+        self.setup.extensions
     }
 
     /// What the protocol knows of the whole cluster.
@@ -538,6 +558,7 @@ impl<P: Protocol> Cluster<P> {
         // learner.
         let message = envelope.message.clone();
         self.record(events, Fact::Delivered(envelope));
+        self.show_clock(to);
         for turn in 0.. {
             let node = &mut self.processes[usize::from(to.0)].node;
             let received = P::receive(&self.setup.protocol, node, from, &message, turn);

@@ -12,12 +12,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::question::outline;
+use crate::question::{Extension, outline};
 
 use super::state::{Action, Dispatch, GoalAction, Page};
 use crate::app::browser::dom::reveal;
 use crate::app::browser::layout_effect::use_layout_effect;
-use about::about;
+use about::{about, about_extension};
 use ask::questions;
 use choices::choices;
 use ending::{Covered, Ending, progress, result};
@@ -72,7 +72,7 @@ pub fn Check(props: &CheckProps) -> Html {
     };
     let onclose = props.onclose.reform(|_: MouseEvent| ());
     let scenario = page.as_played();
-    let outline = outline(&scenario);
+    let (outline, extension) = (outline(&scenario), Extension::of_scenario(&scenario));
     let state = match &*course {
         // That it failed is an alert, and would be said twice here.
         Status::Idle | Status::Failed(_) => Html::default(),
@@ -89,16 +89,16 @@ pub fn Check(props: &CheckProps) -> Html {
                 <h2 id="check-title" ref={title} tabindex="-1">{ "Check every schedule" }</h2>
                 <button type="button" class="icon" aria-label="Close the model checker" onclick={onclose}>{ "×" }</button>
             </header>
-            <p>{ about(&scenario, &outline, &bounds) }</p>
+            <p>{ extension.map_or_else(|| about(&scenario, &outline, &bounds), about_extension) }</p>
             <div class="fields">
-                { choices(scenario.setup.protocol, outline.as_ref().ok(), &bounds) }
+                if extension.is_none() { { choices(scenario.setup.protocol, outline.as_ref().ok(), &bounds) } }
                 if matches!(*course, Status::Running(_)) {
                     <button type="button" class="primary" onclick={stop}>{ "Stop" }</button>
                 } else {
                     <button type="button" class="primary" {onclick}>{ "Check" }</button>
                 }
             </div>
-            if let Some(outline) = outline.as_ref().ok().filter(|_| scenario.setup.protocol.has_ballots()) {
+            if let Some(outline) = outline.as_ref().ok().filter(|_| scenario.setup.protocol.has_ballots() && extension.is_none()) {
                 { questions(outline, &begin) }
             }
             <div role="status" ref={says}>{ state }</div>

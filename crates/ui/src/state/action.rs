@@ -114,6 +114,10 @@ pub enum ClusterAction {
     Move(ProcessId, Place),
     /// Take a process off the stage.
     Remove(ProcessId),
+    /// Swap a server for a new one through the log.
+    Replace(ProcessId),
+    /// Change the settings of membership changes and leases.
+    SetExtensions(crate::protocol::Extensions),
     /// Give a process other roles.
     SetRoles(ProcessId, Roles),
     /// Give a process another name.

@@ -101,6 +101,7 @@ fn matters(fact: &Fact, is_live: bool) -> bool {
         Fact::Violated { .. }
         | Fact::Crashed { .. }
         | Fact::Restarted { .. }
+        | Fact::Reconfigured { .. }
         | Fact::Joined { .. } => true,
         _ => false,
     }

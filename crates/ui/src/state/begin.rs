@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use crate::protocol::AnyMutation;
+use crate::protocol::{AnyMutation, Extensions};
 use crate::scenario::Scenario;
-use crate::simulation::{Command, Fact, Names, Uneven};
+use crate::simulation::{Command, Fact, Millis, Names, Uneven};
 
 use super::undo_step::{Replaced, Target};
 use super::{Mode, Page};
@@ -46,8 +46,12 @@ impl Page {
     /// this run.
     pub fn as_played(&self) -> Scenario {
         let mut scenario = self.repeated();
-        let asked =
-            |command: &Command| matches!(command, Command::Propose { .. } | Command::Crash { .. });
+        let asked = |command: &Command| {
+            matches!(
+                command,
+                Command::Propose { .. } | Command::Crash { .. } | Command::Reconfigure { .. }
+            )
+        };
         let given: Vec<Command> = {
             let session = self.session.borrow();
             let commands = session.run().commands();
@@ -199,6 +203,25 @@ impl Page {
         );
     }
 
+    pub(super) fn set_extensions(&mut self, extensions: Extensions) {
+        let mut scenario = self.repeated();
+        scenario.set_extensions(extensions);
+        let setup = &mut scenario.setup;
+        if extensions.window.is_some() {
+            (setup.phase1, setup.phase2, setup.uneven) = (None, None, Uneven::default());
+        }
+        if extensions.lease.is_some() {
+            setup
+                .heartbeat
+                .get_or_insert(Millis(setup.retry.timeout.0.div_ceil(4)));
+        }
+        let why = "The settings have changed.".into();
+        self.begin(
+            scenario,
+            Some(Change::terms(why, "They are fixed within a run")),
+        );
+    }
+
     pub(super) fn set_quorums(
         &mut self,
         phase1: Option<u16>,
@@ -207,6 +230,12 @@ impl Page {
         why: String,
     ) {
         let mut scenario = self.repeated();
+        // Custom quorums would not fit another configuration.
+        let (mut extensions, mut why) = (scenario.setup.extensions, why);
+        if extensions.window.take().is_some() {
+            why += " Membership changes are now off.";
+            scenario.set_extensions(extensions);
+        }
         let setup = &mut scenario.setup;
         (setup.phase1, setup.phase2, setup.uneven) = (phase1, phase2, uneven);
         let because = "Quorums are fixed within a run";

@@ -56,15 +56,15 @@ impl Page {
             let session = self.session.borrow();
             let run = session.run();
             let short = run.cursor().steps <= STEPS;
-            (
-                run.id(),
-                run.is_fresh(),
-                short.then(|| run.in_hand().ok()).flatten(),
-            )
+            (run.id(), run.is_fresh(), short.then(|| run.in_hand()))
         };
         let Some(hand) = hand else {
             let text = "This run is too long to switch to manual delivery. Restart it first.";
             return self.notify(text.into(), true);
+        };
+        let hand = match hand {
+            Ok(hand) => hand,
+            Err(why) => return self.notify(format!("Cannot do that: {why}."), true),
         };
         let what = "Manual delivery is on";
         if fresh {

@@ -19,6 +19,8 @@ impl Page {
             ClusterAction::Add(roles, place) => self.add(roles, place),
             ClusterAction::ProposeDraft(id) => self.propose_draft(id),
             ClusterAction::Remove(id) => self.remove(id),
+            ClusterAction::Replace(id) => self.replace(id),
+            ClusterAction::SetExtensions(extensions) => self.set_extensions(extensions),
             ClusterAction::SetRoles(id, roles) => self.set_roles(id, roles),
             ClusterAction::Rename(id, name) => self.rename(id, name.trim()),
             ClusterAction::SetMutation(mutation, broken) => self.set_mutation(mutation, broken),

@@ -1,4 +1,4 @@
-//! Who takes part: joining a run that goes on, and beginning another one where the acceptors change.
+//! Who takes part: joining a run that goes on, changing its membership through the log, or beginning another run.
 
 use crate::base::ProcessId;
 use crate::history::RunId;
@@ -9,7 +9,7 @@ use crate::view::frame::Frame;
 use crate::view::free_place::free_place;
 
 use super::begin::Change;
-use super::{Offer, Page, Thing, Tool};
+use super::{Mode, NoticeAction, Offer, Page, Thing, Tool};
 
 /// So much of what could not be done again is said.
 const SAID: usize = 3;
@@ -28,9 +28,17 @@ impl Page {
             *retry = Backoff::Random;
         }
         let session = self.session.borrow();
-        scenario.settle(&|name| session.run().has(name));
         scenario.script.clear();
         scenario.asked.clear();
+        for id in (0..scenario.setup.processes.len() as u16)
+            .rev()
+            .map(ProcessId)
+        {
+            if session.run().cluster().is_removed(id) {
+                scenario.remove(id);
+            }
+        }
+        scenario.settle(&|name| session.run().has(name));
         scenario
     }
 
@@ -68,6 +76,10 @@ impl Page {
     /// A process is put on the stage, where there is room if nobody says where. A proposer and a learner
     /// join the run that goes on.
     pub(super) fn add(&mut self, roles: Roles, place: Option<Place>) {
+        self.add_or_swap(roles, place, None);
+    }
+
+    fn add_or_swap(&mut self, roles: Roles, place: Option<Place>, replaces: Option<ProcessId>) {
         (self.selected, self.tool) = (None, Tool::Hand);
         self.picked.clear();
         let (is_tidy, free) = {
@@ -80,7 +92,10 @@ impl Page {
             (is_tidy(scenario) && place.is_none(), free)
         };
         let before = self.process_ids().len();
-        self.add_at(roles, place.unwrap_or(free));
+        match replaces {
+            Some(_) => self.join(roles, free, replaces),
+            None => self.add_at(roles, place.unwrap_or(free)),
+        }
         // Where everybody is in their place, they make room.
         if is_tidy {
             self.session.borrow_mut().run_mut().tidy();
@@ -104,19 +119,53 @@ impl Page {
 
     fn add_at(&mut self, roles: Roles, place: Place) {
         let fresh = self.session.borrow().run().is_fresh();
-        if !fresh && !roles.acceptor {
-            return self.join(roles, place);
+        if !fresh && !roles.acceptor || self.changes_through_log() {
+            return self.join(roles, place, None);
         }
         let mut scenario = self.own();
         let id = scenario.add(roles, place);
         let name = scenario.setup.spec(id).name.clone();
-        self.begin_own(scenario, format!("{name} joins."), ACCEPTORS);
+        self.begin_own(scenario, format!("{name} joins."), self.why_fixed());
     }
 
-    fn join(&mut self, roles: Roles, place: Place) {
+    /// Whether adding or removing a server is a command in the run. Before the run starts, it edits the cluster.
+    pub fn changes_through_log(&self) -> bool {
+        let session = self.session.borrow();
+        session.run().cluster().membership().is_some() && !session.run().is_fresh()
+    }
+
+    /// Why a change of the acceptors begins another run.
+    fn why_fixed(&self) -> &'static str {
+        match self.is_log() && !self.changes_through_log() {
+            true => "Membership changes are off (see Rules)",
+            false => "Acceptors are fixed within a run",
+        }
+    }
+
+    /// A new server takes the place of a member.
+    pub(super) fn replace(&mut self, id: ProcessId) {
+        let roles = self.session.borrow().run().cluster().roles(id);
+        self.add_or_swap(roles, None, Some(id));
+    }
+
+    fn join(&mut self, roles: Roles, place: Place, replaces: Option<ProcessId>) {
+        let refused = self
+            .session
+            .borrow()
+            .run()
+            .cluster()
+            .check_addition(replaces)
+            .err();
+        if let Some(why) = refused.filter(|_| roles.acceptor) {
+            return self.reduce_notice(NoticeAction::Explain(refusal(why)));
+        }
+        let was_at_rest = self.is_at_rest();
         let places = arranged(&self.scenario());
         let mut run = self.run_to_command();
-        let joined = run.join(roles, place);
+        let joined = match roles.acceptor {
+            true => run.add_server(roles, place, replaces),
+            false => run.join(roles, place),
+        };
         if joined.is_ok() {
             for (id, place) in (0..).map(ProcessId).zip(places) {
                 run.move_process(id, place);
@@ -125,12 +174,24 @@ impl Page {
         drop(run);
         if let Err(error) = joined {
             self.notify(format!("Cannot do that: {error}."), true);
+        } else if roles.acceptor && was_at_rest && !self.is_in_hand() {
+            self.mode = Mode::Playing;
         }
     }
 
     /// A process is taken off the stage.
     pub(super) fn remove(&mut self, id: ProcessId) {
         let Some(name) = self.name_of(id) else { return };
+        if self.changes_through_log() && self.scenario().setup.spec(id).roles.acceptor {
+            let change = crate::protocol::Change {
+                add: Vec::new(),
+                remove: vec![id],
+            };
+            return self.do_command(Command::Reconfigure {
+                process: None,
+                change,
+            });
+        }
         let mut scenario = self.own();
         // Looked up again: who never joined is gone from this scenario, and those behind have moved
         // up.
@@ -138,7 +199,7 @@ impl Page {
             return;
         };
         let because = match scenario.setup.spec(id).roles.acceptor {
-            true => ACCEPTORS,
+            true => self.why_fixed(),
             false => "Processes never leave a run",
         };
         let is_tidy = is_tidy(&self.scenario());
@@ -161,7 +222,7 @@ impl Page {
             return;
         };
         let because = match scenario.setup.spec(id).roles.acceptor != roles.acceptor {
-            true => ACCEPTORS,
+            true => self.why_fixed(),
             false => "Roles are fixed within a run",
         };
         scenario.set_roles(id, roles);
@@ -208,6 +269,3 @@ impl Page {
         self.notify(said, false);
     }
 }
-
-/// Why another run begins where the acceptors change.
-const ACCEPTORS: &str = "Acceptors are fixed within a run";

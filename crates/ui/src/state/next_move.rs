@@ -41,7 +41,7 @@ fn reaches_quorum(cluster: &Cluster) -> bool {
         .filter(|&id| cluster.roles(id).proposer)
         .any(|proposer| {
             let hears = |&id: &ProcessId| {
-                cluster.roles(id).acceptor
+                cluster.quorums().is_acceptor(id)
                     && !cluster.is_cut(proposer, id)
                     && !cluster.is_cut(id, proposer)
             };
@@ -71,7 +71,20 @@ impl Page {
         let names = Names::new(setup, cluster);
         let name = |id: ProcessId| names.name(id).to_string();
         let restarts = |advice: &mut Advice| {
-            for (process, _) in cluster.processes().filter(|(_, its)| !its.up) {
+            for (process, its) in cluster
+                .processes()
+                .filter(|&(id, its)| !its.up && !cluster.is_removed(id))
+            {
+                // A server that has lost its disk must not vote again under its old name.
+                if its.has_lost_state() && cluster.membership().is_some() && self.is_sandbox() {
+                    if advice.moves.len() < MOST && cluster.check_addition(Some(process)).is_ok() {
+                        let replace = Action::Cluster(ClusterAction::Replace(process));
+                        advice
+                            .moves
+                            .push((format!("Replace {}", name(process)), replace));
+                    }
+                    continue;
+                }
                 let label = format!("Bring {} back", name(process));
                 advice.offer(cluster, label, Command::Restart { process });
             }

@@ -137,6 +137,7 @@ impl Diagram<'_> {
             }
             Fact::Crashed { process, .. }
             | Fact::Restarted { process, .. }
+            | Fact::ClockChanged { process, .. }
             | Fact::Joined { process }
             | Fact::TimedOut { process, .. }
             | Fact::BacksOff { process, .. } => self.note(&one(*process), &says()),

@@ -98,6 +98,9 @@ pub fn export(format: Format, played: &Played) -> Result<Vec<ExportFile>, Export
 /// If the protocol has no specification, or does not accept the query.
 pub fn specification(played: &Played, query: &Query) -> Result<Vec<ExportFile>, ExportError> {
     let protocol = query.protocol_of(Some(played.scenario()))?;
+    if let Some((model, vacuous)) = query.extension_model(Some(played.scenario()))? {
+        return Ok(tla::extension::write(&model, vacuous)?.files());
+    }
     Ok(with_protocol!(protocol, P => P::module(played, &P::question(query)?))?.files())
 }
 

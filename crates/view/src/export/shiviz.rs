@@ -3,6 +3,7 @@
 //! The first line is the expression by which ShiViz reads the rest, the second would separate
 //! several runs and is empty. Each event is two lines: the host with its clock, and what happened.
 
+use std::collections::VecDeque;
 use std::fmt::Write as _;
 
 use crate::base::ProcessId;
@@ -30,7 +31,9 @@ pub fn write(played: &Played) -> Result<String, ExportError> {
     let mut log = format!("{PARSER}\n\n");
     // What all clocks of messages under way take, in bytes.
     let mut kept = 0;
-    let mut configuration = Configuration::of(setup).filter(|_| setup.protocol.has_ballots());
+    // The format has no header, so the lines that `paxos conform` needs ride on the next events.
+    let first = Configuration::of(setup).filter(|_| setup.protocol.has_ballots());
+    let mut headers: VecDeque<String> = first.iter().map(Configuration::to_json).collect();
     for event in played.events() {
         match &event.fact {
             Fact::Duplicated { envelope, of, .. } => {
@@ -42,6 +45,9 @@ pub fn write(played: &Played) -> Result<String, ExportError> {
             Fact::Lost { envelope, .. } => {
                 // A message ends once, and then nobody needs its clock.
                 kept -= size(&std::mem::take(known(&mut sent, envelope.id)));
+            }
+            Fact::Reconfigured { from, members } => {
+                headers.push_back(Configuration::change_json(setup, *from, members));
             }
             _ => {}
         }
@@ -71,10 +77,9 @@ pub fn write(played: &Played) -> Result<String, ExportError> {
         put(&mut log, &[&hosts[usize::from(who.0)], " "]);
         write_clock(&mut log, clock, &hosts);
         let text = one_line(&played.describe(&event.fact));
-        // The format has no header, and `paxos conform` needs the quorums.
-        let header = configuration
-            .take()
-            .map(|it| format!("{CONFIGURATION_MARK}{}", it.to_json()));
+        let header = headers
+            .pop_front()
+            .map(|json| format!("{CONFIGURATION_MARK}{json}"));
         let _ = writeln!(
             log,
             "\n{}: {text}{}",

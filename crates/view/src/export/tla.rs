@@ -12,6 +12,7 @@ use crate::protocol::{Invariant, Mutation};
 use crate::question::Question;
 
 mod definitions;
+pub(super) mod extension;
 mod log;
 mod module;
 mod wanted;
@@ -61,6 +62,7 @@ fn definition(invariant: Invariant) -> Option<(&'static str, bool)> {
         Invariant::PrefixConsistency
         | Invariant::ExactlyOnce
         | Invariant::AckedIsChosen
+        | Invariant::FreshReads
         | Invariant::RealTimeOrder => return None,
     })
 }

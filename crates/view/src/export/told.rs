@@ -15,6 +15,8 @@ pub fn told(played: &Played, events: usize) -> impl Iterator<Item = (Millis, Str
                 Fact::Chosen { .. }
                     | Fact::Crashed { .. }
                     | Fact::Restarted { .. }
+                    | Fact::Reconfigured { .. }
+                    | Fact::ClockChanged { .. }
                     | Fact::Joined { .. }
                     | Fact::Violated { .. }
             )

@@ -184,7 +184,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
                     _ => wanted.presents = is,
                 }
             }
-            "speed" => match value.parse::<f64>().ok() {
+            "speed" => match crate::base::decimal(&value) {
                 Some(speed) if (SLOWEST..=FASTEST).contains(&speed) => wanted.speed = speed,
                 _ => wanted.complaints.push(format!(
                     "Invalid speed=“{shown}” in the URL: use a number from {} to {}.",

@@ -10,6 +10,13 @@ use crate::simulation::{Command, Event, Fact, LossReason, MessageId, Millis, Nam
 /// Whether an event has a row: that a message left or came is told by what it led to, a heartbeat by who hears it, and
 /// that a command of the script waits for its message by what it does to it.
 pub fn has_row(fact: &Fact) -> bool {
+    if let Fact::Step {
+        step: AnyStep::Multi(multi::Step::Lease(step)),
+        ..
+    } = fact
+    {
+        return !step.is_routine();
+    }
     !matches!(
         fact,
         Fact::Sent(_)

@@ -166,7 +166,10 @@ fn of_a_log(names: &Names, message: &multi::Message) -> Phrase {
         M::Tell { slot, vote, .. } => phrase![format!("Tell slot {slot}, "), value(vote.value)],
         M::Request { command, .. } => phrase!["Request ", value(command)],
         M::Reply { command, .. } => phrase!["Reply ", value(command)],
-        M::Heartbeat { ballot: of, .. } => phrase!["Heartbeat ", ballot(of)],
+        M::Heartbeat { ballot: of, .. } | M::Renewal { ballot: of, .. } => {
+            phrase!["Heartbeat ", ballot(of)]
+        }
+        M::Grant { ballot: of, .. } => phrase!["Grant ", ballot(of)],
     }
 }
 
@@ -232,7 +235,11 @@ pub fn flights(
 /// a replicated log go from one follower to another.
 pub fn is_quiet(envelope: &Envelope) -> bool {
     match envelope.message {
-        AnyMessage::Multi(multi::Message::Heartbeat { .. }) => true,
+        AnyMessage::Multi(
+            multi::Message::Heartbeat { .. }
+            | multi::Message::Renewal { .. }
+            | multi::Message::Grant { .. },
+        ) => true,
         AnyMessage::Multi(multi::Message::Accepted { ballot, .. }) => {
             envelope.to != ballot.proposer
         }

@@ -172,9 +172,14 @@ fn conflict(cluster: &Cluster, wrong: usize) -> Vec<usize> {
 
 /// Returns the times that the clients' timeline shows. It advances in steps, so that its bars stand still.
 pub fn window(run: &Run) -> Range<u64> {
+    let (timeout, until) = (run.scenario().setup.retry.timeout, run.scenario().until);
     let step = match run.cluster().is_in_hand() {
         true => 20,
-        false => 2 * run.scenario().setup.retry.timeout.0.max(50),
+        // A counterexample puts its timeouts beyond its end.
+        false if timeout > until && run.scenario().setup.extensions.lease.is_some() => {
+            until.0 / 4 + 1
+        }
+        false => 2 * timeout.0.max(50),
     };
     let end = (run.cluster().now().0 / step + 1).max(4) * step;
     end - 4 * step..end

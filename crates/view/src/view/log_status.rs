@@ -52,3 +52,15 @@ fn contenders(cluster: &Cluster) -> impl Iterator<Item = (ProcessId, Status)> {
         .filter_map(|(id, _)| Some((id, Status::of(cluster, id, None)?)));
     all.filter(|(_, status)| matches!(status.role, Role::Leader | Role::Candidate))
 }
+
+/// Says which membership change is chosen but not in force. Empty if there is none.
+pub fn upcoming_change(cluster: &Cluster, names: &Names) -> String {
+    let upcoming = cluster.membership().and_then(|all| all.upcoming());
+    upcoming.map_or(String::new(), |next| {
+        format!(
+            "{} will vote from slot {} on. ",
+            names.list(next.quorums.acceptors()),
+            next.from
+        )
+    })
+}

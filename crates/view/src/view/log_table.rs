@@ -157,7 +157,8 @@ impl LogTable {
         let all = cluster
             .processes()
             .filter_map(|(id, process)| Some((id, process.up, process.node.multi()?)));
-        let (clients, nodes): (Vec<_>, Vec<_>) = all.partition(|(.., node)| node.client.is_some());
+        let (clients, mut nodes): (Vec<_>, Vec<_>) =
+            all.partition(|(.., node)| node.client.is_some());
         if nodes.is_empty() {
             return None;
         }
@@ -171,6 +172,11 @@ impl LogTable {
         for column in slots.iter_mut().take(behind.unwrap_or(0)) {
             column.is_gap = column.chosen.is_none();
         }
+        nodes.retain(|&(id, ..)| {
+            !cluster
+                .membership()
+                .is_some_and(|all| all.has_left(id, slots[0].slot))
+        });
         let row = |(id, up, node)| row(id, up, node, &slots);
         let mut rows: Vec<Row> = nodes.into_iter().map(row).collect();
         let clients = clients.into_iter().map(|(id, up, _)| Client {

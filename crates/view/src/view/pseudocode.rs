@@ -48,6 +48,17 @@ pub fn of(protocol: ProtocolName) -> Vec<(&'static str, Vec<Line>)> {
         .collect()
 }
 
+/// Returns the lines that membership changes add to Multi-Paxos, and those that leases add.
+pub fn of_extensions() -> [Vec<Line>; 2] {
+    let line = |&(id, indent, text): &Written| Line {
+        id,
+        indent,
+        text,
+        mutations: Vec::new(),
+    };
+    [&log::MEMBERSHIP[..], &log::LEASE].map(|written| written.iter().map(line).collect())
+}
+
 /// What a proposer of Paxos does.
 const PROPOSER: [Written; 9] = [
     ("P1", 0, "To propose v:"),
@@ -226,7 +237,8 @@ mod tests {
                 assert!(seen.contains(&line.id), "{} never runs", line.id);
             }
             for id in seen {
-                assert!(all(protocol).any(|line| line.id == id), "{id} is no line");
+                let mut lines = all(protocol).chain(of_extensions().into_iter().flatten());
+                assert!(lines.any(|line| line.id == id), "{id} is no line");
             }
         }
     }

@@ -35,6 +35,10 @@ pub enum Role {
     Replica,
     /// It sends commands.
     Client,
+    /// It runs, but is not a member yet.
+    Joining,
+    /// It is no longer a member.
+    Removed,
     /// It has crashed.
     Down,
     /// The stage shows another process's knowledge, which does not include this one's role.
@@ -51,6 +55,8 @@ impl Role {
             Role::Acceptor => "acceptor",
             Role::Replica => "replica",
             Role::Client => "client",
+            Role::Joining => "joining",
+            Role::Removed => "removed",
             Role::Down => "down",
             Role::Unknown => "unknown",
         }
@@ -72,6 +78,15 @@ pub struct Status {
 impl Status {
     /// Returns the status of a process, as `viewer` knows it if there is one. `None` unless it runs Multi-Paxos.
     pub fn of(cluster: &Cluster, id: ProcessId, viewer: Option<ProcessId>) -> Option<Self> {
+        let mut status = Self::by_protocol(cluster, id, viewer)?;
+        // No process can tell that its clock is slow.
+        if cluster.clock_speed(id) < 100 && viewer.is_none() && !status.is_stale() {
+            status.waits = "slow\u{a0}clock".into();
+        }
+        Some(status)
+    }
+
+    fn by_protocol(cluster: &Cluster, id: ProcessId, viewer: Option<ProcessId>) -> Option<Self> {
         let process = cluster.process(id)?;
         let node = process.node.multi()?;
         let heard = |node: &Node| {
@@ -86,7 +101,12 @@ impl Status {
             })
         };
         if !process.up {
-            return status(Role::Down, None, String::new());
+            let note = match () {
+                _ if cluster.is_removed(id) => "removed",
+                _ if process.has_lost_state() && cluster.membership().is_some() => "disk\u{a0}lost",
+                _ => "",
+            };
+            return status(Role::Down, None, note.into());
         }
         if let Some(client) = &node.client {
             let command = client
@@ -104,7 +124,7 @@ impl Status {
             };
         }
         let count = |(have, need), what| format!("{have} of {need} {what}");
-        let quorums = cluster.quorums();
+        let quorums = cluster.quorums_in(node.chosen() + 1);
         let leader = node.leader.as_ref().filter(|leader| !leader.is_outdone());
         let role = match leader.map(|leader| leader.phase()) {
             Some(Phase::Preparing {
@@ -131,6 +151,8 @@ impl Status {
                 let votes = own.map(|tally| count(quorums.votes().count(&tally.voted_by), "votes"));
                 return status(Role::Leader, Some(*ballot), votes.unwrap_or_default());
             }
+            _ if cluster.is_removed(id) => return status(Role::Removed, None, String::new()),
+            _ if node.acceptor.is_some() && !cluster.quorums().is_acceptor(id) => Role::Joining,
             _ if node.leader.is_some() => Role::Follower,
             _ if node.acceptor.is_some() => Role::Acceptor,
             _ => Role::Replica,
@@ -251,11 +273,61 @@ pub fn shortfall(cluster: &Cluster, id: ProcessId, role: Role) -> Option<(u16, u
     let is_linked = |other| !cluster.is_cut(id, other) && !cluster.is_cut(other, id);
     let reached = cluster
         .processes()
-        .filter(|&(other, its)| its.up && cluster.roles(other).acceptor && is_linked(other));
+        .filter(|&(other, its)| its.up && cluster.quorums().is_acceptor(other) && is_linked(other));
     let reached: ProcessSet = reached.map(|(other, _)| other).collect();
     let quorum = match role {
         Role::Leader => cluster.quorums().votes(),
         _ => cluster.quorums().promises(),
     };
     (!quorum.is_filled_by(&reached)).then(|| quorum.count(&reached))
+}
+
+/// A lease or a grant that is running down.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct LeaseRing {
+    /// Whether it is the server's own lease rather than its grant.
+    pub is_held: bool,
+    /// When it expires, in the run's time.
+    pub due: f64,
+    /// How long a full lease lasts on this server's clock, in the run's time.
+    pub full: f64,
+}
+
+/// Returns a server's lease, or else its grant.
+pub fn lease_ring(cluster: &Cluster, id: ProcessId) -> Option<LeaseRing> {
+    let (terms, held) = (cluster.extensions().lease?, cluster.lease_of(id));
+    let left = held.or(cluster
+        .grant_of(id)
+        .filter(|grant| grant.holder != id)
+        .map(|grant| grant.left))?;
+    // The ring of a stopped clock moves too slowly to see.
+    let stretch = 100.0 / f64::from(cluster.clock_speed(id)).max(0.001);
+    let (due, full) = (
+        cluster.now().0 as f64 + left as f64 * stretch,
+        f64::from(terms.duration) * stretch,
+    );
+    Some(LeaseRing {
+        is_held: held.is_some(),
+        due,
+        full,
+    })
+}
+
+/// Describes a server's lease, grant and clock, a line each.
+pub fn lease_lines(cluster: &Cluster, names: &Names, id: ProcessId) -> Vec<Phrase> {
+    let held = cluster
+        .lease_of(id)
+        .map(|left| phrase![format!("holds the lease for {left} ms more")]);
+    let grant = cluster.grant_of(id).filter(|grant| grant.holder != id);
+    let grant = grant.map(|grant| {
+        phrase![
+            "grants ",
+            names.process(grant.holder),
+            format!(" the lease for {} ms more", grant.left)
+        ]
+    });
+    let speed = cluster.clock_speed(id);
+    let clock = (speed < 100).then(|| phrase![format!("its clock runs at {speed}% speed")]);
+    [held, grant, clock].into_iter().flatten().collect()
 }

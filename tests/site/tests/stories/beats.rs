@@ -185,7 +185,7 @@ fn the_end_of_a_lesson_leads_to_the_next() {
         page.ask::<()>(last).await;
         arrives(&page, 6).await;
         assert!(page.has_button("Open sandbox").await, "it needs the tools");
-        page.press("What if a proposer arrives late? Lesson 2 of 10 →")
+        page.press("What if a proposer arrives late? Lesson 2 of 12 →")
             .await;
         is_lesson(2).await;
         page.ask::<()>(last).await;

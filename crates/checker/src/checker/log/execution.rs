@@ -1,4 +1,4 @@
-//! Who executes the log, and who is answered: `tla/MultiPaxosExec.tla`, without leases.
+//! Who executes the log, and who is answered: `tla/MultiPaxosExec.tla`.
 
 use crate::protocol::multi::{Mutation, Property};
 
@@ -89,6 +89,37 @@ impl<K: Key> Log<K> {
             if replica < self.model.ballots {
                 self.answer(key, state, replica, &executed, each);
             }
+            if replica + 1 == self.model.ballots && self.model.property == Property::FreshReads {
+                self.read(key, state, replica, &executed, each);
+            }
+        }
+    }
+
+    /// The last ballot's leader answers a read from its own state. Only a stale read changes the state.
+    fn read(
+        &self,
+        key: K,
+        state: &State,
+        ballot: u32,
+        executed: &Executed,
+        each: &mut dyn FnMut(LogAction, K),
+    ) {
+        let has_caught_up = |acceptor: &u32| {
+            let disk = state.disk_before(*acceptor, ballot as usize, self.model.slots as usize);
+            self.model.reads_before_recovery
+                || disk.votes[executed.count..].iter().all(|vote| *vote == 0)
+        };
+        let promisers = each_bit(state.promised[ballot as usize].into()).filter(has_caught_up);
+        let quorum = promisers.fold(0, |all, acceptor| all | 1 << acceptor);
+        let seen = executed
+            .all()
+            .iter()
+            .fold(0, |all, (_, value)| all | bit(*value));
+        if self.elects >> quorum & 1 == 1
+            && self.answered(key) & !seen != 0
+            && key.field(self.layout.stale, 1) == 0
+        {
+            each(LogAction::Read { ballot }, key.with(self.layout.stale, 1));
         }
     }
 
@@ -173,6 +204,7 @@ impl<K: Key> Log<K> {
                 let mut chosen = self.chosen(state).enumerate();
                 chosen.any(|(slot, chosen)| chosen & bit(2) != 0 && !chosen_below(1, slot))
             }
+            Property::FreshReads => key.field(self.layout.stale, 1) == 1,
             Property::Agreement
             | Property::CommandsOnce
             | Property::Decides

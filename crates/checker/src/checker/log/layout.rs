@@ -1,6 +1,6 @@
 //! Where each variable is in a packed Multi-Paxos state.
 
-use crate::protocol::multi::Mutation;
+use crate::protocol::multi::{Mutation, Property};
 
 use super::super::model::bits_for;
 use super::block::Block;
@@ -34,6 +34,8 @@ pub(super) struct Layout {
     pub(super) slot: u32,
     /// Which commands were answered.
     pub(super) answered: u32,
+    /// Whether a read has missed one of them, if that is checked.
+    pub(super) stale: u32,
     pub(super) bits: u32,
 }
 
@@ -68,7 +70,9 @@ impl Layout {
         let replicas = if executes { replicas(model) } else { 0 };
         let log = next(replicas * slots * (slot + value));
         let answered = next(if executes { commands } else { 0 });
+        let stale = next(u32::from(model.property == Property::FreshReads));
         Self {
+            stale,
             acceptors,
             slots,
             ballots,

@@ -82,6 +82,11 @@ pub enum LogAction {
         /// Which it is.
         command: u32,
     },
+    /// The leader of a ballot answers a read that misses an acknowledged command.
+    Read {
+        /// The ballot.
+        ballot: u32,
+    },
     /// An acceptor crashes, loses durable state and restarts.
     Forget {
         /// Which acceptor.
@@ -323,7 +328,7 @@ impl<K: Key> Space for Log<K> {
                 fair.acceptors >> acceptor & 1
             }
             LogAction::Execute { .. } | LogAction::Answer { .. } => 1,
-            LogAction::Forget { .. } => 0,
+            LogAction::Forget { .. } | LogAction::Read { .. } => 0,
         };
         goes_on == 0
     }

@@ -43,6 +43,8 @@ pub struct LogModel {
     /// What [`Property::Reach`] searches for: conditions on slots, which must all hold. The value after the last command
     /// is the no-op.
     pub wanted: Vec<(u32, Wanted)>,
+    /// For [`Property::FreshReads`]: whether the leaseholder breaks the rule `reads-before-recovery`.
+    pub reads_before_recovery: bool,
 }
 
 impl LogModel {
@@ -78,6 +80,7 @@ impl LogModel {
             symmetry: Symmetry::NONE,
             forgets: None,
             wanted: Vec::new(),
+            reads_before_recovery: false,
         }
     }
 

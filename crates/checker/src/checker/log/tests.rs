@@ -111,7 +111,9 @@ impl World {
                     next.crashes[place] += u32::from(next.acceptors != self.acceptors);
                 }
             }
-            LogAction::Execute { .. } | LogAction::Answer { .. } => unreachable!(),
+            LogAction::Execute { .. } | LogAction::Answer { .. } | LogAction::Read { .. } => {
+                unreachable!()
+            }
         }
         next
     }

@@ -36,6 +36,7 @@ fn length_in_file(command: &Command) -> usize {
     match command {
         Command::Propose { value, .. } => WORDS + value.len(),
         Command::Partition { groups } => WORDS * (1 + groups.iter().map(Vec::len).sum::<usize>()),
+        Command::Reconfigure { change, .. } => WORDS * (1 + change.add.len() + change.remove.len()),
         _ => WORDS,
     }
 }

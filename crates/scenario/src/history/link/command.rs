@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::base::{Amnesia, ProcessId};
-use crate::protocol::Kind;
+use crate::protocol::{Change, Kind};
 use crate::scenario::limits;
 use crate::simulation::{
     Chance, Cluster, Command, DelayRange, Link, MessageId, NetworkChange, Nth, Selector, Setup,
@@ -31,6 +31,8 @@ mod opcode {
     pub const LINK: u8 = 14;
     pub const JOIN: u8 = 15;
     pub const CANCEL: u8 = 16;
+    pub const RECONFIGURE: u8 = 17;
+    pub const CLOCK: u8 = 18;
 }
 
 /// What commands may name.
@@ -85,6 +87,17 @@ pub fn write(out: &mut Writer, command: &Command, known: &Known) {
         Command::Restart { process } => about(out, opcode::RESTART, *process),
         Command::Timeout { process } => about(out, opcode::TIMEOUT, *process),
         Command::Join { process } => about(out, opcode::JOIN, *process),
+        Command::Reconfigure { process, change } => {
+            out.byte(opcode::RECONFIGURE);
+            out.maybe(process.map(|id| id.0), Writer::number);
+            for servers in [&change.add, &change.remove] {
+                out.list(servers.iter(), |out, id| out.number(id.0));
+            }
+        }
+        Command::Clock { process, speed } => {
+            about(out, opcode::CLOCK, *process);
+            out.byte(*speed);
+        }
         Command::Cancel { entry } => {
             out.byte(opcode::CANCEL);
             let entry = entry.map(|entry| shifted(entry, known.first_entry));
@@ -153,6 +166,18 @@ pub fn read(from: &mut Reader, known: &Known) -> Command {
         },
         opcode::JOIN => Command::Join {
             process: process(from, known),
+        },
+        opcode::RECONFIGURE => {
+            let asked = from.maybe(|from| process(from, known));
+            let [add, remove] = [(); 2].map(|()| from.list(|from| process(from, known)));
+            Command::Reconfigure {
+                process: asked,
+                change: Change { add, remove },
+            }
+        }
+        opcode::CLOCK => Command::Clock {
+            process: process(from, known),
+            speed: from.byte(),
         },
         opcode::CANCEL => Command::Cancel {
             entry: from.maybe(|from| shifted(from.number(), ENTRIES - known.first_entry)),

@@ -7,7 +7,7 @@ use crate::history::branch::{Branch, Recorded};
 use crate::history::log::Log;
 use crate::history::run::restore::{Choices, Wrong};
 use crate::history::{BranchId, Position, Run};
-use crate::protocol::Kind;
+use crate::protocol::{ExtensionRule, Kind, LeaseTerms};
 use crate::scenario::limits::LATEST;
 use crate::scenario::{
     Asked, Expect, Expected, Note, Occasion, Place, Scenario, ScenarioError, Subject, When,
@@ -304,6 +304,7 @@ fn settings(from: &mut Reader, setup: &mut Setup) {
         has_uneven,
         has_heartbeats,
         has_workload,
+        has_extensions,
     ] = unpacked(from.byte());
     setup.network.hold = hold;
     setup.network.hand = hand;
@@ -327,6 +328,17 @@ fn settings(from: &mut Reader, setup: &mut Setup) {
     }
     if has_workload {
         setup.workload = Some(Millis(from.whole()));
+    }
+    if has_extensions {
+        setup.extensions.window = from.maybe(Reader::number);
+        setup.extensions.lease = from.maybe(|from| LeaseTerms {
+            duration: from.number(),
+            clock_error: from.number(),
+        });
+        let bits: u32 = from.number();
+        for rule in ExtensionRule::ALL {
+            setup.set_rule(rule.into(), bits >> rule as u32 & 1 == 1);
+        }
     }
 }
 

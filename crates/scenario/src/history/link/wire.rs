@@ -5,7 +5,7 @@
 //! |---|---|
 //! | story | id; then, each only if it is not as in the library's scenario of that id: title, summary, notes, expectations, end |
 //! | cast | for each process a byte: 1 proposer, 2 acceptor, 4 learner, 8 if its name follows from that of the one before, 16 if it joins later, 32 client; the names of the others; those that do not stand where they would anyway: how many are skipped before, and the place in tenths |
-//! | settings | seed, quorums, delays, loss, duplicates, a byte (1 all messages are held, 2 no Nack, 4 Prepare only to as many as needed, 8 the network is in hand, 16 quorums are uneven, 32 leaders send heartbeats, 64 clients have a workload), broken rules as bits in the order of `ProtocolName::mutations`, timeout, backoff; then, only if quorums are uneven: who weighs how much, the sets that promise, those that vote; only if leaders send heartbeats: the time between them; only with a workload: its pause |
+//! | settings | seed, quorums, delays, loss, duplicates, a byte (1 all messages are held, 2 no Nack, 4 Prepare only to as many as needed, 8 the network is in hand, 16 quorums are uneven, 32 leaders send heartbeats, 64 clients have a workload, 128 an extension is on), broken rules as bits in the order of `ProtocolName::mutations`, timeout, backoff; then, only if quorums are uneven: who weighs how much, the sets that promise, those that vote; only if leaders send heartbeats: the time between them; only with a workload: its pause; only with an extension: the window, the lease with its clock error, and the broken rules as bits in the order of `ExtensionRule::ALL` |
 //! | values | all values that are proposed, each once: commands name them by their place here |
 //! | script | for each entry how long after the one before, and the command |
 //! | branches | see below |
@@ -41,7 +41,7 @@ pub fn is_version_one(protocol: ProtocolName) -> bool {
     protocol == PROTOCOLS[0]
 }
 
-pub const KINDS: [Kind; 12] = [
+pub const KINDS: [Kind; 13] = [
     Kind::Prepare,
     Kind::Promise,
     Kind::Accept,
@@ -54,6 +54,7 @@ pub const KINDS: [Kind; 12] = [
     Kind::Request,
     Kind::Reply,
     Kind::Heartbeat,
+    Kind::Grant,
 ];
 
 pub const BACKOFFS: [Backoff; 3] = [Backoff::None, Backoff::Fixed, Backoff::Random];
@@ -65,7 +66,7 @@ pub const OCCASIONS: [Occasion; 4] = [
     Occasion::Violation,
 ];
 
-pub const INVARIANTS: [Invariant; 12] = [
+pub const INVARIANTS: [Invariant; 13] = [
     Invariant::Agreement,
     Invariant::Validity,
     Invariant::OneValuePerBallot,
@@ -78,6 +79,7 @@ pub const INVARIANTS: [Invariant; 12] = [
     Invariant::ExactlyOnce,
     Invariant::AckedIsChosen,
     Invariant::RealTimeOrder,
+    Invariant::FreshReads,
 ];
 
 /// The name that follows from this one.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::base::ProcessId;
 use crate::history::branch::{Branch, Recorded};
 use crate::history::{BranchId, Position, Run};
+use crate::protocol::Extensions;
 use crate::scenario::{Asked, Expect, Expected, Note, Place, Scenario, Subject, When, built_in};
 use crate::simulation::{Command, PrepareTo, ProcessSpec, Roles, Setup, Uneven};
 
@@ -230,6 +231,7 @@ fn settings(out: &mut Writer, setup: &Setup) {
         !setup.uneven.is_none(),
         setup.heartbeat.is_some(),
         setup.workload.is_some(),
+        setup.extensions != Extensions::default(),
     ]));
     let rules = setup.protocol.mutations().into_iter().rev();
     out.number(rules.fold(0_u32, |bits, rule| {
@@ -242,6 +244,21 @@ fn settings(out: &mut Writer, setup: &Setup) {
     }
     for time in [setup.heartbeat, setup.workload].into_iter().flatten() {
         out.number(time.0);
+    }
+    let extensions = setup.extensions;
+    if extensions != Extensions::default() {
+        out.maybe(extensions.window, Writer::number);
+        out.maybe(extensions.lease, |out, terms| {
+            out.number(terms.duration);
+            out.number(terms.clock_error);
+        });
+        out.number(
+            extensions
+                .broken
+                .iter()
+                .map(|rule| 1 << rule as u32)
+                .sum::<u32>(),
+        );
     }
 }
 

@@ -21,7 +21,7 @@ impl Run {
     /// another one.
     ///
     /// # Errors
-    /// If the scenario's setup is unsound, which that of a run is not.
+    /// If the run has leases, which need running clocks.
     pub fn in_hand(&self) -> Result<Run, SetupError> {
         let mut scenario = Scenario::clone(self.scenario());
         scenario.setup.network = Network::in_hand();
@@ -120,10 +120,12 @@ fn is_of_processes(command: &Command) -> bool {
         | Command::Restart { .. }
         | Command::Timeout { .. }
         | Command::Join { .. }
+        | Command::Reconfigure { .. }
         | Command::Cut { .. }
         | Command::Heal { .. }
         | Command::Partition { .. } => true,
         Command::Cancel { .. }
+        | Command::Clock { .. }
         | Command::Drop { .. }
         | Command::Duplicate { .. }
         | Command::Hold { .. }

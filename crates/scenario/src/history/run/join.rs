@@ -4,8 +4,9 @@ use std::fmt;
 use std::sync::Arc;
 
 use crate::base::ProcessId;
+use crate::protocol::Change;
 use crate::scenario::{Place, Scenario};
-use crate::simulation::{Command, Roles, SetupError};
+use crate::simulation::{Command, Refusal, Roles, SetupError, refusal};
 
 use super::Run;
 use super::restore::{Choices, Playing};
@@ -18,6 +19,8 @@ const PLAYED: u64 = 2_000_000;
 pub enum JoinError {
     /// An acceptor would: the acceptors are the configuration of the run.
     Acceptor,
+    /// The membership change is refused.
+    Refused(Refusal),
     /// The cluster would be unsound.
     Setup(SetupError),
     /// The run is so long that it cannot be played again for that.
@@ -28,6 +31,7 @@ impl fmt::Display for JoinError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             JoinError::Acceptor => f.write_str("an acceptor cannot join a run"),
+            JoinError::Refused(why) => f.write_str(refusal(*why)),
             JoinError::Setup(error) => error.fmt(f),
             JoinError::TooLong => write!(
                 f,
@@ -51,22 +55,50 @@ impl Run {
         if roles.acceptor {
             return Err(JoinError::Acceptor);
         }
-        // Whoever has joined and was taken back still has a name and a place, and gets them again.
-        let away = {
-            let setup = &self.scenario.setup;
-            let is_away = |&id: &ProcessId| self.cluster.process(id).is_none();
-            let mut late = setup.late.iter().filter(is_away);
-            late.find(|&id| setup.spec(id).roles == roles)
-        };
-        let process = match away {
-            Some(process) => {
-                // It stands where it is put now, and not where it stood before it was taken back.
-                self.move_process(process, place);
-                process
-            }
-            None => self.add_late(roles, place)?,
-        };
+        let process = self.absent(roles, place)?;
         self.apply(Command::Join { process });
+        Ok(process)
+    }
+
+    /// A new server joins, and the leader proposes to add it, or to swap it for the one that it `replaces`.
+    ///
+    /// # Errors
+    /// If the change is refused, or there is no room for one more; then nothing changes.
+    pub fn add_server(
+        &mut self,
+        roles: Roles,
+        place: Place,
+        replaces: Option<ProcessId>,
+    ) -> Result<ProcessId, JoinError> {
+        self.cluster
+            .check_addition(replaces)
+            .map_err(JoinError::Refused)?;
+        let server = self.absent(roles, place)?;
+        let change = Change {
+            add: vec![server],
+            remove: replaces.into_iter().collect(),
+        };
+        self.apply(Command::Reconfigure {
+            process: None,
+            change,
+        });
+        Ok(server)
+    }
+
+    /// Returns a process with these roles that can join now, and puts it in this place.
+    fn absent(&mut self, roles: Roles, place: Place) -> Result<ProcessId, JoinError> {
+        // A process whose joining was undone keeps its name. One that the script will add is not free.
+        let setup = &self.scenario.setup;
+        let is_planned = |id| {
+            self.cluster.planned().any(|(.., command)| matches!(command, Command::Reconfigure { change, .. } if change.add.contains(&id)))
+        };
+        let is_free = |&id: &ProcessId| {
+            self.cluster.process(id).is_none() && setup.spec(id).roles == roles && !is_planned(id)
+        };
+        let Some(process) = setup.late.iter().find(is_free) else {
+            return self.add_late(roles, place);
+        };
+        self.move_process(process, place);
         Ok(process)
     }
 
@@ -81,6 +113,12 @@ impl Run {
         let mut scenario = Scenario::clone(&self.scenario);
         let process = scenario.add_late(roles, place);
         scenario.setup.validate().map_err(JoinError::Setup)?;
+        self.replay_as(scenario)?;
+        Ok(process)
+    }
+
+    /// Plays all branches again in a scenario in which the same things happen.
+    pub(in super::super) fn replay_as(&mut self, scenario: Scenario) -> Result<(), JoinError> {
         let choices = Choices {
             scenario: Arc::new(scenario),
             branches: self.branches.clone(),
@@ -97,6 +135,6 @@ impl Run {
             next_branch: self.next_branch,
             ..again
         };
-        Ok(process)
+        Ok(())
     }
 }

@@ -145,6 +145,14 @@ impl Client {
         ClientStep::Told { command, by, after }
     }
 
+    /// The list of servers changes. The client stays with its server if that is still listed.
+    pub(super) fn relist(&mut self, old: &[ProcessId], new: &[ProcessId]) {
+        let place = new
+            .iter()
+            .position(|server| Some(server) == old.get(self.server));
+        self.server = place.unwrap_or(0);
+    }
+
     /// A crash.
     pub fn forget(&mut self) {
         *self = Self::new(self.id);

@@ -2,6 +2,7 @@
 
 use crate::base::{ProcessId, Quorums};
 use crate::protocol::audiences::Audiences;
+use crate::protocol::{ExtensionRule, Extensions};
 
 use super::Mutations;
 
@@ -16,4 +17,11 @@ pub struct Config {
     pub(super) replicas: Vec<ProcessId>,
     /// If leaders send heartbeats, how many of them are as long as anybody waits.
     pub(super) patience: Option<u32>,
+    pub(super) extensions: Extensions,
+}
+
+impl Config {
+    pub(super) fn breaks(&self, rule: ExtensionRule) -> bool {
+        self.extensions.broken.has(rule)
+    }
 }

@@ -27,6 +27,8 @@ pub struct Leader {
     pub(super) clients: Vec<(Value, ProcessId)>,
     /// What it knows by heartbeats, if leaders send any.
     pub(super) heartbeats: Option<Box<Heartbeats>>,
+    /// The last slot in which it may propose for now. Only a membership that can change sets a limit.
+    pub(super) limit: Option<u32>,
 }
 
 /// How far a leader is.
@@ -127,6 +129,13 @@ pub enum LeaderStep {
         source: Source,
         /// Up to which slot it knows the log to be chosen.
         chosen: u32,
+    },
+    /// It holds a command back, because it may not use the command's slot yet.
+    Deferred {
+        /// The slot.
+        slot: u32,
+        /// The command.
+        command: Value,
     },
     /// An acceptor has refused.
     Refused {
@@ -233,6 +242,7 @@ impl Leader {
             waiting: Vec::new(),
             clients: Vec::new(),
             heartbeats: patience.map(|patience| Box::new(Heartbeats::new(patience))),
+            limit: None,
         }
     }
 
@@ -269,6 +279,28 @@ impl Leader {
             Phase::Leading { log, .. } => log,
             _ => &[],
         }
+    }
+
+    /// The first slot of its ballot, if it has begun one.
+    pub fn first_slot(&self) -> Option<u32> {
+        match self.phase {
+            Phase::Idle => None,
+            Phase::Preparing { from: first, .. } | Phase::Leading { first, .. } => Some(first),
+        }
+    }
+
+    /// Fills its log with no-ops up to this slot.
+    pub(super) fn pad_to(&mut self, last: u32) {
+        if let Phase::Leading { first, log, .. } = &mut self.phase {
+            let length = (last + 1).saturating_sub(*first) as usize;
+            log.resize(log.len().max(length), Entry::PADDING);
+        }
+    }
+
+    /// Stops waiting for these commands without answering them.
+    pub(super) fn give_up(&mut self, is_meant: &dyn Fn(Value) -> bool) {
+        self.waiting.retain(|command| !is_meant(*command));
+        self.clients.retain(|(command, _)| !is_meant(*command));
     }
 
     /// The commands that clients wait for.
@@ -311,6 +343,10 @@ impl Leader {
                     log.push(Entry::own(command));
                 }
                 let place = place.unwrap_or(log.len() - 1);
+                let slot = *first + place as u32;
+                if self.limit.is_some_and(|limit| slot > limit) {
+                    return Some(LeaderStep::Deferred { slot, command });
+                }
                 // Those before it go first, and it follows by itself.
                 *sent = (*sent).max(place + 1);
                 self.ask(place, chosen)
@@ -460,7 +496,10 @@ impl Leader {
 
     /// The next `Accept`, if there is a slot that it has not asked votes for.
     pub fn next(&mut self, chosen: u32) -> Option<LeaderStep> {
-        let Phase::Leading { log, sent, .. } = &mut self.phase else {
+        let Phase::Leading {
+            first, log, sent, ..
+        } = &mut self.phase
+        else {
             return None;
         };
         // A slot that is left open has nothing to ask for.
@@ -470,7 +509,11 @@ impl Leader {
             .take_while(open)
             .count();
         let place = *sent;
-        if place >= log.len() {
+        if place >= log.len()
+            || self
+                .limit
+                .is_some_and(|limit| *first + place as u32 > limit)
+        {
             return None;
         }
         *sent += 1;

@@ -101,6 +101,22 @@ pub enum Message {
         /// Up to which slot it knows the log to be chosen.
         chosen: u32,
     },
+    /// A heartbeat that also asks the acceptors for a lease.
+    Renewal {
+        /// The leader's ballot.
+        ballot: Ballot,
+        /// Up to which slot it knows the log to be chosen.
+        chosen: u32,
+        /// When it asked, by its own clock.
+        asked: u64,
+    },
+    /// An acceptor grants the lease.
+    Grant {
+        /// The leader's ballot.
+        ballot: Ballot,
+        /// The time in the [`Message::Renewal`] that this answers.
+        asked: u64,
+    },
 }
 
 impl Message {
@@ -113,7 +129,9 @@ impl Message {
             | Message::Accept { ballot, .. }
             | Message::Accepted { ballot, .. }
             | Message::Nack { ballot, .. }
-            | Message::Heartbeat { ballot, .. } => Some(ballot),
+            | Message::Heartbeat { ballot, .. }
+            | Message::Renewal { ballot, .. }
+            | Message::Grant { ballot, .. } => Some(ballot),
             Message::Ask { .. }
             | Message::Tell { .. }
             | Message::Request { .. }
@@ -133,7 +151,9 @@ impl Message {
             | Message::Ask { .. }
             | Message::Request { .. }
             | Message::Reply { .. }
-            | Message::Heartbeat { .. } => None,
+            | Message::Heartbeat { .. }
+            | Message::Renewal { .. }
+            | Message::Grant { .. } => None,
         }
     }
 
@@ -160,7 +180,8 @@ impl HasKind for Message {
             Message::Tell { .. } => Kind::Tell,
             Message::Request { .. } => Kind::Request,
             Message::Reply { .. } => Kind::Reply,
-            Message::Heartbeat { .. } => Kind::Heartbeat,
+            Message::Heartbeat { .. } | Message::Renewal { .. } => Kind::Heartbeat,
+            Message::Grant { .. } => Kind::Grant,
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Who sees every step at its instant, and so knows which slots are chosen and whether the log is one.
 
-use crate::base::{ProcessId, Value, Vote};
+use crate::base::{Ballot, ProcessId, Quorums, Value, Vote};
 use crate::protocol::single::Choices;
-use crate::protocol::{Invariant, InvariantSet, Seen, Tally};
+use crate::protocol::{Invariant, InvariantSet, Membership, Seen, Tally};
 
-use super::{AcceptorStep, ClientStep, Config, LeaderStep, NOOP, ReplicaStep, Step};
+use super::{AcceptorStep, ClientStep, Config, LeaderStep, LeaseStep, NOOP, ReplicaStep, Step};
 
 /// What nobody in the cluster can know.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +24,10 @@ pub struct Observer {
     /// How much has happened at clients so far.
     moments: u32,
     watches: bool,
+    /// The configurations, if the membership can change.
+    pub(super) membership: Option<Box<Membership>>,
+    /// The proposals whose leader counts other acceptors than the log says, which takes a broken rule.
+    strays: Vec<(u32, Ballot, Quorums)>,
 }
 
 /// What is known of a command. A slot that is 0 is none.
@@ -71,7 +75,7 @@ struct Executed {
 }
 
 impl Observer {
-    pub(super) fn new(processes: usize) -> Self {
+    pub(super) fn new(processes: usize, membership: Option<Membership>) -> Self {
         Self {
             slots: Vec::new(),
             order: Vec::new(),
@@ -81,6 +85,8 @@ impl Observer {
             operations: Vec::new(),
             moments: 0,
             watches: true,
+            membership: membership.map(Box::new),
+            strays: Vec::new(),
         }
     }
 
@@ -130,6 +136,12 @@ impl Observer {
                 self.answered = self.answered.max(slot);
                 broken(InvariantSet::unless(slot > 0, Invariant::AckedIsChosen))
             }
+            Step::Lease(LeaseStep::Read {
+                command, executed, ..
+            }) => broken(InvariantSet::unless(
+                executed >= self.known(command).behind,
+                Invariant::FreshReads,
+            )),
             Step::Client(ref step) => {
                 self.saw_client(process, step);
                 Seen::default()
@@ -196,12 +208,38 @@ impl Observer {
         &mut self.commands[place]
     }
 
+    /// A leader asks these acceptors to vote. It acts on their votes, so they decide whether the proposal is chosen.
+    pub(super) fn saw_voters(&mut self, slot: u32, ballot: Ballot, voters: &Quorums) {
+        if self
+            .membership
+            .as_ref()
+            .is_some_and(|all| slot > all.horizon() || all.at(slot).quorums != *voters)
+        {
+            self.strays.push((slot, ballot, voters.clone()));
+        }
+    }
+
     fn saw_vote(&mut self, config: &Config, process: ProcessId, slot: u32, vote: Vote) -> Seen {
         let place = slot.saturating_sub(1) as usize;
         if self.slots.len() <= place {
             self.slots.resize_with(place + 1, Choices::default);
         }
-        let (mut chosen, moved) = self.slots[place].saw_vote(process, vote, &config.quorums);
+        let stray = self
+            .strays
+            .iter()
+            .rfind(|stray| (stray.0, stray.1) == (slot, vote.ballot));
+        let governing = self
+            .membership
+            .as_ref()
+            .map_or(&config.quorums, |all| &all.at(slot).quorums);
+        let (mut chosen, moved) =
+            self.slots[place].saw_vote(process, vote, stray.map_or(governing, |stray| &stray.2));
+        let mut configurations = Vec::new();
+        if let Some(all) = &mut self.membership {
+            let known = all.configurations().len();
+            all.follow(&|slot| Some(self.slots.get(slot as usize - 1)?.votes().learned()?.value));
+            configurations = all.configurations()[known..].to_vec();
+        }
         let (mut agrees, mut in_order) = (true, true);
         if let Some(choice) = &mut chosen {
             choice.slot = Some(slot);
@@ -223,6 +261,7 @@ impl Observer {
             broken: InvariantSet::unless(agrees, Invariant::Agreement)
                 .union(InvariantSet::unless(in_order, Invariant::RealTimeOrder)),
             looks: [moved, 0],
+            configurations,
         }
     }
 

@@ -57,6 +57,11 @@ named_enum! {
             name: "reach",
             meaning: "A given state can be reached.",
         },
+        /// The last ballot's leader holds a lease and reads its own state. Queries reach this through the lease model.
+        FreshReads = Row {
+            name: "fresh-reads",
+            meaning: "A read sees every write that was acknowledged before it.",
+        },
     }
 }
 
@@ -66,6 +71,11 @@ impl Property {
         self.row().meaning
     }
 
+    /// Whether a query for a log can name it.
+    pub fn is_offered(self) -> bool {
+        !matches!(self, Property::Reach | Property::FreshReads)
+    }
+
     /// Whether it is about replicas that execute the log, and clients that are answered, and not about the log alone.
     pub fn is_about_execution(self) -> bool {
         match self {
@@ -73,6 +83,7 @@ impl Property {
             | Property::ExactlyOnce
             | Property::AckedIsChosen
             | Property::RealTimeOrder
+            | Property::FreshReads
             | Property::All => true,
             Property::Agreement | Property::CommandsOnce | Property::Decides | Property::Reach => {
                 false

@@ -1,6 +1,6 @@
 //! What a process did: one of its roles.
 
-use super::{AcceptorStep, ClientStep, LeaderStep, Message, ReplicaStep};
+use super::{AcceptorStep, ClientStep, LeaderStep, LeaseStep, MemberStep, Message, ReplicaStep};
 
 /// A step of one of the roles.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,6 +13,10 @@ pub enum Step {
     Replica(ReplicaStep),
     /// Of a client.
     Client(ClientStep),
+    /// Of a server whose membership can change.
+    Member(MemberStep),
+    /// Of a leaseholder or a granter.
+    Lease(LeaseStep),
 }
 
 impl Step {
@@ -23,13 +27,16 @@ impl Step {
             Step::Acceptor(step) => step.message(),
             Step::Replica(step) => step.message(),
             Step::Client(step) => step.message(),
+            Step::Member(_) => None,
+            Step::Lease(step) => step.message(),
         }
     }
 
     /// The slot that it is about, if it is about one.
     pub fn slot(&self) -> Option<u32> {
         match *self {
-            Step::Leader(LeaderStep::Asked { slot, .. })
+            Step::Leader(LeaderStep::Asked { slot, .. } | LeaderStep::Deferred { slot, .. })
+            | Step::Member(MemberStep::Uncounted { slot, .. })
             | Step::Acceptor(
                 AcceptorStep::Voted { slot, .. }
                 | AcceptorStep::VotedAgain { slot, .. }

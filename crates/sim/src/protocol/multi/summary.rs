@@ -11,6 +11,8 @@ pub(super) fn step(step: &Step) -> StepSummary<'_> {
         Step::Acceptor(step) => acceptor(step),
         Step::Replica(step) => replica(step),
         Step::Client(step) => client(step),
+        Step::Member(step) => step.summary(),
+        Step::Lease(step) => step.summary(),
     };
     StepSummary {
         slot: step.slot(),
@@ -29,6 +31,7 @@ fn leader(step: &LeaderStep) -> StepSummary<'_> {
         L::Elected { ballot, .. } => ("leader-elected", Some(ballot), None),
         L::Ignored { ballot } => ("promise-ignored", Some(ballot), None),
         L::Asked { ballot, value, .. } => ("slot-asked", Some(ballot), Some(value)),
+        L::Deferred { command, .. } => ("command-deferred", None, Some(command)),
         L::Refused { ballot, .. } => ("nack-noted", Some(ballot), None),
         L::PassedOn { command, .. } => ("command-passed-on", None, Some(command)),
         L::Answered { command, .. } => ("client-answered", None, Some(command)),

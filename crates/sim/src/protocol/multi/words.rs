@@ -12,6 +12,8 @@ pub(super) fn step(names: &dyn Vocabulary, process: ProcessId, step: &Step) -> P
         Step::Acceptor(step) => words.acceptor(me, step),
         Step::Replica(step) => words.replica(me, step),
         Step::Client(step) => words.client(me, step),
+        Step::Member(step) => step.describe(names, me),
+        Step::Lease(step) => step.describe(names, me),
     }
 }
 
@@ -48,7 +50,10 @@ pub(super) fn message(names: &dyn Vocabulary, message: &Message) -> Token {
         Message::Tell { slot, vote, .. } => format!("Tell(slot {slot}, {})", value(vote.value)),
         Message::Request { command, .. } => format!("Request({})", value(command)),
         Message::Reply { command, .. } => format!("Reply({})", value(command)),
-        Message::Heartbeat { ballot: of, .. } => format!("Heartbeat({})", ballot(of)),
+        Message::Heartbeat { ballot: of, .. } | Message::Renewal { ballot: of, .. } => {
+            format!("Heartbeat({})", ballot(of))
+        }
+        Message::Grant { ballot: of, .. } => format!("Grant({})", ballot(of)),
     };
     Token::Message(message.ballot(), text)
 }
@@ -129,6 +134,14 @@ impl Words<'_> {
                 self.ballot(*ballot)
             ]
             .and(self.why(*source)),
+            LeaderStep::Deferred { slot, command } => {
+                phrase![
+                    me,
+                    " holds back ",
+                    self.0.value(*command),
+                    format!(": slot {slot} must wait until more earlier slots are chosen")
+                ]
+            }
             LeaderStep::Refused {
                 ballot,
                 from,
@@ -191,7 +204,7 @@ impl Words<'_> {
         abandoned: Option<Ballot>,
     ) -> Phrase {
         let left = abandoned.map_or_else(Phrase::default, |abandoned| {
-            phrase![", and abandons ", self.ballot(abandoned), " behind"]
+            phrase![", and abandons ", self.ballot(abandoned)]
         });
         let wants = match command {
             Some(command) => phrase![
@@ -223,6 +236,7 @@ impl Words<'_> {
             Source::Gap => {
                 phrase![": votes were reported only in later slots, so it fills the gap"]
             }
+            Source::Padding => phrase![": it fills the window, so that the change takes effect"],
             Source::InsteadOf(vote) => phrase![", although a vote for "]
                 .and(self.0.vote(vote))
                 .and(phrase![" was reported (broken rule)"]),

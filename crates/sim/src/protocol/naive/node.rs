@@ -362,6 +362,7 @@ impl Observer {
         Seen {
             chosen,
             broken: self.watched(broken),
+            configurations: Vec::new(),
             looks: [moved, 0],
         }
     }

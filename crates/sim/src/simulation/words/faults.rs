@@ -5,7 +5,8 @@ use crate::base::{
 };
 
 use super::names::Names;
-use crate::protocol::Mutation;
+use crate::protocol::{Change, Mutation};
+use crate::simulation::reconfigure::change_text;
 use crate::simulation::{
     Command, DelayRange, Link, LossReason, Network, Nth, Refusal, Selector, Stored,
 };
@@ -72,8 +73,19 @@ impl Names<'_> {
         }
     }
 
+    /// A membership change, such as "replace A with D".
+    fn change(&self, change: &Change) -> Phrase {
+        phrase![change_text(change, &|id| shorten(
+            &self.name(id),
+            usize::MAX
+        ))]
+    }
+
     /// What a command is, for example "drop the 1st accept from P to A".
     pub fn command(&self, command: &Command) -> Phrase {
+        if let Command::Reconfigure { change, .. } = command {
+            return self.change(change);
+        }
         match command.message() {
             Some(message) => phrase![command.name(), " "].and(self.selector(message)),
             None => match (command.process(), command.link()) {
@@ -115,6 +127,7 @@ impl Names<'_> {
             Command::Restart { .. } => phrase!["restart"],
             Command::Timeout { .. } => phrase!["abandon its ballot"],
             Command::Join { .. } => phrase!["join"],
+            Command::Clock { speed, .. } => phrase![format!("run its clock at {speed}% speed")],
             _ => self.command(command),
         }
     }
@@ -132,6 +145,10 @@ impl Names<'_> {
             Command::Restart { process } => of_process(process, " cannot restart"),
             Command::Timeout { process } => of_process(process, " cannot retry"),
             Command::Join { process } => of_process(process, " cannot join"),
+            Command::Reconfigure { ref change, .. } => {
+                phrase!["The cluster cannot "].and(self.change(change))
+            }
+            Command::Clock { process, .. } => of_process(process, " cannot change its clock"),
             Command::Cancel { .. } => phrase!["Nothing can be removed from the script"],
             Command::Cut { link } => self.of_link(link, " cannot be cut"),
             Command::Heal { link: Some(link) } => self.of_link(link, " cannot be healed"),
@@ -242,6 +259,15 @@ pub fn refusal(why: Refusal) -> &'static str {
         Refusal::AlreadyThere => "it has already joined",
         Refusal::NotPlanned => "the script has no such command",
         Refusal::InHand => "messages have no delay under manual delivery",
+        Refusal::FixedMembership => "membership changes are off in this run",
+        Refusal::ChangePending => "the previous membership change has not taken effect yet",
+        Refusal::EmptyConfiguration => "a configuration needs at least one acceptor",
+        Refusal::ReusedName => "a removed server cannot return under its old name",
+        Refusal::NotAMember => "it is not a member",
+        Refusal::AlreadyAMember => "it is already a member",
+        Refusal::NotAnAcceptor => "it is not an acceptor",
+        Refusal::NoLeases => "only leases read the clock, and they are off in this run",
+        Refusal::FastClock => "a clock cannot run faster than real time",
     }
 }
 

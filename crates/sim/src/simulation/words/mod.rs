@@ -60,6 +60,16 @@ impl Names<'_> {
             Fact::Joined { process } => {
                 phrase![self.process(*process), " joins ", self.roles(*process)]
             }
+            Fact::Reconfigured { from, members } => {
+                phrase![format!("From slot {from} on, the configuration is ")]
+                    .and(self.list(members))
+            }
+            Fact::ClockChanged { process, speed } => {
+                phrase![
+                    self.process(*process),
+                    format!("’s clock runs at {speed}% speed from now on")
+                ]
+            }
             Fact::Cancelled { command, .. } => self.cancelled(command),
             Fact::Cut { link } => self.of_link(*link, " is cut"),
             Fact::Healed { link: Some(link) } => self.of_link(*link, " is healed"),
@@ -172,10 +182,10 @@ impl Names<'_> {
         voted_by: &ProcessSet,
         before: Option<Vote>,
     ) -> Phrase {
+        let of = self.cluster.quorums_in(slot.unwrap_or(1)).acceptors().len();
         let slot = slot
             .map(|slot| format!(" for slot {slot}"))
             .unwrap_or_default();
-        let of = self.cluster.quorums().acceptors().len();
         let voted = format!(", {} of {of}, voted ", voted_by.len());
         let evidence = self.list(voted_by).and(match vote.ballot.is_none() {
             true => phrase![voted, "for it"],

@@ -2,7 +2,7 @@
 
 use crate::base::Quorum;
 use crate::checker::ModelError;
-use crate::question::{Outline, most_ballots};
+use crate::question::{Extension, Outline, most_ballots};
 use crate::scenario::Scenario;
 use crate::view::terms::of_check;
 
@@ -15,7 +15,9 @@ pub(super) fn about(
     bounds: &Bounds,
 ) -> String {
     let setup = &scenario.setup;
-    let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
+    let acceptors = setup
+        .ids()
+        .filter(|&id| setup.spec(id).roles.acceptor && !setup.late.contains(id));
     let count = acceptors.count();
     let quorums = match setup.quorums() {
         Ok(quorums) if !setup.protocol.has_ballots() => format!("{} votes", quorums.phase2()),
@@ -35,6 +37,14 @@ pub(super) fn about(
     };
     format!(
         "Explores every order, delay, loss and duplication of messages in this cluster: {count} {acceptors}, quorums of {quorums}.{details}"
+    )
+}
+
+/// What is checked of a cluster that changes its membership or uses leases.
+pub(super) fn about_extension(extension: Extension) -> String {
+    format!(
+        "Explores every schedule of a small model of {}, with the rules that are broken in this run.",
+        extension.subject()
     )
 }
 

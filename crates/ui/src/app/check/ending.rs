@@ -7,7 +7,8 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::{get, number, text};
 use crate::app::state::{Action, Dispatch, OpenAction, Page};
-use crate::question::properties;
+use crate::protocol::Invariant;
+use crate::question::{Extension, properties};
 use crate::scenario::Scenario;
 use crate::simulation::{Command, Millis, Setup};
 
@@ -50,6 +51,8 @@ pub(super) struct Ending {
     /// How many slots, if it is about a log.
     slots: Option<f64>,
     more_ballots: Option<f64>,
+    /// The extension whose model was checked, if any.
+    extension: Option<Extension>,
     /// How many steps come again and again, and from when to when in the counterexample.
     cycle: Option<f64>,
     round: Option<(Millis, Millis)>,
@@ -102,6 +105,9 @@ impl Ending {
             round: None,
             amnesias: 0,
             ballots: number(&about, "ballots").unwrap_or_default(),
+            extension: Some(get(&about, "model"))
+                .filter(JsValue::is_object)
+                .and_then(|model| Extension::named(&text(&model, "name")?)),
             slots: number(&about, "slots"),
             more_ballots: number(&about, "takesMoreBallots"),
         }
@@ -158,6 +164,9 @@ impl Ending {
 
     /// How much every schedule was tried of.
     fn bounds(&self) -> String {
+        if let Some(extension) = self.extension {
+            return format!("the model of {}", extension.subject());
+        }
         let count = grouped(self.ballots);
         let of_log = |slots: f64| match slots {
             1.0 => "1 slot".into(),
@@ -344,8 +353,9 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
         }
         "violated" => {
             let mut known = properties(ending.setup.protocol).into_iter();
-            let meaning =
-                known.find_map(|(name, meaning)| (name == ending.property).then_some(meaning));
+            let meaning = known
+                .find_map(|(name, meaning)| (name == ending.property).then_some(meaning))
+                .or(Invariant::named(&ending.property).map(Invariant::meaning));
             html! {
                 <>
                     <p class="verdict bad">

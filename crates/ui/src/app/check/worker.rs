@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::{get, object, text};
 use crate::app::browser::worker::Helper;
-use crate::question::properties;
+use crate::question::{Extension, properties};
 use crate::scenario::Scenario;
 use crate::simulation::Setup;
 use crate::view::terms::of_check;
@@ -133,6 +133,13 @@ pub(super) fn start(
 
 /// What the worker is asked for.
 fn request(scenario: &Scenario, bounds: &Bounds) -> JsValue {
+    // The models of extensions take none of the panel's choices.
+    let usual = Bounds::default();
+    let bounds = if Extension::of_scenario(scenario).is_some() {
+        &usual
+    } else {
+        bounds
+    };
     // What is undefined is as usual. What was chosen for another run may say nothing of this one.
     let protocol = scenario.setup.protocol;
     let number = |number: Option<u32>| number.map_or(JsValue::UNDEFINED, JsValue::from);

@@ -52,9 +52,7 @@ fn lower(label: &str) -> String {
 fn other(session: &Session, beside: &Beside, dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
     if let Some(rule) = beside.comparison.any_rule {
-        let protocol = session.run().scenario().setup.protocol;
-        let rules = protocol.mutations().into_iter();
-        let rules = rules.filter(|rule| protocol.has(*rule));
+        let rules = session.run().scenario().setup.possible_rules().into_iter();
         let options: Vec<_> = rules
             .map(|rule| (rule.name().into(), rule.label().into()))
             .collect();

@@ -264,7 +264,7 @@ impl Host {
             let whole = find::<Element>(".figure")?;
             let style = web_sys::window()?.get_computed_style(&stage).ok()??;
             let least = style.get_property_value("min-height").ok()?;
-            let least = least.strip_suffix("px")?.parse::<f64>().ok()?;
+            let least = crate::base::decimal(least.strip_suffix("px")?)?;
             let height = stage.get_bounding_client_rect().height();
             let all = f64::from(whole.scroll_height()) + 2.0;
             Some((all - height + least).ceil())
@@ -403,7 +403,7 @@ impl Host {
                     command.map_err(|error| error.to_string())?,
                 ))
             }
-            "speed" => match text(data, "speed").and_then(|text| text.parse::<f64>().ok()) {
+            "speed" => match text(data, "speed").and_then(|text| crate::base::decimal(&text)) {
                 Some(speed) if (SLOWEST..=FASTEST).contains(&speed) => {
                     Action::Time(TimeAction::SetSpeed(speed))
                 }

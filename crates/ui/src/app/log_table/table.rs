@@ -8,7 +8,7 @@ use crate::app::browser::dom::closest;
 use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
 use crate::app::state::{Page, Thing};
-use crate::base::shorten_name;
+use crate::base::{Phrase, shorten_name};
 use crate::history::Run;
 use crate::scenario::About;
 use crate::simulation::Cluster;
@@ -103,6 +103,7 @@ pub(super) fn table(
                     { for table.slots.iter().map(|column| head(column, cluster)) }
                     if has_stores { <th scope="col">{ "state" }</th> }
                 </tr>
+                { configurations(&table, cluster, &look) }
             </thead>
             <tbody>{ for table.rows.iter().map(row) }</tbody>
             <caption>
@@ -112,6 +113,32 @@ pub(super) fn table(
             </caption>
         </table>
     }
+}
+
+/// Which acceptors govern each slot, once the membership has changed.
+fn configurations(table: &LogTable, cluster: &Cluster, look: &Look) -> Option<Html> {
+    let all = cluster
+        .membership()
+        .filter(|all| all.configurations().len() > 1)?;
+    let first_slot =
+        |column: &Column| (column.slot <= all.horizon()).then(|| all.at(column.slot).from);
+    let span = |columns: &[Column]| {
+        let members = first_slot(&columns[0]).map_or("not known yet".into(), |from| {
+            let members = all.at(from).quorums.acceptors().iter();
+            members
+                .map(|id| look.names.process(id))
+                .map(|name| Phrase(vec![name]).to_string())
+                .collect::<Vec<_>>()
+                .join(" ")
+        });
+        html! { <td colspan={columns.len().to_string()} title={members.clone()}><div>{ members }</div></td> }
+    };
+    let spans = table
+        .slots
+        .chunk_by(|one, other| first_slot(one) == first_slot(other));
+    Some(
+        html! { <tr class="configurations"><th scope="row">{ "voters" }</th>{ for spans.map(span) }</tr> },
+    )
 }
 
 /// A slot's number, and whether something is chosen there.
@@ -136,6 +163,12 @@ fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Loo
         cell.state.name(),
         cell.vote.map(|vote| look.hue(vote.ballot)),
         table.is_wrong(row, place, cluster).then_some("wrong"),
+        (cluster.roles(row.id).acceptor && !cluster.quorums_in(column.slot).is_acceptor(row.id))
+            .then_some("outside"),
+        cell.vote
+            .zip(cluster.membership())
+            .filter(|(vote, all)| all.is_change(vote.value))
+            .map(|_| "change"),
         // An Accept for this cell is on its way.
         cell.messages
             .iter()

@@ -1,5 +1,6 @@
 //! The side panels: events, messages, state, rules and settings.
 
+mod extensions;
 pub mod log;
 pub mod message_entries;
 pub mod message_list;

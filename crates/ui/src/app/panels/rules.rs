@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use super::extensions::{lease_choices, window_choice};
 use super::quorums::quorums;
 use crate::app::browser::dom::find;
 use crate::app::shell::buttons::button;
@@ -27,19 +28,28 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
         let is_it = judged.rule.as_deref() == Some(line.id);
         judged.place.as_deref().filter(|_| is_it)
     };
-    let part = |name: &'static str, lines: &[Line]| {
+    let list = |name: &str, lines: &[Line]| {
         html! {
-            <>
-                <h3>{ name }</h3>
-                <ol class="code" aria-label={format!("Pseudocode for the {}", name.to_ascii_lowercase())}>
-                    { for lines.iter().map(|line| code(run, dispatch, &now, line, wrong(line))) }
-                </ol>
-            </>
+            <ol class="code" aria-label={format!("Pseudocode for the {}", name.to_ascii_lowercase())}>
+                { for lines.iter().map(|line| code(run, dispatch, &now, line, wrong(line))) }
+            </ol>
         }
     };
+    let part =
+        |name: &'static str, lines: &[Line]| html! { <><h3>{ name }</h3>{ list(name, lines) }</> };
+    let (extensions, [membership, lease]) =
+        (run.scenario().setup.extensions, pseudocode::of_extensions());
     html! {
         <section class="rules" aria-label="Rules">
             { for pseudocode::of(protocol).into_iter().map(|(role, lines)| part(role, &lines)) }
+            if protocol.has_log() {
+                <h3>{ "Membership" }</h3>
+                { window_choice(extensions, dispatch) }
+                if extensions.window.is_some() { { list("Membership", &membership) } }
+                <h3>{ "Lease" }</h3>
+                { lease_choices(extensions, dispatch) }
+                if extensions.lease.is_some() { { list("Lease", &lease) } }
+            }
             { quorums(run.cluster(), &run.scenario().setup, dispatch) }
             <h3>{ "Invariants at this moment" }</h3>
             { invariants(run, dispatch) }
@@ -72,8 +82,8 @@ fn code(
     wrong: Option<&str>,
 ) -> Html {
     let setup = &run.scenario().setup;
-    let mut rules = setup.protocol.mutations();
-    rules.retain(|rule| rule.line() == line.id && setup.protocol.has(*rule));
+    let mut rules = setup.possible_rules();
+    rules.retain(|rule| rule.line() == line.id);
     let broken = |rule: &AnyMutation| setup.has_rule(*rule);
     let who = now.iter().find(|(id, _)| *id == line.id);
     let changed = |variant: bool| {

@@ -64,7 +64,7 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
     let onspeed = {
         let dispatch = dispatch.clone();
         Callback::from(move |speed: String| {
-            if let Ok(speed) = speed.parse() {
+            if let Some(speed) = crate::base::decimal(&speed) {
                 dispatch.dispatch(Action::Time(TimeAction::SetSpeed(speed)));
             }
         })

@@ -94,10 +94,8 @@ pub struct Surroundings {
     pub taken: Vec<Area>,
     /// The size of the stage.
     pub size: (f64, f64),
-    /// When each retry timer fires.
-    pub dues: Vec<f64>,
-    /// If timers are rings: the time that a full one stands for.
-    pub full_timer: Option<f64>,
+    /// When each timer or lease runs out and, if it is a ring, the time that a full one stands for.
+    pub dues: Vec<(f64, Option<f64>)>,
 }
 
 /// Knows the nodes that move.
@@ -291,10 +289,10 @@ impl Painter {
             .cast::<Element>()
             .and_then(|timers| timers.first_element_child());
         let around = self.around.borrow();
-        for due in &around.dues {
+        for &(due, full) in &around.dues {
             let Some(node) = timer else { break };
             let left = (due - instant).max(0.0);
-            if let Some(full) = around.full_timer {
+            if let Some(full) = full {
                 set(
                     &node,
                     "stroke-dasharray",

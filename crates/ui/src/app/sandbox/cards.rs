@@ -17,6 +17,9 @@ use crate::app::state::{Action, Dispatch, HandAction, Page, ViewAction};
 /// How much later a message arrives when it is slowed down, in milliseconds.
 const LATER: u32 = 50;
 
+/// The speed of a slowed clock, in percent: slow enough for a lease to outlast an election.
+const SLOW_CLOCK: u8 = 25;
+
 /// How many characters of a process's name are shown on its card.
 const NAME: usize = 18;
 
@@ -47,12 +50,19 @@ pub fn process_actions(
         Some(_) => "Start election",
         None => "Retry now",
     };
+    let (speed, clock) = match cluster.clock_speed(process) {
+        100 => (SLOW_CLOCK, "Slow its clock"),
+        _ => (100, "Fix its clock"),
+    };
     html! {
         <>
             { command_button(cluster, dispatch, switch, label) }
             // Without ballots nobody tries again.
             if setup.spec(process).roles.can_be_asked() && setup.protocol.has_ballots() {
                 { command_button(cluster, dispatch, Command::Timeout { process }, timeout) }
+            }
+            if setup.extensions.lease.is_some() && !setup.spec(process).roles.client {
+                { command_button(cluster, dispatch, Command::Clock { process, speed }, clock) }
             }
         </>
     }
@@ -102,6 +112,7 @@ pub fn meaning(kind: Kind) -> &'static str {
         Kind::Request => "Please execute this command.",
         Kind::Reply => "Your command is done.",
         Kind::Heartbeat => "I am the leader, and the log is chosen up to here.",
+        Kind::Grant => "Until this grant expires, I will not promise or vote for anyone else.",
     }
 }
 

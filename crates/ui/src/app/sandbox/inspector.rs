@@ -4,17 +4,18 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::base::ProcessId;
-use crate::simulation::{Cluster, NAME_LIMIT, Process, Roles, Setup, shorten};
+use crate::protocol::Change;
+use crate::simulation::{Cluster, Command, NAME_LIMIT, Process, Roles, Setup, refusal, shorten};
 
 use super::cards::{amnesia_actions, card_name, link_actions, process_actions};
 use super::propose::propose_form;
 use super::see_as::see_as_button;
 use crate::app::look::Look;
-use crate::app::shell::buttons::{button, press};
+use crate::app::shell::buttons::{button, command_button, press};
 use crate::app::stage::links;
 use crate::app::state::has_tools;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
-use crate::view::server::Status;
+use crate::view::server::{Status, lease_lines};
 
 /// No more links than this are listed.
 const PEERS: usize = 24;
@@ -32,6 +33,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     let close = press(dispatch, Action::View(ViewAction::Select(None)), None);
     let remove = Action::Cluster(ClusterAction::Remove(id));
     let is_full = has_tools() && (page.embed.is_none() || page.is_sandbox());
+    let is_server = spec.roles.acceptor && page.changes_through_log();
     let peers = peers(setup, cluster, id);
     html! {
         <section class="card inspector" aria-labelledby="inspector-title">
@@ -40,13 +42,17 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
                 <button type="button" class="icon" aria-label={format!("Close the card of {name}")} onclick={close}>{ "×" }</button>
             </header>
             // What a client was told is in its timeline.
-            if !spec.roles.client { { condition(&Look::new(setup, cluster), process, Status::of(cluster, id, None)) } }
+            if !spec.roles.client { { condition(&Look::new(setup, cluster), cluster, id, process) } }
             if spec.roles.can_be_asked() && page.is_sandbox() { { propose_form(page, dispatch, id) } }
             <div class="actions">
                 { process_actions(setup, cluster, dispatch, id) }
                 if page.embed.is_none() { { see_as_button(page, run, dispatch, id) } }
-                if is_full { { button(dispatch, remove, None, format!("Remove {name}").into(), None) } }
+                if is_full && is_server { { membership_actions(cluster, dispatch, id, name) } }
+                else if is_full { { button(dispatch, remove, None, format!("Remove {name}").into(), None) } }
             </div>
+            if is_full && is_server && process.has_lost_state() && cluster.quorums().is_acceptor(id) {
+                <p class="nothing">{ "It has lost promises or votes, so it is unsafe under this name. Replace it with a new server." }</p>
+            }
             if is_full {
                 // A client is not a server, and cannot become one.
                 if !spec.roles.client { { roles(dispatch, id, spec.roles) } }
@@ -71,9 +77,34 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     }
 }
 
+/// The buttons that change a server's membership through the log.
+fn membership_actions(cluster: &Cluster, dispatch: &Dispatch, id: ProcessId, name: &str) -> Html {
+    let change = |add, remove, verb: &str| {
+        let command = Command::Reconfigure {
+            process: None,
+            change: Change { add, remove },
+        };
+        command_button(cluster, dispatch, command, format!("{verb} {name}"))
+    };
+    if !cluster.quorums().is_acceptor(id) {
+        return change(vec![id], Vec::new(), "Add");
+    }
+    let (replace, why) = (
+        Action::Cluster(ClusterAction::Replace(id)),
+        cluster.check_addition(Some(id)).err(),
+    );
+    html! {
+        <>
+            { button(dispatch, replace, why.map(refusal), format!("Replace {name}").into(), None) }
+            { change(Vec::new(), vec![id], "Remove") }
+        </>
+    }
+}
+
 /// What a process holds, in a list.
-fn condition(look: &Look, process: &Process, status: Option<Status>) -> Html {
-    let mut lines = look.condition(process);
+fn condition(look: &Look, cluster: &Cluster, id: ProcessId, process: &Process) -> Html {
+    let (mut lines, status) = (look.condition(process), Status::of(cluster, id, None));
+    lines.extend(lease_lines(cluster, &look.names, id));
     lines.splice(
         ..0,
         status

@@ -6,7 +6,7 @@ use crate::base::{Ballot, ProcessId, Value};
 use crate::history::Run;
 use crate::protocol::single::Tally;
 use crate::simulation::{Cluster, Obstacle, Phrase, Token};
-use crate::view::log_status::{chosen_slots, leadership, minorities};
+use crate::view::log_status::{chosen_slots, leadership, minorities, upcoming_change};
 
 use crate::app::browser::focus::focus_soon;
 use crate::app::look::Look;
@@ -65,6 +65,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
                     minorities(cluster, &look.names)
                 ),
             };
+            let progress = upcoming_change(cluster, &look.names) + &progress;
             html! { if !progress.is_empty() { <p class="open">{ progress.trim_end() }</p> } }
         }
         None => html! { <p class="open">{ "Nothing is chosen yet." }</p> },

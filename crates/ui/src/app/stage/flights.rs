@@ -387,7 +387,10 @@ fn rectangle(document: &Document, class: &str, w: f64, h: f64, radius: f64) -> O
 
 fn body(document: &Document, kind: Kind, w: f64, h: f64) -> Option<Element> {
     if kind != Kind::Nack {
-        let round = matches!(kind, Kind::Prepare | Kind::Promise | Kind::Heartbeat);
+        let round = matches!(
+            kind,
+            Kind::Prepare | Kind::Promise | Kind::Heartbeat | Kind::Grant
+        );
         return rectangle(document, "body", w, h, if round { h } else { 2.0 });
     }
     let cut = h * 0.6;

@@ -119,7 +119,13 @@ pub fn Stage(props: &StageProps) -> Html {
     let anchor = anchor(page.selected, &figures, &scene.flights);
     let many = (scene.flights.len() > CROWD).then_some("many");
     let is_offered = scene.flights.iter().any(|flight| flight.says.is_some());
-    let dues = timers.iter().map(|&(_, due)| due).collect();
+    let leases = overlays::leases(cluster, &figures, seen_as);
+    // The first timeout is at most twice `retry.timeout`.
+    let full = frame.is_log().then_some(2.0 * setup.retry.timeout.0 as f64);
+    let dues = timers.iter().map(|&(_, due)| (due, full));
+    let dues = dues
+        .chain(leases.iter().map(|(_, ring)| (ring.due, Some(ring.full))))
+        .collect();
     use_painting(
         painter,
         page,
@@ -129,8 +135,6 @@ pub fn Stage(props: &StageProps) -> Html {
             taken: scene.taken,
             size: (frame.width, frame.height),
             dues,
-            // The first timeout is at most twice `retry.timeout`.
-            full_timer: frame.is_log().then_some(2.0 * setup.retry.timeout.0 as f64),
         },
     );
 
@@ -172,7 +176,7 @@ pub fn Stage(props: &StageProps) -> Html {
             </g>
             <g class="tags" aria-hidden="true">{ floor::tags(&floor, &look) }</g>
             <g class="threads" aria-hidden="true">{ scene.lines }</g>
-            <g class="timers" aria-hidden="true" ref={painter.0.timers.clone()}>{ overlays::draw_timers(&timers, frame.is_log()) }</g>
+            <g class="timers" aria-hidden="true" ref={painter.0.timers.clone()}>{ overlays::draw_timers(&timers, frame.is_log()) }{ overlays::draw_leases(&leases) }</g>
             // Renderings leave these groups empty and alone: the painter keeps the nodes in them.
             <g class={classes!("swarm", many)} aria-hidden="true" ref={painter.0.swarm_layer.clone()}
                 onpointermove={flights::point(&painter.0, true)} onpointerout={flights::point(&painter.0, false)}></g>

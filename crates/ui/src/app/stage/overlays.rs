@@ -12,7 +12,7 @@ use crate::view::area::Area;
 use crate::view::face::{Tint, face};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, px};
-use crate::view::server::TIMER_GAP;
+use crate::view::server::{LeaseRing, TIMER_GAP, lease_ring};
 
 /// Half the width and height of a timer's text.
 const TIMER: (f64, f64) = (54.0, 8.0);
@@ -109,4 +109,27 @@ pub(super) fn draw_timers(timers: &[(Area, f64)], as_rings: bool) -> Html {
         false => html! { <text x={px(area.at.x)} y={px(area.at.y + 4.0)}></text> },
     };
     timers.iter().map(draw).collect()
+}
+
+/// The ring inside each server that holds or grants a lease. A viewer knows only its own.
+pub(super) fn leases(
+    cluster: &Cluster,
+    figures: &[(Point, Shape)],
+    viewer: Option<ProcessId>,
+) -> Vec<(Area, LeaseRing)> {
+    let ring = |id: ProcessId| {
+        let ring = lease_ring(cluster, id).filter(|_| viewer.is_none_or(|viewer| viewer == id))?;
+        let area = Area::around(figures[usize::from(id.0)]);
+        Some((area.grown(-0.24 * area.w), ring))
+    };
+    cluster.processes().filter_map(|(id, _)| ring(id)).collect()
+}
+
+/// Those rings. The painter counts them down like the timers.
+pub(super) fn draw_leases(leases: &[(Area, LeaseRing)]) -> Html {
+    let draw = |(area, ring): &(Area, LeaseRing)| {
+        let class = if ring.is_held { "lease" } else { "grant" };
+        html! { <circle {class} r={px(area.w)} pathLength="100" transform={format!("translate({}) rotate(-90)", area.at)} /> }
+    };
+    leases.iter().map(draw).collect()
 }

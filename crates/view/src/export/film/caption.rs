@@ -194,6 +194,8 @@ fn weight(fact: &Fact) -> u8 {
         }
         Fact::Crashed { .. }
         | Fact::Restarted { .. }
+        | Fact::Reconfigured { .. }
+        | Fact::ClockChanged { .. }
         | Fact::Joined { .. }
         | Fact::Cut { .. }
         | Fact::Healed { .. }

@@ -178,8 +178,7 @@ impl Pen<'_> {
         let hue = self.0.of_message(message);
         let kind = message.kind();
         if kind == Kind::Nack {
-            let (w, h, cut) = (hundredths(w), hundredths(h), hundredths(h * 0.6));
-            let inner = hundredths(w - cut);
+            let (w, h, inner) = (hundredths(w), hundredths(h), hundredths(w - h * 0.6));
             let _ = write!(
                 svg,
                 "<path class=\"ask none\" d=\"M-{w} 0L-{inner} {h}H{inner}L{w} 0L{inner}-{h}H-{inner}Z\"/>"

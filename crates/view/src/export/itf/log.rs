@@ -30,7 +30,8 @@ impl<'a> Log<'a> {
             Fact::Sent(envelope) => envelope.message.slot(),
             _ => None,
         });
-        let acceptors = writer.played.cluster().quorums().acceptors().iter();
+        let setup = &writer.played.scenario().setup;
+        let acceptors = setup.ids().filter(|id| setup.spec(*id).roles.acceptor);
         Self {
             writer,
             slots: slots.max().unwrap_or(1),

@@ -63,6 +63,17 @@ impl<'a> Writer<'a> {
         if let Some(configuration) = Configuration::of(&self.played.scenario().setup) {
             let _ = writeln!(text, "    \"paxos\": {},", configuration.to_json());
         }
+        if let Some(all) = self.played.cluster().membership() {
+            text.push_str("    \"changes\": ");
+            list(&mut text, &all.configurations()[1..], |text, its| {
+                text.push_str(&Configuration::change_json(
+                    &self.played.scenario().setup,
+                    its.from,
+                    its.quorums.acceptors(),
+                ));
+            });
+            text.push_str(",\n");
+        }
         text.push_str("    \"ballots\": ");
         let names = self.played.names();
         let ballots = self.ballots.iter().enumerate();

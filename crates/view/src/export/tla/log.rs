@@ -46,7 +46,7 @@ fn definition(property: Property) -> &'static str {
         Property::ExactlyOnce => "ExactlyOnce",
         Property::AckedIsChosen => "AckedIsChosen",
         Property::RealTimeOrder => "RealTimeOrder",
-        Property::All | Property::Reach => wanted::NAME,
+        Property::All | Property::Reach | Property::FreshReads => wanted::NAME,
     }
 }
 
@@ -59,7 +59,10 @@ fn cfg(name: &str, model: &LogModel) -> String {
             Property::PrefixConsistency | Property::ExactlyOnce | Property::AckedIsChosen => {
                 model.executes()
             }
-            Property::Decides | Property::RealTimeOrder | Property::Reach => model.checks(property),
+            Property::Decides
+            | Property::RealTimeOrder
+            | Property::Reach
+            | Property::FreshReads => model.checks(property),
             Property::All => false,
         };
         if has {

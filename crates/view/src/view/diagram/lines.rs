@@ -63,7 +63,7 @@ pub fn brief(names: &Names, message: &AnyMessage) -> String {
         (_, Kind::Reply) => "done".into(),
         (_, kind @ (Kind::Ask | Kind::Tell)) => kind.title(),
         // They come again and again, and say nothing new.
-        (_, Kind::Heartbeat) => String::new(),
+        (_, Kind::Heartbeat | Kind::Grant) => String::new(),
     }
 }
 

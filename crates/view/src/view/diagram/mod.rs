@@ -94,7 +94,9 @@ pub fn class(kind: Kind) -> &'static str {
         Kind::Prepare | Kind::Promise => "one",
         Kind::Accept | Kind::Accepted | Kind::Suggest | Kind::Voted => "two",
         // What only brings a replica up to date is of no phase, nor is what clients say and hear, or that somebody leads.
-        Kind::Ask | Kind::Tell | Kind::Request | Kind::Reply | Kind::Heartbeat => "beside",
+        Kind::Ask | Kind::Tell | Kind::Request | Kind::Reply | Kind::Heartbeat | Kind::Grant => {
+            "beside"
+        }
         Kind::Nack => "nack",
     }
 }

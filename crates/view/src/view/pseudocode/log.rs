@@ -1,6 +1,8 @@
 //! What the roles of Multi-Paxos do.
 
-use crate::protocol::multi::{AcceptorStep, ClientStep, LeaderStep, ReplicaStep, Source, Step};
+use crate::protocol::multi::{
+    AcceptorStep, ClientStep, LeaderStep, LeaseStep, MemberStep, ReplicaStep, Source, Step,
+};
 
 /// A line as it is written here: its name, how deep it stands, and what it says.
 type Written = (&'static str, u8, &'static str);
@@ -107,6 +109,59 @@ pub(super) const REPLICA: [Written; 4] = [
     ("L4", 0, "Ask other servers for missing slots"),
 ];
 
+/// What changes when the membership can change.
+pub(super) const MEMBERSHIP: [Written; 4] = [
+    (
+        "M1",
+        0,
+        "A change chosen in slot s governs the slots from s + α on",
+    ),
+    (
+        "M2",
+        0,
+        "Propose in slot s, and count its votes, only once all slots up to s − α are chosen",
+    ),
+    (
+        "M3",
+        0,
+        "Run both phases in the slot’s configuration: a new one needs a new ballot",
+    ),
+    (
+        "M4",
+        0,
+        "Once a change is chosen, fill its window with no-ops; a removed server then stops",
+    ),
+];
+
+/// What changes with leases.
+pub(super) const LEASE: [Written; 5] = [
+    (
+        "R1",
+        0,
+        "On a heartbeat for n ≥ promised: store a grant on disk, and answer Grant(n)",
+    ),
+    (
+        "R2",
+        0,
+        "While a grant runs: neither promise nor vote for another server",
+    ),
+    (
+        "R3",
+        0,
+        "Once a quorum has granted: the lease runs from the heartbeat, minus the clock error",
+    ),
+    (
+        "R4",
+        0,
+        "On a read, with a lease and all reported slots executed: answer from own state",
+    ),
+    (
+        "R5",
+        1,
+        "otherwise, put it in the log; only the leader replies to clients",
+    ),
+];
+
 /// The lines that a step ran.
 pub(super) fn ran(step: &Step) -> &'static [&'static str] {
     match step {
@@ -121,8 +176,10 @@ pub(super) fn ran(step: &Step) -> &'static [&'static str] {
             LeaderStep::Asked { source, .. } => match source {
                 Source::Reported(_) => &["P5"],
                 Source::Gap => &["P6"],
+                Source::Padding => &["M4"],
                 Source::Own | Source::InsteadOf(_) => &["P7"],
             },
+            LeaderStep::Deferred { .. } => &["M2"],
             LeaderStep::Answered { .. } => &["P8"],
             LeaderStep::PassedOn { .. } => &["P10"],
             LeaderStep::Beat { .. } => &["P11"],
@@ -147,6 +204,20 @@ pub(super) fn ran(step: &Step) -> &'static [&'static str] {
             ReplicaStep::Asked { .. } | ReplicaStep::Told { .. } | ReplicaStep::Heard { .. } => {
                 &["L4"]
             }
+        },
+        Step::Member(step) => match step {
+            MemberStep::Uncounted { .. } => &["M2"],
+            MemberStep::Outlived { .. } => &["M1", "M3"],
+            MemberStep::Left => &["M4"],
+            _ => &[],
+        },
+        Step::Lease(step) => match step {
+            LeaseStep::Asked { .. } => &["P11"],
+            LeaseStep::Granted { .. } | LeaseStep::Withheld { .. } => &["R1"],
+            LeaseStep::Bound { .. } => &["R2"],
+            LeaseStep::Counted { .. } => &["R3"],
+            LeaseStep::Read { .. } => &["R4"],
+            _ => &[],
         },
         Step::Client(step) => match step {
             ClientStep::Asked { again: true, .. } => &["C3"],

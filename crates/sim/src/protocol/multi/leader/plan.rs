@@ -26,9 +26,16 @@ pub enum Source {
     Gap,
     /// By a broken rule, although this was reported.
     InsteadOf(Vote),
+    /// A membership change is chosen, and takes effect once the slots of its window are used up.
+    Padding,
 }
 
 impl Entry {
+    pub(super) const PADDING: Self = Self {
+        value: Some(NOOP),
+        source: Source::Padding,
+    };
+
     /// The next command that somebody waits for.
     pub(super) fn own(command: Value) -> Self {
         Self {

@@ -1,0 +1,148 @@
+//! Writes the script of a counterexample while a cluster plays it. The network holds every message, and the script
+//! releases them one at a time.
+
+use std::sync::Arc;
+
+use crate::base::ProcessId;
+use crate::checker::ModelNames;
+use crate::protocol::{Invariant, Kind};
+use crate::scenario::{Expected, Scenario};
+use crate::simulation::{
+    Cluster, Command, Millis, Network, Nth, ProcessSpec, Roles, Selector, Setup,
+};
+
+use super::counterexample::drop_the_rest;
+use super::evidence;
+use super::extension::EXTENDED;
+use super::replay::{STEP, WAY};
+
+/// The two leaders. The first has the lower ballot.
+pub(super) const LEADERS: [ProcessId; 2] = [ProcessId(0), ProcessId(1)];
+
+/// The process of an acceptor of the model.
+pub(super) fn acceptor(number: u32) -> ProcessId {
+    ProcessId(2 + number as u16)
+}
+
+/// Two leaders, the model's acceptors and these clients.
+pub(super) fn cast(names: &ModelNames, clients: &[&str]) -> Setup {
+    let mut processes = Vec::<ProcessSpec>::new();
+    let spare = ["P", "Q"].map(Arc::from);
+    let leaders = names
+        .proposers
+        .iter()
+        .chain(&spare)
+        .take(2)
+        .map(|name| (&**name, Roles::PROPOSER));
+    let acceptors = names
+        .acceptors
+        .iter()
+        .map(|name| (&**name, Roles::ACCEPTOR));
+    for (name, roles) in leaders
+        .chain(acceptors)
+        .chain(clients.iter().map(|name| (*name, Roles::CLIENT)))
+    {
+        let mut name = name.to_owned();
+        while processes.iter().any(|spec| *spec.name == name) {
+            name.push('′');
+        }
+        processes.push(ProcessSpec {
+            name: name.into(),
+            roles,
+        });
+    }
+    let network = Network {
+        hold: true,
+        ..Network::with_delay(WAY.0 as u32, WAY.0 as u32).unwrap_or_default()
+    };
+    Setup {
+        protocol: EXTENDED,
+        processes,
+        network,
+        nack: false,
+        ..Setup::default()
+    }
+}
+
+/// A cluster and the script that it has played.
+pub(super) struct Director {
+    scenario: Scenario,
+    cluster: Cluster,
+}
+
+impl Director {
+    pub(super) fn new(setup: Setup) -> Result<Self, String> {
+        let cluster = Cluster::new(&setup).map_err(|why| why.to_string())?;
+        Ok(Self {
+            scenario: Scenario::new(setup, Vec::new()),
+            cluster,
+        })
+    }
+
+    /// Gives a command now.
+    pub(super) fn command(&mut self, command: Command) {
+        self.scenario
+            .script
+            .push((self.cluster.now(), command.clone()));
+        self.cluster.apply(command, &mut Vec::new());
+    }
+
+    pub(super) fn propose(&mut self, process: ProcessId, value: &str) {
+        self.command(Command::Propose {
+            process,
+            value: value.into(),
+        });
+    }
+
+    pub(super) fn wait(&mut self, time: Millis) {
+        self.cluster
+            .run_before(self.cluster.now().after(time), &mut Vec::new());
+    }
+
+    /// Delivers the held messages of a kind, one step each. `None` stands for any sender or any slot.
+    pub(super) fn deliver(
+        &mut self,
+        kind: Kind,
+        from: Option<ProcessId>,
+        to: ProcessId,
+        slot: Option<u32>,
+    ) {
+        let held = self.cluster.held().filter(|its| {
+            (its.message.kind(), its.to) == (kind, to)
+                && from.is_none_or(|from| from == its.from)
+                && slot.is_none_or(|slot| its.message.slot() == Some(slot))
+        });
+        for name in held.map(Nth::of).collect::<Vec<_>>() {
+            self.command(Command::Release {
+                message: Some(Selector::Nth(name)),
+            });
+            self.wait(STEP);
+        }
+    }
+
+    /// The script as a scenario with notes, if the cluster has violated the invariant.
+    pub(super) fn finish(
+        self,
+        invariant: Invariant,
+        steps: usize,
+        summary: &str,
+    ) -> Result<Scenario, String> {
+        let (mut scenario, name) = (self.scenario, invariant.name());
+        if self.cluster.failure(invariant).is_none() {
+            return Err(format!(
+                "the simulator does not violate {name} on this schedule"
+            ));
+        }
+        scenario.until = self.cluster.now();
+        drop_the_rest(&mut scenario);
+        scenario.id = format!("{name}-in-{steps}-steps");
+        scenario.title = format!("Counterexample to {name}: {steps} steps in the model");
+        scenario.summary = summary.into();
+        scenario.notes = evidence::notes(&scenario, invariant, usize::MAX);
+        if let Some(opening) = scenario.notes.first_mut() {
+            opening.text = format!("This run violates “{}” {summary}", invariant.meaning());
+        }
+        scenario.expect.violation = Expected::Just(invariant);
+        Ok(scenario)
+    }
+}

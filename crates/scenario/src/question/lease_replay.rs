@@ -1,0 +1,168 @@
+//! A stale read that the model checker found, as a scenario.
+//!
+//! The model's steps take no time, and the simulator's do. A tick therefore lasts longer than all steps together.
+
+use crate::base::{Amnesia, ProcessId};
+use crate::checker::{LeaseAction, LeaseModel, LogAction, ModelNames};
+use crate::protocol::{ExtensionRule, ExtensionRules, Invariant, Kind, LeaseTerms};
+use crate::scenario::Scenario;
+use crate::simulation::{Command, Millis};
+
+use super::director::{Director, LEADERS, acceptor, cast};
+use super::replay::STEP;
+
+/// A cluster with leases and two clients, in which no timer fires for this long.
+fn direct(
+    names: &ModelNames,
+    terms: LeaseTerms,
+    broken: ExtensionRules,
+    quiet: u64,
+) -> Result<(Director, [ProcessId; 2]), String> {
+    let mut setup = cast(names, &["Ann", "Ben"]);
+    (setup.heartbeat, setup.retry.timeout) = (Some(Millis(quiet)), Millis(quiet + 1));
+    (setup.extensions.lease, setup.extensions.broken) = (Some(terms), broken);
+    let clients = [0, 1].map(|place| acceptor(names.acceptors.len() as u32 + place));
+    Ok((Director::new(setup)?, clients))
+}
+
+/// A client's command reaches a leader. Clients try the first leader first.
+fn ask(director: &mut Director, client: ProcessId, command: &str, leader: ProcessId) {
+    director.propose(client, command);
+    if leader != LEADERS[0] {
+        director.command(Command::Timeout { process: client });
+    }
+    director.deliver(Kind::Request, Some(client), leader, None);
+}
+
+/// Plays a trace of the lease model.
+pub(super) fn of_lease(
+    model: &LeaseModel,
+    names: &ModelNames,
+    trace: &[LeaseAction],
+) -> Result<Scenario, String> {
+    let tick = (trace.len() as u32 + 2 * model.acceptors + 4) * STEP.0 as u32;
+    let terms = LeaseTerms {
+        duration: model.lease * tick,
+        clock_error: model.clock_error * tick,
+    };
+    let ticks = trace
+        .iter()
+        .filter(|action| matches!(action, LeaseAction::Tick | LeaseAction::SlowTick));
+    let (mut director, [reader, writer]) = direct(
+        names,
+        terms,
+        model.broken,
+        (ticks.count() as u64 + 2) * u64::from(tick),
+    )?;
+    let [holder, rival] = LEADERS;
+    // The model starts with the holder elected. It asks for its lease at once.
+    director.command(Command::Timeout { process: holder });
+    for number in 0..=model.acceptors / 2 {
+        director.deliver(Kind::Prepare, Some(holder), acceptor(number), None);
+    }
+    director.deliver(Kind::Promise, None, holder, None);
+    let mut has_rival = false;
+    for action in trace {
+        match *action {
+            LeaseAction::Request | LeaseAction::Read => {}
+            LeaseAction::Grant(who) => {
+                director.deliver(Kind::Heartbeat, Some(holder), acceptor(who), None)
+            }
+            LeaseAction::Answer(who) => {
+                director.deliver(Kind::Grant, Some(acceptor(who)), holder, None)
+            }
+            LeaseAction::Tick => director.wait(Millis(tick.into())),
+            LeaseAction::SlowTick => {
+                director.command(Command::Clock {
+                    process: holder,
+                    speed: 0,
+                });
+                director.wait(Millis(tick.into()));
+                director.command(Command::Clock {
+                    process: holder,
+                    speed: 100,
+                });
+            }
+            LeaseAction::Restart(who) => {
+                let (process, amnesia) = (acceptor(who), Amnesia::NONE);
+                director.command(Command::Crash { process, amnesia });
+                director.wait(STEP);
+                director.command(Command::Restart { process });
+            }
+            LeaseAction::Promise(who) => {
+                if !std::mem::replace(&mut has_rival, true) {
+                    ask(&mut director, writer, "set x 1", rival);
+                }
+                director.deliver(Kind::Prepare, Some(rival), acceptor(who), None);
+            }
+            LeaseAction::Vote(who) => {
+                director.deliver(Kind::Promise, None, rival, None);
+                director.deliver(Kind::Accept, Some(rival), acceptor(who), None);
+            }
+            LeaseAction::Acknowledge => {
+                director.deliver(Kind::Accepted, None, rival, None);
+                director.deliver(Kind::Reply, None, writer, None);
+            }
+        }
+    }
+    ask(&mut director, reader, "get x", holder);
+    director.deliver(Kind::Reply, None, reader, None);
+    let summary = format!(
+        "It adds the first leader's election and the clients' messages to the model's steps. A tick lasts {tick} ms."
+    );
+    director.finish(Invariant::FreshReads, trace.len(), &summary)
+}
+
+/// Plays a trace in which a new leader reads before it has caught up.
+pub(super) fn of_recovery(names: &ModelNames, trace: &[LogAction]) -> Result<Scenario, String> {
+    let duration = (2 * trace.len() + 8) as u32 * STEP.0 as u32;
+    let broken = ExtensionRules::default().with(ExtensionRule::ReadsBeforeRecovery, true);
+    let (mut director, [reader, writer]) = direct(
+        names,
+        LeaseTerms {
+            duration,
+            clock_error: 0,
+        },
+        broken,
+        2 * u64::from(duration),
+    )?;
+    let [old, new] = LEADERS;
+    let leader = |ballot: u32| LEADERS[ballot as usize];
+    let mut promisers = Vec::new();
+    for action in trace {
+        match *action {
+            LogAction::Phase1a { ballot: 0 } => ask(&mut director, writer, "set x 1", old),
+            LogAction::Phase1a { .. } => director.command(Command::Timeout { process: new }),
+            LogAction::Phase1b {
+                acceptor: who,
+                ballot,
+            } => {
+                promisers.extend((ballot == 1).then_some(acceptor(who)));
+                director.deliver(Kind::Prepare, Some(leader(ballot)), acceptor(who), None);
+            }
+            LogAction::Phase2a { ballot, .. } => {
+                director.deliver(Kind::Promise, None, leader(ballot), None)
+            }
+            LogAction::Phase2b {
+                acceptor: who,
+                ballot,
+                ..
+            } => director.deliver(Kind::Accept, Some(leader(ballot)), acceptor(who), None),
+            LogAction::Execute { replica, .. } => {
+                director.deliver(Kind::Accepted, None, leader(replica), None)
+            }
+            LogAction::Answer { .. } => director.deliver(Kind::Reply, None, writer, None),
+            LogAction::Read { .. } | LogAction::Forget { .. } => {}
+        }
+    }
+    director.deliver(Kind::Promise, None, new, None);
+    for granter in promisers {
+        director.deliver(Kind::Heartbeat, Some(new), granter, None);
+    }
+    director.deliver(Kind::Grant, None, new, None);
+    ask(&mut director, reader, "get x", new);
+    director.deliver(Kind::Reply, None, reader, None);
+    let summary =
+        "It adds the second leader's lease and the clients' messages to the model's steps.";
+    director.finish(Invariant::FreshReads, trace.len(), summary)
+}

@@ -1,0 +1,101 @@
+//! A membership change that the model checker found to be unsafe, as a scenario.
+//!
+//! The model's leaders pick any configuration that a broken rule allows, anew in each step, and may propose the change
+//! twice. The simulator's do not, so they cannot follow every trace. Each violation needs two majorities that do not
+//! intersect, one of each configuration, and the scenario has the simulator's leaders use those.
+
+use crate::base::ProcessId;
+use crate::checker::{ModelNames, ReconfigurationModel};
+use crate::protocol::{Change, ExtensionRule, ExtensionRules, Invariant, Kind};
+use crate::scenario::Scenario;
+use crate::simulation::Command;
+
+use super::director::{Director, LEADERS, acceptor, cast};
+
+/// The processes of a set of acceptors, which is given as bits.
+fn members(set: u32) -> Vec<ProcessId> {
+    (0..u32::BITS)
+        .filter(|number| set >> number & 1 == 1)
+        .map(acceptor)
+        .collect()
+}
+
+/// A majority of each configuration, without a common member.
+fn disjoint_majorities(old: u32, new: u32) -> Option<[Vec<ProcessId>; 2]> {
+    let majority = |set: u32| set.count_ones() as usize / 2 + 1;
+    let mut of_old = [members(old & !new), members(old & new)].concat();
+    of_old.truncate(majority(old));
+    let mut of_new = members(new);
+    of_new.retain(|member| !of_old.contains(member));
+    Some([of_old, of_new.get(..majority(new))?.to_vec()])
+}
+
+fn elect(director: &mut Director, leader: ProcessId, by: &[ProcessId]) {
+    for &acceptor in by {
+        director.deliver(Kind::Prepare, Some(leader), acceptor, None);
+    }
+    director.deliver(Kind::Promise, None, leader, None);
+}
+
+fn vote(director: &mut Director, leader: ProcessId, slot: u32, by: &[ProcessId]) {
+    for &acceptor in by {
+        director.deliver(Kind::Accept, Some(leader), acceptor, Some(slot));
+    }
+}
+
+/// Plays the model's first broken rule up to two values in one slot.
+pub(super) fn replay(
+    model: &ReconfigurationModel,
+    names: &ModelNames,
+    steps: usize,
+) -> Result<Scenario, String> {
+    let rule = model.broken.iter().next().ok_or("no rule is broken")?;
+    let [old, new] = disjoint_majorities(model.old, model.new).ok_or("all majorities intersect")?;
+    let change = Change {
+        add: members(model.new & !model.old),
+        remove: members(model.old & !model.new),
+    };
+    let mut setup = cast(names, &[]);
+    setup.late = change.add.iter().copied().collect();
+    (setup.extensions.window, setup.extensions.broken) = (
+        Some(model.alpha),
+        ExtensionRules::default().with(rule, true),
+    );
+    let mut director = Director::new(setup)?;
+    let [first, second] = LEADERS;
+    let reconfigure = Command::Reconfigure {
+        process: Some(first),
+        change,
+    };
+    let (contested, promisers) = if rule == ExtensionRule::TakesEffectAtOnce {
+        // The second leader hears of the change in slot 2 before it hears of slot 1.
+        director.propose(first, "set x 1");
+        director.command(reconfigure);
+        elect(&mut director, first, &old);
+        (1..=2).for_each(|slot| vote(&mut director, first, slot, &old));
+        director.deliver(Kind::Accepted, None, second, Some(2));
+        (1, &new)
+    } else {
+        let contested = 1 + model.alpha;
+        director.command(reconfigure);
+        (1..contested).for_each(|number| director.propose(first, &format!("set x {number}")));
+        elect(&mut director, first, &old);
+        (1..contested).for_each(|slot| vote(&mut director, first, slot, &old));
+        if rule != ExtensionRule::WindowIgnored {
+            director.deliver(Kind::Accepted, None, first, Some(1));
+        }
+        (1..contested).for_each(|slot| director.deliver(Kind::Accepted, None, second, Some(slot)));
+        let (voters, promisers) = if rule == ExtensionRule::Phase1InOldConfig {
+            (&new, &old)
+        } else {
+            (&old, &new)
+        };
+        vote(&mut director, first, contested, voters);
+        (contested, promisers)
+    };
+    director.propose(second, "set x 9");
+    elect(&mut director, second, promisers);
+    vote(&mut director, second, contested, &new);
+    let summary = "It has the model's cluster and broken rule, with the steps in an order that real leaders take.";
+    director.finish(Invariant::Agreement, steps, summary)
+}

@@ -1,0 +1,211 @@
+//! The optional parts of Multi-Paxos, membership changes and leases: their settings and their broken rules.
+
+use crate::base::{ProcessSet, Value, named_enum};
+
+use super::Change;
+
+/// The terms of a leader's lease, in milliseconds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LeaseTerms {
+    /// How long a grant lasts by the granter's clock.
+    pub duration: u32,
+    /// How much the holder's clock may lose in that time. The holder subtracts it.
+    pub clock_error: u32,
+}
+
+/// The time that is left of a lease or a grant, by its own server's clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Countdown {
+    /// The leaseholder.
+    pub holder: crate::base::ProcessId,
+    /// The milliseconds that are left.
+    pub left: u64,
+}
+
+/// What a process finds out without a protocol message. Values are only numbers, so this includes what a command says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Notice {
+    /// Its own clock shows this many milliseconds.
+    Clock(u64),
+    /// This command only reads.
+    Read(Value),
+    /// This command changes the membership.
+    Change(Value, Change),
+    /// These are the members from now on, as a name service would list them.
+    Members(ProcessSet),
+}
+
+struct Row {
+    name: &'static str,
+    label: &'static str,
+    line: &'static str,
+    meaning: &'static str,
+}
+
+named_enum! {
+    /// A broken rule of membership changes or of leases.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum ExtensionRule: Row {
+        /// Slots have no configuration of their own.
+        TakesEffectAtOnce = Row {
+            name: "takes-effect-at-once",
+            label: "Changes take effect at once",
+            line: "M1",
+            meaning: "A leader uses the new configuration for every slot as soon as it hears of the change.",
+        },
+        /// A leader does not wait for the slots that determine a configuration.
+        WindowIgnored = Row {
+            name: "window-ignored",
+            label: "Leaders ignore the window",
+            line: "M2",
+            meaning: "A leader that has not heard of the change uses the old configuration beyond the window.",
+        },
+        /// An off-by-one error.
+        OldConfigForOneMoreSlot = Row {
+            name: "old-config-for-one-more-slot",
+            label: "Leaders switch one slot late",
+            line: "M1",
+            meaning: "A leader may still use the old configuration for the first slot after the window.",
+        },
+        /// Only phase 2 follows the change.
+        Phase1InOldConfig = Row {
+            name: "phase-1-in-old-config",
+            label: "Leaders run phase 1 in the old configuration",
+            line: "M3",
+            meaning: "A leader relies on the old configuration's promises for the new configuration's slots.",
+        },
+        /// No lease is needed.
+        ReadsWithoutLease = Row {
+            name: "reads-without-lease",
+            label: "Leaders read without a lease",
+            line: "R4",
+            meaning: "The leader answers reads from its own state without holding a lease.",
+        },
+        /// A new leader's state may lack acknowledged writes.
+        ReadsBeforeRecovery = Row {
+            name: "reads-before-recovery",
+            label: "New leaders read before they have caught up",
+            line: "R4",
+            meaning: "A new leader answers reads before it has executed every slot that its promises reported.",
+        },
+        /// The guard is zero.
+        NoGuard = Row {
+            name: "no-guard",
+            label: "Leaders trust their clock",
+            line: "R3",
+            meaning: "The holder does not subtract the largest clock error from its lease.",
+        },
+        /// A grant does not bind.
+        PromiseIgnoresLease = Row {
+            name: "promise-ignores-lease",
+            label: "Acceptors ignore their grant",
+            line: "R2",
+            meaning: "An acceptor promises and votes for another leader while its grant is running.",
+        },
+        /// A grant is not durable.
+        RestartForgetsGrant = Row {
+            name: "restart-forgets-grant",
+            label: "Acceptors forget their grant in a crash",
+            line: "R1",
+            meaning: "An acceptor that restarts forgets its grant.",
+        },
+        /// The time that grants spend in the network is not counted.
+        CountsFromTheAnswer = Row {
+            name: "counts-from-the-answer",
+            label: "Leaders count the lease from the answer",
+            line: "R3",
+            meaning: "The holder counts its lease from when the grants arrive, not from when it asked.",
+        },
+    }
+}
+
+impl ExtensionRule {
+    /// What it does, in a few words.
+    pub fn label(self) -> &'static str {
+        self.row().label
+    }
+
+    /// The pseudocode line that it changes.
+    pub fn line(self) -> &'static str {
+        self.row().line
+    }
+
+    /// What goes wrong, in one sentence.
+    pub fn meaning(self) -> &'static str {
+        self.row().meaning
+    }
+
+    /// Whether it is a rule of leases rather than of membership changes.
+    pub fn is_of_lease(self) -> bool {
+        self as u8 >= Self::ReadsWithoutLease as u8
+    }
+
+    /// Where the literature states the rule.
+    pub fn source(self) -> &'static str {
+        match self.is_of_lease() {
+            true => "Paxos Made Live, §5.2",
+            false => "PMS §3: the configuration of instance i + α",
+        }
+    }
+
+    /// None of these rules is a safe variant.
+    pub(super) fn is_variant(self) -> bool {
+        false
+    }
+}
+
+/// A set of [`ExtensionRule`]s, empty by default.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ExtensionRules(u16);
+
+impl ExtensionRules {
+    /// Whether this rule is in the set.
+    pub fn has(self, rule: ExtensionRule) -> bool {
+        self.0 >> rule as u16 & 1 == 1
+    }
+
+    /// The same set with or without this rule.
+    pub fn with(self, rule: ExtensionRule, on: bool) -> Self {
+        Self(self.0 & !(1 << rule as u16) | u16::from(on) << rule as u16)
+    }
+
+    /// The rules, in the order of [`ExtensionRule::ALL`].
+    pub fn iter(self) -> impl Iterator<Item = ExtensionRule> {
+        ExtensionRule::ALL
+            .into_iter()
+            .filter(move |rule| self.has(*rule))
+    }
+}
+
+/// The optional parts of Multi-Paxos that a run uses. By default it uses none.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Extensions {
+    /// If the membership can change: how many slots after its own a change takes effect.
+    pub window: Option<u32>,
+    /// If a leaseholder answers reads from its own state: the terms of its lease.
+    pub lease: Option<LeaseTerms>,
+    /// The broken rules of both.
+    pub broken: ExtensionRules,
+}
+
+impl Extensions {
+    /// Whether the part that a rule belongs to is on.
+    pub fn allows(self, rule: ExtensionRule) -> bool {
+        match rule.is_of_lease() {
+            true => self.lease.is_some(),
+            false => self.window.is_some(),
+        }
+    }
+
+    /// Restores the rules of the parts that are off.
+    pub fn drop_unused_rules(&mut self) {
+        for rule in ExtensionRule::ALL {
+            self.broken = self
+                .broken
+                .with(rule, self.broken.has(rule) && self.allows(rule));
+        }
+    }
+}

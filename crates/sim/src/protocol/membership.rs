@@ -1,0 +1,194 @@
+//! Which acceptors decide each slot of a replicated log (*Paxos Made Simple*, section 3).
+//!
+//! A change of configuration is a command. If it is chosen in slot `s`, the new configuration governs the slots from
+//! `s + window` on, so the chosen slots up to `s` determine the configuration of every slot up to `s + window`.
+
+use crate::base::{ProcessId, ProcessSet, Quorums, Value};
+
+/// A membership change. It is a difference, so choosing it twice has no further effect.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Change {
+    /// The servers that join.
+    pub add: Vec<ProcessId>,
+    /// The servers that leave.
+    pub remove: Vec<ProcessId>,
+}
+
+/// The acceptors that govern a range of slots.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Configuration {
+    /// Its first slot.
+    pub from: u32,
+    /// Its acceptors and their quorums.
+    pub quorums: Quorums,
+}
+
+/// The configurations of a log, as far as its chosen prefix determines them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Membership {
+    window: u32,
+    /// Never empty, and in the order of their first slots.
+    configurations: Vec<Configuration>,
+    /// The length of the prefix that has been read.
+    read: u32,
+    /// The commands that are changes.
+    changes: Vec<(Value, Change)>,
+}
+
+impl Membership {
+    pub(super) fn new(window: u32, quorums: Quorums) -> Self {
+        Self {
+            window,
+            configurations: vec![Configuration { from: 1, quorums }],
+            read: 0,
+            changes: Vec::new(),
+        }
+    }
+
+    /// All configurations so far, oldest first.
+    pub fn configurations(&self) -> &[Configuration] {
+        &self.configurations
+    }
+
+    /// The last slot whose configuration is known.
+    pub fn horizon(&self) -> u32 {
+        self.read.saturating_add(self.window)
+    }
+
+    fn place_of(&self, slot: u32) -> usize {
+        let place = self.configurations.iter().rposition(|its| its.from <= slot);
+        place.unwrap_or(0)
+    }
+
+    /// The configuration of a slot. Beyond the [horizon](Self::horizon), this is only the latest known one.
+    pub fn at(&self, slot: u32) -> &Configuration {
+        &self.configurations[self.place_of(slot)]
+    }
+
+    /// The configuration before that of a slot, or the first one.
+    pub(super) fn before(&self, slot: u32) -> &Configuration {
+        &self.configurations[self.place_of(slot).saturating_sub(1)]
+    }
+
+    /// The last slot of a slot's configuration, if its successor is known.
+    pub(super) fn end_of(&self, slot: u32) -> Option<u32> {
+        let next = self.configurations.get(self.place_of(slot) + 1);
+        next.map(|next| next.from - 1)
+    }
+
+    /// The configuration of the first slot that is not chosen.
+    pub fn current(&self) -> &Configuration {
+        self.at(self.read + 1)
+    }
+
+    /// The configuration that is chosen but does not govern yet.
+    pub fn upcoming(&self) -> Option<&Configuration> {
+        self.configurations
+            .last()
+            .filter(|last| last.from > self.read + 1)
+    }
+
+    /// Whether a server was a member, and no longer is at this slot.
+    pub fn has_left(&self, server: ProcessId, slot: u32) -> bool {
+        let (earlier, rest) = self.configurations.split_at(self.place_of(slot));
+        !rest[0].quorums.is_acceptor(server)
+            && earlier.iter().any(|its| its.quorums.is_acceptor(server))
+    }
+
+    /// Whether a server is a former member.
+    pub fn is_removed(&self, server: ProcessId) -> bool {
+        self.has_left(server, self.read + 1)
+    }
+
+    /// Whether a command is a membership change.
+    pub fn is_change(&self, command: Value) -> bool {
+        self.changes.iter().any(|(known, _)| *known == command)
+    }
+
+    pub(super) fn define(&mut self, command: Value, change: Change) {
+        self.changes.push((command, change));
+    }
+
+    /// Returns the members after a change. A former member never returns, because it may have lost its disk.
+    pub(crate) fn after(&self, change: &Change) -> ProcessSet {
+        let mut members = self.at(u32::MAX).quorums.acceptors().clone();
+        for &server in change
+            .add
+            .iter()
+            .filter(|server| !self.has_left(**server, u32::MAX))
+        {
+            members.insert(server);
+        }
+        for &server in &change.remove {
+            members.remove(server);
+        }
+        members
+    }
+
+    /// If a command is a change, puts it in force from a slot on.
+    pub(super) fn apply(&mut self, command: Value, from: u32) {
+        let Some((_, change)) = self.changes.iter().find(|(known, _)| *known == command) else {
+            return;
+        };
+        let members = self.after(change);
+        if !members.is_empty() && members != *self.at(u32::MAX).quorums.acceptors() {
+            let quorums = Quorums::majority(members);
+            self.configurations.push(Configuration { from, quorums });
+        }
+    }
+
+    /// Reads the slots that are newly chosen, up to the first gap.
+    pub(super) fn follow(&mut self, chosen: &dyn Fn(u32) -> Option<Value>) {
+        while let Some(command) = chosen(self.read + 1) {
+            self.read += 1;
+            self.apply(command, self.horizon());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const CHANGES: [(&[u16], &[u16]); 3] = [(&[3], &[0]), (&[0], &[]), (&[], &[1, 2, 3])];
+
+    /// The first slot and the members of each configuration after these commands. Commands 0 to 2 are the `CHANGES`.
+    fn configurations(log: &[u32]) -> Vec<(u32, Vec<u16>)> {
+        let ids = |ids: &[u16]| ids.iter().copied().map(ProcessId).collect::<Vec<_>>();
+        let mut membership =
+            Membership::new(3, Quorums::majority(ids(&[0, 1, 2]).into_iter().collect()));
+        for (command, (add, remove)) in (0..).map(Value).zip(CHANGES) {
+            membership.define(
+                command,
+                Change {
+                    add: ids(add),
+                    remove: ids(remove),
+                },
+            );
+        }
+        membership.follow(&|slot| log.get(slot as usize - 1).copied().map(Value));
+        assert_eq!(membership.horizon(), log.len() as u32 + 3);
+        let all = membership.configurations().iter();
+        all.map(|its| {
+            (
+                its.from,
+                its.quorums.acceptors().iter().map(|id| id.0).collect(),
+            )
+        })
+        .collect()
+    }
+
+    #[test]
+    fn a_change_takes_effect_one_window_later() {
+        assert_eq!(
+            configurations(&[9, 0]),
+            [(1, vec![0, 1, 2]), (5, vec![1, 2, 3])]
+        );
+    }
+
+    #[test]
+    fn a_repeated_change_a_returning_server_and_an_empty_result_have_no_effect() {
+        assert_eq!(configurations(&[0, 0, 1, 2]), configurations(&[0]));
+    }
+}

@@ -1,0 +1,147 @@
+//! What a server does differently when the membership can change.
+
+use crate::base::ProcessId;
+use crate::protocol::{ExtensionRule, Membership};
+
+use super::super::member::{ignores_window, last_slot};
+use super::super::{Config, Leader, Member, MemberStep, Message, Phase, ReplicaStep, Slot, Step};
+use super::Node;
+
+impl Node {
+    fn membership(&self) -> Option<&Membership> {
+        Some(&self.member.as_ref()?.membership)
+    }
+
+    /// The last slot of its ballot's configuration, as far as it knows.
+    pub(in super::super) fn last_slot(&self, config: &Config) -> u32 {
+        let ballot = self
+            .membership()
+            .zip(self.leader.as_ref().and_then(Leader::first_slot));
+        ballot.map_or(u32::MAX, |(all, first)| last_slot(config, all, first))
+    }
+
+    /// Whether a membership change may be in its log, or is chosen but not in force.
+    pub(in super::super) fn expects_change(&self) -> bool {
+        let (Some(all), Some(leader)) = (self.membership(), &self.leader) else {
+            return false;
+        };
+        let first = leader.first_slot().unwrap_or(1);
+        let open = leader
+            .log()
+            .iter()
+            .skip((self.chosen() + 1).saturating_sub(first) as usize);
+        all.end_of(first).is_some()
+            || open
+                .filter_map(|entry| entry.value)
+                .any(|command| all.is_change(command))
+    }
+
+    /// Whether it may start a ballot: a server that votes must be a member.
+    pub(in super::super) fn may_lead(&self) -> bool {
+        let is_member =
+            |member: &Member| member.membership.current().quorums.is_acceptor(member.id);
+        self.acceptor.is_none() || self.member.as_deref().is_none_or(is_member)
+    }
+
+    /// Brings the configurations up to date with the log, and the leader's limit with them.
+    pub(in super::super) fn follow_membership(&mut self, config: &Config) {
+        let (Some(member), Some(replica)) = (&mut self.member, &self.replica) else {
+            return;
+        };
+        let learned = |slot: &Slot| slot.learned().map(|vote| vote.value);
+        let all = &mut member.membership;
+        if config.breaks(ExtensionRule::TakesEffectAtOnce) {
+            let unread = replica.slots().iter().skip(replica.executed() as usize);
+            unread
+                .filter_map(learned)
+                .for_each(|command| all.apply(command, 1));
+        }
+        all.follow(&|slot| learned(replica.slots().get(slot as usize - 1)?));
+        let horizon = if ignores_window(config) {
+            u32::MAX
+        } else {
+            all.horizon()
+        };
+        let padding = all.end_of(replica.chosen() + 1);
+        let last = self.last_slot(config);
+        if let Some(leader) = &mut self.leader {
+            leader.limit = Some(horizon.min(last));
+            leader.pad_to(padding.filter(|end| *end <= last).unwrap_or(0));
+        }
+    }
+
+    /// Ends a ballot whose configuration has no slots left, and then starts the next one or leaves the cluster.
+    pub(in super::super) fn switch_configuration(&mut self, config: &Config) -> Option<Step> {
+        let (chosen, last) = (self.chosen(), self.last_slot(config));
+        let member = self.member.as_mut()?;
+        let is_removed = member.membership.is_removed(member.id);
+        // Under a broken rule, a removed leader still has a slot to use.
+        let lingers = last < u32::MAX && chosen < last;
+        if is_removed && !member.has_left && !lingers {
+            member.has_left = true;
+            self.leader.iter_mut().for_each(Leader::forget);
+            return Some(Step::Member(MemberStep::Left));
+        }
+        let leader = self.leader.as_mut()?;
+        if std::mem::take(&mut member.is_switching) {
+            let command = leader.waiting().first().copied();
+            return leader
+                .begin(command, chosen, config.mutations)
+                .map(Step::Leader);
+        }
+        let ballot = leader
+            .ballot()
+            .filter(|_| chosen >= last && !leader.is_outdone())?;
+        leader.phase = Phase::Idle;
+        member.is_switching = leader.has_heartbeats() || !leader.waiting().is_empty();
+        Some(Step::Member(MemberStep::Outlived {
+            ballot,
+            from: last + 1,
+        }))
+    }
+
+    /// A server that is not a member has heard from no leader. It asks the others in turn for the log, which may name it.
+    pub(in super::super) fn ask_around(&mut self) -> Option<Step> {
+        let from = self.chosen() + 1;
+        let member = self.member.as_mut()?;
+        let mut others = member.servers.clone();
+        others.extend(member.membership.current().quorums.acceptors().iter());
+        others.retain(|other| *other != member.id);
+        member.asked += 1;
+        let of = *others.get(member.asked.checked_rem(others.len())?)?;
+        Some(Step::Replica(ReplicaStep::Asked { of, from }))
+    }
+
+    /// Whether a slot's configuration has ended. A `Prepare` that starts there is answered with the missing slots instead
+    /// of a promise, so a server that missed its own removal does not depose the leader.
+    pub(in super::super) fn is_superseded(&self, slot: u32) -> bool {
+        self.membership()
+            .is_some_and(|all| all.current().from > slot)
+    }
+
+    /// Whether this server sends a message to a process, by what it knows of the membership.
+    pub(in super::super) fn sends_to(
+        &self,
+        config: &Config,
+        message: &Message,
+        to: ProcessId,
+    ) -> bool {
+        let Some(all) = self.membership() else {
+            return true;
+        };
+        match *message {
+            Message::Prepare { from, .. } => {
+                Member::promisers(&self.member, config, from).is_acceptor(to)
+            }
+            Message::Accept { ballot, slot, .. } => {
+                Member::voters(&self.member, &self.leader, config, slot, ballot)
+                    .is_some_and(|voters| voters.is_acceptor(to))
+            }
+            Message::Accepted { ballot, slot, .. } => {
+                to == ballot.proposer || !all.has_left(to, slot)
+            }
+            Message::Heartbeat { .. } | Message::Renewal { .. } => !all.is_removed(to),
+            _ => true,
+        }
+    }
+}

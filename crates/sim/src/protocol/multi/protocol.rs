@@ -1,0 +1,427 @@
+//! Multi-Paxos as the simulator sees it: which handler takes a message, and who receives what.
+
+use crate::base::{Amnesia, Durable, Phrase, ProcessId, Roles, Token, Value, Vocabulary, Vote};
+use crate::protocol::audiences::Audiences;
+use crate::protocol::single::Learner;
+use crate::protocol::{
+    Attempt, CannotTry, Invariant, InvariantSet, Membership, Nodes, Notice, Obstacle, Parameters,
+    Protocol, ProtocolName, Pulse, Received, Seen, Sent, StepSummary, Tally, Timing, Tried,
+    Unfinished,
+};
+
+use super::{
+    Acceptor, AcceptorStep, Client, ClientStep, Config, Leader, LeaderStep, Lease, LeaseStep,
+    Member, Message, Mutations, Node, Observer, Phase, Replica, ReplicaStep, Step, member, summary,
+    words,
+};
+
+/// A log that processes agree on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Multi;
+
+impl Protocol for Multi {
+    type Config = Config;
+    type Node = Node;
+    type Message = Message;
+    type Step = Step;
+    type Observer = Observer;
+
+    fn config(parameters: Parameters) -> Config {
+        let audiences = Audiences::new(parameters.roles);
+        let roles = (0..).map(ProcessId).zip(&audiences.roles);
+        let replicas = roles.filter(|(_, roles)| roles.learner || roles.proposer);
+        Config {
+            quorums: parameters.quorums,
+            mutations: parameters.log_mutations,
+            nack: parameters.nack,
+            replicas: replicas.map(|(id, _)| id).collect(),
+            audiences,
+            patience: parameters.patience,
+            extensions: parameters.extensions,
+        }
+    }
+
+    fn values(_: &Config) -> &'static [&'static str] {
+        &["no-op"]
+    }
+
+    fn node(config: &Config, id: ProcessId, roles: Roles) -> Node {
+        Node {
+            leader: roles.proposer.then(|| Leader::new(id, config.patience)),
+            acceptor: roles.acceptor.then(Acceptor::default),
+            replica: (roles.learner || roles.proposer).then(Replica::default),
+            client: roles.client.then(|| Client::new(id)),
+            member: config
+                .extensions
+                .window
+                .map(|window| Box::new(Member::new(config, id, window))),
+            lease: config
+                .extensions
+                .lease
+                .filter(|_| !roles.client)
+                .map(|terms| Box::new(Lease::new(id, terms))),
+        }
+    }
+
+    fn propose(config: &Config, node: &mut Node, value: Value) -> Tried<Step> {
+        let Some((client, servers)) = node.client_and_servers(config) else {
+            return node.on_request(config, value, None);
+        };
+        client
+            .want(value, servers)
+            .map(Step::Client)
+            .ok_or(CannotTry::NoServer)
+    }
+
+    fn retry(config: &Config, node: &mut Node) -> Tried<Step> {
+        match node.client_and_servers(config) {
+            Some((client, servers)) => client
+                .retry(servers)
+                .map(Step::Client)
+                .ok_or(CannotTry::NothingToTry),
+            None => node.on_timeout(config),
+        }
+    }
+
+    fn unfinished(node: &Node) -> Option<Unfinished> {
+        if let Some(client) = &node.client {
+            return client.wanted().next().map(Unfinished::Command);
+        }
+        let leader = node.leader.as_ref().filter(|_| !node.has_left())?;
+        let ballot = leader.unfinished().map(Unfinished::Ballot);
+        leader.waits_for().or(ballot)
+    }
+
+    fn receive(
+        config: &Config,
+        node: &mut Node,
+        from: ProcessId,
+        message: &Message,
+        turn: usize,
+    ) -> Option<Received<Step>> {
+        let step = match *message {
+            Message::Ask { from: first, .. } => {
+                let slot = first.checked_add(u32::try_from(turn).ok()?)?;
+                node.replica.as_ref()?.tell(from, slot).map(Step::Replica)
+            }
+            Message::Heartbeat { ballot, chosen } => node.on_heartbeat(ballot, chosen, turn),
+            Message::Renewal {
+                ballot,
+                chosen,
+                asked,
+            } => node.on_renewal(config, ballot, chosen, asked, turn),
+            Message::Prepare { from: first, .. } if node.is_superseded(first) => {
+                let slot = Some(first + turn as u32).filter(|slot| node.is_superseded(*slot))?;
+                node.replica.as_ref()?.tell(from, slot).map(Step::Replica)
+            }
+            _ if turn == 0 => {
+                let step = node.hear_first(config, from, message);
+                node.compare_notes(Some(message));
+                step
+            }
+            // With what a leader says of the log a replica sees what it lacks.
+            Message::Accept { ballot, chosen, .. } if turn == 1 => {
+                let replica = node.replica.as_mut()?;
+                replica
+                    .on_chosen(ballot.proposer, chosen)
+                    .map(Step::Replica)
+            }
+            Message::Promise { .. } | Message::Accepted { .. } | Message::Tell { .. } => {
+                node.go_on(config)
+            }
+            // With an answer its turn comes to the next command.
+            Message::Reply { .. } if turn == 1 => {
+                let (client, servers) = node.client_and_servers(config)?;
+                client.next(servers).map(Step::Client)
+            }
+            _ => None,
+        };
+        Some(Received {
+            step: step?,
+            looks: 0,
+        })
+    }
+
+    fn hear(node: &mut Node, message: &Message) -> Option<Step> {
+        let acceptor = node.acceptor.as_mut()?;
+        match *message {
+            Message::Promise { ballot, .. } => {
+                acceptor.on_prepare(ballot, u32::MAX, Mutations::default());
+                None
+            }
+            Message::Accepted {
+                ballot,
+                slot,
+                value,
+            } => {
+                let step = acceptor.on_accept(slot, ballot, value, Mutations::default());
+                Some(Step::Acceptor(step))
+            }
+            _ => None,
+        }
+    }
+
+    fn crash(config: &Config, node: &mut Node, lost: Amnesia) -> Option<(Durable, Durable)> {
+        if let Some(leader) = &mut node.leader {
+            leader.forget();
+        }
+        if let Some(replica) = &mut node.replica {
+            replica.forget();
+        }
+        if let Some(client) = &mut node.client {
+            client.forget();
+        }
+        if let Some(lease) = &mut node.lease {
+            lease.forget(config, lost.promise);
+        }
+        let before = node.stored()?;
+        node.acceptor.as_mut()?.forget(lost);
+        node.compare_notes(None);
+        Some((before, node.stored()?))
+    }
+
+    fn message(config: &Config, step: &Step) -> Option<Message> {
+        let message = step.message();
+        message.filter(|message| config.nack || !matches!(message, Message::Nack { .. }))
+    }
+
+    fn recipient(config: &Config, message: &Message, index: usize) -> Option<ProcessId> {
+        let one = |id| (index == 0).then_some(id);
+        match *message {
+            Message::Prepare { .. } | Message::Accept { .. } => {
+                config.audiences.acceptors.get(index).copied()
+            }
+            Message::Promise { ballot, .. }
+            | Message::Nack { ballot, .. }
+            | Message::Grant { ballot, .. } => one(ballot.proposer),
+            // Its own acceptor grants too. `sends_to` leaves out the clients.
+            Message::Renewal { .. } => {
+                (index < config.audiences.roles.len()).then_some(ProcessId(index as u16))
+            }
+            Message::Accepted { .. } => config.replicas.get(index).copied(),
+            Message::Heartbeat { ballot, .. } => {
+                let own = config.replicas.binary_search(&ballot.proposer);
+                let skips = own.is_ok_and(|own| own <= index);
+                config.replicas.get(index + usize::from(skips)).copied()
+            }
+            Message::Ask { of, .. } => one(of),
+            Message::Tell { to, .. } | Message::Request { to, .. } | Message::Reply { to, .. } => {
+                one(to)
+            }
+        }
+    }
+
+    fn sends_to(config: &Config, sender: &Node, message: &Message, to: ProcessId) -> bool {
+        let is_for_servers = matches!(message, Message::Renewal { .. });
+        !(is_for_servers && config.audiences.roles[usize::from(to.0)].client)
+            && sender.sends_to(config, message, to)
+    }
+
+    fn notify(config: &Config, node: &mut Node, notice: &Notice) {
+        match (notice, &mut node.lease, &mut node.member) {
+            (Notice::Clock(now), Some(lease), _) => lease.clock = *now,
+            (Notice::Read(command), Some(lease), _) => lease.define_read(*command),
+            (Notice::Change(command, change), _, Some(member)) => {
+                member.membership.define(*command, change.clone())
+            }
+            (Notice::Members(members), _, Some(member)) => {
+                let old = std::mem::replace(&mut member.servers, member::servers(config, members));
+                if let Some(client) = &mut node.client {
+                    client.relist(&old, &member.servers);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn saw_notice(observer: &mut Observer, notice: &Notice) {
+        if let (Notice::Change(command, change), Some(membership)) =
+            (notice, &mut observer.membership)
+        {
+            membership.define(*command, change.clone());
+        }
+    }
+
+    fn membership(observer: &Observer) -> Option<&Membership> {
+        observer.membership.as_deref()
+    }
+
+    fn is_changing_membership(node: &Node) -> bool {
+        let (Some(member), Some(leader)) = (&node.member, &node.leader) else {
+            return false;
+        };
+        leader
+            .waiting()
+            .iter()
+            .any(|command| member.membership.is_change(*command))
+    }
+
+    fn observer_at(config: &Config, node: &Node) -> Observer {
+        let membership = node.member.as_ref().map(|member| member.membership.clone());
+        Observer::new(config.audiences.roles.len(), membership)
+    }
+
+    fn timer(step: &Step) -> Timing {
+        match *step {
+            // Also when it only waits for its turn: all may have been answered meanwhile, and the time stopped.
+            Step::Leader(
+                LeaderStep::Began { .. }
+                | LeaderStep::Queued { .. }
+                | LeaderStep::Asked { .. }
+                | LeaderStep::Deferred { .. },
+            )
+            | Step::Client(ClientStep::Asked { .. }) => Timing::Begins,
+            // If it wants more, the next request begins a time of its own.
+            Step::Client(ClientStep::Told { .. }) => Timing::Ends,
+            Step::Leader(LeaderStep::Answered { left: 0, .. }) => Timing::Ends,
+            Step::Leader(LeaderStep::Refused {
+                ballot,
+                hopeless: true,
+                ..
+            }) => Timing::Hopeless(ballot),
+            _ => Timing::Unchanged,
+        }
+    }
+
+    fn pulse(node: &Node, step: &Step) -> Option<Pulse> {
+        if node.has_left() {
+            return Some(Pulse::Stops);
+        }
+        let leader = node.leader.as_ref().filter(|its| its.has_heartbeats())?;
+        Some(match step {
+            _ if leader.leads() => Pulse::Leads,
+            // A server that is not a member, or is bound by its grant, looks again after a timeout.
+            Step::Replica(ReplicaStep::Asked { .. }) if !node.may_lead() => Pulse::Hears,
+            Step::Lease(LeaseStep::Bound { ballot: None, .. })
+            | Step::Leader(LeaderStep::Heard { .. })
+            | Step::Acceptor(AcceptorStep::Voted { .. } | AcceptorStep::VotedAgain { .. }) => {
+                Pulse::Hears
+            }
+            Step::Leader(LeaderStep::Began { .. })
+            | Step::Acceptor(AcceptorStep::Promised { .. }) => Pulse::Begins,
+            _ => Pulse::Waits,
+        })
+    }
+
+    fn observer(config: &Config) -> Observer {
+        let membership = config
+            .extensions
+            .window
+            .map(|window| Membership::new(window, config.quorums.clone()));
+        Observer::new(config.audiences.roles.len(), membership)
+    }
+
+    fn saw_proposal(observer: &mut Observer, value: Value) {
+        observer.saw_proposal(value);
+    }
+
+    fn saw_step(
+        observer: &mut Observer,
+        config: &Config,
+        nodes: &dyn Nodes<Node>,
+        process: ProcessId,
+        step: &Step,
+    ) -> Seen {
+        if let (Step::Leader(LeaderStep::Asked { ballot, slot, .. }), true) =
+            (step, config.extensions.broken != Default::default())
+            && let Some(leader) = nodes.get(usize::from(process.0))
+            && let Some(voters) = Member::voters(
+                &leader.node.member,
+                &leader.node.leader,
+                config,
+                *slot,
+                *ballot,
+            )
+        {
+            observer.saw_voters(*slot, *ballot, voters);
+        }
+        observer.saw_step(config, process, step)
+    }
+
+    fn saw_loss(_: &mut Observer, _: &Config, _: ProcessId, _: &Node) -> Seen {
+        // That something is forgotten breaks nothing by itself: only what follows may.
+        Seen::default()
+    }
+
+    fn invariants(config: &Config) -> InvariantSet {
+        let of_leases = InvariantSet::of(config.extensions.lease.map(|_| Invariant::FreshReads));
+        ProtocolName::MultiPaxos.invariants().union(of_leases)
+    }
+
+    fn unwatch(observer: &mut Observer) {
+        observer.unwatch();
+    }
+
+    fn remembered(observer: &Observer) -> usize {
+        observer.remembered()
+    }
+
+    fn chosen(observer: &Observer) -> Option<Vote> {
+        observer.chosen(1)
+    }
+
+    fn chosen_in(observer: &Observer, slot: u32) -> Option<Vote> {
+        observer.chosen(slot)
+    }
+
+    fn votes_cast(observer: &Observer) -> &[Tally] {
+        observer.votes_cast()
+    }
+
+    fn attempt(node: &Node) -> Option<Attempt<'_>> {
+        let leader = node.leader.as_ref()?;
+        let (phase, promised_by) = match leader.phase() {
+            Phase::Idle => ("idle", None),
+            Phase::Preparing { promised_by, .. } => ("preparing", Some(promised_by)),
+            Phase::Leading { promised_by, .. } => ("accepting", Some(promised_by)),
+        };
+        Some(Attempt {
+            phase,
+            ballot: leader.ballot(),
+            own_value: leader.waiting().first().copied(),
+            value: None,
+            promised_by,
+            voted_by: None,
+        })
+    }
+
+    fn learner(_: &Node) -> Option<&Learner> {
+        // It learns slot by slot, and no value as such.
+        None
+    }
+
+    fn summary(step: &Step) -> StepSummary<'_> {
+        summary::step(step)
+    }
+
+    fn obstacle(
+        observer: &Observer,
+        config: &Config,
+        nodes: &dyn Nodes<Node>,
+        _: &[Sent<Message>],
+    ) -> Option<Obstacle> {
+        let quorums = observer
+            .membership
+            .as_ref()
+            .map_or(&config.quorums, |all| &all.current().quorums);
+        let of = quorums.acceptors().len();
+        if of == 0 {
+            return Some(Obstacle::NoAcceptor);
+        }
+        let up = quorums.acceptors().iter().filter(|id| nodes.is_up(*id));
+        let up = up.collect();
+        if quorums.votes().is_filled_by(&up) {
+            return Obstacle::of_proposers(nodes, |node| node.leader.is_some());
+        }
+        let (up, need) = quorums.votes().count(&up);
+        Some(Obstacle::TooFewAcceptors { up, need, of })
+    }
+
+    fn describe(names: &dyn Vocabulary, _: &Config, process: ProcessId, step: &Step) -> Phrase {
+        words::step(names, process, step)
+    }
+
+    fn describe_message(names: &dyn Vocabulary, message: &Message) -> Token {
+        words::message(names, message)
+    }
+}

@@ -1,0 +1,37 @@
+//! Each process's own clock, which only leases read.
+
+use super::Millis;
+
+/// A clock that may run slow. It keeps running while its process is down.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Clock {
+    /// Its speed, as a percentage of real time.
+    pub(super) speed: u8,
+    /// When that speed was set, and what it showed then, in hundredths of a millisecond.
+    since: Millis,
+    hundredths: u64,
+}
+
+impl Clock {
+    pub(super) const EXACT: Self = Self {
+        speed: 100,
+        since: Millis(0),
+        hundredths: 0,
+    };
+
+    fn hundredths(self, now: Millis) -> u64 {
+        self.hundredths + (now.0 - self.since.0) * u64::from(self.speed)
+    }
+
+    pub(super) fn read(self, now: Millis) -> u64 {
+        self.hundredths(now) / 100
+    }
+
+    pub(super) fn set_speed(&mut self, now: Millis, speed: u8) {
+        *self = Self {
+            speed,
+            since: now,
+            hundredths: self.hundredths(now),
+        };
+    }
+}

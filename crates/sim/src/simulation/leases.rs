@@ -1,0 +1,50 @@
+//! Clocks, leases and grants as the cluster shows them.
+
+use crate::base::ProcessId;
+use crate::protocol::{Countdown, Notice, Protocol};
+
+use super::Cluster;
+use super::clock::Clock;
+
+impl<P: Protocol> Cluster<P> {
+    /// The speed of a process's clock, as a percentage of real time.
+    pub fn clock_speed(&self, id: ProcessId) -> u8 {
+        self.process(id)
+            .map_or(Clock::EXACT.speed, |process| process.clock.speed)
+    }
+
+    /// Lets a process read its clock before one of its handlers runs.
+    pub(super) fn show_clock(&mut self, id: ProcessId) {
+        if self.setup.extensions.lease.is_some() {
+            let process = &mut self.processes[usize::from(id.0)];
+            P::notify(
+                &self.setup.protocol,
+                &mut process.node,
+                &Notice::Clock(process.clock.read(self.now)),
+            );
+        }
+    }
+}
+
+impl Cluster {
+    /// How long a server's lease still lasts by its own clock, if it leads and holds one.
+    pub fn lease_of(&self, id: ProcessId) -> Option<u64> {
+        let process = self.process(id)?;
+        let node = process.node.multi()?;
+        let leader = node.leader.as_ref().filter(|leader| leader.leads())?;
+        node.lease
+            .as_ref()?
+            .left(leader.ballot()?, process.clock.read(self.now))
+    }
+
+    /// An acceptor's running grant.
+    pub fn grant_of(&self, id: ProcessId) -> Option<Countdown> {
+        let process = self.process(id)?;
+        process
+            .node
+            .multi()?
+            .lease
+            .as_ref()?
+            .grant(process.clock.read(self.now))
+    }
+}

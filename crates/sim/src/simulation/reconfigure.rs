@@ -1,0 +1,153 @@
+//! Submitting a membership change, as an operator would. The protocol is safe with any sequence of changes; the checks
+//! here refuse those that make no sense.
+
+use crate::base::{ProcessId, Quorums};
+use crate::protocol::{Change, Configuration, Membership, Notice, Protocol};
+
+use super::execute::require;
+use super::{Cluster, Event, Fact, Refusal};
+
+impl<P: Protocol> Cluster<P> {
+    /// The configurations of the log, if its membership can change.
+    pub fn membership(&self) -> Option<&Membership> {
+        P::membership(&self.observer)
+    }
+
+    /// The acceptors and quorums that govern a slot.
+    pub fn quorums_in(&self, slot: u32) -> &Quorums {
+        self.membership()
+            .map_or(&self.setup.quorums, |all| &all.at(slot).quorums)
+    }
+
+    /// Whether a process was a member and no longer is.
+    pub fn is_removed(&self, id: ProcessId) -> bool {
+        self.membership().is_some_and(|all| all.is_removed(id))
+    }
+
+    /// Whether a new server could be added now, in place of another if one is given.
+    ///
+    /// # Errors
+    /// Why not.
+    pub fn check_addition(&self, replaces: Option<ProcessId>) -> Result<(), Refusal> {
+        self.check_removal(replaces.as_slice())?;
+        self.server_for_change(None).map(drop)
+    }
+
+    /// Checks that no other change is under way, and that these servers are members.
+    fn check_removal(&self, servers: &[ProcessId]) -> Result<&Membership, Refusal> {
+        let all = self.membership().ok_or(Refusal::FixedMembership)?;
+        let mut running = self.processes().filter(|(_, process)| process.up);
+        let is_pending = all.upcoming().is_some()
+            || running.any(|(_, process)| P::is_changing_membership(&process.node));
+        require(!is_pending, Refusal::ChangePending)?;
+        require(
+            servers
+                .iter()
+                .all(|server| self.quorums().is_acceptor(*server)),
+            Refusal::NotAMember,
+        )?;
+        Ok(all)
+    }
+
+    /// Checks a change, and returns the server that takes it.
+    pub(super) fn check_change(
+        &self,
+        asked: Option<ProcessId>,
+        change: &Change,
+    ) -> Result<ProcessId, Refusal> {
+        let (all, members) = (self.check_removal(&change.remove)?, self.quorums());
+        for &server in &change.add {
+            require(
+                usize::from(server.0) < self.processes.len(),
+                Refusal::UnknownProcess,
+            )?;
+            require(self.roles(server).acceptor, Refusal::NotAnAcceptor)?;
+            require(!all.is_removed(server), Refusal::ReusedName)?;
+            require(!members.is_acceptor(server), Refusal::AlreadyAMember)?;
+        }
+        let after = all.after(change);
+        require(!after.is_empty(), Refusal::EmptyConfiguration)?;
+        require(after != *members.acceptors(), Refusal::NoChange)?;
+        self.server_for_change(asked)
+    }
+
+    /// The server that is asked, or else the leader, or else any member that is up.
+    fn server_for_change(&self, asked: Option<ProcessId>) -> Result<ProcessId, Refusal> {
+        let may_lead = |id: ProcessId| {
+            self.roles(id).proposer && (self.quorums().is_acceptor(id) || !self.roles(id).acceptor)
+        };
+        if let Some(asked) = asked {
+            self.proposer_up(asked)?;
+            return may_lead(asked).then_some(asked).ok_or(Refusal::NotAMember);
+        }
+        let ballot = |id: ProcessId| {
+            let attempt = P::attempt(&self.processes[usize::from(id.0)].node)?;
+            attempt.ballot.filter(|_| attempt.phase == "accepting")
+        };
+        let servers = self
+            .processes()
+            .filter(|&(id, process)| process.up && may_lead(id));
+        let server = servers
+            .map(|(id, _)| id)
+            .reduce(|best, id| if ballot(id) > ballot(best) { id } else { best });
+        server.ok_or(Refusal::NoServer)
+    }
+
+    /// Starts the new servers, and proposes the change.
+    pub(super) fn reconfigure(
+        &mut self,
+        asked: Option<ProcessId>,
+        change: &Change,
+        events: &mut Vec<Event<P>>,
+    ) -> Result<(), Refusal> {
+        let server = self.check_change(asked, change)?;
+        for &newcomer in &change.add {
+            if self.process(newcomer).is_none() {
+                self.join(newcomer, events);
+            }
+        }
+        let text = self.numbered(
+            &change_text(change, &|id| {
+                self.setup.names[usize::from(id.0)].to_string()
+            })
+            .into(),
+        );
+        let command = self.intern(&text);
+        self.notify_all(&Notice::Change(command, change.clone()));
+        self.propose(server, &text, events)
+    }
+
+    /// A change is chosen, together with every slot before it.
+    pub(super) fn announce(&mut self, configuration: Configuration, events: &mut Vec<Event<P>>) {
+        let (from, members) = (
+            configuration.from,
+            configuration.quorums.acceptors().clone(),
+        );
+        self.notify_all(&Notice::Members(members.clone()));
+        self.record(events, Fact::Reconfigured { from, members });
+    }
+
+    /// Tells the observer and every process, including those that join later.
+    pub(super) fn notify_all(&mut self, notice: &Notice) {
+        self.spend(16 * self.processes.len());
+        P::saw_notice(&mut self.observer, notice);
+        for process in &mut self.processes {
+            P::notify(&self.setup.protocol, &mut process.node, notice);
+        }
+    }
+}
+
+/// The command that stands for a change in the log, such as "replace A with D".
+pub(super) fn change_text(change: &Change, name: &dyn Fn(ProcessId) -> String) -> String {
+    let [add, remove] = [&change.add, &change.remove].map(|ids| {
+        ids.iter()
+            .map(|id| name(*id))
+            .collect::<Vec<_>>()
+            .join(", ")
+    });
+    match (&*add, &*remove) {
+        (_, "") => format!("add server {add}"),
+        ("", _) => format!("remove server {remove}"),
+        _ => format!("replace {remove} with {add}"),
+    }
+}
