@@ -2,7 +2,7 @@
 
 use paxos_playground::base::{Amnesia, ProcessId};
 use paxos_playground::goals::GOALS;
-use paxos_playground::protocol::{Mutation, ProtocolName, multi};
+use paxos_playground::protocol::{Change, LeaseTerms, Mutation, ProtocolName, multi};
 use paxos_playground::scenario::{BUILT_IN, Place};
 use paxos_playground::simulation::{Command, Link, MessageId, Millis, Roles, Selector};
 use paxos_playground::view::acts::HeldBack;
@@ -154,7 +154,18 @@ fn command(dice: &mut Dice, user: &User) -> Command {
     let (process, other) = (process(dice, user), process(dice, user));
     let message = Selector::Id(message(dice, user));
     let run = user.run();
-    match dice.below(18) {
+    match dice.below(20) {
+        18 => Command::Clock {
+            process,
+            speed: pick(dice, [0, 25, 100]),
+        },
+        19 => Command::Reconfigure {
+            process: None,
+            change: Change {
+                add: pick(dice, [vec![], vec![other]]),
+                remove: vec![process],
+            },
+        },
         0 => Crash {
             process,
             amnesia: pick(dice, [Amnesia::NONE, Amnesia::ALL]),
@@ -218,7 +229,20 @@ fn edit(dice: &mut Dice, user: &User) -> ClusterAction {
         x: dice.below(1000) as f64,
         y: dice.below(600) as f64,
     };
-    match dice.below(12) {
+    match dice.below(14) {
+        12 => Replace(id),
+        13 if protocol == ProtocolName::MultiPaxos => {
+            let mut extensions = user.run().scenario().setup.extensions;
+            extensions.window = pick(dice, [None, Some(1), Some(4)]);
+            let terms = |clock_error| {
+                Some(LeaseTerms {
+                    duration: 400,
+                    clock_error,
+                })
+            };
+            extensions.lease = pick(dice, [None, terms(40), terms(400)]);
+            SetExtensions(extensions)
+        }
         0 | 1 => Remove(id),
         2 => SetRoles(id, roles),
         3 => Rename(id, pick(dice, ["Zoe", "Max", "A", ""]).into()),

@@ -113,6 +113,8 @@ fn number(name: &str, value: JsValue) -> Result<u32, JsError> {
     // JavaScript has no other numbers.
     let number: f64 = field(name, value, "a whole number")?;
     if number.fract() != 0.0 || !(0.0..=f64::from(u32::MAX)).contains(&number) {
+        // JavaScript prints the number, which keeps Rust's float formatting out of the download.
+        let number = String::from(js_sys::JsString::from("").concat(&number.into()));
         return Err(wrong(format_args!(
             "{name} is {number}, but must be a whole number"
         )));

@@ -1,6 +1,5 @@
 //! What a run starts from.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::base::{Amnesia, ProcessId, ProcessSet, Quorums, Roles, is_blank, is_showable, shorten};
@@ -276,13 +275,13 @@ impl Setup {
         if count > PROCESS_LIMIT {
             return Err(SetupError::TooManyProcesses { count });
         }
-        let mut names = BTreeSet::new();
+        let mut names = Vec::new();
         for (index, ProcessSpec { name, roles }) in self.processes.iter().enumerate() {
             // More names than may be given today: links and files from before have them.
             if !was_name(name) {
                 return Err(SetupError::Name { index });
             }
-            if !names.insert(name) {
+            if !crate::base::insert_sorted(&mut names, name) {
                 let name = name.clone();
                 return Err(SetupError::DoubleName { index, name });
             }

@@ -12,14 +12,14 @@ async fn leaders(page: &Page) -> Vec<String> {
     .await
 }
 
-async fn until(page: &Page, what: &str, condition: &str) {
+pub async fn until(page: &Page, what: &str, condition: &str) {
     let script = format!("return Boolean({condition})");
     page.wait_until(what, async |page| page.ask(&script).await)
         .await;
 }
 
 /// Waits for the first reply to a client, and returns the leader.
-async fn working(page: &Page) -> String {
+pub async fn working(page: &Page) -> String {
     until(
         page,
         "a client has a reply",

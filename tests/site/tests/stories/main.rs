@@ -32,6 +32,7 @@ mod legible;
 mod library;
 mod live;
 mod logs;
+mod members;
 mod module;
 mod offline;
 mod opening;

@@ -157,9 +157,7 @@ impl Lease {
     }
 
     pub(super) fn define_read(&mut self, command: Value) {
-        if let Err(place) = self.reads.binary_search(&command) {
-            self.reads.insert(place, command);
-        }
+        crate::base::insert_sorted(&mut self.reads, command);
     }
 
     pub(super) fn is_read(&self, command: Value) -> bool {

@@ -228,7 +228,7 @@ impl Part<'_> {
             false => Vec::new(),
         };
         let line = |line: Line| {
-            let turn = format!("translate({}) rotate({:.1})", line.at, line.turn);
+            let turn = format!("translate({}) rotate({})", line.at, px(line.turn));
             let hue = look.hue_of(line.stroke.proposer);
             html! { <text class={classes!("says", hue)} transform={turn}>{ line.text }</text> }
         };

@@ -96,9 +96,9 @@ fn length(scenario: &Scenario) -> String {
         (words * PER_WORD).max(PER_NOTE) + PER_STRETCH
     });
     match notes.sum::<f64>() {
-        seconds if seconds < 55.0 => format!("{} seconds", (seconds / 10.0).round() * 10.0),
+        seconds if seconds < 55.0 => format!("{} seconds", (seconds / 10.0).round() as u32 * 10),
         seconds if seconds < 90.0 => "a minute".into(),
-        seconds => format!("{} minutes", (seconds / 60.0).round()),
+        seconds => format!("{} minutes", (seconds / 60.0).round() as u32),
     }
 }
 

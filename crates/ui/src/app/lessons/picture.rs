@@ -49,7 +49,7 @@ pub fn picture(scenario: &Scenario) -> Html {
         .any(|(_, failure)| failure.is_some())
         .then_some("broken");
     html! {
-        <svg class={classes!("picture", broken)} viewBox={format!("0 0 {WIDTH} {HEIGHT}")} aria-hidden="true">
+        <svg class={classes!("picture", broken)} viewBox={format!("0 0 {} {}", px(WIDTH), px(HEIGHT))} aria-hidden="true">
             if let Some(log) = log {
                 { log }
             } else {
@@ -75,7 +75,7 @@ fn log(look: &Look, table: &LogTable) -> Html {
             html! { <rect {class} {x} y="-6" width="17" height="12" rx="3" /> }
         });
         html! {
-            <g transform={format!("translate({EDGE} {})", px(y))} class={classes!((!row.up).then_some("down"))}>
+            <g transform={format!("translate({})", Point { x: EDGE, y })} class={classes!((!row.up).then_some("down"))}>
                 <circle class={classes!("outline", "ring", ring)} r="7.5" />
                 { for cells }
             </g>

@@ -125,7 +125,7 @@ fn what_is_played(judged: &Judged) -> Html {
         None => "This trace cannot be played on the stage.".into(),
         Some(_) if judged.left_out > 0.0 => format!(
             "The whole trace was checked. Only the latest lines are played; {} earlier lines do not affect them.",
-            judged.left_out
+            judged.left_out as u64
         ),
         Some(_) => "On the stage, ballots are renumbered in the same order.".into(),
     };
@@ -150,7 +150,7 @@ fn actions(judged: &Judged, dispatch: &Dispatch) -> Vec<Html> {
     }
     if let Some((steps, worst)) = &judged.harm {
         let worst = Action::Open(OpenAction::Counterexample(worst.clone()));
-        let label = format!("Shortest counterexample: {steps} steps");
+        let label = format!("Shortest counterexample: {} steps", *steps as u32);
         actions.push(button(dispatch, worst, None, label.into(), None));
     }
     let options = dialog::open(Dialog::Log);

@@ -110,12 +110,12 @@ pub fn sessions_put_aside() -> Vec<String> {
     };
     let count = storage.length().unwrap_or_default();
     let names = (0..count).filter_map(|index| storage.key(index).ok().flatten());
-    let mut names: Vec<String> = names
-        .filter(|name| name.starts_with(QUARANTINE) || name == OTHER)
-        .collect();
     // A browser has them in no particular order.
-    names.sort_unstable();
-    names
+    let mut sorted = Vec::new();
+    for name in names.filter(|name| name.starts_with(QUARANTINE) || name == OTHER) {
+        crate::base::insert_sorted(&mut sorted, name);
+    }
+    sorted
 }
 
 /// How saving a session went.

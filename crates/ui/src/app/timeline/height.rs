@@ -3,7 +3,7 @@
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::view::geometry::within;
+use crate::view::geometry::{px, within};
 
 /// The least and the greatest height of the diagram, in pixels.
 const HEIGHTS: (f64, f64) = (120.0, 520.0);
@@ -20,12 +20,10 @@ pub fn use_height(section: &NodeRef, height: Option<f64>, least: f64) {
             return;
         };
         // The content policy allows no `style` in the markup.
-        let height = height
-            .map(|height| format!("{height}px"))
-            .unwrap_or_default();
+        let height = height.map(|height| px(height) + "px").unwrap_or_default();
         let style = section.style();
         let _ = style.set_property("height", &height);
-        let _ = style.set_property("--least", &format!("{least}px"));
+        let _ = style.set_property("--least", &(px(*least) + "px"));
     });
 }
 
@@ -88,8 +86,8 @@ pub fn Edge(props: &EdgeProps) -> Html {
     html! {
         <div class="edge" role="separator" aria-orientation="horizontal" tabindex="0" aria-label="Height of the diagram"
             title="Drag to resize the diagram"
-            aria-valuemin={HEIGHTS.0.to_string()} aria-valuemax={HEIGHTS.1.to_string()}
-            aria-valuenow={within(now, HEIGHTS.0, HEIGHTS.1).round().to_string()}
+            aria-valuemin={px(HEIGHTS.0)} aria-valuemax={px(HEIGHTS.1)}
+            aria-valuenow={px(within(now, HEIGHTS.0, HEIGHTS.1).round())}
             {onpointerdown} {onpointermove} onpointerup={ends.clone()} onpointercancel={ends} {onkeydown}></div>
     }
 }

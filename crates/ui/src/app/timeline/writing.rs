@@ -112,7 +112,7 @@ pub fn words(look: &Look, run: &Run, diagram: &Diagram, scale: &TimeScale, filte
     let taken = chosen.iter().flat_map(covers).collect();
     let says = |stroke: &Stroke| brief(&look.names, &stroke.message);
     let line = |line: Line| {
-        let turn = format!("translate({}) rotate({:.1})", line.at, line.turn);
+        let turn = format!("translate({}) rotate({})", line.at, px(line.turn));
         let hue = look.hue_of(line.stroke.proposer);
         html! { <text class={classes!("says", hue, class(line.stroke.kind))} transform={turn}>{ line.text }</text> }
     };

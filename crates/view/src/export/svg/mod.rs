@@ -180,6 +180,7 @@ impl<'a> Drawing<'a> {
     fn lanes(&self, svg: &mut String, strip: usize) {
         let setup = &self.played.scenario().setup;
         let stretch = self.axis.strips[strip];
+        let left = hundredths(LEFT);
         let right = hundredths(LEFT + stretch.to - stretch.from + RIGHT / 2.0);
         for id in setup.ids() {
             let (spec, y) = (setup.spec(id), self.top(strip) + lane(id) * self.lane);
@@ -187,7 +188,7 @@ impl<'a> Drawing<'a> {
             let name = shorten(&spec.name, NAME);
             let _ = writeln!(
                 svg,
-                "<path class=\"lanes\" d=\"M{LEFT} {}H{right}\"/>\
+                "<path class=\"lanes\" d=\"M{left} {}H{right}\"/>\
                  <text x=\"20\" y=\"{}\">{}</text><text class=\"soft\" x=\"20\" y=\"{}\">{roles}</text>",
                 hundredths(y),
                 hundredths(y - 2.0),

@@ -1,8 +1,7 @@
 //! What an event can have known of.
 
-use std::collections::BTreeMap;
-
 use crate::base::ProcessId;
+use crate::simulation::PROCESS_LIMIT;
 
 use super::{Fate, Stroke};
 
@@ -11,9 +10,8 @@ use super::{Fate, Stroke};
 /// Ordering of Events in a Distributed System, 1978), of messages alone.
 pub fn past(strokes: &[Stroke], process: ProcessId, event: usize) -> Vec<&Stroke> {
     // Up to which event each process matters.
-    // `BTreeMap::from` would add a copy of the stable sort to the download.
-    let mut until = BTreeMap::new();
-    until.insert(process, event);
+    let mut until = vec![None; PROCESS_LIMIT];
+    until[usize::from(process.0)] = Some(event);
     let mut arrived: Vec<&Stroke> = strokes
         .iter()
         .filter(|its| its.fate == Fate::Arrived)
@@ -21,12 +19,10 @@ pub fn past(strokes: &[Stroke], process: ProcessId, event: usize) -> Vec<&Stroke
     // The latest first: what a sender had got by then came earlier.
     crate::base::sort_by_numbers(&mut arrived, |stroke| (u64::MAX - stroke.event as u64, 0));
     arrived.retain(|stroke| {
-        let counts = until
-            .get(&stroke.to)
-            .is_some_and(|&last| stroke.event <= last);
+        let counts = Some(stroke.event) <= until[usize::from(stroke.to.0)];
         if counts {
-            let last = until.entry(stroke.from).or_default();
-            *last = stroke.sent.max(*last);
+            let last = &mut until[usize::from(stroke.from.0)];
+            *last = Some(stroke.sent).max(*last);
         }
         counts
     });
