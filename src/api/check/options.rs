@@ -4,7 +4,6 @@ use js_sys::{JsString, Object, Reflect};
 use paxos_playground::checker::{Limits, ModelError, Symmetry};
 use paxos_playground::protocol::{ProtocolName, multi};
 use paxos_playground::question::{Extension, Query};
-use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 
 /// The most memory of one tab's check, in MiB, unless told otherwise: a browser gives a module
@@ -58,20 +57,20 @@ pub(super) fn read(options: &JsValue) -> Result<(Query, Limits), JsError> {
             "phase2" if value.is_string() => query.quorums.phase2 = value.as_string(),
             "phase1" => query.phase1 = Some(number(name, value)?),
             "phase2" => query.phase2 = Some(number(name, value)?),
-            "quorums" => query.quorums.shape = Some(field(name, value, "a shape")?),
+            "quorums" => query.quorums.shape = Some(text(name, value, "a shape")?),
             "weights" => query.quorums.weights = budgets(name, &value)?,
-            "reach" => query.reach = Some(field(name, value, "a state")?),
-            "fair" => query.fair = field(name, value, "a list of names")?,
-            "break" => query.broken = field(name, value, "a list of names")?,
-            "variants" => query.variants = field(name, value, "a list of names")?,
-            "property" => query.property = Some(field(name, value, "a name")?),
+            "reach" => query.reach = Some(text(name, value, "a state")?),
+            "fair" => query.fair = names(name, &value)?,
+            "break" => query.broken = names(name, &value)?,
+            "variants" => query.variants = names(name, &value)?,
+            "property" => query.property = Some(text(name, value, "a name")?),
             "symmetry" => query.symmetry = Some(one(name, value, Symmetry::named)?),
             "forgets" => query.forgets = budgets(name, &value)?,
             "model" => query.extension = Some(one(name, value, Extension::named)?),
             "lease" => query.lease = Some(number(name, value)?),
             "clockError" => query.clock_error = Some(number(name, value)?),
-            "old" => query.old = Some(field(name, value, "a list of names")?),
-            "new" => query.new = Some(field(name, value, "a list of names")?),
+            "old" => query.old = Some(names(name, &value)?),
+            "new" => query.new = Some(names(name, &value)?),
             "alpha" => query.alpha = Some(number(name, value)?),
             "maxStates" => limits.states = number(name, value)?.into(),
             "maxMemory" => limits.bytes = u64::from(number(name, value)?) << 20,
@@ -111,7 +110,9 @@ fn budgets(name: &str, value: &JsValue) -> Result<Vec<(String, u32)>, JsError> {
 /// A whole number; the model says itself how large it may be.
 fn number(name: &str, value: JsValue) -> Result<u32, JsError> {
     // JavaScript has no other numbers.
-    let number: f64 = field(name, value, "a whole number")?;
+    let number = value
+        .as_f64()
+        .ok_or_else(|| must_be(name, "a whole number"))?;
     if number.fract() != 0.0 || !(0.0..=f64::from(u32::MAX)).contains(&number) {
         // JavaScript prints the number, which keeps Rust's float formatting out of the download.
         let number = String::from(js_sys::JsString::from("").concat(&number.into()));
@@ -124,7 +125,7 @@ fn number(name: &str, value: JsValue) -> Result<u32, JsError> {
 
 /// What has this name.
 fn one<T>(name: &str, value: JsValue, find: fn(&str) -> Option<T>) -> Result<T, JsError> {
-    let text: String = field(name, value, "a name")?;
+    let text = text(name, value, "a name")?;
     find(&text).ok_or_else(|| {
         wrong(format_args!(
             "{name} is {text:?}, which is not a known value"
@@ -132,7 +133,20 @@ fn one<T>(name: &str, value: JsValue, find: fn(&str) -> Option<T>) -> Result<T, 
     })
 }
 
-fn field<T: DeserializeOwned>(name: &str, value: JsValue, what: &str) -> Result<T, JsError> {
-    let found = serde_wasm_bindgen::from_value(value);
-    found.map_err(|_| wrong(format_args!("{name} must be {what}")))
+fn must_be(name: &str, what: &str) -> JsError {
+    wrong(format_args!("{name} must be {what}"))
+}
+
+fn text(name: &str, value: JsValue, what: &str) -> Result<String, JsError> {
+    value.as_string().ok_or_else(|| must_be(name, what))
+}
+
+/// The strings of an array or of another iterable object, such as a `Set`.
+fn names(name: &str, value: &JsValue) -> Result<Vec<String>, JsError> {
+    let items = js_sys::try_iter(value)
+        .ok()
+        .flatten()
+        .filter(|_| value.is_object());
+    let names = items.and_then(|items| items.map(|item| item.ok()?.as_string()).collect());
+    names.ok_or_else(|| must_be(name, "a list of names"))
 }

@@ -46,9 +46,7 @@ impl<'a> Cast<'a> {
     pub fn new(judge: &'a Judge<'a>, about: u32, is_played: &dyn Fn(u32) -> bool) -> Option<Self> {
         let log = judge.log;
         let (ballots, wanted, others) = named(judge, about, is_played);
-        let mut proposers: Vec<Proposer> = ballots.values().cloned().collect();
-        proposers.sort_unstable();
-        proposers.dedup();
+        let proposers = crate::base::sorted_set(ballots.values().cloned());
         let place = |who: &Proposer| proposers.iter().position(|its| its == who);
         // A round is gone once somebody later in the list has had it.
         let (mut round, mut last) = (1, None);
@@ -67,7 +65,7 @@ impl<'a> Cast<'a> {
             Proposer::Of(_) => names.free(letters.next()?),
             Proposer::Anybody => names.free("P"),
         };
-        let ballots = ballots.collect();
+        let ballots = crate::base::inserted(ballots);
         let first = proposers.len() as u16;
         let proposers = proposers.iter().map(&mut proposer).collect::<Option<_>>()?;
         let learners = others.iter().map(|node| names.free(log.nodes.get(*node)));
@@ -179,7 +177,7 @@ fn named(judge: &Judge, about: u32, is_played: &dyn Fn(u32) -> bool) -> Named {
                     vote.ballot
                 }
                 Step::Learn { .. } => {
-                    others.push(its.node);
+                    crate::base::insert_sorted(&mut others, its.node);
                     continue;
                 }
                 Step::Crash | Step::Restart => continue,
@@ -196,7 +194,5 @@ fn named(judge: &Judge, about: u32, is_played: &dyn Fn(u32) -> bool) -> Named {
         let unnamed = all.filter(|its| matches!(its, Proposer::Of(_)));
         unnamed.for_each(|its| *its = Proposer::Anybody);
     }
-    others.sort_unstable();
-    others.dedup();
     (ballots, wanted, others)
 }

@@ -1,6 +1,5 @@
 //! Lines that declare other acceptors from a slot on, such as `{"paxos":1,"from":5,"acceptors":["B","C","D"]}`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::base::{ProcessId, Quorums};
@@ -14,14 +13,14 @@ pub const CHANGE: &str = r#"{"paxos":1,"from":5,"acceptors":["B","C","D"]}"#;
 /// The most configurations of one trace.
 const LIMIT: usize = 1_000;
 
-/// The declared changes by their first slots, each with its line.
+/// The declared changes in slot order: each has its first slot, its line and its acceptors.
 #[derive(Debug, Default)]
-pub struct Changes(BTreeMap<u64, (u32, Vec<Arc<str>>)>);
+pub struct Changes(Vec<(u64, u32, Vec<Arc<str>>)>);
 
 impl Changes {
     /// The line of the earliest change.
     pub fn first_line(&self) -> Option<u32> {
-        self.0.values().next().map(|(line, _)| *line)
+        self.0.first().map(|(_, line, _)| *line)
     }
 
     /// Adds a change. Every server may log the same one.
@@ -36,10 +35,11 @@ impl Changes {
         if acceptors.is_empty() {
             return Err("acceptors is empty, but a configuration needs at least one".into());
         }
-        let (_, known) = self
-            .0
-            .entry(slot)
-            .or_insert_with(|| (line, acceptors.clone()));
+        let place = self.0.partition_point(|(first, ..)| *first < slot);
+        if self.0.get(place).is_none_or(|(first, ..)| *first != slot) {
+            self.0.insert(place, (slot, line, acceptors.clone()));
+        }
+        let (.., known) = &self.0[place];
         if known.len() != acceptors.len() || !acceptors.iter().all(|name| known.contains(name)) {
             return Err(format!(
                 "an earlier line declares other acceptors from slot {slot} on"
@@ -56,7 +56,7 @@ impl Changes {
         let mut ids: std::collections::HashMap<Arc<str>, ProcessId> =
             all.iter().cloned().zip((0..).map(ProcessId)).collect();
         let mut configurations = Vec::new();
-        for (slot, (_, names)) in &self.0 {
+        for (slot, _, names) in &self.0 {
             let id = |name: &Arc<str>| {
                 *ids.entry(name.clone()).or_insert_with(|| {
                     all.push(name.clone());

@@ -326,9 +326,7 @@ impl<'a> Player<'a> {
             } if of == ballot => Some((slot, command)),
             _ => None,
         });
-        let mut sent: Vec<_> = sent.collect();
-        sent.sort_unstable();
-        sent
+        crate::base::sorted_set(sent)
     }
 
     /// The same once the leader has its promises: those by which it sends this. The model does not say which that are,

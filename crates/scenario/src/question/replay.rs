@@ -130,8 +130,7 @@ impl<'a> Player<'a> {
         }
         // In the cluster a ballot is the place of its proposer in the list, so they have to be in
         // order.
-        ballots.sort_unstable();
-        ballots.dedup();
+        let ballots = crate::base::sorted_set(ballots);
         let (setup, slots) = setup(model, trace, names, &ballots, invariant);
         let cluster = Cluster::new(&setup).expect("names differ and sizes are the model's");
         let last = trace.last();

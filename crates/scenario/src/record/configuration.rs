@@ -62,12 +62,13 @@ impl Configuration {
             proposers: proposers.map(name).collect(),
             phase1: shape(quorums.promises()),
             phase2: shape(quorums.votes()),
-            weights: setup
-                .uneven
-                .weights
-                .iter()
-                .map(|(id, weight)| (name(*id), *weight))
-                .collect(),
+            weights: crate::base::inserted(
+                setup
+                    .uneven
+                    .weights
+                    .iter()
+                    .map(|(id, weight)| (name(*id), *weight)),
+            ),
             variants: variants.map(Mutation::name).collect(),
             complete: true,
         })

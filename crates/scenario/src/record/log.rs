@@ -110,17 +110,14 @@ impl LogState {
             {
                 store.apply(&request);
             }
-            // `collect` would add a copy of the stable sort to the download.
-            let mut numbers = BTreeMap::new();
-            numbers.extend(
-                store
-                    .all()
-                    .map(|(key, number)| (key.to_owned(), Number(number))),
-            );
             Some(ServerState {
                 process: setup.spec(id).name.to_string(),
                 executed: replica.executed(),
-                numbers,
+                numbers: crate::base::inserted(
+                    store
+                        .all()
+                        .map(|(key, number)| (key.to_owned(), Number(number))),
+                ),
                 leads: process.up && node.leader.as_ref().is_some_and(|leader| leader.leads()),
                 lease: cluster.lease_of(id),
             })

@@ -60,11 +60,8 @@ impl<'a> Names<'a> {
             .processes
             .iter()
             .map(|ProcessSpec { name, .. }| &**name);
-        // `collect` would add a copy of the stable sort to the download.
-        let mut processes = BTreeMap::new();
-        processes.extend(names.zip(setup.ids()));
         Self {
-            processes,
+            processes: crate::base::inserted(names.zip(setup.ids())),
             log: setup.protocol.has_log(),
         }
     }

@@ -26,7 +26,7 @@ pub use process_set::ProcessSet;
 pub use quorum::{Quorum, QuorumError, Quorums};
 pub use roles::Roles;
 #[doc(hidden)]
-pub use sort::{insert_sorted, sort_by_numbers};
+pub use sort::{insert_sorted, inserted, sort_by_numbers, sorted_set};
 #[doc(hidden)]
 pub use text::{is_blank, is_showable};
 pub use text::{shorten, shorten_name, visible};

@@ -159,10 +159,8 @@ fn own_values(model: &Model, values: &[String]) -> String {
         None => "Values".to_owned(),
         Some(_) if model.mutations.reuses_ballots() => {
             // Whoever shares a ballot may propose in it, so it can have the value of each of them.
-            let all: Vec<&String> = model.own_values.iter().flatten().map(own_value).collect();
-            let mut all: Vec<String> = all.into_iter().cloned().collect();
-            all.sort_unstable();
-            all.dedup();
+            let all =
+                crate::base::sorted_set(model.own_values.iter().flatten().map(own_value).cloned());
             set(&all)
         }
         Some(own_values) => {

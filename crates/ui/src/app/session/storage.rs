@@ -111,11 +111,7 @@ pub fn sessions_put_aside() -> Vec<String> {
     let count = storage.length().unwrap_or_default();
     let names = (0..count).filter_map(|index| storage.key(index).ok().flatten());
     // A browser has them in no particular order.
-    let mut sorted = Vec::new();
-    for name in names.filter(|name| name.starts_with(QUARANTINE) || name == OTHER) {
-        crate::base::insert_sorted(&mut sorted, name);
-    }
-    sorted
+    crate::base::sorted_set(names.filter(|name| name.starts_with(QUARANTINE) || name == OTHER))
 }
 
 /// How saving a session went.

@@ -3,7 +3,6 @@
 //! What is written in many places is kept out of line, since the core is compiled for speed and a page has to load it.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use crate::base::{Ballot, ProcessId, Value};
@@ -44,10 +43,9 @@ impl<'a> Writer<'a> {
                 Fact::Sent(Envelope { message, .. }) => message.ballot(),
                 _ => None,
             });
-        let ballots: BTreeSet<Ballot> = sent.collect();
         Self {
             played,
-            ballots: ballots.into_iter().collect(),
+            ballots: crate::base::sorted_set(sent),
         }
     }
 
