@@ -413,3 +413,42 @@ fn long_odd_lines_are_skipped_and_mutated_traces_never_panic() {
         "{verdicts:?}"
     );
 }
+
+#[test]
+fn a_leader_that_relies_on_the_old_configuration_is_told_so() {
+    let trace = |rest: &[&'static str]| {
+        let start = [
+            r#"{"paxos":1,"acceptors":["A","B","C"],"protocol":"multi-paxos","complete":true}"#,
+            r#"{"paxos":1,"from":5,"acceptors":["C","D","E"]}"#,
+            r#"{"node":"A","step":"promise","ballot":1,"votes":[]}"#,
+            r#"{"node":"B","step":"promise","ballot":1,"votes":[]}"#,
+        ];
+        super::judged(&[&start[..], rest].concat(), Default::default())
+    };
+    for (last, cause) in [
+        (
+            r#"{"node":"D","step":"accept","ballot":1,"slot":5,"value":"x"}"#,
+            Some("phase-1-in-old-config"),
+        ),
+        (
+            r#"{"node":"A","step":"propose","ballot":1,"slot":5,"value":"x"}"#,
+            Some("window-ignored"),
+        ),
+    ] {
+        let answer = trace(&[last]).unwrap();
+        assert_eq!(
+            (answer.verdict, answer.mutation),
+            (Verdict::Violated, cause)
+        );
+        assert!(
+            answer.says.ends_with("only C, D and E count in this slot"),
+            "{}",
+            answer.says
+        );
+    }
+    let why = trace(&[r#"{"paxos":1,"from":7}"#])
+        .err()
+        .unwrap()
+        .to_string();
+    assert!(why.contains("from needs acceptors"), "{why}");
+}

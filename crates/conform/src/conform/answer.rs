@@ -155,6 +155,10 @@ impl Answer {
             answer.point_at(log, log.entry(finding.entry).line);
             (answer.node, answer.says) = (Some(log.node(log.entry(finding.entry)).into()), says);
             answer.relate(&judge, &related, words.slot(finding));
+            if log.entry(finding.entry).step.is_in_slot() && !log.header.changes.is_empty() {
+                let members = words.acceptors(log.quorums_at(finding.entry).acceptors().iter());
+                answer.says += &format!("; only {members} count in this slot");
+            }
         }
         let disagreement = judge.disagreement().map(|found| words.disagreement(found));
         match ruling {

@@ -152,7 +152,7 @@ pub fn notes(judge: &Judge) -> Vec<String> {
             "membership changes",
         );
         all.push(format!(
-            "took {changes} as declared, without checking that the log chose them"
+            "took {changes} as declared, without checking the log"
         ));
     }
     all.extend(

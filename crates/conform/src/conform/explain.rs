@@ -1,7 +1,7 @@
 //! Which of the simulator's broken rules would produce a wrong step.
 
 use crate::base::ProcessSet;
-use crate::protocol::{Mutation, multi};
+use crate::protocol::{ExtensionRule, Mutation, multi};
 
 use super::finding::{Finding, Why};
 use super::index::Index;
@@ -163,6 +163,17 @@ fn proposer(
     add(Mutation::LowestVote.name(), is_lowest);
     add(Mutation::AnyVote.name(), is_reported);
     add(Mutation::OwnValueAlways.name(), has_quorum);
+    if !has_quorum && index.has_old_promises(at) {
+        // A leader that has asked a newcomer to vote knows of the change.
+        let is_new = |voter| {
+            log.quorums_before(at)
+                .is_some_and(|old| !old.is_acceptor(voter))
+        };
+        let mut proposals = index.proposals_of(&[log.decision_of(entry), rank(vote.ballot)]);
+        let knows = proposals.any(|its| index.voters(its).iter().any(is_new));
+        add(ExtensionRule::WindowIgnored.name(), !knows);
+        return add(ExtensionRule::Phase1InOldConfig.name(), true);
+    }
     if log.is_multi() {
         add(multi::Mutation::LeaderReadsOneSlot.name(), has_quorum);
         add(multi::Mutation::TakesOneWholeLog.name(), has_quorum);

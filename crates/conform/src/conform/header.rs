@@ -183,6 +183,12 @@ impl Declarations {
         if !is_first && self.add_change(line, object)? {
             return Ok(true);
         }
+        if !is_first && field(object, "from").is_some() {
+            return Err(format!(
+                "from needs acceptors, as in {}",
+                super::changes::CHANGE
+            ));
+        }
         self.line.get_or_insert(line);
         let quorum = match field(object, "quorum").map(|node| &node.json) {
             Some(Json::Object(inner)) => {

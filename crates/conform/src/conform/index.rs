@@ -215,6 +215,19 @@ impl<'a> Index<'a> {
         self.votes_for(proposal).map(|(by, _)| by).collect()
     }
 
+    /// Whether a quorum of the configuration before its slot's has promised an entry's ballot.
+    pub fn has_old_promises(&self, at: u32) -> bool {
+        let log = self.log;
+        log.quorums_before(at).is_some_and(|old| {
+            let rows = self
+                .promises
+                .with(&[log.strand(log.entry(at)).about, rank(self.vote(at).ballot)]);
+            let promisers =
+                rows.filter_map(|[.., promise]| log.acceptor(log.entry(promise).strand));
+            old.promises().is_filled_by(&promisers.collect())
+        })
+    }
+
     /// Returns the vote of an `accept` or `propose` entry.
     pub fn vote(&self, entry: u32) -> Vote {
         self.proposal(self.group[entry as usize]).1

@@ -207,6 +207,17 @@ impl Log {
         self.quorums(self.decision_of(self.entry(entry)))
     }
 
+    /// Returns the configuration before that of an entry's slot, if there was one.
+    pub(super) fn quorums_before(&self, entry: u32) -> Option<&Quorums> {
+        let (own, changes) = (self.quorums_at(entry), &self.header.changes);
+        let place = changes.iter().position(|(_, its)| std::ptr::eq(its, own))?;
+        Some(
+            changes[..place]
+                .last()
+                .map_or(&self.header.quorums, |(_, its)| its),
+        )
+    }
+
     /// Whether nothing rules out that the trace is of a CASPaxos register.
     pub(super) fn may_be_register(&self) -> bool {
         !self.header.is_protocol_declared && !self.is_multi()

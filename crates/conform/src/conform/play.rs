@@ -3,7 +3,7 @@
 //! As in the replay of a counterexample all messages are held, and each line lets go those that it needs. A line that
 //! is no step of Paxos is played too, if a broken rule has the cluster do all that stands before it and then that.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use crate::base::{Amnesia, Ballot, ProcessId, ProcessSet, Value, Vote};
@@ -166,8 +166,8 @@ struct Player<'a> {
     cluster: Cluster,
     script: Vec<(Millis, Command)>,
     now: Millis,
-    /// The messages that were not received yet, with the time at which they were sent.
-    held: BTreeMap<Key, (Nth, Millis)>,
+    /// The messages that were not received yet, in the order of their keys, with the time at which they were sent.
+    held: Vec<(Key, Nth, Millis)>,
     promises: HashMap<Ballot, Vec<Promise>>,
     /// What was asked for in each ballot of the cluster.
     asked: HashMap<Ballot, Value>,
@@ -188,7 +188,7 @@ impl<'a> Player<'a> {
             setup,
             script: Vec::new(),
             now: Millis(0),
-            held: BTreeMap::new(),
+            held: Vec::new(),
             promises: HashMap::new(),
             asked: HashMap::new(),
             is_at_trouble: false,
@@ -212,9 +212,17 @@ impl<'a> Player<'a> {
                     self.asked.insert(ballot, value);
                 }
                 let key = (message.kind(), envelope.from, envelope.to, message.ballot());
-                self.held.insert(key, (Nth::of(envelope), event.at));
+                let held = (key, Nth::of(envelope), event.at);
+                match self.place_of(key) {
+                    Ok(place) => self.held[place] = held,
+                    Err(place) => self.held.insert(place, held),
+                }
             }
         }
+    }
+
+    fn place_of(&self, key: Key) -> Result<usize, usize> {
+        self.held.binary_search_by_key(&key, |(key, ..)| *key)
     }
 
     /// What was let go arrives.
@@ -234,12 +242,13 @@ impl<'a> Player<'a> {
         ballot: Ballot,
     ) -> Option<()> {
         let key = (kind, from, to, Some(self.shown(ballot)));
-        let (nth, sent) = self.held.remove(&key)?;
+        let (_, nth, sent) = self.held.remove(self.place_of(key).ok()?);
         let message = Selector::Nth(nth);
         // What the line in question receives once more has to be there once more.
         if self.is_needed_again(kind, to, ballot) {
             self.command(Command::Duplicate { message });
-            self.held.insert(key, (nth, sent));
+            let (Ok(place) | Err(place)) = self.place_of(key);
+            self.held.insert(place, (key, nth, sent));
         }
         let message = Some(message);
         self.command(Command::Release { message });
@@ -469,7 +478,7 @@ impl<'a> Player<'a> {
     fn scenario(mut self, end: Millis) -> Scenario {
         // What is never received would lie between the processes and hide what matters.
         let left = std::mem::take(&mut self.held);
-        let drops = left.into_values().map(|(nth, sent)| {
+        let drops = left.into_iter().map(|(_, nth, sent)| {
             let message = Selector::Nth(nth);
             (sent.after(Millis(1)), Command::Drop { message })
         });

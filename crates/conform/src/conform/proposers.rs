@@ -131,7 +131,9 @@ impl Proposers {
             return;
         };
         let about = index.log.strand(index.log.entry(author)).about;
-        let is_first = promises.is_empty() && self.lowest[about as usize] == rank(vote.ballot);
+        let is_first = promises.is_empty()
+            && self.lowest[about as usize] == rank(vote.ballot)
+            && !index.has_old_promises(author);
         let is_lowest_possible = index.log.label(vote.ballot).is_zero()
             || header.allowed.contains(&Variant::FirstBallotSkipsPhase1);
         let overwrites = self.overwrites[proposal as usize];

@@ -318,6 +318,9 @@ impl Words<'_> {
                     "{step}, but no quorum votes for it in one ballot: only {who} in ballot {ballot}"
                 )
             }
+            None if !self.0.log.header.changes.is_empty() => {
+                format!("{step}, but no member votes for it")
+            }
             None => format!("{step}, but the trace has no vote for it"),
         };
         (says, best.map(|best| self.votes(best)).unwrap_or_default())
@@ -351,6 +354,7 @@ impl Words<'_> {
                 let skips = if is_first { " If the first ballot skips phase 1 by design, pass --variant first-ballot-skips-phase-1." } else { "" };
                 match self.acceptors(missing(log.quorums_at(at), &promises).iter()) {
                     others if others.is_empty() => "Log the vote that each promise reports, and log each step before sending its message.".into(),
+                    _ if is_first && log.header.is_complete() => format!("If no promise is missing, this is a bug.{skips}"),
                     others => format!("Promises from {others} may be missing: log them, or pass --partial to assume them.{skips}"),
                 }
             }
