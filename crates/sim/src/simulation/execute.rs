@@ -198,14 +198,14 @@ impl<P: Protocol> Cluster<P> {
         value: &Arc<str>,
         events: &mut Vec<Event<P>>,
     ) -> Result<(), Refusal> {
-        let value = match self.roles(process).client {
-            // What a client wants is always one more command, though it may read like another.
+        let is_read = self.setup.extensions.lease.is_some()
+            && matches!(Request::parse(value), Ok(Request::Get(_)));
+        let value = match is_read || self.roles(process).client {
+            // A client's command is always a new one, though it may read like another. So is a read that may get no slot.
             true => self.intern(&self.numbered(value)),
             false => self.intern(value),
         };
-        if self.setup.extensions.lease.is_some()
-            && matches!(Request::parse(self.text(value)), Ok(Request::Get(_)))
-        {
+        if is_read {
             self.notify_all(&Notice::Read(value));
         }
         self.show_clock(process);
