@@ -5,7 +5,8 @@ use paxos_playground::history::Run;
 use paxos_playground::protocol::Mutation;
 use paxos_playground::simulation::{Command, Roles};
 use paxos_ui::state::{
-    Action, ClusterAction, CompareAction, HandAction, Mode, OpenAction, Screen, TimeAction,
+    Action, ClusterAction, CompareAction, HandAction, Mode, OpenAction, Screen, Thing, TimeAction,
+    ViewAction,
 };
 
 use crate::user::User;
@@ -124,7 +125,7 @@ fn without_a_window_adding_a_server_starts_a_new_run_that_keeps_playing() {
     user.edit(ClusterAction::SetExtensions(Default::default()));
     user.wait_until("a slot is chosen", |user| user.chosen().is_some());
     user.add(Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER));
-    assert!(user.is_told("Acceptors are fixed within a run"));
+    assert!(user.is_told("Membership changes are off"));
     assert_eq!((user.page.mode, user.runs()), (Mode::Playing, 2));
 }
 
@@ -167,4 +168,37 @@ fn playing_a_comparison_from_its_end_rewinds_both_runs() {
         user.act(Action::Time(TimeAction::Play));
         assert_eq!(times(&user), [0, 0]);
     }
+}
+
+#[test]
+fn playback_resumes_after_a_server_is_replaced() {
+    let mut user = live();
+    user.wait_until("a slot is chosen", |user| user.chosen().is_some());
+    user.act(Action::View(ViewAction::Select(Some(Thing::Process(
+        ProcessId(0),
+    )))));
+    assert_eq!(user.page.mode, Mode::Paused);
+    user.edit(ClusterAction::Replace(ProcessId(0)));
+    assert_eq!(user.page.mode, Mode::Playing);
+}
+
+#[test]
+fn a_change_that_is_stuck_behind_a_partition_is_offered_again() {
+    let mut user = live();
+    user.wait_until("a slot is chosen", |user| user.chosen().is_some());
+    let groups = vec![vec![ProcessId(0)], (1..6).map(ProcessId).collect()];
+    user.edit(ClusterAction::Do(Command::Partition { groups }));
+    user.add(Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER));
+    let offer = |user: &User| {
+        user.page
+            .advice()
+            .moves
+            .into_iter()
+            .find(|(label, _)| label == "Add F")
+    };
+    user.wait_until("it is offered", |user| offer(user).is_some());
+    user.act(offer(&user).unwrap().1);
+    user.wait_until("it votes", |user| {
+        user.run().cluster().quorums().is_acceptor(ProcessId(6))
+    });
 }

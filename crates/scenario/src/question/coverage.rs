@@ -48,8 +48,12 @@ impl About {
                 (false, _) => ("note: ", "for the modified cluster"),
             };
             let violated = listed("and", violated);
+            let limit = match level == WARNING && violated == property {
+                true => "a model may be too small to show that".into(),
+                false => format!("the model only checks property {property}, {scope}"),
+            };
             self.says.push(format!(
-                "{level}the scenario's own run violates {violated}; the model only checks property {property}, {scope}"
+                "{level}the scenario's own run violates {violated}; {limit}"
             ));
         }
     }

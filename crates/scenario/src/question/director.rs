@@ -140,7 +140,7 @@ impl Director {
         scenario.summary = summary.into();
         scenario.notes = evidence::notes(&scenario, invariant, usize::MAX);
         if let Some(opening) = scenario.notes.first_mut() {
-            opening.text = format!("This run violates “{}” {summary}", invariant.meaning());
+            opening.text = format!("This run violates “{}”", invariant.meaning());
         }
         scenario.expect.violation = Expected::Just(invariant);
         Ok(scenario)

@@ -119,10 +119,10 @@ impl About {
             proposes: None,
         };
         about.proposals = (0..).zip(&about.proposers).map(leads).collect();
-        let stand_ins = if scenario.is_some() {
-            ", which stand for any commands"
-        } else {
-            ""
+        let stand_ins = match (scenario, about.value_names.len()) {
+            (None, _) => "",
+            (_, 1) => ", which stands for any command",
+            _ => ", which stand for any commands",
         };
         let commands = about
             .value_names

@@ -60,7 +60,7 @@ named_enum! {
             name: "window-ignored",
             label: "Leaders ignore the window",
             line: "M2",
-            meaning: "A leader that has not heard of the change uses the old configuration beyond the window.",
+            meaning: "A leader may go on with the old configuration beyond the window.",
         },
         /// An off-by-one error.
         OldConfigForOneMoreSlot = Row {

@@ -36,7 +36,11 @@ impl<P: Protocol> Cluster<P> {
     /// Checks that no other change is under way, and that these servers are members.
     fn check_removal(&self, servers: &[ProcessId]) -> Result<&Membership, Refusal> {
         let all = self.membership().ok_or(Refusal::FixedMembership)?;
-        let mut running = self.processes().filter(|(_, process)| process.up);
+        // A change that is stuck behind a partition must not keep the others from changing the membership.
+        let leader = self.server_for_change(None).ok();
+        let mut running = self.processes().filter(|&(id, process)| {
+            process.up && leader.is_none_or(|leader| !self.is_cut(id, leader))
+        });
         let is_pending = all.upcoming().is_some()
             || running.any(|(_, process)| P::is_changing_membership(&process.node));
         require(!is_pending, Refusal::ChangePending)?;

@@ -28,6 +28,7 @@ impl Page {
             *retry = Backoff::Random;
         }
         let session = self.session.borrow();
+        let (was_tidy, count) = (is_tidy(&scenario), scenario.places.len());
         scenario.script.clear();
         scenario.asked.clear();
         for id in (0..scenario.setup.processes.len() as u16)
@@ -39,6 +40,9 @@ impl Page {
             }
         }
         scenario.settle(&|name| session.run().has(name));
+        if was_tidy && scenario.places.len() < count {
+            scenario.places = tidy(&scenario.setup.processes);
+        }
         scenario
     }
 

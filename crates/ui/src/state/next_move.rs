@@ -1,8 +1,10 @@
 //! Why a run is not getting anywhere, and what the user can do about it.
 
 use crate::base::ProcessId;
+use crate::protocol::Change;
 use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
 use crate::view::address::Controls;
+use crate::view::log_status::stranded;
 
 use super::{Action, ClusterAction, Page, TimeAction};
 
@@ -95,6 +97,20 @@ impl Page {
         if cluster.chosen().is_some() || setup.workload.is_some() {
             // A replicated log is never finished.
             if self.is_log() {
+                if let Some(id) = stranded(cluster) {
+                    let change = Change {
+                        add: vec![id],
+                        remove: Vec::new(),
+                    };
+                    advice.offer(
+                        cluster,
+                        format!("Add {}", name(id)),
+                        Command::Reconfigure {
+                            process: None,
+                            change,
+                        },
+                    );
+                }
                 restarts(&mut advice);
             }
             return advice;

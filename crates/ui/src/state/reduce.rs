@@ -85,7 +85,11 @@ impl Page {
             Action::View(_)
                 | Action::Notice(_)
                 | Action::Time(TimeAction::SetSpeed(_))
-                | Action::Cluster(ClusterAction::Do(_) | ClusterAction::ProposeDraft(_))
+                | Action::Cluster(
+                    ClusterAction::Do(_)
+                        | ClusterAction::ProposeDraft(_)
+                        | ClusterAction::Replace(_)
+                )
         );
     }
 

@@ -1,7 +1,7 @@
 //! The status line of a Multi-Paxos run: who leads, how far the log is chosen, and what prevents progress.
 
 use crate::base::ProcessId;
-use crate::simulation::{Cluster, Names};
+use crate::simulation::{Cluster, Names, Refusal};
 
 use super::log_table::{progress, slots_in_use};
 use super::server::{Role, Status, shortfall};
@@ -53,14 +53,35 @@ fn contenders(cluster: &Cluster) -> impl Iterator<Item = (ProcessId, Status)> {
     all.filter(|(_, status)| matches!(status.role, Role::Leader | Role::Candidate))
 }
 
-/// Says which membership change is chosen but not in force. Empty if there is none.
+/// Says how far a membership change is, or that a new server waits in vain. Empty if neither applies.
 pub fn upcoming_change(cluster: &Cluster, names: &Names) -> String {
-    let upcoming = cluster.membership().and_then(|all| all.upcoming());
-    upcoming.map_or(String::new(), |next| {
-        format!(
+    let Some(all) = cluster.membership() else {
+        return String::new();
+    };
+    if let Some(next) = all.upcoming() {
+        return format!(
             "{} will vote from slot {} on. ",
             names.list(next.quorums.acceptors()),
             next.from
-        )
+        );
+    }
+    if cluster.check_addition(None) == Err(Refusal::ChangePending) {
+        return "A membership change is not chosen yet. ".into();
+    }
+    stranded(cluster).map_or(String::new(), |id| {
+        format!("{} has not been added. ", names.name(id))
     })
+}
+
+/// Returns a running server that has never been a member.
+pub fn stranded(cluster: &Cluster) -> Option<ProcessId> {
+    let is_joining = |id: &ProcessId| {
+        Status::of(cluster, *id, None).is_some_and(|status| status.role == Role::Joining)
+    };
+    cluster.membership()?;
+    cluster
+        .processes()
+        .map(|(id, _)| id)
+        .filter(|id| !cluster.quorums().is_acceptor(*id))
+        .find(is_joining)
 }

@@ -146,8 +146,12 @@ impl LogTable {
     /// The newest slots, with every [`Row::numbers`] empty. The first slot that is not chosen stays in view, because
     /// everything after it waits.
     pub fn newest(cluster: &Cluster, most: usize) -> Option<Self> {
-        // A narrow table has no room for an empty column.
-        let mut slots = ending(slots_in_use(cluster) + u32::from(most > 4), most);
+        // A narrow table has no room for an empty column, unless that shows a new configuration.
+        let used = slots_in_use(cluster);
+        let starts_configuration = cluster
+            .membership()
+            .is_some_and(|all| used > 0 && all.at(used + 1).from > used);
+        let mut slots = ending(used + u32::from(most > 4 || starts_configuration), most);
         let open = (1..slots[0]).find(|slot| cluster.chosen_in(*slot).is_none());
         slots[0] = open.unwrap_or(slots[0]);
         Self::of_slots(cluster, slots)

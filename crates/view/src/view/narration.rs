@@ -38,7 +38,12 @@ pub fn narrate(run: &Run) -> String {
             latest(|fact| matches!(fact, Fact::Step { .. })).filter(|event| event.at > since)
         });
     for event in loss.into_iter().chain(outcome) {
-        text += &format!("{}. ", sentence(&names, run, event));
+        text += &format!(
+            "{}. ",
+            sentence(&names, run, event)
+                .to_string()
+                .trim_end_matches('.')
+        );
     }
     if loss.is_none() && outcome.is_none() && run.next_due().is_some() {
         text += "Press Play to continue.";
@@ -54,6 +59,7 @@ fn action(names: &Names, command: &Command) -> String {
     match command {
         Command::Crash { .. } => format!("You crashed {who}. "),
         Command::Restart { .. } => format!("You restarted {who}. "),
+        Command::Clock { speed, .. } => format!("You set {who}’s clock to {speed}% speed. "),
         Command::Partition { .. } => "You partitioned the network. ".into(),
         // The loss says that the user dropped it.
         Command::Drop { .. } => String::new(),

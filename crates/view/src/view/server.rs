@@ -15,6 +15,7 @@ pub const CROWN: &str = "M-10 0l-2-12l7 5l5-8l5 8l7-5l-2 12z";
 pub const TIMER_GAP: f64 = 6.0;
 /// The caption of a leader that cannot reach a quorum. It is never shortened to its first word.
 const NO_QUORUM: &str = "no\u{a0}quorum";
+const SLOW_CLOCK: &str = "slow\u{a0}clock";
 /// The size of a caption's letters, and the height of its lines.
 const LETTERS: f64 = 12.5;
 const LINE: f64 = 15.0;
@@ -80,8 +81,11 @@ impl Status {
     pub fn of(cluster: &Cluster, id: ProcessId, viewer: Option<ProcessId>) -> Option<Self> {
         let mut status = Self::by_protocol(cluster, id, viewer)?;
         // No process can tell that its clock is slow.
-        if cluster.clock_speed(id) < 100 && viewer.is_none() && !status.is_stale() {
-            status.waits = "slow\u{a0}clock".into();
+        if cluster.clock_speed(id) < 100 && viewer.is_none() {
+            status.waits = match status.is_stale() {
+                true => format!("{SLOW_CLOCK}, {NO_QUORUM}"),
+                false => SLOW_CLOCK.into(),
+            };
         }
         Some(status)
     }
@@ -162,7 +166,7 @@ impl Status {
 
     /// Whether it believes that it leads, but cannot reach a quorum.
     pub fn is_stale(&self) -> bool {
-        self.waits == NO_QUORUM
+        self.waits.ends_with(NO_QUORUM)
     }
 
     /// Returns its role and ballot, such as "leader 2.C".
@@ -217,7 +221,10 @@ impl Status {
             .into_iter()
             .find(fits);
         // "1 of 3 promises" can do without its noun, and a command without its number.
-        let brief = self.waits.rsplit_once(' ').map_or("", |(brief, _)| brief);
+        let brief = self
+            .waits
+            .rsplit_once(' ')
+            .map_or("", |(brief, _)| brief.trim_end_matches(','));
         let waits = [&*self.waits, brief]
             .map(|text| phrase![text.to_owned()])
             .into_iter()

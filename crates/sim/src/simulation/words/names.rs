@@ -139,7 +139,10 @@ impl<'a> Names<'a> {
     pub(super) fn roles(&self, id: ProcessId) -> String {
         let spec = self.setup.processes.get(usize::from(id.0));
         let roles: Vec<&str> = spec.map_or_else(Vec::new, |spec| spec.roles.names().collect());
-        format!("as {}", roles.join(" and "))
+        match roles.len() {
+            3 => "as a server".into(),
+            _ => format!("as {}", roles.join(" and ")),
+        }
     }
 
     /// A moment of the run, such as "120 ms".

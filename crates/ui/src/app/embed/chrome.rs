@@ -57,7 +57,7 @@ pub fn embedded(
             if full { { build_tools(page, dispatch, svg) } }
             if !hidden { { notices(page, dispatch) } }
             { stage.clone() }
-            if !hidden { { legend(page.scenario().setup.protocol) } }
+            if !hidden { { legend(&page.scenario().setup) } }
             <div class={if hidden { "unseen" } else { "below" }}>
                 { telling(page, dispatch) }
                 { asking(page, dispatch, full) }

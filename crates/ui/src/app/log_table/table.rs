@@ -156,8 +156,25 @@ fn head(column: &Column, cluster: &Cluster) -> Html {
     }
 }
 
+/// A membership change in few enough letters for a cell: "A → D", "+ D" or "− A".
+fn abbreviated(change: &str) -> String {
+    let words = [
+        ("replace ", ""),
+        (" with ", " → "),
+        ("add server", "+"),
+        ("remove server", "−"),
+    ];
+    words.iter().fold(change.into(), |text, (long, short)| {
+        text.replacen(long, short, 1)
+    })
+}
+
 fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Look) -> Html {
     let (cell, column) = (&row.cells[place], &table.slots[place]);
+    let is_change = cell
+        .vote
+        .zip(cluster.membership())
+        .is_some_and(|(vote, all)| all.is_change(vote.value));
     let class = classes!(
         "entry",
         cell.state.name(),
@@ -165,10 +182,7 @@ fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Loo
         table.is_wrong(row, place, cluster).then_some("wrong"),
         (cluster.roles(row.id).acceptor && !cluster.quorums_in(column.slot).is_acceptor(row.id))
             .then_some("outside"),
-        cell.vote
-            .zip(cluster.membership())
-            .filter(|(vote, all)| all.is_change(vote.value))
-            .map(|_| "change"),
+        is_change.then_some("change"),
         // An Accept for this cell is on its way.
         cell.messages
             .iter()
@@ -198,7 +212,7 @@ fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Loo
     html! {
         <td data-slot={column.slot.to_string()}>
             <div {class} title={cell.vote.map(|_| format!("{command}, {} in {ballot}", cell.state.name()))}>
-                <span class="says">{ command }</span>
+                <span class="says">{ if is_change { abbreviated(&command) } else { command.clone() } }</span>
                 <span class="ballot">{ ballot }</span>
                 <i role="img" aria-label={cell.state.name()}>{ cell.state.sign() }</i>
             </div>

@@ -2,10 +2,11 @@
 
 use yew::prelude::*;
 
-use crate::protocol::ProtocolName;
+use crate::simulation::Setup;
 
-/// The legend of the signs of this protocol.
-pub fn legend(protocol: ProtocolName) -> Html {
+/// The legend of the signs of this cluster.
+pub fn legend(setup: &Setup) -> Html {
+    let protocol = setup.protocol;
     if !protocol.has_ballots() {
         return Html::default();
     }
@@ -20,6 +21,10 @@ pub fn legend(protocol: ProtocolName) -> Html {
             if protocol.has_log() {
                 { sign(html! { <path class="asks" d="M11 1.5a5.5 5.5 0 1 1 -5.5 5.5" /> }, "election timer") }
                 { sign(html! { <circle class="answers" cx="12" cy="7" r="3" /> }, "Heartbeat") }
+                if setup.extensions.lease.is_some() {
+                    { sign(html! { <path class="lease" d="M11 2.5a4.5 4.5 0 1 1 -4.5 4.5" /> }, "lease") }
+                    { sign(html! { <circle class="lease" cx="12" cy="7" r="1.5" /> }, "Grant") }
+                }
             } else {
                 { sign(html! { <circle class="asks" cx="12" cy="7" r="4" /> }, "promised") }
                 { sign(html! { <circle class="answers" cx="12" cy="7" r="4" /> }, "voted") }

@@ -49,8 +49,11 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         }
         None if obstacle.is_some() => Html::default(),
         _ if is_log => {
+            // A violation matters more, and needs the room.
+            let is_violated =
+                !page.tells() && cluster.invariants().any(|(_, failure)| failure.is_some());
             let progress = match run.scenario().setup.workload {
-                _ if obstacle.is_some() => String::new(),
+                _ if obstacle.is_some() || is_violated => String::new(),
                 Some(_) if run.is_fresh() && page.mode == Mode::Paused => {
                     "Press Play to start the cluster.".into()
                 }

@@ -271,7 +271,7 @@ fn App(props: &AppProps) -> Html {
                     { stage }
                     { status(&snapshot, &dispatch) }
                     { partition_bar(&snapshot, &dispatch) }
-                    { legend(snapshot.scenario().setup.protocol) }
+                    { legend(&snapshot.scenario().setup) }
                     { see_as(&snapshot, &dispatch) }
                 </div>
                 <div class="bottom">

@@ -46,7 +46,11 @@ pub(super) fn links(
     figure: impl Fn(ProcessId) -> (Point, Shape),
 ) -> Html {
     let roles = |id: ProcessId| setup.spec(id).roles;
-    let ids: Vec<ProcessId> = cluster.processes().map(|(id, _)| id).collect();
+    let ids: Vec<ProcessId> = cluster
+        .processes()
+        .map(|(id, _)| id)
+        .filter(|id| !cluster.is_removed(*id))
+        .collect();
     let is_cut = |from, to| cluster.is_cut(from, to) || cluster.is_cut(to, from);
     let many = are_many(setup);
     // Every client has a link to every server, and those would hide the cluster. In a partition they show its side.
