@@ -206,7 +206,7 @@ test("bad input throws an Error that names the field, and changes nothing", () =
     [() => cluster.cut("A", "A"), "cut.to must differ from the sender: a process can always reach itself"],
     [() => cluster.heal(undefined), "heal.from is null, but must be a string"],
     [() => cluster.hold(undefined), "hold.message is null, but must be an object"],
-    [() => cluster.drop({ kind: "hello", from: "P", to: "A" }), 'drop.message.kind is "hello", but must be prepare, promise, accept, accepted, nack, suggest, voted, ask, tell, request, reply or heartbeat'],
+    [() => cluster.drop({ kind: "hello", from: "P", to: "A" }), 'drop.message.kind is "hello", but must be prepare, promise, accept, accepted, nack, suggest, voted, ask, tell, request, reply, heartbeat or grant'],
     [() => cluster.drop(1.5), "drop.message.id is 1.5, but must be a whole number from 0 to 9007199254740991"],
     [() => cluster.network({ speed: 2 }), "network.speed is not a known field; expected delay, loss or duplicate"],
     [() => cluster.network({ loss: 2 }), "network.loss is 2, but must be from 0 to 1"],
@@ -273,7 +273,7 @@ test("leases and reconfiguration are checked", async () => {
   assert.equal((await check(null, { model: "lease", lease: 2, clockError: 1 })).distinct, 4_566);
   assert.equal((await check(null, { model: "reconfiguration", old: ["A"], new: ["B"], alpha: 1 })).distinct, 36_937);
   const stale = await check(null, { model: "lease", break: ["no-guard"] });
-  assert.deepEqual([stale.property, stale.steps, stale.counterexample], ["fresh-reads", 13, null]);
+  assert.deepEqual([stale.property, stale.steps, stale.counterexample.expect.violation], ["fresh-reads", 13, "fresh-reads"]);
   await assert.rejects(check(null, { model: "lease", clockError: 2 }), /options\.clockError: 2 must be less than the lease/);
 });
 

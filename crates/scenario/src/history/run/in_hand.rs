@@ -1,6 +1,5 @@
 //! A run with its network taken in hand: the same happened, one act after the other.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::scenario::Scenario;
@@ -35,7 +34,7 @@ impl Run {
         scenario.expect = Default::default();
         let mut hand = Hand {
             run: Run::new(Arc::new(scenario))?,
-            copies: BTreeMap::new(),
+            copies: Vec::new(),
         };
         self.walk(self.cursor(), |command, cluster, events| {
             hand.follow(command.or(workload(cluster, events).as_ref()), events)
@@ -140,8 +139,8 @@ fn is_of_processes(command: &Command) -> bool {
 /// The run whose network is in hand, while it follows the other one.
 struct Hand {
     run: Run,
-    /// What the second ones of messages are called here.
-    copies: BTreeMap<MessageId, MessageId>,
+    /// What the second ones of messages are called there and here, in ascending order.
+    copies: Vec<(MessageId, MessageId)>,
 }
 
 impl Hand {
@@ -176,7 +175,7 @@ impl Hand {
                     let last = self.run.events().iter().next_back();
                     if let Some(Fact::Duplicated { envelope: here, .. }) = last.map(|its| &its.fact)
                     {
-                        self.copies.insert(envelope.id, here.id);
+                        self.copies.push((envelope.id, here.id));
                     }
                 }
                 Fact::TimedOut {
@@ -197,9 +196,9 @@ impl Hand {
 
     /// A message of the other run, as it is called here.
     fn message(&self, id: MessageId, name: Nth) -> Selector {
-        match self.copies.get(&id) {
-            Some(&copy) => Selector::Id(copy),
-            None => Selector::Nth(name),
+        match self.copies.binary_search_by_key(&id, |(there, _)| *there) {
+            Ok(place) => Selector::Id(self.copies[place].1),
+            Err(_) => Selector::Nth(name),
         }
     }
 

@@ -8,8 +8,8 @@ mod past;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use crate::base::ProcessId;
 use crate::base::hundredths;
-use crate::base::{ProcessId, Value};
 use crate::protocol::{AnyMessage, Kind, Milestone};
 use crate::simulation::{Event, Fact, LossReason, MessageId};
 
@@ -150,7 +150,7 @@ pub struct Diagram {
     /// Whose vote was the last.
     voter: Option<ProcessId>,
     /// Who was the first to ask for each value, in a protocol without ballots.
-    askers: BTreeMap<Value, ProcessId>,
+    askers: Vec<Option<ProcessId>>,
     events: usize,
 }
 
@@ -198,7 +198,11 @@ impl Diagram {
                 // send.
                 let proposer = match (envelope.message.ballot(), envelope.message.value()) {
                     (Some(ballot), _) => ballot.proposer,
-                    (None, Some(value)) => *self.askers.entry(value).or_insert(envelope.from),
+                    (None, Some(value)) => {
+                        let place = value.0 as usize;
+                        self.askers.resize(self.askers.len().max(place + 1), None);
+                        *self.askers[place].get_or_insert(envelope.from)
+                    }
                     (None, None) => envelope.from,
                 };
                 // In somebody's hand it may arrive with the next act, and reaches out for that.
