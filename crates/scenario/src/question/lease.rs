@@ -92,7 +92,7 @@ impl PosedLease {
     }
 }
 
-/// The most acceptors of a scenario that the model uses. With six it has tens of millions of states.
+/// The most acceptors of a scenario that the model uses. With six it has 4.8 million states.
 const SCENARIO_ACCEPTORS: usize = 5;
 
 /// The number of acceptors, and the names that a scenario has for them.

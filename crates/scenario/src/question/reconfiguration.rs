@@ -64,7 +64,7 @@ fn configuration(
     Ok(set)
 }
 
-/// The most acceptors of a scenario that the model uses by default. A fourth takes it past a hundred million states.
+/// The most acceptors of a scenario that the model uses by default. From A, B, C to B, C, D it has 21.6 million states.
 const SCENARIO_ACCEPTORS: u16 = 3;
 
 /// The configurations before and after a scenario's first change, as bits, if they are small enough.
