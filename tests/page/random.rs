@@ -6,7 +6,7 @@ use std::panic::catch_unwind;
 
 use paxos_playground::history::Session;
 use paxos_playground::scenario::{BUILT_IN, Scenario};
-use paxos_playground::simulation::Setup;
+use paxos_playground::simulation::{Command, Setup};
 use paxos_playground::view::arrange::arranged;
 use paxos_ui::state::{
     Action, ClusterAction, CompareAction, DialogAction, HandAction, Mode, NoticeAction, OpenAction,
@@ -52,6 +52,18 @@ fn no_sequence_panics_gets_stuck_or_defeats_undo() {
 #[test]
 fn rewinding_to_a_note_a_rounding_error_ago_ends() {
     explore(7606);
+}
+
+#[test]
+fn leaving_manual_delivery_before_a_server_joins_keeps_the_session_readable() {
+    let mut user = User::open("scenario=log-replace");
+    user.act(Action::Hand(HandAction::Take));
+    user.act(Action::Cluster(ClusterAction::Do(Command::Cancel {
+        entry: Some(2),
+    })));
+    user.act(Action::Hand(HandAction::GiveBack));
+    assert_saved_whole(&user);
+    explore(3110);
 }
 
 fn explore(seed: u64) {

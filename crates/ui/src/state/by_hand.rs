@@ -90,7 +90,6 @@ impl Page {
         {
             let session = self.session.borrow();
             let run = session.run();
-            scenario.settle(&|name| run.has(name));
             let done = run.commands().map(|(_, command)| command);
             let wanted = run.cluster().planned().map(|(_, _, command)| command);
             let proposals = done
@@ -102,8 +101,10 @@ impl Page {
                 .map(|place| Millis(place * APART))
                 .zip(proposals.cloned())
                 .collect();
+            scenario.asked.clear();
+            // This may renumber processes, so it comes after the proposals that name them.
+            scenario.settle(&|name| run.has(name));
         }
-        scenario.asked.clear();
         scenario.setup.network = Network::default();
         let change = Change {
             why: "Manual delivery is off.".into(),
