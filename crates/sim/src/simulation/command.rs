@@ -164,6 +164,18 @@ impl Nth {
 }
 
 impl Command {
+    /// Asks the cluster to add a server, to remove one, or to replace one with another.
+    pub fn change_server(add: Option<ProcessId>, remove: Option<ProcessId>) -> Self {
+        let change = Change {
+            add: add.as_slice().to_vec(),
+            remove: remove.as_slice().to_vec(),
+        };
+        Command::Reconfigure {
+            process: None,
+            change,
+        }
+    }
+
     /// The `do` of a scenario file.
     pub fn name(&self) -> &'static str {
         match self {

@@ -153,15 +153,16 @@ impl Page {
     }
 
     fn join(&mut self, roles: Roles, place: Place, replaces: Option<ProcessId>) {
-        let refused = self
-            .session
-            .borrow()
-            .run()
-            .cluster()
-            .check_addition(replaces)
-            .err();
-        if let Some(why) = refused.filter(|_| roles.acceptor) {
-            return self.reduce_notice(NoticeAction::Explain(refusal(why)));
+        if roles.acceptor {
+            let checked = self
+                .session
+                .borrow()
+                .run()
+                .cluster()
+                .check_addition(replaces);
+            if let Err(why) = checked {
+                return self.reduce_notice(NoticeAction::Explain(refusal(why)));
+            }
         }
         let was_at_rest = self.is_at_rest();
         let places = arranged(&self.scenario());
@@ -187,14 +188,7 @@ impl Page {
     pub(super) fn remove(&mut self, id: ProcessId) {
         let Some(name) = self.name_of(id) else { return };
         if self.changes_through_log() && self.scenario().setup.spec(id).roles.acceptor {
-            let change = crate::protocol::Change {
-                add: Vec::new(),
-                remove: vec![id],
-            };
-            return self.do_command(Command::Reconfigure {
-                process: None,
-                change,
-            });
+            return self.do_command(Command::change_server(None, Some(id)));
         }
         let mut scenario = self.own();
         // Looked up again: who never joined is gone from this scenario, and those behind have moved

@@ -1,7 +1,6 @@
 //! Why a run is not getting anywhere, and what the user can do about it.
 
 use crate::base::ProcessId;
-use crate::protocol::Change;
 use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
 use crate::view::address::Controls;
 use crate::view::log_status::stranded;
@@ -98,18 +97,8 @@ impl Page {
             // A replicated log is never finished.
             if self.is_log() {
                 if let Some(id) = stranded(cluster) {
-                    let change = Change {
-                        add: vec![id],
-                        remove: Vec::new(),
-                    };
-                    advice.offer(
-                        cluster,
-                        format!("Add {}", name(id)),
-                        Command::Reconfigure {
-                            process: None,
-                            change,
-                        },
-                    );
+                    let add = Command::change_server(Some(id), None);
+                    advice.offer(cluster, format!("Add {}", name(id)), add);
                 }
                 restarts(&mut advice);
             }

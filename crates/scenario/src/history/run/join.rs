@@ -4,7 +4,6 @@ use std::fmt;
 use std::sync::Arc;
 
 use crate::base::ProcessId;
-use crate::protocol::Change;
 use crate::scenario::{Place, Scenario};
 use crate::simulation::{Command, Refusal, Roles, SetupError, refusal};
 
@@ -74,14 +73,7 @@ impl Run {
             .check_addition(replaces)
             .map_err(JoinError::Refused)?;
         let server = self.absent(roles, place)?;
-        let change = Change {
-            add: vec![server],
-            remove: replaces.into_iter().collect(),
-        };
-        self.apply(Command::Reconfigure {
-            process: None,
-            change,
-        });
+        self.apply(Command::change_server(Some(server), replaces));
         Ok(server)
     }
 

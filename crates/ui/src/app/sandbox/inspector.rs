@@ -4,7 +4,6 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::base::ProcessId;
-use crate::protocol::Change;
 use crate::simulation::{Cluster, Command, NAME_LIMIT, Process, Roles, Setup, refusal, shorten};
 
 use super::cards::{amnesia_actions, card_name, link_actions, process_actions};
@@ -80,14 +79,11 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
 /// The buttons that change a server's membership through the log.
 fn membership_actions(cluster: &Cluster, dispatch: &Dispatch, id: ProcessId, name: &str) -> Html {
     let change = |add, remove, verb: &str| {
-        let command = Command::Reconfigure {
-            process: None,
-            change: Change { add, remove },
-        };
+        let command = Command::change_server(add, remove);
         command_button(cluster, dispatch, command, format!("{verb} {name}"))
     };
     if !cluster.quorums().is_acceptor(id) {
-        return change(vec![id], Vec::new(), "Add");
+        return change(Some(id), None, "Add");
     }
     let (replace, why) = (
         Action::Cluster(ClusterAction::Replace(id)),
@@ -96,7 +92,7 @@ fn membership_actions(cluster: &Cluster, dispatch: &Dispatch, id: ProcessId, nam
     html! {
         <>
             { button(dispatch, replace, why.map(refusal), format!("Replace {name}").into(), None) }
-            { change(Vec::new(), vec![id], "Remove") }
+            { change(None, Some(id), "Remove") }
         </>
     }
 }
