@@ -75,13 +75,13 @@ pub fn upcoming_change(cluster: &Cluster, names: &Names) -> String {
 
 /// Returns a running server that has never been a member.
 pub fn stranded(cluster: &Cluster) -> Option<ProcessId> {
-    let is_joining = |id: &ProcessId| {
-        Status::of(cluster, *id, None).is_some_and(|status| status.role == Role::Joining)
+    let all = cluster.membership()?;
+    let is_outside = |id| {
+        cluster.roles(id).acceptor && !cluster.quorums().is_acceptor(id) && !all.is_removed(id)
     };
-    cluster.membership()?;
-    cluster
+    let mut running = cluster
         .processes()
-        .map(|(id, _)| id)
-        .filter(|id| !cluster.quorums().is_acceptor(*id))
-        .find(is_joining)
+        .filter(|(_, process)| process.up)
+        .map(|(id, _)| id);
+    running.find(|&id| is_outside(id))
 }
