@@ -131,6 +131,10 @@ impl Protocol for Any {
         forward!(observer: AnyObserver => P::membership(observer))
     }
 
+    fn is_local_read(config: &AnyConfig, text: &str) -> bool {
+        forward!(config: AnyConfig => P::is_local_read(config, text))
+    }
+
     fn is_changing_membership(node: &AnyNode) -> bool {
         forward!(node: AnyNode => P::is_changing_membership(node))
     }

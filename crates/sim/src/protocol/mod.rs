@@ -132,6 +132,11 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         true
     }
 
+    /// Whether a command with this text is a read that a process may answer without consensus.
+    fn is_local_read(_: &Self::Config, _text: &str) -> bool {
+        false
+    }
+
     /// A process finds something out without a message.
     fn notify(_: &Self::Config, _: &mut Self::Node, _: &Notice) {}
 

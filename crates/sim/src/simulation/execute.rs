@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use crate::base::{Amnesia, ProcessId};
-use crate::protocol::multi::Request;
 use crate::protocol::{Notice, Protocol, TimerName};
 
 use super::links::Links;
@@ -198,8 +197,7 @@ impl<P: Protocol> Cluster<P> {
         value: &Arc<str>,
         events: &mut Vec<Event<P>>,
     ) -> Result<(), Refusal> {
-        let is_read = self.setup.extensions.lease.is_some()
-            && matches!(Request::parse(value), Ok(Request::Get(_)));
+        let is_read = P::is_local_read(&self.setup.protocol, value);
         let value = match is_read || self.roles(process).client {
             // A client's command is always a new one, though it may read like another. So is a read that may get no slot.
             true => self.intern(&self.numbered(value)),

@@ -11,8 +11,8 @@ use crate::protocol::{
 
 use super::{
     Acceptor, AcceptorStep, Client, ClientStep, Config, Leader, LeaderStep, Lease, LeaseStep,
-    Member, Message, Mutations, Node, Observer, Phase, Replica, ReplicaStep, Step, member, summary,
-    words,
+    Member, Message, Mutations, Node, Observer, Phase, Replica, ReplicaStep, Request, Step, member,
+    summary, words,
 };
 
 /// A log that processes agree on.
@@ -244,6 +244,10 @@ impl Protocol for Multi {
 
     fn membership(observer: &Observer) -> Option<&Membership> {
         observer.membership.as_deref()
+    }
+
+    fn is_local_read(config: &Config, text: &str) -> bool {
+        config.extensions.lease.is_some() && matches!(Request::parse(text), Ok(Request::Get(_)))
     }
 
     fn is_changing_membership(node: &Node) -> bool {
