@@ -25,6 +25,7 @@
 //!
 //! The live monitor ([`Cluster::invariants`]) says at each instant which invariants hold.
 
+mod advance;
 mod by_hand;
 mod chaos;
 mod clock;
