@@ -125,7 +125,7 @@ impl Names<'_> {
             Command::Crash { amnesia, .. } if !amnesia.is_none() => phrase!["crash and forget"],
             Command::Crash { .. } => phrase!["crash"],
             Command::Restart { .. } => phrase!["restart"],
-            Command::Timeout { .. } => phrase!["abandon its ballot"],
+            Command::Timeout { .. } => phrase!["time out"],
             Command::Join { .. } => phrase!["join"],
             Command::Clock { speed, .. } => phrase![format!("run its clock at {speed}% speed")],
             _ => self.command(command),
