@@ -3,7 +3,7 @@
 use paxos_playground::base::ProcessId;
 use paxos_playground::history::Run;
 use paxos_playground::protocol::Mutation;
-use paxos_playground::simulation::{Command, Roles};
+use paxos_playground::simulation::{Command, Names, Roles};
 use paxos_ui::state::{
     Action, ClusterAction, CompareAction, HandAction, Mode, OpenAction, Screen, Thing, TimeAction,
     ViewAction,
@@ -201,4 +201,43 @@ fn a_change_that_is_stuck_behind_a_partition_is_offered_again() {
     user.wait_until("it votes", |user| {
         user.run().cluster().quorums().is_acceptor(ProcessId(6))
     });
+}
+
+#[test]
+fn a_replacement_is_not_offered_while_the_script_plans_one() {
+    let mut user = User::open("");
+    user.open_scenario("log-replace");
+    while !user
+        .run()
+        .cluster()
+        .process(ProcessId(2))
+        .unwrap()
+        .has_lost_state()
+    {
+        user.step();
+    }
+    let offers = |user: &User| -> Vec<_> {
+        user.page
+            .advice()
+            .moves
+            .into_iter()
+            .map(|(label, _)| label)
+            .collect()
+    };
+    assert_eq!(offers(&user), [""; 0]);
+    user.edit(ClusterAction::Do(Command::Cancel { entry: None }));
+    assert_eq!(offers(&user), ["Replace C"]);
+}
+
+#[test]
+fn a_planned_timeout_does_not_claim_that_there_is_a_ballot() {
+    let user = User::open("scenario=log-lease");
+    let run = user.run();
+    let names = Names::new(&run.scenario().setup, run.cluster());
+    for name in ["B", "Ben"] {
+        let plan = names.plan(&Command::Timeout {
+            process: user.id(name),
+        });
+        assert_eq!(plan.to_string(), format!("{name} will time out"));
+    }
 }

@@ -52,6 +52,13 @@ fn reaches_quorum(cluster: &Cluster) -> bool {
         })
 }
 
+/// Whether a server can be replaced now, and the script is not about to remove it.
+fn needs_replacing(cluster: &Cluster, server: ProcessId) -> bool {
+    let removes = |command: &Command| matches!(command, Command::Reconfigure { change, .. } if change.remove.contains(&server));
+    cluster.check_addition(Some(server)).is_ok()
+        && !cluster.planned().any(|(.., command)| removes(command))
+}
+
 impl Page {
     /// Returns what stands in the way of a decision, and the moves that would remove it.
     pub fn advice(&self) -> Advice {
@@ -78,7 +85,7 @@ impl Page {
             {
                 // A server that has lost its disk must not vote again under its old name.
                 if its.has_lost_state() && cluster.membership().is_some() && self.is_sandbox() {
-                    if advice.moves.len() < MOST && cluster.check_addition(Some(process)).is_ok() {
+                    if advice.moves.len() < MOST && needs_replacing(cluster, process) {
                         let replace = Action::Cluster(ClusterAction::Replace(process));
                         advice
                             .moves
