@@ -77,10 +77,14 @@ impl Page {
                 .rev()
                 .filter(|event| says(event));
             let told: Vec<&Event> = latest.take(if on { SAID } else { 1 }).collect();
-            let sentences = told
-                .iter()
-                .rev()
-                .map(|event| format!("{}. ", sentence(&names, run, event)));
+            let sentences = told.iter().rev().map(|event| {
+                format!(
+                    "{}. ",
+                    sentence(&names, run, event)
+                        .to_string()
+                        .trim_end_matches('.')
+                )
+            });
             let sentences: String = sentences.collect();
             match on {
                 true => sentences,

@@ -215,7 +215,7 @@ fn violated(invariant: Invariant) -> Phrase {
     phrase![
         "Invariant violated: ",
         invariant.name(),
-        ". ",
+        ". It requires: ",
         invariant.meaning()
     ]
 }
