@@ -169,3 +169,25 @@ fn only_the_entries_that_show_a_violation_are_marked() {
     assert_eq!(marked(built_in("log-gap").unwrap()), 0);
     assert_eq!(marked(built_in("log-whole-log").unwrap()), 1);
 }
+
+#[test]
+fn a_small_server_shows_its_fault_instead_of_its_role() {
+    for (id, server, role, fault) in [
+        ("log-replace", ProcessId(2), "down", "disk\u{a0}lost"),
+        ("log-slow-clock", A, "leader 1.A", "slow\u{a0}clock"),
+    ] {
+        let run = until(built_in(id).unwrap(), 450);
+        let names = Names::new(&run.scenario().setup, run.cluster());
+        let status = Status::of(run.cluster(), server, None).unwrap();
+        let captions = |radius| -> Vec<String> {
+            let texts = status.face(&names, "A", Shape::Circle(radius)).texts;
+            texts
+                .iter()
+                .skip(1)
+                .map(|text| text.says.to_string())
+                .collect()
+        };
+        assert_eq!(captions(28.0), [role, fault]);
+        assert_eq!(captions(18.0), [fault]);
+    }
+}

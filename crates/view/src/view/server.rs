@@ -16,6 +16,7 @@ pub const TIMER_GAP: f64 = 6.0;
 /// The caption of a leader that cannot reach a quorum. It is never shortened to its first word.
 const NO_QUORUM: &str = "no\u{a0}quorum";
 const SLOW_CLOCK: &str = "slow\u{a0}clock";
+const DISK_LOST: &str = "disk\u{a0}lost";
 /// The size of a caption's letters, and the height of its lines.
 const LETTERS: f64 = 12.5;
 const LINE: f64 = 15.0;
@@ -107,7 +108,7 @@ impl Status {
         if !process.up {
             let note = match () {
                 _ if cluster.is_removed(id) => "removed",
-                _ if process.has_lost_state() && cluster.membership().is_some() => "disk\u{a0}lost",
+                _ if process.has_lost_state() && cluster.membership().is_some() => DISK_LOST,
                 _ => "",
             };
             return status(Role::Down, None, note.into());
@@ -229,12 +230,16 @@ impl Status {
             .map(|text| phrase![text.to_owned()])
             .into_iter()
             .find(fits);
-        // A client's command says more than its role.
-        let title = title.filter(|_| self.role != Role::Client || self.waits.is_empty());
+        // A client's command says more than its role. So does a fault, if there is room for only one line.
+        let room = (2.0 * area.h / LINE) as usize;
+        let is_fault = self.waits == DISK_LOST || self.waits.starts_with(SLOW_CLOCK);
+        let yields = self.role == Role::Client && !self.waits.is_empty()
+            || is_fault && room < 2 && waits.is_some();
+        let title = title.filter(|_| !yields);
         let lines = title
             .into_iter()
             .chain(waits.filter(|_| !self.waits.is_empty()));
-        for (line, says) in (1..).zip(lines.take((2.0 * area.h / LINE) as usize)) {
+        for (line, says) in (1..).zip(lines.take(room)) {
             write(
                 area.at.y - area.h + LINE * f64::from(line) - 3.0,
                 LETTERS,
