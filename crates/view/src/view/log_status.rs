@@ -66,10 +66,13 @@ pub fn upcoming_change(cluster: &Cluster, names: &Names) -> String {
         );
     }
     if cluster.check_addition(None) == Err(Refusal::ChangePending) {
-        return "A membership change is not chosen yet. ".into();
+        return "A membership change is in progress. ".into();
     }
     stranded(cluster).map_or(String::new(), |id| {
-        format!("{} has not been added. ", names.name(id))
+        format!(
+            "{} is not a member, but a change in flight may still add it. ",
+            names.name(id)
+        )
     })
 }
 

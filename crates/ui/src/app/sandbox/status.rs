@@ -68,7 +68,10 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
                     minorities(cluster, &look.names)
                 ),
             };
-            let progress = upcoming_change(cluster, &look.names) + &progress;
+            let progress = match is_violated {
+                true => progress,
+                false => upcoming_change(cluster, &look.names) + &progress,
+            };
             html! { if !progress.is_empty() { <p class="open">{ progress.trim_end() }</p> } }
         }
         None => html! { <p class="open">{ "Nothing is chosen yet." }</p> },
