@@ -84,8 +84,11 @@ impl Page {
                 .filter(|&(id, its)| !its.up && !cluster.is_removed(id))
             {
                 // A server that has lost its disk must not vote again under its old name.
-                if its.has_lost_state() && cluster.membership().is_some() && self.is_sandbox() {
-                    if advice.moves.len() < MOST && needs_replacing(cluster, process) {
+                if its.has_lost_state() && cluster.membership().is_some() {
+                    if self.is_sandbox()
+                        && advice.moves.len() < MOST
+                        && needs_replacing(cluster, process)
+                    {
                         let replace = Action::Cluster(ClusterAction::Replace(process));
                         advice
                             .moves
