@@ -241,3 +241,55 @@ fn a_planned_timeout_does_not_claim_that_there_is_a_ballot() {
         assert_eq!(plan.to_string(), format!("{name} will time out"));
     }
 }
+
+#[test]
+fn undo_returns_to_a_saved_run_before_it_changes_that_run() {
+    for open in [
+        OpenAction::Starter { log: true },
+        OpenAction::BuiltIn("duel"),
+        OpenAction::Blank,
+    ] {
+        let mut user = User::open("");
+        user.act(Action::Open(OpenAction::Blank));
+        user.add(Roles::PROPOSER);
+        user.add(Roles::ACCEPTOR);
+        user.act(Action::Open(open));
+        let opened = user.run().id();
+        user.undo();
+        assert_eq!(user.processes(), ["A", "P"]);
+        user.redo();
+        assert_eq!(user.run().id(), opened);
+    }
+}
+
+#[test]
+fn switching_protocols_says_where_an_edited_cluster_went() {
+    let mut user = User::open("");
+    user.add(Roles::ACCEPTOR);
+    user.act(Action::Open(OpenAction::Starter { log: true }));
+    assert!(user.is_told("Run 1 is saved"));
+}
+
+#[test]
+fn a_lesson_does_not_suggest_restarting_a_server_that_lost_its_disk() {
+    let mut user = User::open("");
+    user.act(Action::Open(OpenAction::BuiltIn("log-replace")));
+    while !user
+        .run()
+        .cluster()
+        .process(ProcessId(2))
+        .unwrap()
+        .has_lost_state()
+    {
+        user.step();
+    }
+    user.crash("B");
+    let offers: Vec<_> = user
+        .page
+        .advice()
+        .moves
+        .into_iter()
+        .map(|(label, _)| label)
+        .collect();
+    assert_eq!(offers, ["Bring B back"]);
+}

@@ -31,6 +31,8 @@ fn a_rename_is_undone_in_the_run_that_has_the_name() {
     user.open_scenario("hello");
     assert_eq!(user.processes().len(), 5);
     user.undo();
+    assert!(user.run().has("Dora"));
+    user.undo();
     assert!(user.run().has("D"));
     user.redo();
     assert!(user.run().has("Dora"));

@@ -145,7 +145,7 @@ impl Page {
             // It is the same cluster again, so what was changed in the old run, such as a name, can
             // be taken back in this one.
             None if anew && !keep => drop(self.substitute_run(was)),
-            None => {}
+            None => self.record_switch(was),
         }
         // What was wrong with something else is settled.
         self.notices.clear();

@@ -91,6 +91,13 @@ impl Page {
         self.redo_stack.clear();
     }
 
+    /// Makes leaving a saved run the next thing to undo. Otherwise Undo would change that run out of sight.
+    pub(super) fn record_switch(&mut self, left: RunId) {
+        if !self.undo_stack.is_empty() && self.session.borrow().get(left).is_some() {
+            self.record_edit("open another run".into(), Target::Run(left));
+        }
+    }
+
     /// Returns the run, to be given commands. They are newer than every edit, even when given in the past.
     pub(super) fn run_to_command(&mut self) -> RefMut<'_, Run> {
         let run = RefMut::map(self.session.borrow_mut(), Session::run_mut);

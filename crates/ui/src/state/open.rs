@@ -128,10 +128,9 @@ impl Page {
                     }
                 }
             }
-            OpenAction::Starter { log } if self.returns_to_protocol(log) => {}
-            OpenAction::Starter { log: true } => self.reduce_open(OpenAction::BuiltIn(LIVE)),
+            OpenAction::Starter { log } => self.switch_protocol(log),
             OpenAction::Sandbox if !self.has_story() => {}
-            OpenAction::Sandbox | OpenAction::Starter { .. } => self.open_sandbox(false),
+            OpenAction::Sandbox => self.open_sandbox(false),
             OpenAction::Blank => self.open_sandbox(true),
             OpenAction::Next(id) => {
                 self.reduce_open(OpenAction::BuiltIn(id));

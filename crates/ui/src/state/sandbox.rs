@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use crate::base::ProcessId;
 use crate::protocol::multi::Request;
-use crate::scenario::{Scenario, first, limits};
+use crate::scenario::{LIVE, Scenario, first, limits};
 use crate::simulation::{Backoff, Command, Refusal, Setup, refusal};
 use crate::view::address::Controls;
 use crate::view::arrange::arranged;
 use crate::view::frame::Frame;
 
 use super::edition::has_tools;
-use super::{Page, Screen, Tab, Thing};
+use super::{OpenAction, Page, Screen, Tab, Thing};
 
 impl Page {
     /// Whether the page shows the tools for building a cluster.
@@ -64,8 +64,29 @@ impl Page {
         }
     }
 
+    /// Switches to a protocol: to the run that the user left there, or else to its starting cluster.
+    pub(super) fn switch_protocol(&mut self, log: bool) {
+        if self.returns_to_protocol(log) {
+            return;
+        }
+        let (old, is_edited) = (
+            self.session.borrow().number(),
+            self.is_own() && !self.undo_stack.is_empty(),
+        );
+        match log {
+            true => self.reduce_open(OpenAction::BuiltIn(LIVE)),
+            false => self.open_sandbox(false),
+        }
+        if is_edited && self.embed.is_none() {
+            self.notify(
+                format!("Each protocol has its own cluster. Run {old} is saved."),
+                false,
+            );
+        }
+    }
+
     /// Shows the run that the user left by switching protocols, and returns whether there is one.
-    pub(super) fn returns_to_protocol(&mut self, log: bool) -> bool {
+    fn returns_to_protocol(&mut self, log: bool) -> bool {
         let (shown, is_log) = (self.session.borrow().run().id(), self.is_log());
         let left = self
             .left_by_switch
@@ -75,6 +96,7 @@ impl Page {
         let returns = left.is_some_and(|(run, _)| self.session.borrow_mut().show(run));
         if returns {
             self.goal = None;
+            self.record_switch(shown);
             self.on_run_switched();
             if self.scenario().setup.workload.is_some() {
                 self.perform();
