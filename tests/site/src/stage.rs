@@ -189,6 +189,13 @@ impl Page {
 
     /// Where the element that this selector finds is: its centre.
     pub async fn centre_of(&self, selector: &str) -> Point {
+        // A message that is still gliding to its resting place would be elsewhere by the time it is tapped.
+        let glides = "const flight = document.querySelector(arguments[0])?.closest('[data-flight]');
+            return !!flight?.getAnimations().some(animation => animation.transitionProperty === 'transform')";
+        self.wait_until("the message has stopped gliding", async |page| {
+            !page.ask_with::<bool>(glides, vec![selector.into()]).await
+        })
+        .await;
         let script = "const box = document.querySelector(arguments[0])?.getBoundingClientRect();
             return box && { x: box.x + box.width / 2, y: box.y + box.height / 2 }";
         let found: Option<Point> = self.ask_with(script, vec![selector.into()]).await;
