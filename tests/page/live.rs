@@ -203,27 +203,24 @@ fn a_change_that_is_stuck_behind_a_partition_is_offered_again() {
     });
 }
 
+/// Steps through `log-replace` until C has lost its disk.
+fn step_to_lost_disk(user: &mut User) {
+    let c = user.id("C");
+    while !user.run().cluster().process(c).unwrap().has_lost_state() {
+        user.step();
+    }
+}
+
+fn offers(user: &User) -> Vec<String> {
+    let moves = user.page.advice().moves;
+    moves.into_iter().map(|(label, _)| label).collect()
+}
+
 #[test]
 fn a_replacement_is_not_offered_while_the_script_plans_one() {
     let mut user = User::open("");
     user.open_scenario("log-replace");
-    while !user
-        .run()
-        .cluster()
-        .process(ProcessId(2))
-        .unwrap()
-        .has_lost_state()
-    {
-        user.step();
-    }
-    let offers = |user: &User| -> Vec<_> {
-        user.page
-            .advice()
-            .moves
-            .into_iter()
-            .map(|(label, _)| label)
-            .collect()
-    };
+    step_to_lost_disk(&mut user);
     assert_eq!(offers(&user), [""; 0]);
     user.edit(ClusterAction::Do(Command::Cancel { entry: None }));
     assert_eq!(offers(&user), ["Replace C"]);
@@ -274,22 +271,7 @@ fn switching_protocols_says_where_an_edited_cluster_went() {
 fn a_lesson_does_not_suggest_restarting_a_server_that_lost_its_disk() {
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::BuiltIn("log-replace")));
-    while !user
-        .run()
-        .cluster()
-        .process(ProcessId(2))
-        .unwrap()
-        .has_lost_state()
-    {
-        user.step();
-    }
+    step_to_lost_disk(&mut user);
     user.crash("B");
-    let offers: Vec<_> = user
-        .page
-        .advice()
-        .moves
-        .into_iter()
-        .map(|(label, _)| label)
-        .collect();
-    assert_eq!(offers, ["Bring B back"]);
+    assert_eq!(offers(&user), ["Bring B back"]);
 }
