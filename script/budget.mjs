@@ -11,7 +11,7 @@ const BUDGETS = [
   ['a first visit', 40_000, /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/],
   ['the app, loaded on first interaction', 850_000, /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
   ['a minimal embed, until ready', 600_000, /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/],
-  ['the model checker, loaded on first check', 480_000, /^(paxos_check(\.js|_bg\.wasm)|(checker|check|loader|search|team)\.js)$/],
+  ['the model checker, loaded on first check', 480_000, /^(paxos_check(\.js|_bg\.wasm)|(checker|check|loader|search|team|team-member)\.js)$/],
   ['the core module, loaded on first export or trace', 890_000, /^(paxos_core(\.js|_bg\.wasm)|(conform|trace-input|core|loader|paxos_playground)\.js)$/],
   ['the embed script and preview', 7_500, /^(embed\.js|preview\.svg)$/],
   ['the article', 20_000, /^paxos-explained\./],

@@ -54,25 +54,28 @@ export function check(scenario, options = {}, onProgress = undefined) {
       engine.end();
       // A worker may be forbidden although it could be made. Then the check goes on without.
       if (about) end(reject, new Error(message || "the worker failed"));
-      else begin(inSlices);
+      else withoutWorker(message || "it did not load");
     };
     const begin = (how) => {
       engine = how(text, rest, tell, failed);
       if (signal?.aborted) stop();
     };
+    const withoutWorker = (reason) => {
+      console.warn(`paxos-playground: check() runs on the calling thread because its worker failed: ${reason}`);
+      begin(inSlices);
+    };
     signal?.addEventListener("abort", stop);
     try {
-      begin(inWorker);
-    } catch {
-      // There are no workers, or none for this page; or the options are nothing that can be sent to
-      // one, and the core says why.
-      begin(inSlices);
+      begin(typeof Worker === "function" ? inWorker : inSlices);
+    } catch (error) {
+      // The options cannot be sent to a worker, and the core says why.
+      if (error.name === "DataCloneError") begin(inSlices);
+      else withoutWorker(error.message);
     }
   });
 }
 
 function inWorker(scenario, options, tell, failed) {
-  if (typeof Worker !== "function") throw new Error("workers are not available");
   const { worker, release } = start();
   // Until it is loaded, which may take long, it says nothing.
   let silent = -Infinity;
@@ -105,7 +108,9 @@ function inWorker(scenario, options, tell, failed) {
 }
 
 function start() {
-  const own = new URL(import.meta.url).origin === globalThis.location?.origin;
+  const { protocol, origin } = new URL(import.meta.url);
+  // Bundlers replace `import.meta.url` with the `file:` URL of the source, which says nothing about the worker's origin.
+  const own = protocol === "file:" || origin === globalThis.location?.origin;
   try {
     // Not every browser says at once that it starts no worker from another origin.
     if (!own) throw new Error("the worker script is on another origin");

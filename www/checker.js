@@ -6,7 +6,6 @@
 //           { duel, acceptors }         instead: whether a duel of this model ever ends
 //           { stop: true }              ends the check with what was covered
 //           { log, options }            instead: whether this log, a text or a file, is one of Paxos
-//           { part, … }, { order, … }   from another one like it, whose check it helps with: team.js
 // From it:  { about }                   once: what is checked
 //           { progress }                how far it is, some ten times a second
 //           { result, counterexample }  the end, with a scenario as JSON or null
@@ -16,20 +15,18 @@
 // crates/ui/src/app/check.rs and check.js speak with it.
 
 import { search, tryDuel } from "./search.js";
-import { serve, team, usual } from "./team.js";
+import { team, usual } from "./team.js";
 
 /** How long a slice is, in milliseconds. */
 const SLICE = 25;
 
 let stop;
 
-const help = serve();
-
 /** Other workers for this check; nothing if it may have no others, or this browser lets no worker start one. */
 function gather(scenario, options) {
   const count = options?.threads ?? usual();
   try {
-    return count > 1 ? team(import.meta.url, count, scenario, options) : undefined;
+    return count > 1 ? team(count, scenario, options) : undefined;
   } catch {
     return undefined;
   }
@@ -39,7 +36,6 @@ onmessage = ({ data }) => {
   if (data.stop) stop?.();
   else if (data.duel) tryDuel(data.duel, data.acceptors, (news) => postMessage(news));
   else if (data.log !== undefined) judge(data);
-  else if (data.part !== undefined || data.order) help(data);
   else stop = start(data);
 };
 

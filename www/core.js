@@ -3,4 +3,4 @@
 import { loader } from "./loader.js";
 import init from "./paxos_core.js";
 
-export const { load, guarded } = loader(init, new URL("paxos_core_bg.wasm", import.meta.url));
+export const { load, guarded } = loader("core", init, new URL("paxos_core_bg.wasm", import.meta.url));

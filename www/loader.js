@@ -1,18 +1,25 @@
 // @ts-check
 // Loads a WebAssembly module once, and stops using it after a trap.
 
+/** @type {Record<string, (() => Promise<Uint8Array>) | undefined>} Programs that node/wasm.js supplies, by name. */
+export const embedded = {};
+
 /**
+ * @param {"core" | "checker"} program
  * @param {(options: { module_or_path: URL | Uint8Array }) => Promise<unknown>} init the module's bindings
  * @param {URL} wasm
  */
-export function loader(init, wasm) {
+export function loader(program, init, wasm) {
   /** @type {Promise<void> | undefined} */
   let loading;
   /** @type {Error | undefined} Set after a trap. What a trap leaves behind is neither called again nor freed. */
   let broken;
 
   async function begin() {
-    if (wasm.protocol === "file:" && /** @type {any} */ (globalThis).process?.versions?.node) {
+    const bytes = embedded[program]?.();
+    if (bytes) {
+      await init({ module_or_path: await bytes });
+    } else if (wasm.protocol === "file:" && /** @type {any} */ (globalThis).process?.versions?.node) {
       // Node cannot fetch files. The name is a variable so that no bundler looks for the module.
       const name = "node:fs/promises";
       const { readFile } = await import(/* webpackIgnore: true */ /* @vite-ignore */ name);

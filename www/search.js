@@ -8,7 +8,7 @@ import init, { Checker, duel } from "./paxos_check.js";
 /** How often a check tells how far it is, in milliseconds. */
 const REPORT = 100;
 
-export const { load, guarded, isBroken } = loader(init, new URL("paxos_check_bg.wasm", import.meta.url));
+export const { load, guarded, isBroken } = loader("checker", init, new URL("paxos_check_bg.wasm", import.meta.url));
 
 /**
  * @typedef {(news: object) => void} Tell
@@ -50,8 +50,9 @@ export function search(scenario, options, slice, tell, gather = () => undefined)
   /** @type {Checker} */
   let checker;
   let stopped = false;
+  // Without the initializer, webpack 5.114's minifier drops the assignment below, and no team ever starts.
   /** @type {Team | undefined} */
-  let team;
+  let team = undefined;
   let threads = 1;
   const run = async () => {
     await load();

@@ -2,7 +2,7 @@
 // each owns a share of the states, and what it finds for another one is sent there.
 
 import { CheckPart } from "./paxos_check.js";
-import { guarded, load } from "./search.js";
+import { guarded } from "./search.js";
 
 /** As many as there are cores, and not so many that the rest of the machine notices. */
 const USUAL = 4;
@@ -11,11 +11,13 @@ const USUAL = 4;
 export const usual = () => Math.min(globalThis.navigator?.hardwareConcurrency ?? 1, USUAL);
 
 /**
- * Starts the others of so many workers from `address`, where `serve` is called. `ready` tells when they are;
+ * Starts the others of so many workers from team-member.js. `ready` tells when they are;
  * `round` has them do what is ordered, and this one too; `end` ends them.
  */
-export function team(address, count, scenario, options) {
-  const workers = Array.from({ length: count - 1 }, () => new Worker(address, { type: "module" }));
+export function team(count, scenario, options) {
+  // Bundlers recognize a worker only in this form.
+  const start = () => new Worker(new URL("team-member.js", import.meta.url), { type: "module" });
+  const workers = Array.from({ length: count - 1 }, start);
   const answers = workers.map((worker) => answer(worker));
   const first = answers.map((next) => next());
   workers.forEach((worker, index) => worker.postMessage({ part: index + 1, count, scenario, options }));
@@ -48,25 +50,10 @@ function answer(worker) {
   return () =>
     new Promise((resolve, reject) => {
       worker.onmessage = ({ data }) => (data.error === undefined ? resolve(data.answer) : reject(new Error(data.error)));
-      worker.onerror = (event) => reject(new Error(event.message || "a worker failed"));
+      worker.onerror = (event) => {
+        // Otherwise the error would also fail this worker, which can continue alone.
+        event.preventDefault();
+        reject(new Error(event.message || "a worker failed"));
+      };
     });
-}
-
-/** What a worker does that `team` has started, with each message. */
-export function serve() {
-  let part;
-  return async ({ order, received, part: me, count, scenario, options }) => {
-    try {
-      if (me !== undefined) {
-        await load();
-        part = guarded(() => new CheckPart(scenario ?? undefined, options, me, count));
-        postMessage({ answer: null });
-        return;
-      }
-      const answer = guarded(() => part.round(order, received));
-      postMessage({ answer }, answer.map(({ buffer }) => buffer));
-    } catch (error) {
-      postMessage({ error: error instanceof Error ? error.message : String(error) });
-    }
-  };
 }

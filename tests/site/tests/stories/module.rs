@@ -190,6 +190,8 @@ fn where_no_worker_may_be_made_the_check_goes_on_without() {
     story(async |page| {
         page.open("").await;
         let body = "
+            let warnings = 0;
+            console.warn = () => { warnings += 1; };
             const { check } = await import(new URL('check.js', document.baseURI));
             const Real = window.Worker;
             const out = [];
@@ -214,11 +216,12 @@ fn where_no_worker_may_be_made_the_check_goes_on_without() {
             window.Worker = Real;
             // What no worker can be sent is wrong, and the core says what.
             out.push(await check(null, { break: () => {} }).catch(error => error.message));
-            return out;";
+            return [...out, warnings];";
         let out = does(&page, body, vec![]).await;
         let each = json!([true, true, "stopped"]);
         let why = "options.break must be a list of names";
-        assert_eq!(out, json!([each, each, each, why]));
+        // Each of the four checks whose worker failed warns.
+        assert_eq!(out, json!([each, each, each, why, 4]));
     });
 }
 

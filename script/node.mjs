@@ -1,0 +1,14 @@
+// @ts-check
+// Writes the module's WebAssembly programs as JavaScript, for www/node/wasm.js.
+//
+// node script/node.mjs [FOLDER]
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { folder } from './folder.mjs';
+
+for (const name of ['paxos_core_bg', 'paxos_check_bg']) {
+  const base64 = readFileSync(join(folder, `${name}.wasm`), 'base64');
+  writeFileSync(join(folder, 'node', `${name}.js`), `export default "${base64}";\n`);
+}

@@ -1,0 +1,6 @@
+// @ts-check
+// `paxos-playground/check` in Node.js.
+
+import "./wasm.js";
+
+export * from "../check.js";

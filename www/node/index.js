@@ -1,0 +1,6 @@
+// @ts-check
+// `paxos-playground` in Node.js.
+
+import "./wasm.js";
+
+export * from "../paxos_playground.js";

@@ -1,0 +1,13 @@
+// @ts-check
+// Gives the loader both WebAssembly programs as JavaScript modules. A bundler that builds for a server, as Next.js does
+// to prerender, replaces the URL of a `.wasm` file with a public path that the server cannot read.
+
+import { embedded } from "../loader.js";
+
+/** @param {{ default: string }} module */
+const decode = (module) => Buffer.from(module.default, "base64");
+
+// @ts-expect-error: script/node.mjs generates this file during the build.
+embedded.core = () => import("./paxos_core_bg.js").then(decode);
+// @ts-expect-error: script/node.mjs generates this file during the build.
+embedded.checker = () => import("./paxos_check_bg.js").then(decode);
