@@ -39,6 +39,7 @@ const leave = () => { patience = 30000; };
 addEventListener('beforeunload', leave);
 (async () => {
   const root = document.documentElement;
+  if (root.dataset.halted) return;
   let given;
   if (root.dataset.front === 'open') await new Promise(then => {
     const touched = new AbortController();

@@ -272,7 +272,10 @@
       }
       this.#observers.push(switched);
       this.#paint();
-      frame.src = this.#address(true);
+      frame.src = this.#address(true, 'index.html');
+      // Only `index.html` works on a host without folder indexes, but other hosts redirect it and drop the query.
+      // A frame's name survives that, and tells the page where to go instead.
+      frame.name = `paxos:${this.#address(true)}`;
       this.#place.replaceWith(frame);
       this.#root.querySelector('.fallback').classList.remove('waits');
       this.#await(LONG_PATIENCE);
@@ -291,8 +294,8 @@
     }
 
     /** Where the frame goes, or the page of its own. */
-    #address(embedded) {
-      const url = new URL('index.html', this.#base);
+    #address(embedded, file = './') {
+      const url = new URL(file, this.#base);
       const ask = (name, value) => url.searchParams.set(name, value);
       const link = this.getAttribute('link');
       if (link) url.hash = link.replace(/^[^#]*#/, '');

@@ -32,7 +32,8 @@ export function which({ id, link }) {
 
 /** The page of this scenario, with these parameters. */
 export function address({ id, link }, base, parameters = []) {
-  const url = new URL('./', base);
+  // An author who had to name the file is on a host without folder indexes.
+  const url = new URL(new URL(base).pathname.endsWith('/index.html') ? 'index.html' : './', base);
   for (const [name, value] of id ? [...parameters, ['scenario', id]] : parameters) url.searchParams.set(name, value);
   if (link) url.hash = link;
   return url.href;

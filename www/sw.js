@@ -23,6 +23,10 @@ const ROLES = ['active', 'waiting', 'wanted'];
 const YOUNG = 60_000;
 /** Nor while a browser keeps it to go back to, which none does for longer than this. */
 const LONG = 3_600_000;
+/** When an update first failed. `forget` deletes this cache once one succeeds. */
+const FAILURES = `${CACHE}failures`;
+/** How long a host may serve a mix of two builds, in milliseconds. */
+const UPLOAD = 60_000;
 const NAMES = new Set(FILES.map(([name]) => name));
 /** The build tool puts a hash into the names of files that only a page of the same build asks for. */
 const HASHED = /-[0-9a-f]{8,}(_bg)?\.\w+$/;
@@ -49,27 +53,53 @@ async function install() {
   const cache = await caches.open(CACHE + BUILD);
   try {
     await Promise.all(FILES.map(async ([name, hash]) => {
-      // A host may say that nothing has changed: it compares times, and counts whole seconds.
-      const response = await get(name, hash, HASHED.test(name) ? 'default' : 'no-cache')
-        ?? await get(name, hash, 'reload');
-      if (!response) throw new Error(`${name} is of another build`);
+      const response = await download(name, hash);
+      if (!response) throw new Error(`${name} is missing or of another build`);
       await cache.put(name, response);
     }));
     await note('waiting', BUILD);
   } catch (error) {
     if (isNew) await caches.delete(CACHE + BUILD);
+    // A TypeError is a network failure, and then the reader needs the old build more than ever.
+    if (registration.active && !(error instanceof TypeError)) await giveUpIfStuck();
     throw error;
   }
   await forget().catch(() => {});
 }
 
-/** A file from the network; null if it is not the one with this hash. */
-async function get(name, hash, cache) {
-  const response = await fetch(name === 'index.html' ? './' : `./${name}`, { cache });
-  if (!response.ok) throw new Error(`${name}: ${response.status}`);
+/**
+ * Unregisters if updates have been failing for longer than an upload takes, so that the reader is not left on the old
+ * build forever. The next visit then uses the network, and registers again.
+ */
+async function giveUpIfStuck() {
+  const failures = await caches.open(FAILURES);
+  const first = await failures.match('./first');
+  if (!first) await failures.put('./first', new Response(String(Date.now())));
+  // Awaiting this would deadlock, because the browser queues it behind this installation.
+  else if (Date.now() - await first.json() > UPLOAD) registration.unregister();
+}
+
+/** A file from the network; null if it is missing or not of this build. */
+async function download(name, hash) {
+  // Some hosts redirect `index.html` to its folder, and others serve nothing for the folder.
+  for (const url of name === 'index.html' ? ['./', './index.html'] : [`./${name}`]) {
+    // A host may say that nothing has changed: it compares times, and counts whole seconds.
+    const response = await get(url, name, hash, HASHED.test(name) ? 'default' : 'no-cache')
+      ?? await get(url, name, hash, 'reload');
+    if (response) return response;
+  }
+  return null;
+}
+
+async function get(url, name, hash, cache) {
+  const response = await fetch(url, { cache });
+  if (!response.ok) return null;
   const content = await response.arrayBuffer();
-  const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', content));
-  if (btoa(String.fromCharCode(...digest)) !== hash) return null;
+  // Hosts inject scripts into pages and rewrite their links, so a page is recognized by its `data-build`.
+  const isOurs = name.endsWith('.html')
+    ? new TextDecoder().decode(content).includes(BUILD)
+    : btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.digest('SHA-256', content)))) === hash;
+  if (!isOurs) return null;
   // A response that was redirected would be refused as the answer to a navigation.
   const { status, headers } = response;
   return new Response(content, { status, headers });
@@ -148,11 +178,11 @@ async function note(page, build) {
 
 /** The file that is asked for, by its path below the scope; null for what is none of ours. */
 function fileOf({ method, mode, url }) {
-  const { origin, pathname, search } = new URL(url);
+  const { origin, pathname } = new URL(url);
   if (method !== 'GET' || origin !== SCOPE.origin || !pathname.startsWith(SCOPE.pathname)) return null;
   const name = pathname.slice(SCOPE.pathname.length);
-  // What the page does with its parameters is its own matter.
-  if (mode !== 'navigate') return search ? null : name;
+  // The query does not select a file: it holds the page's parameters, or a version that the host has added to a link.
+  if (mode !== 'navigate') return name;
   if (name === '') return 'index.html';
   // Some hosts leave the ending out.
   return NAMES.has(`${name}.html`) ? `${name}.html` : name;

@@ -13,10 +13,10 @@ use std::time::{Duration, SystemTime};
 use axum::Router;
 use axum::body::Body;
 use axum::extract::Request;
-use axum::http::HeaderValue;
 use axum::http::header::CONTENT_TYPE;
+use axum::http::{HeaderValue, StatusCode};
 use axum::middleware::{Next, from_fn};
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
 use futures_util::stream;
 use tokio::task::JoinHandle;
 use tokio::time::{sleep, timeout};
@@ -39,6 +39,7 @@ pub struct Host {
     changed: Cell<SystemTime>,
     /// The name of the file that never comes to its end.
     endless: Arc<Mutex<Option<String>>>,
+    refuses_folders: Arc<AtomicBool>,
     stopping: Arc<AtomicBool>,
     serving: Cell<Option<JoinHandle<()>>>,
 }
@@ -54,11 +55,17 @@ impl Host {
         let (listener, port) = listen().await;
         let endless = Arc::<Mutex<Option<String>>>::default();
         let without_end = endless.clone();
+        let refuses_folders = Arc::<AtomicBool>::default();
+        let refuses = refuses_folders.clone();
         let app = Router::new().nest_service(SUB_PATH, ServeDir::new(&folder));
         let app = app.layer(from_fn(move |request: Request, next: Next| {
             let name = without_end.lock().expect("nobody panics with it").clone();
             let never = name.is_some_and(|name| request.uri().path().ends_with(&name));
+            let refused = refuses.load(Ordering::Relaxed) && request.uri().path().ends_with('/');
             async move {
+                if refused {
+                    return StatusCode::FORBIDDEN.into_response();
+                }
                 if never {
                     let nothing = stream::pending::<Result<Vec<u8>, Infallible>>();
                     let mut answer = Response::new(Body::from_stream(nothing));
@@ -85,6 +92,7 @@ impl Host {
             folder,
             changed: Cell::new(SystemTime::now()),
             endless,
+            refuses_folders,
             stopping,
             serving: Cell::new(Some(serving)),
         })
@@ -121,6 +129,11 @@ impl Host {
     /// Begin to send a file from now on, and never end.
     pub fn never_ends(&self, name: &str) {
         *self.endless.lock().expect("nobody panics with it") = Some(name.to_owned());
+    }
+
+    /// Answers a folder's URL with 403 instead of its `index.html`, as an object store does.
+    pub fn refuse_folders(&self) {
+        self.refuses_folders.store(true, Ordering::Relaxed);
     }
 
     /// Give a file another name.

@@ -24,6 +24,7 @@ mod harness;
 mod hearing;
 mod heavy;
 mod hostile;
+mod hosts;
 mod identity;
 mod keeping;
 mod keyboard;

@@ -8,7 +8,7 @@ use site_tests::{Host, Page, story};
 use crate::checking::ends;
 
 /// A page on a host of its own, with all of it kept by the browser.
-async fn kept(page: &Page) -> (Rc<Host>, Page) {
+pub async fn kept(page: &Page) -> (Rc<Host>, Page) {
     let host = Host::serve().await;
     let page = page.at(&host);
     page.open("?scenario=hello").await;
@@ -18,7 +18,7 @@ async fn kept(page: &Page) -> (Rc<Host>, Page) {
     (host, page)
 }
 
-async fn controlled(page: &Page) -> bool {
+pub async fn controlled(page: &Page) -> bool {
     page.ask("return navigator.serviceWorker.controller !== null")
         .await
 }
@@ -59,7 +59,7 @@ fn all_of(build: &str) -> (String, String, u16) {
 }
 
 /// The page itself is replaced, so nothing that takes its time can be asked before.
-async fn is_renewed(page: &Page) {
+pub async fn is_renewed(page: &Page) {
     let second = "return document.querySelector('meta[name=build]')?.content === 'second'";
     page.wait_until("the new version is there", async |page| {
         page.ask(second).await && page.state().await.ready
@@ -68,21 +68,21 @@ async fn is_renewed(page: &Page) {
 }
 
 /// The browser looks for a newer build now, and not only at the next visit.
-async fn looks_for_news(page: &Page) {
+pub async fn looks_for_news(page: &Page) {
     page.ask::<()>(
-        "window.looked = navigator.serviceWorker.getRegistration().then(r => r.update()).catch(() => {}); return null",
+        "window.looked = navigator.serviceWorker.getRegistration().then(r => r?.update()).catch(() => {}); return null",
     )
     .await;
 }
 
 /// It has ended with that.
-async fn has_looked(page: &Page) {
+pub async fn has_looked(page: &Page) {
     let script = "looked.then(() => arguments[arguments.length - 1](null))";
     page.ask_later::<()>(script).await;
 }
 
 /// All its files are fetched and looked at first.
-async fn is_offered(page: &Page) {
+pub async fn is_offered(page: &Page) {
     let patient = page.clone().with_patience(Duration::from_secs(40));
     patient
         .wait_until("the new version is offered", offered)

@@ -1,0 +1,40 @@
+//! The `serve` package from npm, which redirects `index.html?…` to its folder and drops the query.
+
+use std::path::Path;
+
+use tokio::process::Child;
+
+use crate::driver::{Profile, find_program, held, start_telling};
+
+/// A running `serve`, which ends when it is dropped.
+pub struct Serve {
+    origin: String,
+    _process: Child,
+    _folder: Profile,
+}
+
+impl Serve {
+    /// Serves a folder with the default settings, on a free port of this machine.
+    pub async fn start(root: &Path) -> Self {
+        let program = find_program(&["serve"]).unwrap_or_else(|missing| panic!("{missing}"));
+        let folder = Profile::new();
+        let command = || {
+            let mut command = held(&program, &folder);
+            command.args(["--no-clipboard", "--listen", "tcp://127.0.0.1:0"]);
+            command.arg(root).env("NO_UPDATE_CHECK", "1");
+            command
+        };
+        let origin = |line: &str| Some(line[line.find("http://")?..].trim().to_owned());
+        let (process, origin) = start_telling(command, origin).await;
+        Self {
+            origin,
+            _process: process,
+            _folder: folder,
+        }
+    }
+
+    /// Returns its origin, without a slash at the end.
+    pub fn origin(&self) -> &str {
+        &self.origin
+    }
+}

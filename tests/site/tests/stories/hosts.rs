@@ -1,0 +1,189 @@
+//! Hosts that redirect URLs, alter files or have no folder indexes.
+
+use std::path::Path;
+use std::rc::Rc;
+
+use serde_json::Value;
+use site_tests::{Blog, Host, Page, Serve, built_site, story};
+
+use crate::embedding::{WITNESS, wait_for};
+use crate::offline::{controlled, has_looked, is_offered, is_renewed, kept, looks_for_news};
+
+/// The service worker that returning readers of the release 1187049 hold.
+const RELEASED_WORKER: &str = include_str!("../fixture/sw-1187049.js");
+
+/// Embeds the playground at `base` in a page on another origin, and returns the state once it is ready.
+async fn embed(page: &Page, base: &str) -> (Blog, Value) {
+    let html = format!(
+        "<!doctype html><html lang=en><title>A blog</title>{WITNESS}<script async src='{base}embed.js'></script>
+        <paxos-playground scenario=duel theme=dark></paxos-playground></html>"
+    );
+    let blog = Blog::serve(html, None).await;
+    page.visit(&blog.foreign_address()).await;
+    let state = wait_for(page, "ready").await;
+    (blog, state)
+}
+
+async fn embeds_under_serve(page: &Page, root: &Path, path: &str) {
+    let serve = Serve::start(root).await;
+    let (_blog, state) = embed(page, &format!("{}{path}", serve.origin())).await;
+    assert_eq!(state["scenario"]["id"], "duel");
+    page.enter(0).await;
+    let theme = "return document.documentElement.dataset.theme";
+    assert_eq!(page.ask::<String>(theme).await, "dark");
+    page.leave().await;
+}
+
+/// Changes every page after the build, as a host does.
+fn alter_pages(host: &Host, alter: impl Fn(String) -> String) {
+    for name in ["index.html", "paxos-explained.html", "paxos-log.html"] {
+        host.change(name, &alter);
+    }
+}
+
+fn inject_analytics(host: &Host) {
+    host.write("analytics.js", "window.counted = true;");
+    alter_pages(host, |html| {
+        html.replace("</body>", "<script src=./analytics.js></script></body>")
+    });
+}
+
+/// Visits a host once, and takes it off the network.
+async fn go_offline_after_a_visit(page: &Page, host: &Rc<Host>, path: &str) -> Page {
+    let page = page.at(host);
+    page.open(path).await;
+    page.wait_until("the worker is in charge", controlled).await;
+    host.stop().await;
+    page.expect_on_console("CONNECTION_REFUSED");
+    page
+}
+
+async fn updates_despite_analytics(page: &Page, host: &Host) {
+    host.deploy("second");
+    inject_analytics(host);
+    looks_for_news(page).await;
+    is_offered(page).await;
+    page.press("Reload").await;
+    is_renewed(page).await;
+    assert!(page.ask::<bool>("return window.counted === true").await);
+}
+
+#[test]
+fn an_embed_works_under_serve() {
+    story(async |page| embeds_under_serve(&page, &built_site(), "/").await);
+}
+
+#[test]
+fn an_embed_works_in_a_subfolder_under_serve() {
+    story(async |page| {
+        // The redirect also drops the folder's slash, so the frame's first page misses its files.
+        for words in ["404", "MIME type", "a resource failed"] {
+            page.expect_on_console(words);
+        }
+        let site = built_site();
+        let name = site.file_name().expect("it has a name").display();
+        let root = site.parent().expect("it is in a folder");
+        embeds_under_serve(&page, root, &format!("/{name}/")).await;
+    });
+}
+
+#[test]
+fn an_embed_and_its_snippet_work_without_folder_indexes() {
+    story(async |page| {
+        let host = Host::serve().await;
+        host.refuse_folders();
+        let page = page.at(&host);
+        let (_blog, state) = embed(&page, host.base()).await;
+        assert_eq!(state["scenario"]["id"], "duel");
+
+        page.expect_on_console("403");
+        page.open("index.html?scenario=hello").await;
+        let link = "const { address } = await import(new URL('snippet.js', document.baseURI));
+            return address({ id: 'duel' }, document.baseURI)";
+        let expected = format!("{}index.html?scenario=duel", host.base());
+        assert_eq!(page.promised::<String>(link).await, expected);
+    });
+}
+
+#[test]
+fn a_returning_reader_gets_a_build_with_injected_html() {
+    story(async |page| {
+        let (host, page) = kept(&page).await;
+        updates_despite_analytics(&page, &host).await;
+    });
+}
+
+#[test]
+fn a_reader_with_the_released_worker_gets_a_build_with_injected_html() {
+    story(async |page| {
+        let host = Host::serve().await;
+        let worker = host.read("sw.js");
+        host.write("sw.js", RELEASED_WORKER);
+        host.list();
+        let page = page.at(&host);
+        page.open("?scenario=hello").await;
+        page.wait_until("the worker is in charge", controlled).await;
+        page.reload().await;
+
+        host.write("sw.js", &worker);
+        updates_despite_analytics(&page, &host).await;
+    });
+}
+
+#[test]
+fn a_returning_reader_leaves_the_old_build_if_the_host_alters_scripts() {
+    story(async |page| {
+        let (host, page) = kept(&page).await;
+        host.deploy("second");
+        host.change("rescue.js", |text| format!("/* optimized */{text}"));
+        page.expect_on_console("of another build");
+
+        // Backdates the first failure, so that it no longer looks like an upload in progress.
+        let age = "const name = (await caches.keys()).find(name => name.endsWith(' failures'));
+            if (name) await (await caches.open(name)).put('./first', new Response(String(Date.now() - 61_000)));
+            return !await navigator.serviceWorker.getRegistration()";
+        let patient = page.with_patience(std::time::Duration::from_secs(40));
+        patient
+            .wait_until("the worker has unregistered", async |page| {
+                looks_for_news(page).await;
+                has_looked(page).await;
+                page.promised(age).await
+            })
+            .await;
+        patient.reload().await;
+        is_renewed(&patient).await;
+    });
+}
+
+#[test]
+fn offline_use_works_with_rewritten_links() {
+    story(async |page| {
+        let host = Host::serve().await;
+        alter_pages(&host, |html| {
+            html.replace("paxos-explained.html\"", "paxos-explained\"")
+                .replace(".css\"", ".css?v=7\"")
+                .replace("rescue.js\"", "rescue.js?v=7\"")
+        });
+        let page = go_offline_after_a_visit(&page, &host, "?scenario=hello").await;
+        page.open("?speed=50").await;
+        page.play_until_learned("Hello").await;
+        let link = "return document.querySelector('#front header a').getAttribute('href')";
+        let link: String = page.ask(link).await;
+        assert_eq!(link, "./paxos-explained");
+        page.read(&link).await;
+        let position = "return getComputedStyle(document.querySelector('.contents')).position";
+        assert_eq!(page.ask::<String>(position).await, "sticky");
+    });
+}
+
+#[test]
+fn offline_use_works_without_folder_indexes() {
+    story(async |page| {
+        let host = Host::serve().await;
+        host.refuse_folders();
+        page.expect_on_console("403");
+        let page = go_offline_after_a_visit(&page, &host, "index.html?scenario=hello").await;
+        page.open("index.html?speed=50").await;
+        page.play_until_learned("Hello").await;
+    });
+}
