@@ -10,6 +10,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
+import { TARGET } from './browsers.mjs';
 import { folder } from './folder.mjs';
 
 const { NPM_BUILD } = process.env;
@@ -26,7 +27,7 @@ if (!NPM_BUILD) {
     bundle: true,
     minify: true,
     format: 'esm',
-    target: 'es2022',
+    target: TARGET,
     nodePaths: [modules],
     legalComments: 'none',
     // Its licence wants everybody to know where its source is.

@@ -2,7 +2,7 @@
 // local to a file. Every visitor would get it. It stands before script/policy.mjs, which hashes what is
 // inline, and script/offline.mjs, which hashes everything.
 //
-// Scripts and styles are given to esbuild, whose folder is NPM_BUILD; script/bootstrap installs it, and
+// Scripts are given to esbuild, whose folder is NPM_BUILD; script/bootstrap installs it, and
 // script/env says where. Without it files stay as they are, as with `trunk build` alone.
 //
 // node script/minify.mjs [FOLDER]
@@ -11,10 +11,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
+import { TARGET } from './browsers.mjs';
 import { folder } from './folder.mjs';
 
-/** What the page's own files may use: newer syntax is written in older, and none that is newer comes in. */
-const TARGET = 'es2022';
 /** Files that others read: their names are what a stack trace shows, and a bundler makes them small itself. */
 const MODULE = /^(paxos_playground|check|checker|core|loader|search)\.js$/;
 
@@ -22,10 +21,9 @@ const esbuild = process.env.NPM_BUILD
   ? createRequire(join(process.env.NPM_BUILD, 'package.json'))('esbuild')
   : null;
 
-/** A script or a style, smaller. `more` are options of esbuild. */
-function smaller(text, loader, more = {}) {
-  const target = loader === 'css' ? 'esnext' : TARGET;
-  const { code, warnings } = esbuild.transformSync(text, { loader, minify: true, target, charset: 'utf8', legalComments: 'none', ...more });
+/** A script, smaller. `more` are options of esbuild. */
+function smaller(text, more = {}) {
+  const { code, warnings } = esbuild.transformSync(text, { minify: true, target: TARGET, charset: 'utf8', legalComments: 'none', ...more });
   if (warnings.length) throw new Error(warnings.map(({ text, location }) => `${location?.line}: ${text}`).join('\n'));
   return code;
 }
@@ -41,8 +39,8 @@ function page(text) {
     const [whole, name, attributes, inside] = found;
     result += plain(text.slice(from, found.index));
     from = found.index + whole.length;
-    const code = name === 'script' && !attributes.includes('json') || name === 'style';
-    const short = code && inside.trim() ? smaller(inside, name === 'style' ? 'css' : 'js').trim() : inside;
+    const code = name === 'script' && !attributes.includes('json');
+    const short = code && inside.trim() ? smaller(inside, attributes.includes('data-es5') ? { target: 'es5' } : {}).trim() : inside;
     result += `<${name}${attributes}>${short}</${name}>`;
   }
   return result + plain(text.slice(from));
@@ -51,24 +49,23 @@ function page(text) {
 /** script/offline.mjs fills in the first line. */
 function worker(text) {
   const first = text.indexOf('\n') + 1;
-  return text.slice(0, first) + smaller(text.slice(first), 'js', { format: 'iife' });
+  return text.slice(0, first) + smaller(text.slice(first), { format: 'iife' });
 }
 
 /** The smaller file; null for what stays as it is. */
 function made(name, text) {
   if (name === 'sw.js') return worker(text);
-  if (name.endsWith('.css')) return smaller(text, 'css');
   // It shows people how it is done.
   if (name === 'example.html') return null;
   if (name.endsWith('.html')) return page(text);
-  if (name.endsWith('.js') && !MODULE.test(name)) return smaller(text, 'js');
+  if (name.endsWith('.js') && !MODULE.test(name)) return smaller(text);
   return null;
 }
 
 if (!esbuild) console.log('Skipping minification: esbuild was not found in NPM_BUILD, which script/build sets.');
 else for (const name of readdirSync(folder)) {
   const file = join(folder, name);
-  if (!/\.(js|css|html)$/.test(name)) continue;
+  if (!/\.(js|html)$/.test(name)) continue;
   const text = readFileSync(file, 'utf8');
   let short;
   try {

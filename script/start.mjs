@@ -60,6 +60,7 @@ addEventListener('beforeunload', leave);
   const isSmall = asked.has('embed') && !needsTools && !location.hash.includes('~');
   const wasm = fetch(isSmall ? './playground_embed_bg.wasm' : '${wasm}', { credentials: 'same-origin' });
   wasm.catch(() => {});
+  if (!CSS.supports('selector(:has(a))')) await import('./legacy.js');
   const { default: init } = await import(isSmall ? './playground_embed.js' : '${glue}');
   if (document.readyState === 'loading') await new Promise(then => addEventListener('DOMContentLoaded', then));
   await init({ module_or_path: wasm });
@@ -91,4 +92,4 @@ async function early(root) {
 </script>`;
 take('link that preloads the glue', /<link rel="modulepreload"[^>]*>/);
 // After the script that says whether the first screen is seen, and before what is waited for.
-writeFileSync(file, page.replace('</script>', end => `${end}\n    ${start}`));
+writeFileSync(file, page.replace('<title>', title => `${start}\n    ${title}`));

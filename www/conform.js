@@ -64,7 +64,7 @@ async function* pieces(log) {
 async function* parts(log) {
   if (typeof log === "string") {
     // A character may be two units, so a text is not cut anywhere.
-    for (const line of log.split(/(?<=\n)/)) yield line;
+    for (const [line] of log.matchAll(/[^\n]*\n|[^\n]+/g)) yield line;
   } else if (log instanceof Uint8Array) {
     yield log;
   } else if (typeof log?.stream === "function") {

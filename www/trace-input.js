@@ -54,6 +54,9 @@ async function peek(chunks) {
  * @returns {AsyncGenerator<Uint8Array>}
  */
 async function* gunzipped(chunks) {
+  if (typeof DecompressionStream !== "function") {
+    throw new Error("this browser cannot read gzip files: decompress the trace first");
+  }
   const source = chunks[Symbol.asyncIterator]();
   const compressed = new ReadableStream({
     async pull(controller) {

@@ -36,6 +36,7 @@ mod logs;
 mod members;
 mod module;
 mod offline;
+mod older_browsers;
 mod opening;
 mod own;
 mod own_logs;
