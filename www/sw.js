@@ -57,26 +57,23 @@ async function install() {
       if (!response) throw new Error(`${name} is missing or of another build`);
       await cache.put(name, response);
     }));
-    await note('waiting', BUILD);
   } catch (error) {
     if (isNew) await caches.delete(CACHE + BUILD);
     // A TypeError is a network failure, and then the reader needs the old build more than ever.
-    if (registration.active && !(error instanceof TypeError)) await giveUpIfStuck();
-    throw error;
+    if (!registration.active || error instanceof TypeError || !await isStuck()) throw error;
+    // The reader must not stay on the old build forever. Without a cache, this one comes from the network.
   }
+  await note('waiting', BUILD);
   await forget().catch(() => {});
 }
 
-/**
- * Unregisters if updates have been failing for longer than an upload takes, so that the reader is not left on the old
- * build forever. The next visit then uses the network, and registers again.
- */
-async function giveUpIfStuck() {
+/** Records a failed update, and returns whether updates have been failing for longer than an upload takes. */
+async function isStuck() {
   const failures = await caches.open(FAILURES);
   const first = await failures.match('./first');
-  if (!first) await failures.put('./first', new Response(String(Date.now())));
-  // Awaiting this would deadlock, because the browser queues it behind this installation.
-  else if (Date.now() - await first.json() > UPLOAD) registration.unregister();
+  if (first) return Date.now() - await first.json() > UPLOAD;
+  await failures.put('./first', new Response(String(Date.now())));
+  return false;
 }
 
 /** A file from the network; null if it is missing or not of this build. */
@@ -130,7 +127,10 @@ async function takeOver() {
   await note('active', BUILD);
   await note('wanted', BUILD);
   // A build that is being installed must keep what it has.
-  if (!registration.installing) await forget();
+  if (registration.installing) return;
+  await forget();
+  // A worker without a cache is of no use. The next visit registers again, and tries again to cache the build.
+  if (!await caches.has(CACHE + BUILD)) registration.unregister();
 }
 
 /** Forgets builds that nobody needs. */

@@ -141,16 +141,16 @@ fn a_returning_reader_leaves_the_old_build_if_the_host_alters_scripts() {
         // Backdates the first failure, so that it no longer looks like an upload in progress.
         let age = "const name = (await caches.keys()).find(name => name.endsWith(' failures'));
             if (name) await (await caches.open(name)).put('./first', new Response(String(Date.now() - 61_000)));
-            return !await navigator.serviceWorker.getRegistration()";
+            return document.querySelector('.renewal') !== null";
         let patient = page.with_patience(std::time::Duration::from_secs(40));
         patient
-            .wait_until("the worker has unregistered", async |page| {
+            .wait_until("the new version is offered", async |page| {
                 looks_for_news(page).await;
                 has_looked(page).await;
                 page.promised(age).await
             })
             .await;
-        patient.reload().await;
+        patient.press("Reload").await;
         is_renewed(&patient).await;
     });
 }

@@ -70,7 +70,7 @@ pub async fn is_renewed(page: &Page) {
 /// The browser looks for a newer build now, and not only at the next visit.
 pub async fn looks_for_news(page: &Page) {
     page.ask::<()>(
-        "window.looked = navigator.serviceWorker.getRegistration().then(r => r?.update()).catch(() => {}); return null",
+        "window.looked = navigator.serviceWorker.getRegistration().then(r => r.update()).catch(() => {}); return null",
     )
     .await;
 }
