@@ -36,7 +36,7 @@ impl Cluster {
         let all = self
             .processes()
             .map(|(id, _)| id)
-            .filter(|&id| !self.is_removed(id));
+            .filter(|&id| !self.is_retired(id));
         let (clients, servers): (Vec<_>, Vec<_>) = all.partition(|&id| self.roles(id).client);
         let is_down = |id: &ProcessId| self.process(*id).is_some_and(|process| !process.up);
         let down: Vec<ProcessId> = servers.iter().copied().filter(is_down).collect();

@@ -75,11 +75,14 @@ impl<P: Protocol> Cluster<P> {
         self.server_for_change(asked)
     }
 
+    /// Whether a process may lead in a configuration. A proposer that is not an acceptor always may.
+    fn may_lead(&self, id: ProcessId, members: &Quorums) -> bool {
+        self.roles(id).proposer && (members.is_acceptor(id) || !self.roles(id).acceptor)
+    }
+
     /// The server that is asked, or else the leader, or else any member that is up.
     fn server_for_change(&self, asked: Option<ProcessId>) -> Result<ProcessId, Refusal> {
-        let may_lead = |id: ProcessId| {
-            self.roles(id).proposer && (self.quorums().is_acceptor(id) || !self.roles(id).acceptor)
-        };
+        let may_lead = |id| self.may_lead(id, self.quorums());
         if let Some(asked) = asked {
             self.proposer_up(asked)?;
             return may_lead(asked).then_some(asked).ok_or(Refusal::NotAMember);
@@ -138,6 +141,42 @@ impl<P: Protocol> Cluster<P> {
         for process in &mut self.processes {
             P::notify(&self.setup.protocol, &mut process.node, notice);
         }
+    }
+}
+
+impl Cluster {
+    /// Whether a former member must keep running. It may be the only one with the end of its configuration's log until
+    /// a majority of the servers of a later configuration have learned those slots.
+    pub fn is_still_needed(&self, id: ProcessId) -> bool {
+        let Some(all) = self.membership().filter(|all| all.is_removed(id)) else {
+            return false;
+        };
+        let in_force = all
+            .configurations()
+            .iter()
+            .filter(|its| its.from <= all.current().from);
+        let mut successors = in_force.filter(|its| all.has_left(id, its.from)).peekable();
+        let end = successors.peek().map_or(0, |its| its.from - 1);
+        !successors.any(|successor| {
+            let (mut servers, mut informed) = (0, 0);
+            for (server, process) in self.processes() {
+                if self.may_lead(server, &successor.quorums) {
+                    servers += 1;
+                    informed += u32::from(
+                        process
+                            .node
+                            .multi()
+                            .is_some_and(|node| node.chosen() >= end),
+                    );
+                }
+            }
+            2 * informed > servers
+        })
+    }
+
+    /// Whether a former member can be switched off.
+    pub fn is_retired(&self, id: ProcessId) -> bool {
+        self.is_removed(id) && !self.is_still_needed(id)
     }
 }
 

@@ -81,7 +81,7 @@ impl Page {
         let restarts = |advice: &mut Advice| {
             for (process, its) in cluster
                 .processes()
-                .filter(|&(id, its)| !its.up && !cluster.is_removed(id))
+                .filter(|&(id, its)| !its.up && !cluster.is_retired(id))
             {
                 // A server that has lost its disk must not vote again under its old name.
                 if its.has_lost_state() && cluster.membership().is_some() {

@@ -1,6 +1,6 @@
 //! The status line of a Multi-Paxos run: who leads, how far the log is chosen, and what prevents progress.
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, ProcessSet};
 use crate::simulation::{Cluster, Names, Refusal};
 
 use super::log_table::{progress, slots_in_use};
@@ -67,6 +67,14 @@ pub fn upcoming_change(cluster: &Cluster, names: &Names) -> String {
     }
     if cluster.check_addition(None) == Err(Refusal::ChangePending) {
         return "A membership change is in progress. ".into();
+    }
+    let servers = cluster.processes().map(|(id, _)| id);
+    let needed: ProcessSet = servers.filter(|id| cluster.is_still_needed(*id)).collect();
+    if !needed.is_empty() {
+        return format!(
+            "The new members still need the log of {}. ",
+            names.list(&needed)
+        );
     }
     stranded(cluster).map_or(String::new(), |id| {
         format!(

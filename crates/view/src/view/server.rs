@@ -17,6 +17,7 @@ pub const TIMER_GAP: f64 = 6.0;
 const NO_QUORUM: &str = "no\u{a0}quorum";
 const SLOW_CLOCK: &str = "slow\u{a0}clock";
 const DISK_LOST: &str = "disk\u{a0}lost";
+const STILL_NEEDED: &str = "needed";
 /// The size of a caption's letters, and the height of its lines.
 const LETTERS: f64 = 12.5;
 const LINE: f64 = 15.0;
@@ -39,7 +40,9 @@ pub enum Role {
     Client,
     /// It runs, but is not a member yet.
     Joining,
-    /// It is no longer a member.
+    /// It is no longer a member, but its successors still need its log.
+    Leaving,
+    /// It is no longer a member, and can be switched off.
     Removed,
     /// It has crashed.
     Down,
@@ -58,6 +61,7 @@ impl Role {
             Role::Replica => "replica",
             Role::Client => "client",
             Role::Joining => "joining",
+            Role::Leaving => "leaving",
             Role::Removed => "removed",
             Role::Down => "down",
             Role::Unknown => "unknown",
@@ -107,6 +111,7 @@ impl Status {
         };
         if !process.up {
             let note = match () {
+                _ if cluster.is_still_needed(id) => STILL_NEEDED,
                 _ if cluster.is_removed(id) => "removed",
                 _ if process.has_lost_state() && cluster.membership().is_some() => DISK_LOST,
                 _ => "",
@@ -155,6 +160,9 @@ impl Status {
                 let own = tallies.iter().find(|tally| tally.vote.ballot == *ballot);
                 let votes = own.map(|tally| count(quorums.votes().count(&tally.voted_by), "votes"));
                 return status(Role::Leader, Some(*ballot), votes.unwrap_or_default());
+            }
+            _ if cluster.is_still_needed(id) => {
+                return status(Role::Leaving, None, STILL_NEEDED.into());
             }
             _ if cluster.is_removed(id) => return status(Role::Removed, None, String::new()),
             _ if node.acceptor.is_some() && !cluster.quorums().is_acceptor(id) => Role::Joining,

@@ -17,12 +17,17 @@ pub struct Member {
     pub(super) membership: Membership,
     /// The servers that take commands, as last announced.
     pub(super) servers: Vec<ProcessId>,
+    /// The servers that were announced earlier. One of them may be the only one that has the log.
+    pub(super) former: Vec<ProcessId>,
     /// Whether it has found out that it was removed.
     pub(super) has_left: bool,
-    /// Whether its ballot ended with its configuration, and the next one is due.
+    /// Whether a ballot is due as soon as it may lead: its last one ended with its configuration, or it has commands
+    /// that arrived before it knew of its own membership.
     pub(super) is_switching: bool,
-    /// How often it has asked for the log without being a member.
+    /// How often it has asked around for the log.
     pub(super) asked: usize,
+    /// Whether it asked for the log at its last timeout, instead of starting a ballot.
+    pub(super) has_looked: bool,
 }
 
 /// What a server did because the membership can change.
@@ -45,7 +50,7 @@ pub enum MemberStep {
         /// The first slot of the next configuration.
         from: u32,
     },
-    /// It finds out that it was removed, and stops taking part.
+    /// It finds out that it is no longer a member. It stops leading, but still answers requests for its log.
     Left,
     /// It is not a member and knows no leader, so it drops a command.
     Declined {
@@ -60,15 +65,25 @@ impl Member {
             id,
             membership: Membership::new(window, config.quorums.clone()),
             servers: servers(config, config.quorums.acceptors()),
+            former: Vec::new(),
             has_left: false,
             is_switching: false,
             asked: 0,
+            has_looked: false,
         }
     }
 
     /// The configurations that it knows.
     pub fn membership(&self) -> &Membership {
         &self.membership
+    }
+
+    /// Takes note of newly announced servers, and returns the previous ones.
+    pub(super) fn relist(&mut self, servers: Vec<ProcessId>) -> Vec<ProcessId> {
+        let old = std::mem::replace(&mut self.servers, servers);
+        self.former
+            .extend(old.iter().filter(|id| !self.servers.contains(id)));
+        old
     }
 
     /// The acceptors whose promises count for a ballot that starts at this slot.

@@ -104,6 +104,9 @@ impl Node {
         self.follow_membership(config);
         let (chosen, may_reply) = (self.chosen(), self.may_reply(config));
         let may_lead = self.may_lead() || self.leader.as_ref().is_some_and(Leader::leads);
+        if !may_lead && let Some(step) = self.hold(command, client) {
+            return Ok(step);
+        }
         let leader = self.leader.as_mut().ok_or(CannotTry::NotAProposer)?;
         if !may_lead {
             return Ok(match leader.other_leader() {
@@ -270,7 +273,10 @@ impl Node {
         if !self.may_lead() && !self.leader.as_ref().is_some_and(Leader::leads) {
             return self.ask_around().ok_or(CannotTry::NothingToTry);
         }
-        if let Some(step) = self.wait_for_grant(config) {
+        if let Some(step) = self
+            .wait_for_grant(config)
+            .or_else(|| self.look_ahead(config))
+        {
             return Ok(step);
         }
         let chosen = self.chosen();

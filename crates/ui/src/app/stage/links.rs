@@ -49,7 +49,7 @@ pub(super) fn links(
     let ids: Vec<ProcessId> = cluster
         .processes()
         .map(|(id, _)| id)
-        .filter(|id| !cluster.is_removed(*id))
+        .filter(|id| !cluster.is_retired(*id))
         .collect();
     let is_cut = |from, to| cluster.is_cut(from, to) || cluster.is_cut(to, from);
     let many = are_many(setup);

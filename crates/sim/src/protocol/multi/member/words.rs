@@ -28,7 +28,10 @@ impl MemberStep {
                 names.ballot(ballot),
                 format!(": slot {from} needs promises from the new configuration")
             ],
-            MemberStep::Left => phrase![me, " learns that it was removed, and stops taking part"],
+            MemberStep::Left => phrase![
+                me,
+                " learns that it is no longer a member: it only shares its log from now on"
+            ],
             MemberStep::Declined { command } => {
                 phrase![
                     me,

@@ -1,9 +1,9 @@
 //! What a server does differently when the membership can change.
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, Value};
 use crate::protocol::{ExtensionRule, Membership};
 
-use super::super::member::{ignores_window, last_slot};
+use super::super::member::{ignores_window, last_slot, servers};
 use super::super::{Config, Leader, Member, MemberStep, Message, Phase, ReplicaStep, Slot, Step};
 use super::Node;
 
@@ -72,7 +72,7 @@ impl Node {
 
     /// Ends a ballot whose configuration has no slots left, and then starts the next one or leaves the cluster.
     pub(in super::super) fn switch_configuration(&mut self, config: &Config) -> Option<Step> {
-        let (chosen, last) = (self.chosen(), self.last_slot(config));
+        let (chosen, last, may_lead) = (self.chosen(), self.last_slot(config), self.may_lead());
         let member = self.member.as_mut()?;
         let is_removed = member.membership.is_removed(member.id);
         // Under a broken rule, a removed leader still has a slot to use.
@@ -83,11 +83,13 @@ impl Node {
             return Some(Step::Member(MemberStep::Left));
         }
         let leader = self.leader.as_mut()?;
-        if std::mem::take(&mut member.is_switching) {
+        if may_lead && std::mem::take(&mut member.is_switching) {
             let command = leader.waiting().first().copied();
-            return leader
-                .begin(command, chosen, config.mutations)
-                .map(Step::Leader);
+            if command.is_some() || leader.has_heartbeats() {
+                return leader
+                    .begin(command, chosen, config.mutations)
+                    .map(Step::Leader);
+            }
         }
         let ballot = leader
             .ballot()
@@ -100,15 +102,74 @@ impl Node {
         }))
     }
 
-    /// A server that is not a member has heard from no leader. It asks the others in turn for the log, which may name it.
+    /// Keeps a command that arrives before the server knows of its own membership, and asks for the log. Without
+    /// heartbeats, no leader may ever tell it: the whole previous configuration may have left.
+    pub(in super::super) fn hold(
+        &mut self,
+        command: Value,
+        client: Option<ProcessId>,
+    ) -> Option<Step> {
+        let member = self.member.as_mut()?;
+        let leader = self.leader.as_mut().filter(|its| !its.has_heartbeats())?;
+        if member.membership.is_removed(member.id) {
+            return None;
+        }
+        client
+            .into_iter()
+            .for_each(|client| leader.owes(command, client));
+        if !leader.waiting.contains(&command) {
+            leader.waiting.push(command);
+        }
+        member.is_switching = true;
+        self.ask_around()
+    }
+
+    /// The first command that waits for the server to become a member.
+    pub(in super::super) fn held_command(&self) -> Option<Value> {
+        let leader = self.leader.as_ref().filter(|its| !its.has_heartbeats())?;
+        let command = leader.waiting().first().copied();
+        command.filter(|_| !self.may_lead() && !leader.leads())
+    }
+
+    /// A ballot has timed out, and the announced servers are not those that the server knows from its log. Their
+    /// predecessors may be switched off, so without heartbeats it asks for the log instead of every other retry.
+    pub(in super::super) fn look_ahead(&mut self, config: &Config) -> Option<Step> {
+        let member = self.member.as_mut()?;
+        let leader = self.leader.as_ref().filter(|its| !its.has_heartbeats())?;
+        let known = servers(config, member.membership.at(u32::MAX).quorums.acceptors());
+        member.has_looked =
+            !member.has_looked && known != member.servers && !leader.waiting().is_empty();
+        member.has_looked.then(|| self.ask_around())?
+    }
+
+    /// Whether it has commands and no heartbeats, and waits for the log.
+    pub(in super::super) fn is_asking_around(&self) -> bool {
+        let has_looked = self.member.as_ref().is_some_and(|member| member.has_looked);
+        self.held_command().is_some()
+            || has_looked
+                && self
+                    .leader
+                    .as_ref()
+                    .is_some_and(|its| its.unfinished().is_some())
+    }
+
+    /// Asks the other servers in turn for the log, which may change the membership.
     pub(in super::super) fn ask_around(&mut self) -> Option<Step> {
         let from = self.chosen() + 1;
-        let member = self.member.as_mut()?;
+        let (member, leader) = (self.member.as_mut()?, self.leader.as_ref()?);
         let mut others = member.servers.clone();
         others.extend(member.membership.current().quorums.acceptors().iter());
+        for former in &member.former {
+            if !others.contains(former) {
+                others.push(*former);
+            }
+        }
         others.retain(|other| *other != member.id);
         member.asked += 1;
-        let of = *others.get(member.asked.checked_rem(others.len())?)?;
+        let next = *others.get(member.asked.checked_rem(others.len())?)?;
+        // The last leader is the likeliest to have the log.
+        let is_first = member.asked == 1 && !leader.has_heartbeats();
+        let of = leader.other_leader().filter(|_| is_first).unwrap_or(next);
         Some(Step::Replica(ReplicaStep::Asked { of, from }))
     }
 
