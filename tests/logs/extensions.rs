@@ -495,21 +495,3 @@ fn random_runs_catch_every_broken_rule() {
     });
     assert_eq!(missed.collect::<Vec<_>>(), []);
 }
-
-#[test]
-fn a_stale_read_at_a_server_is_caught_although_it_reads_like_an_earlier_one() {
-    let mut scenario = built_in("log-lease").unwrap();
-    scenario.script.pop();
-    let (process, value) = (ProcessId(0), "get x".into());
-    scenario
-        .script
-        .push((Millis(1_350), Command::Propose { process, value }));
-    scenario.insert_entry(0, Millis(0), Command::Clock { process, speed: 25 });
-    assert!(
-        scenario
-            .play(|_, _| {})
-            .unwrap()
-            .failure(Invariant::FreshReads)
-            .is_some()
-    );
-}

@@ -7,7 +7,9 @@ mod heartbeats;
 mod live;
 mod parity;
 mod picture;
+mod progress;
 mod record;
+mod replies;
 use crate::support;
 
 use std::collections::BTreeSet;
@@ -21,6 +23,7 @@ use paxos_playground::simulation::{
 };
 use record::Record;
 use support::nemesis::Nemesis;
+use support::seeds::seeds;
 
 /// So many servers that play every role; or, of an odd seed, roles apart.
 fn setup(seed: u64, servers: u16) -> Setup {
@@ -72,7 +75,7 @@ fn replicas(cluster: &Cluster) -> Vec<(ProcessId, &Replica)> {
 #[test]
 fn no_schedule_breaks_a_log() {
     let mut chosen = 0;
-    for seed in 0..3_000 {
+    for seed in seeds(3_000) {
         let setup = setup(seed, 3 + (seed / 2 % 3) as u16);
         let (cluster, events) = attacked(&setup, seed, 60);
         assert_eq!(broken(&cluster), BTreeSet::new(), "seed {seed}");
@@ -81,12 +84,15 @@ fn no_schedule_breaks_a_log() {
         assert_eq!(record.problems, Vec::<String>::new(), "seed {seed}");
         chosen += record.chosen();
     }
-    assert!(chosen > 5_000, "only {chosen} slots were ever chosen");
+    assert!(
+        seeds(3_000).count() < 3_000 || chosen > 5_000,
+        "only {chosen} slots were ever chosen"
+    );
 }
 
 #[test]
 fn once_nothing_fails_every_command_is_executed_and_answered() {
-    for seed in 0..300 {
+    for seed in seeds(300) {
         let setup = setup(seed, 3 + (seed / 2 % 3) as u16);
         let (mut cluster, mut events) = attacked(&setup, seed, 60);
         let ids: Vec<ProcessId> = setup.ids().collect();

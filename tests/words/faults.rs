@@ -287,7 +287,7 @@ fn broken_rules() {
             Fact::Violated {
                 invariant: Invariant::Agreement,
             },
-            "Invariant violated: agreement. It requires: At most one value is ever chosen.",
+            "Invariant violated: agreement. Two different values are chosen.",
         ),
     ]);
 }

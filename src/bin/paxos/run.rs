@@ -183,7 +183,12 @@ fn play_text(
     screen.line("")?;
     match &summary.chosen {
         _ if summary.log.is_some() => {
-            for line in summary.log.iter().flat_map(log_lines) {
+            let is_violated = !summary.violations.is_empty();
+            for line in summary
+                .log
+                .iter()
+                .flat_map(|log| log_lines(log, is_violated))
+            {
                 screen.line(line)?;
             }
         }

@@ -55,7 +55,7 @@ struct Learned {
 }
 
 /// A log as lines of text; of a long one only the end.
-pub fn log_lines(log: &LogState) -> Vec<String> {
+pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
     const MOST: usize = 20;
     let slots = (1..)
         .zip(&log.slots)
@@ -74,8 +74,13 @@ pub fn log_lines(log: &LogState) -> Vec<String> {
         let (name, executed) = (shorten(&server.process, usize::MAX), server.executed);
         let slots = if executed == 1 { "slot" } else { "slots" };
         let is = if numbers.is_empty() { "" } else { ": " };
+        let membership = match server.membership {
+            Some("leaving") => " (leaving: the new members still need its log)",
+            Some(_) => " (removed)",
+            None => "",
+        };
         format!(
-            "{name} has executed {executed} {slots}{is}{}",
+            "{name} has executed {executed} {slots}{is}{}{membership}",
             numbers.join(", ")
         )
     }));
@@ -89,6 +94,20 @@ pub fn log_lines(log: &LogState) -> Vec<String> {
             (false, _) => format!("{client} requested “{command}”: no answer"),
         }
     }));
+    let direct = log
+        .direct
+        .iter()
+        .skip(log.direct.len().saturating_sub(MOST));
+    lines.extend(direct.map(|asked| {
+        let told = asked
+            .told
+            .map_or("done".into(), |Number(number)| number.to_string());
+        format!(
+            "{} was asked for “{}”: {told}",
+            shorten(&asked.client, usize::MAX),
+            asked.command
+        )
+    }));
     let overflows = log
         .overflows
         .iter()
@@ -97,6 +116,7 @@ pub fn log_lines(log: &LogState) -> Vec<String> {
         format!("overflow: “{command}” had no effect: the sum does not fit in 64 bits")
     }));
     let verdict = match log.linearizability {
+        Linearizability::Holds if is_violated => "no reply has revealed the violation yet",
         Linearizability::Holds => {
             "linearizable: a single server could have given clients the same answers"
         }
@@ -114,7 +134,7 @@ pub fn log_lines(log: &LogState) -> Vec<String> {
             log.without_result
         ));
     }
-    if !log.clients.is_empty() {
+    if !log.clients.is_empty() || log.linearizability == Linearizability::Violated {
         lines.push(verdict.into());
     }
     lines

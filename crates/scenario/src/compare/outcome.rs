@@ -100,7 +100,7 @@ impl Outcome {
             let violated = format!("Invariant violated: {}.", invariant.name());
             says = match slots {
                 0 => format!("{says} {violated}"),
-                _ => format!("{violated} It requires: {}", invariant.meaning()),
+                _ => format!("{violated} {}", invariant.violation()),
             };
         }
         Standing {

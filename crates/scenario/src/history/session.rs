@@ -173,7 +173,10 @@ mod tests {
                 let recorded = run.recorded();
                 recorded
                     .iter()
+                    // The result in a reply is known once a server has computed it.
                     .map(|event| names.fact(&event.fact).to_string())
+                    .filter(|says| !says.contains("Reply("))
+                    .map(|says| says.split(". Result: ").next().unwrap().to_owned())
                     .collect()
             };
             let at_the_end = told(&run);

@@ -19,6 +19,9 @@ pub struct LogState {
     pub servers: Vec<ServerState>,
     /// The commands that clients have sent, in that order, with their replies.
     pub clients: Vec<ClientCommand>,
+    /// The answered commands that were proposed directly to a server, which is named as their client.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub direct: Vec<ClientCommand>,
     /// How many of the clients' commands have no reply, including those that are still queued.
     pub unanswered: usize,
     /// Whether a single server could have given those replies; `None` if that is unchecked or unknown.
@@ -92,6 +95,9 @@ pub struct ServerState {
     /// How many milliseconds its lease still lasts by its own clock, if it holds one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lease: Option<u64>,
+    /// Of a former member: `leaving` while it is still needed, and `removed` once it can be switched off.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub membership: Option<&'static str>,
 }
 
 impl LogState {
@@ -120,10 +126,21 @@ impl LogState {
                 ),
                 leads: process.up && node.leader.as_ref().is_some_and(|leader| leader.leads()),
                 lease: cluster.lease_of(id),
+                membership: cluster.is_removed(id).then(|| {
+                    if cluster.is_still_needed(id) {
+                        "leaving"
+                    } else {
+                        "removed"
+                    }
+                }),
             })
         };
-        let (history, linearizability) = History::checked(cluster);
-        let clients = history.commands.iter().map(|asked| ClientCommand {
+        let (history, mut linearizability) = History::checked(cluster);
+        // Programs rely on a run without clients having no verdict, so only a violation gives it one.
+        if cluster.operations().is_empty() && linearizability != Linearizability::Violated {
+            linearizability = Linearizability::Unchecked;
+        }
+        let mut commands = history.commands.iter().map(|asked| ClientCommand {
             client: setup.spec(asked.client).name.to_string(),
             command: asked.command.to_string(),
             answered: asked.answer.is_some(),
@@ -150,7 +167,8 @@ impl LogState {
             configurations: configurations.collect(),
             slots: slots.map(|command| Some(command?.to_string())).collect(),
             servers: cluster.processes().filter_map(server).collect(),
-            clients: clients.collect(),
+            clients: commands.by_ref().take(cluster.operations().len()).collect(),
+            direct: commands.collect(),
             unanswered: unanswered(cluster),
             without_result: history
                 .commands

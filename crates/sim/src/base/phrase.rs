@@ -79,6 +79,12 @@ pub trait Vocabulary {
     /// A value as plain text, shortened.
     fn value_text(&self, value: Value) -> String;
 
+    /// The result in a reply to a command, from a server that had executed so many, if that is known.
+    #[doc(hidden)]
+    fn result_text(&self, _by: Option<ProcessId>, _command: Value, _after: u32) -> Option<String> {
+        None
+    }
+
     /// The name of a process, as it is shown.
     fn process(&self, id: ProcessId) -> Token {
         let name = self.name(id);

@@ -11,14 +11,15 @@ mod verdict;
 use std::sync::Arc;
 
 use crate::base::{ProcessId, Value};
-use crate::protocol::multi::{Request, Store, Told};
+use crate::protocol::multi::{Request, Store};
 use crate::simulation::Cluster;
 
 pub use answer::Answer;
 use order::Operation;
 pub use verdict::Linearizability;
 
-/// What clients asked for and were told, in the order in which they began to ask.
+/// What clients asked for and were told, in the order in which they began to ask. The answered commands that were
+/// proposed directly to a server follow, with that server as their client.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
     /// Each command with its answer.
@@ -41,14 +42,14 @@ pub struct Asked {
 }
 
 impl History {
-    /// That of a cluster up to now; empty if it has no clients.
+    /// That of a cluster up to now; empty if no command was sent or answered.
     pub fn of(cluster: &Cluster) -> Self {
         Self::checked(cluster).0
     }
 
     /// The history and its verdict. Time and memory are bounded, however many commands overlap.
     pub fn checked(cluster: &Cluster) -> (Self, Linearizability) {
-        if cluster.operations().is_empty() {
+        if cluster.all_operations().next().is_none() {
             return (Self::default(), Linearizability::Unchecked);
         }
         let (mut ranks, has_leases) = (ranks(cluster), cluster.extensions().lease.is_some());
@@ -56,35 +57,39 @@ impl History {
             .processes()
             .last()
             .map_or(0, |(id, _)| usize::from(id.0) + 1);
-        let mut servers = vec![None; processes];
         let mut sessions = Sessions {
             open: vec![None; processes],
             count: 0,
         };
         let (mut commands, mut operations) = (Vec::new(), Vec::new());
-        for its in cluster.operations() {
+        for its in cluster.all_operations() {
             let command = cluster.text(its.command).clone();
             let request = Request::parse(&command);
-            // A leaseholder's read has no slot. It sees the state of its server at the time of the reply.
-            let read = match &request {
-                Ok(Request::Get(key)) if has_leases => Some(key.as_str()),
-                _ => None,
-            };
             let answer = its.told.map(|told| {
-                let results = servers[usize::from(told.by.0)]
-                    .get_or_insert_with(|| results(cluster, told.by));
-                answer(results, its.command, read, told)
+                let result = cluster.result(told.by, its.command, told.after);
+                result.map_or(Answer::Done, Answer::Number)
             });
-            let read_at = read.and(its.told).map(|told| 2 * told.after);
+            // A leaseholder's read has no slot. It sees the state of its server at the time of the reply.
+            let is_read = has_leases && matches!(request, Ok(Request::Get(_)));
+            let read_at = its.told.filter(|_| is_read).map(|told| 2 * told.after);
+            let rank = ranks[its.command.0 as usize].take();
             // What is no command does nothing, and is told nothing.
             if let Ok(request) = request {
+                // A server takes many commands at once, so each of those is a session of its own. That includes a
+                // command that was still queued at its client.
+                let direct =
+                    Some(cluster.issued_at(its.command)).filter(|at| (1..=its.asked).contains(at));
+                let own_session = u32::MAX as usize - commands.len();
                 operations.push(Operation {
-                    session: sessions.of(its.client, its.told.is_some()),
+                    session: direct.map_or_else(
+                        || sessions.of(its.client, its.told.is_some()),
+                        |_| own_session,
+                    ),
                     request,
-                    asked: its.asked,
+                    asked: direct.unwrap_or(its.asked),
                     answered: its.told.zip(answer).map(|(told, answer)| (told.at, answer)),
                     place: commands.len(),
-                    rank: read_at.or(ranks[its.command.0 as usize].take()),
+                    rank: read_at.or(rank),
                 });
             }
             commands.push(Asked {
@@ -93,8 +98,7 @@ impl History {
                 answer,
             });
         }
-        // The remaining commands were proposed directly to a server. Clients see their effects, so they count as
-        // operations without an answer.
+        // The remaining commands were proposed directly to a server and have no answer. Clients see their effects.
         for (command, rank) in (0..).map(Value).zip(ranks) {
             if rank.is_some()
                 && let Ok(request) = Request::parse(cluster.text(command))
@@ -192,37 +196,5 @@ impl Sessions {
         self.count += usize::from(open.is_none());
         *open = is_answered.then_some(session);
         session
-    }
-}
-
-/// A command that a server has carried out, and the number that it left.
-type Outcome = (Value, Option<Request>, Option<i64>);
-
-fn results(cluster: &Cluster, server: ProcessId) -> Vec<Outcome> {
-    let node = cluster
-        .process(server)
-        .and_then(|process| process.node.multi());
-    let replica = node.and_then(|node| node.replica.as_ref());
-    let mut store = Store::default();
-    let done = replica.into_iter().flat_map(|replica| replica.done());
-    done.map(|command| {
-        let request = Request::parse(cluster.text(*command)).ok();
-        let number = request.as_ref().and_then(|request| store.apply(request));
-        (*command, request, number)
-    })
-    .collect()
-}
-
-/// The result of a command, or the latest number of the key that it reads.
-fn answer(results: &[Outcome], command: Value, read: Option<&str>, told: Told) -> Answer {
-    let by_then = &results[..results.len().min(told.after as usize)];
-    let is_meant = |(done, request, _): &&Outcome| match read {
-        Some(key) => request.as_ref().is_some_and(|request| request.key() == key),
-        None => *done == command,
-    };
-    match (by_then.iter().rfind(is_meant), read) {
-        (Some((.., number)), _) => Answer::Number(*number),
-        (None, Some(_)) => Answer::Number(None),
-        (None, None) => Answer::Done,
     }
 }

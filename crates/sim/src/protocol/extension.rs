@@ -30,6 +30,8 @@ pub enum Notice {
     Clock(u64),
     /// This command only reads.
     Read(Value),
+    /// This command is proposed, with this text. Only the observer is told.
+    Text(Value, std::sync::Arc<str>),
     /// This command changes the membership.
     Change(Value, Change),
     /// These are the members from now on, as a name service would list them.
@@ -192,6 +194,18 @@ pub struct Extensions {
 }
 
 impl Extensions {
+    /// Returns every field. Other crates cannot destructure this type exhaustively, so a new field must be added here,
+    /// which makes the model checker account for it.
+    #[doc(hidden)]
+    pub fn fields(self) -> (Option<u32>, Option<LeaseTerms>, ExtensionRules) {
+        let Self {
+            window,
+            lease,
+            broken,
+        } = self;
+        (window, lease, broken)
+    }
+
     /// Whether the part that a rule belongs to is on.
     pub fn allows(self, rule: ExtensionRule) -> bool {
         match rule.is_of_lease() {

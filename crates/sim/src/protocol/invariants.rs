@@ -9,6 +9,7 @@ use crate::base::named_enum;
 struct Row {
     name: &'static str,
     meaning: &'static str,
+    violation: &'static str,
     source: &'static str,
 }
 
@@ -20,36 +21,42 @@ named_enum! {
         Agreement = Row {
             name: "agreement",
             meaning: "At most one value is ever chosen.",
+            violation: "Two different values are chosen.",
             source: "PMS §2.1; Consensus, Inv: Cardinality(chosen) ≤ 1",
         },
         /// Nothing comes from nowhere.
         Validity = Row {
             name: "validity",
             meaning: "Only a proposed value is sent, chosen or learned.",
+            violation: "A value appears that no process proposed.",
             source: "PMS §2.1",
         },
         /// What [`Mutation::SharedBallots`](super::single::Mutation::SharedBallots) breaks first.
         OneValuePerBallot = Row {
             name: "one-value-per-ballot",
             meaning: "All votes in a ballot are for the same value.",
+            violation: "One ballot has votes for two different values.",
             source: "Voting, OneValuePerBallot",
         },
         /// Across crashes and restarts too.
         PromiseNeverFalls = Row {
             name: "promise-never-falls",
             meaning: "An acceptor's promise never decreases, even in a crash.",
+            violation: "An acceptor's promise has decreased.",
             source: "PMS §2.2 and §2.5; Voting, maxBal only increases",
         },
         /// What [`Mutation::AcceptKeepsPromise`](super::single::Mutation::AcceptKeepsPromise) breaks first.
         PromiseAtLeastVote = Row {
             name: "promise-at-least-vote",
             meaning: "No acceptor's vote is in a ballot above its promise.",
+            violation: "An acceptor has voted in a ballot above its promise.",
             source: "Paxos, Inv: maxBal[a] ≥ maxVBal[a]",
         },
         /// A promise tells the truth, and all of it.
         ReportedVotesWereCast = Row {
             name: "reported-votes-were-cast",
             meaning: "A promise reports a real vote, and omits no later vote below the promised ballot.",
+            violation: "A promise misreports its acceptor's last vote.",
             source: "PMS §2.2, phase 1(b); Paxos, Inv of 1b messages",
         },
         /// The heart of the proof: whatever is proposed cannot contradict what is chosen below it,
@@ -72,42 +79,49 @@ named_enum! {
         AcceptIsSafe = Row {
             name: "accept-is-safe",
             meaning: "When an Accept is sent, no lower ballot has chosen or can still choose a different value.",
+            violation: "An Accept was sent although a lower ballot has chosen or can still choose a different value.",
             source: "PMS §2.2, P2c; Voting, SafeAt; Paxos, Inv of 2a messages",
         },
         /// Knowledge follows fact.
         LearnedImpliesChosen = Row {
             name: "learned-implies-chosen",
             meaning: "Only a chosen value is learned.",
+            violation: "A process has learned a value that is not chosen.",
             source: "PMS §2.1",
         },
         /// Of a log: replicas may lag, but never differ.
         PrefixConsistency = Row {
             name: "prefix-consistency",
             meaning: "Of any two replicas, one's executed commands are a prefix of the other's.",
+            violation: "Two replicas have executed different sequences of commands.",
             source: "PMS §3",
         },
         /// Of a log, however often a client asks.
         ExactlyOnce = Row {
             name: "exactly-once",
             meaning: "No replica executes a command twice.",
+            violation: "A replica has executed a command twice.",
             source: "PMS §3",
         },
         /// Of a log: nobody is told what may still change.
         AckedIsChosen = Row {
             name: "acked-is-chosen",
             meaning: "A client gets a reply only for a chosen command.",
+            violation: "A client got a reply for a command that is not chosen.",
             source: "PMS §3",
         },
         /// Of a log: with exactly once and prefix consistency it makes the log's commands linearizable.
         RealTimeOrder = Row {
             name: "real-time-order",
             meaning: "A command issued after the reply to another comes later in the log.",
+            violation: "A command stands in the log before one that was answered before it was issued.",
             source: "PMS §3: no-ops let commands keep their order",
         },
         /// Of a log with leases. A read that goes through the log is covered by [`Invariant::RealTimeOrder`].
         FreshReads = Row {
             name: "fresh-reads",
             meaning: "A read sees every write that was acknowledged before it.",
+            violation: "A read missed a write that was already acknowledged.",
             source: "Paxos Made Live, §5.2",
         },
     }
@@ -117,6 +131,11 @@ impl Invariant {
     /// What it says, in one sentence.
     pub fn meaning(self) -> &'static str {
         self.row().meaning
+    }
+
+    /// What has happened when it is violated, in one sentence.
+    pub fn violation(self) -> &'static str {
+        self.row().violation
     }
 
     /// Where it stands: *Paxos Made Simple* with its section, or Lamport's TLA+ modules.

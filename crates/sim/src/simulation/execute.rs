@@ -206,6 +206,8 @@ impl<P: Protocol> Cluster<P> {
         if is_read {
             self.notify_all(&Notice::Read(value));
         }
+        let text = self.text(value).clone();
+        P::saw_notice(&mut self.observer, &Notice::Text(value, text));
         self.show_clock(process);
         let machine = &mut self.processes[usize::from(process.0)];
         let step = P::propose(&self.setup.protocol, &mut machine.node, value)?;

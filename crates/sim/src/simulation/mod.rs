@@ -43,6 +43,7 @@ mod post;
 mod process;
 mod quorum_text;
 mod reconfigure;
+mod replicated_log;
 mod rng;
 mod schedule;
 mod setup;

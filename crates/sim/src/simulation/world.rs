@@ -4,10 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::base::{ProcessId, Quorums, Roles, Value, Vote};
-use crate::protocol::multi::Operation;
-use crate::protocol::{
-    Any, AnyObserver, Extensions, Mutations, Obstacle, Protocol, Sent, Tally, TimerName,
-};
+use crate::protocol::{Any, Extensions, Mutations, Obstacle, Protocol, Sent, Tally, TimerName};
 
 use super::links::Links;
 use super::plan::{Plan, Scheduled};
@@ -100,30 +97,6 @@ impl Cluster {
         match is_done {
             true => self.numbered(text),
             false => text.clone(),
-        }
-    }
-
-    /// When a Multi-Paxos command was first issued, on the clock of [`Operation::asked`].
-    pub(crate) fn issued_at(&self, command: Value) -> u32 {
-        match &self.observer {
-            AnyObserver::Multi(observer) => observer.issued_at(command),
-            AnyObserver::Single(_) | AnyObserver::Naive(_) => 0,
-        }
-    }
-
-    /// Returns the highest slot of a replicated log in which an acceptor has voted.
-    pub(crate) fn voted_slots(&self) -> u32 {
-        match &self.observer {
-            AnyObserver::Multi(observer) => observer.slots(),
-            AnyObserver::Single(_) | AnyObserver::Naive(_) => 0,
-        }
-    }
-
-    /// What the clients of a log have asked for, and what they were told.
-    pub fn operations(&self) -> &[Operation] {
-        match &self.observer {
-            AnyObserver::Multi(observer) => observer.operations(),
-            AnyObserver::Single(_) | AnyObserver::Naive(_) => &[],
         }
     }
 }

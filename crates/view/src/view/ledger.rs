@@ -6,7 +6,9 @@ use crate::base::{ProcessId, Value};
 use crate::clients::{Answer, History, Linearizability};
 use crate::history::{LineId, Run};
 use crate::protocol::AnyStep;
-use crate::protocol::multi::{ClientStep, ReplicaStep, Request, Step, Store};
+use crate::protocol::multi::{
+    self, ClientStep, LeaderStep, LeaseStep, ReplicaStep, Request, Step, Store,
+};
 use crate::simulation::{Cluster, Event, Fact, Millis};
 
 /// One command of a client, from its first request to its end.
@@ -33,7 +35,10 @@ pub struct Ledger {
     /// The line that was read, how many of its events, and the last of them.
     read: Option<(LineId, usize, Option<Event>)>,
     stores: Vec<Store>,
-    /// In the order of their first requests.
+    /// By command: when a server first worked on it, and its place in `operations`.
+    commands: Vec<(Option<Millis>, Option<usize>)>,
+    /// In the order of their first requests. A command that was proposed directly to a server, which stands in for its
+    /// client, is added when it is answered.
     pub operations: Vec<Operation>,
     /// The commands that had no effect because a sum was out of range.
     pub overflows: Vec<Value>,
@@ -50,6 +55,7 @@ impl Default for Ledger {
         Self {
             read: None,
             stores: Vec::new(),
+            commands: Vec::new(),
             operations: Vec::new(),
             overflows: Vec::new(),
             verdict: Linearizability::Unchecked,
@@ -72,6 +78,7 @@ impl Ledger {
         }
         self.stores
             .resize_with(run.scenario().setup.processes.len(), Store::default);
+        self.commands.resize(cluster.values().len(), (None, None));
         let mut has_replies = false;
         for event in events.iter().skip(read.map_or(0, |(_, count, _)| count)) {
             has_replies |= self.see(event, cluster);
@@ -80,15 +87,48 @@ impl Ledger {
         // Only a reply can change the verdict.
         if has_replies {
             let (history, verdict) = History::checked(cluster);
-            for (operation, asked) in self.operations.iter_mut().zip(&history.commands) {
-                operation.answer = asked.answer;
+            let all: Vec<_> = cluster.all_operations().collect();
+            for (its, asked) in all.iter().zip(&history.commands) {
+                if let Some(place) = self.commands[its.command.0 as usize].1 {
+                    self.operations[place].answer = asked.answer;
+                }
                 self.has_bare_replies |= asked.answer == Some(Answer::Done);
             }
             self.verdict = verdict;
-            self.conflict = history
+            let conflict = history
                 .wrong
-                .map_or(Vec::new(), |wrong| conflict(cluster, wrong));
+                .into_iter()
+                .flat_map(|wrong| conflict(cluster, &all, wrong));
+            self.conflict = conflict
+                .filter_map(|index| self.commands[all[index].command.0 as usize].1)
+                .collect();
         }
+    }
+
+    fn add(&mut self, client: ProcessId, command: Value, asked: Millis, ended: Option<Millis>) {
+        self.commands[command.0 as usize].1 = Some(self.operations.len());
+        self.operations.push(Operation {
+            client,
+            command,
+            asked,
+            last_asked: asked,
+            ended,
+            answer: None,
+        });
+    }
+
+    /// A server answers a command. Returns whether that is the first answer to one that no client process has sent.
+    fn see_answer(&mut self, command: Value, at: Millis, cluster: &Cluster) -> bool {
+        let (asked, None) = self.commands[command.0 as usize] else {
+            return false;
+        };
+        let direct = cluster
+            .all_operations()
+            .skip(cluster.operations().len())
+            .find(|its| its.command == command);
+        direct
+            .map(|its| self.add(its.client, command, asked.unwrap_or(at), Some(at)))
+            .is_some()
     }
 
     /// Returns the keys and values of a replica's store.
@@ -99,7 +139,7 @@ impl Ledger {
             .flat_map(Store::all)
     }
 
-    /// Returns whether the event is a client receiving its reply.
+    /// Returns whether the event completes an operation.
     fn see(&mut self, Event { at, fact }: &Event, cluster: &Cluster) -> bool {
         let (process, step) = match fact {
             Fact::Step {
@@ -123,14 +163,24 @@ impl Ledger {
                 command,
                 again: false,
                 ..
-            })) => self.operations.push(Operation {
-                client: process,
-                command,
-                asked: *at,
-                last_asked: *at,
-                ended: None,
-                answer: None,
-            }),
+            })) => self.add(process, command, *at, None),
+            Some(
+                &(Step::Leader(LeaderStep::Answered { command, .. })
+                | Step::Lease(LeaseStep::Read { command, .. })),
+            ) => {
+                return self.see_answer(command, *at, cluster);
+            }
+            Some(&Step::Leader(
+                LeaderStep::Began {
+                    command: Some(command),
+                    ..
+                }
+                | LeaderStep::Queued { command, .. }
+                | LeaderStep::Asked { value: command, .. }
+                | LeaderStep::PassedOn { command, .. },
+            )) => {
+                self.commands[command.0 as usize].0.get_or_insert(*at);
+            }
             Some(Step::Client(ClientStep::Asked { .. })) => {
                 self.pending(process)
                     .into_iter()
@@ -155,8 +205,7 @@ impl Ledger {
 
 /// Returns a wrong reply and the operations that limit what it may say: those on its key that overlap it, and the
 /// last one that ended before it began.
-fn conflict(cluster: &Cluster, wrong: usize) -> Vec<usize> {
-    let all = cluster.operations();
+fn conflict(cluster: &Cluster, all: &[&multi::Operation], wrong: usize) -> Vec<usize> {
     let key = |index: usize| {
         Request::parse(cluster.text(all[index].command)).map(|it| it.key().to_owned())
     };

@@ -144,7 +144,7 @@ impl LogTable {
     }
 
     /// The newest slots, with every [`Row::numbers`] empty. The first slot that is not chosen stays in view, because
-    /// everything after it waits.
+    /// everything after it waits. So does a slot with two chosen commands.
     pub fn newest(cluster: &Cluster, most: usize) -> Option<Self> {
         // A narrow table has no room for an empty column, unless that shows a new configuration.
         let used = slots_in_use(cluster);
@@ -153,7 +153,10 @@ impl LogTable {
             .is_some_and(|all| used > 0 && all.at(used + 1).from > used);
         let mut slots = ending(used + u32::from(most > 4 || starts_configuration), most);
         let open = (1..slots[0]).find(|slot| cluster.chosen_in(*slot).is_none());
-        slots[0] = open.unwrap_or(slots[0]);
+        let conflict = cluster
+            .failure(Invariant::Agreement)
+            .and_then(|_| (1..slots[0]).find(|slot| cluster.has_conflict_in(*slot)));
+        slots[0] = conflict.or(open).unwrap_or(slots[0]);
         Self::of_slots(cluster, slots)
     }
 
@@ -207,6 +210,9 @@ impl LogTable {
 impl LogTable {
     /// Whether a cell shows a violation: a command that its replica executed twice, or a slot that has two commands.
     pub fn is_wrong(&self, row: &Row, place: usize, cluster: &Cluster) -> bool {
+        if cluster.has_conflict_in(self.slots[place].slot) {
+            return row.cells[place].vote.is_some();
+        }
         let decided = |cell: &Cell| Some(cell.vote.filter(|_| cell.state != State::Voted)?.value);
         let Some(own) = decided(&row.cells[place]) else {
             return false;

@@ -20,6 +20,7 @@ mod observer;
 mod property;
 mod protocol;
 mod replica;
+mod results;
 mod step;
 mod store;
 mod summary;

@@ -4,6 +4,7 @@ use crate::base::{Ballot, ProcessId, Quorums, Value, Vote};
 use crate::protocol::single::Choices;
 use crate::protocol::{Invariant, InvariantSet, Membership, Seen, Tally};
 
+use super::results::Results;
 use super::{AcceptorStep, ClientStep, Config, LeaderStep, LeaseStep, NOOP, ReplicaStep, Step};
 
 /// What nobody in the cluster can know.
@@ -21,6 +22,11 @@ pub struct Observer {
     answered: u32,
     /// What clients have asked for, and what they were told, in the order in which they began to ask.
     operations: Vec<Operation>,
+    /// The commands of the store that were proposed directly to a server and have an answer, in the order of those.
+    direct: Vec<Operation>,
+    /// The command that the next step is about, and whether it is proposed for the first time.
+    issuing: Option<(Value, bool)>,
+    pub(super) results: Results,
     /// How much has happened at clients so far.
     moments: u32,
     watches: bool,
@@ -38,8 +44,10 @@ struct Known {
     /// Whether somebody has asked for it, and behind which slot it has to stand: what was there then had been answered.
     issued: bool,
     behind: u32,
-    /// The last client moment before it was issued.
+    /// When it was first proposed directly to a server; 0 if it never was.
     moment: u32,
+    /// The server to which it was proposed directly, until it is answered.
+    asked_at: Option<ProcessId>,
 }
 
 /// A command of a client, and when what happened to it: moments only have an order.
@@ -83,6 +91,9 @@ impl Observer {
             commands: Vec::new(),
             answered: 0,
             operations: Vec::new(),
+            direct: Vec::new(),
+            issuing: None,
+            results: Results::new(processes),
             moments: 0,
             watches: true,
             membership: membership.map(Box::new),
@@ -118,6 +129,15 @@ impl Observer {
     }
 
     pub(super) fn saw_step(&mut self, config: &Config, process: ProcessId, step: &Step) -> Seen {
+        if let Some((command, is_new)) = self.issuing.take()
+            && !matches!(step, Step::Client(_))
+        {
+            self.moments += 1;
+            let (now, known) = (self.moments, self.known(command));
+            if known.moment == 0 {
+                (known.moment, known.asked_at) = (now, is_new.then_some(process));
+            }
+        }
         let mut seen = match *step {
             Step::Acceptor(AcceptorStep::Voted { slot, vote, .. }) => {
                 self.saw_vote(config, process, slot, vote)
@@ -126,22 +146,30 @@ impl Observer {
                 ReplicaStep::Executed { slot, command } | ReplicaStep::Skipped { slot, command },
             ) => {
                 let again = matches!(step, Step::Replica(ReplicaStep::Executed { .. }));
+                if again {
+                    self.results.execute(process, command);
+                }
                 self.saw_execution(process, (slot, command), again)
             }
             Step::Replica(ReplicaStep::Passed { slot }) => {
                 self.saw_execution(process, (slot, NOOP), false)
             }
-            Step::Leader(LeaderStep::Answered { command, .. }) => {
+            Step::Leader(LeaderStep::Answered { command, after, .. }) => {
+                self.saw_answer(process, command, after);
                 let slot = self.known(command).slot;
                 self.answered = self.answered.max(slot);
                 broken(InvariantSet::unless(slot > 0, Invariant::AckedIsChosen))
             }
             Step::Lease(LeaseStep::Read {
-                command, executed, ..
-            }) => broken(InvariantSet::unless(
-                executed >= self.known(command).behind,
-                Invariant::FreshReads,
-            )),
+                command,
+                executed,
+                after,
+                ..
+            }) => {
+                self.saw_answer(process, command, after);
+                let is_fresh = executed >= self.known(command).behind;
+                broken(InvariantSet::unless(is_fresh, Invariant::FreshReads))
+            }
             Step::Client(ref step) => {
                 self.saw_client(process, step);
                 Seen::default()
@@ -156,11 +184,66 @@ impl Observer {
 
     /// Somebody asks for a command. Whoever repeats itself issues nothing new.
     pub(super) fn saw_proposal(&mut self, command: Value) {
-        let (behind, moment) = (self.answered, self.moments);
-        let known = self.known(command);
-        if !known.issued {
-            (known.issued, known.behind, known.moment) = (true, behind, moment);
+        let (behind, known) = (self.answered, self.known(command));
+        let is_new = !std::mem::replace(&mut known.issued, true);
+        if is_new {
+            known.behind = behind;
         }
+        self.issuing = Some((command, is_new));
+    }
+
+    /// A server answers a command. If no client process waits for that, the answer takes no time to arrive.
+    fn saw_answer(&mut self, by: ProcessId, command: Value, after: u32) {
+        let known = self.known(command);
+        let (server, asked) = (known.asked_at.take(), known.moment);
+        if let Some(client) = server.filter(|_| self.results.request(command).is_some()) {
+            self.moments += 1;
+            let told = Some(Told {
+                at: self.moments,
+                by,
+                after,
+            });
+            self.direct.push(Operation {
+                client,
+                command,
+                asked,
+                told,
+            });
+        }
+    }
+
+    /// The answered commands that were proposed directly to a server, which stands in for their client.
+    pub(crate) fn direct_operations(&self) -> &[Operation] {
+        &self.direct
+    }
+
+    /// The result in a server's reply, if it has one: a number, or none for a key that is not set.
+    pub(crate) fn result(
+        &self,
+        by: ProcessId,
+        command: Value,
+        after: u32,
+        has_leases: bool,
+    ) -> Option<Option<i64>> {
+        self.results.of(by, command, after, has_leases)
+    }
+
+    /// Whether a command of the store has this number.
+    pub(crate) fn is_request(&self, command: Value) -> bool {
+        self.results.request(command).is_some()
+    }
+
+    /// The acceptors that a ballot's leader counts in a slot, if they are not those that the log says.
+    pub(crate) fn stray_voters(&self, slot: u32, ballot: Ballot) -> Option<&Quorums> {
+        stray(&self.strays, slot, ballot)
+    }
+
+    /// Whether two different commands are chosen in a slot.
+    pub(crate) fn has_conflict(&self, slot: u32) -> bool {
+        let choices = slot
+            .checked_sub(1)
+            .and_then(|place| self.slots.get(place as usize));
+        choices.is_some_and(Choices::has_conflict)
     }
 
     /// What clients have asked for, and what they were told, in the order in which they began to ask.
@@ -168,7 +251,7 @@ impl Observer {
         &self.operations
     }
 
-    /// When a command was first issued, on the clock of [`Operation::asked`].
+    /// When a command was first proposed directly to a server, on the clock of [`Operation::asked`]; 0 if never.
     pub(crate) fn issued_at(&self, command: Value) -> u32 {
         self.commands
             .get(command.0 as usize)
@@ -224,16 +307,13 @@ impl Observer {
         if self.slots.len() <= place {
             self.slots.resize_with(place + 1, Choices::default);
         }
-        let stray = self
-            .strays
-            .iter()
-            .rfind(|stray| (stray.0, stray.1) == (slot, vote.ballot));
+        let stray = stray(&self.strays, slot, vote.ballot);
         let governing = self
             .membership
             .as_ref()
             .map_or(&config.quorums, |all| &all.at(slot).quorums);
         let (mut chosen, moved) =
-            self.slots[place].saw_vote(process, vote, stray.map_or(governing, |stray| &stray.2));
+            self.slots[place].saw_vote(process, vote, stray.unwrap_or(governing));
         let mut configurations = Vec::new();
         if let Some(all) = &mut self.membership {
             let known = all.configurations().len();
@@ -289,6 +369,13 @@ impl Observer {
                 .union(InvariantSet::unless(once, Invariant::ExactlyOnce)),
         )
     }
+}
+
+fn stray(strays: &[(u32, Ballot, Quorums)], slot: u32, ballot: Ballot) -> Option<&Quorums> {
+    let found = strays
+        .iter()
+        .rfind(|stray| (stray.0, stray.1) == (slot, ballot));
+    found.map(|(.., voters)| voters)
 }
 
 fn broken(broken: InvariantSet) -> Seen {

@@ -89,7 +89,8 @@ impl Protocol for Multi {
         }
         let leader = node.leader.as_ref().filter(|_| !node.has_left())?;
         let ballot = leader.unfinished().map(Unfinished::Ballot);
-        leader.waits_for().or(ballot)
+        let held = node.held_command().map(|_| Unfinished::Leader);
+        leader.waits_for().or(ballot).or(held)
     }
 
     fn receive(
@@ -225,7 +226,7 @@ impl Protocol for Multi {
                 member.membership.define(*command, change.clone())
             }
             (Notice::Members(members), _, Some(member)) => {
-                let old = std::mem::replace(&mut member.servers, member::servers(config, members));
+                let old = member.relist(member::servers(config, members));
                 if let Some(client) = &mut node.client {
                     client.relist(&old, &member.servers);
                 }
@@ -235,10 +236,10 @@ impl Protocol for Multi {
     }
 
     fn saw_notice(observer: &mut Observer, notice: &Notice) {
-        if let (Notice::Change(command, change), Some(membership)) =
-            (notice, &mut observer.membership)
-        {
-            membership.define(*command, change.clone());
+        match (notice, &mut observer.membership) {
+            (Notice::Change(command, change), Some(all)) => all.define(*command, change.clone()),
+            (Notice::Text(command, text), _) => observer.results.define(*command, text),
+            _ => {}
         }
     }
 
@@ -290,6 +291,10 @@ impl Protocol for Multi {
     fn pulse(node: &Node, step: &Step) -> Option<Pulse> {
         if node.has_left() {
             return Some(Pulse::Stops);
+        }
+        if matches!(step, Step::Replica(ReplicaStep::Asked { .. })) && node.is_asking_around() {
+            // It asks the next server after a timeout.
+            return Some(Pulse::Hears);
         }
         let leader = node.leader.as_ref().filter(|its| its.has_heartbeats())?;
         Some(match step {

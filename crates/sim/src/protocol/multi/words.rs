@@ -2,19 +2,35 @@
 
 use crate::base::{Ballot, Phrase, ProcessId, Token, Value, Vocabulary, Vote, phrase};
 
-use super::{AcceptorStep, ClientStep, LeaderStep, Message, ReplicaStep, SlotVote, Source, Step};
+use super::{
+    AcceptorStep, ClientStep, LeaderStep, LeaseStep, Message, ReplicaStep, SlotVote, Source, Step,
+};
 
 /// The sentence for a step, with its reason.
 pub(super) fn step(names: &dyn Vocabulary, process: ProcessId, step: &Step) -> Phrase {
     let (words, me) = (Words(names), names.process(process));
-    match step {
+    let result = match *step {
+        Step::Leader(LeaderStep::Answered { command, after, .. })
+        | Step::Lease(LeaseStep::Read { command, after, .. }) => {
+            names.result_text(Some(process), command, after)
+        }
+        Step::Client(ClientStep::Told { command, by, after }) => {
+            names.result_text(Some(by), command, after)
+        }
+        _ => None,
+    };
+    let mut sentence = match step {
         Step::Leader(step) => words.leader(me, step),
         Step::Acceptor(step) => words.acceptor(me, step),
         Step::Replica(step) => words.replica(me, step),
         Step::Client(step) => words.client(me, step),
         Step::Member(step) => step.describe(names, me),
         Step::Lease(step) => step.describe(names, me),
-    }
+    };
+    sentence
+        .0
+        .extend(result.map(|result| format!(". Result: {result}").into()));
+    sentence
 }
 
 /// A message as the papers write it.
@@ -49,7 +65,10 @@ pub(super) fn message(names: &dyn Vocabulary, message: &Message) -> Token {
         Message::Ask { from, .. } => format!("Ask(from slot {from})"),
         Message::Tell { slot, vote, .. } => format!("Tell(slot {slot}, {})", value(vote.value)),
         Message::Request { command, .. } => format!("Request({})", value(command)),
-        Message::Reply { command, .. } => format!("Reply({})", value(command)),
+        Message::Reply { command, after, .. } => match names.result_text(None, command, after) {
+            Some(result) => format!("Reply({} → {result})", value(command)),
+            None => format!("Reply({})", value(command)),
+        },
         Message::Heartbeat { ballot: of, .. } | Message::Renewal { ballot: of, .. } => {
             format!("Heartbeat({})", ballot(of))
         }

@@ -23,6 +23,11 @@ impl Choices {
         &self.votes
     }
 
+    /// Whether two different values are chosen.
+    pub(in crate::protocol) fn has_conflict(&self) -> bool {
+        self.second.is_some()
+    }
+
     /// A vote is cast: whether that makes its value chosen, and how much had to be looked at.
     pub(in crate::protocol) fn saw_vote(
         &mut self,

@@ -291,7 +291,7 @@ fn a_failure_has_its_instant_and_its_event_and_is_said_once() {
     assert_eq!(play.cluster.recorded(), play.events.len() as u64);
     assert_eq!(
         play.said_of("agreement"),
-        ["650 Invariant violated: agreement. It requires: At most one value is ever chosen."]
+        ["650 Invariant violated: agreement. Two different values are chosen."]
     );
 }
 

@@ -182,7 +182,11 @@ impl Names<'_> {
         voted_by: &ProcessSet,
         before: Option<Vote>,
     ) -> Phrase {
-        let of = self.cluster.quorums_in(slot.unwrap_or(1)).acceptors().len();
+        let of = self
+            .cluster
+            .voters_in(slot.unwrap_or(1), vote.ballot)
+            .acceptors()
+            .len();
         let slot = slot
             .map(|slot| format!(" for slot {slot}"))
             .unwrap_or_default();
@@ -215,7 +219,7 @@ fn violated(invariant: Invariant) -> Phrase {
     phrase![
         "Invariant violated: ",
         invariant.name(),
-        ". It requires: ",
-        invariant.meaning()
+        ". ",
+        invariant.violation()
     ]
 }

@@ -58,6 +58,19 @@ impl Vocabulary for Names<'_> {
             false => short,
         }
     }
+
+    fn result_text(&self, by: Option<ProcessId>, command: Value, after: u32) -> Option<String> {
+        if !self.cluster.is_request(command) {
+            return None;
+        }
+        // A message does not name its sender, so its result is known if the servers agree on it.
+        let servers = self.setup.ids().filter(|id| by.is_none_or(|by| by == *id));
+        let mut results = servers.filter_map(|id| self.cluster.result(id, command, after));
+        let result = results.next()?;
+        results
+            .all(|other| other == result)
+            .then(|| result.map_or("nothing".into(), |number| number.to_string()))
+    }
 }
 
 impl<'a> Names<'a> {

@@ -32,17 +32,30 @@ fn describe(run: &Run, operation: &Operation) -> String {
     format!("{command} → {}", outcome(operation))
 }
 
+fn has_clients(run: &Run) -> bool {
+    run.scenario()
+        .setup
+        .processes
+        .iter()
+        .any(|spec| spec.roles.client)
+}
+
 /// A lane for each client. A bar is an operation's last attempt, and a dotted line the attempts that timed out.
 pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     let (setup, cluster, window) = (&run.scenario().setup, run.cluster(), window(run));
-    let clients: Vec<ProcessId> = cluster
-        .processes()
-        .map(|(id, _)| id)
-        .filter(|&id| cluster.roles(id).client)
-        .collect();
     let latest = ledger.operations.iter().enumerate().rev().take(DRAWN);
     let is_shown = |its: &Operation| its.ended.is_none_or(|ended| ended.0 > window.start);
     let shown: Vec<(usize, &Operation)> = latest.filter(|(_, its)| is_shown(its)).collect();
+    // A server that was asked directly gets a lane beside those of clients, or else only to show a violation.
+    let was_asked = |id| {
+        shown.iter().any(|(index, its)| {
+            its.client == id && (has_clients(run) || ledger.conflict.contains(index))
+        })
+    };
+    let ids = cluster.processes().map(|(id, _)| id);
+    let clients: Vec<ProcessId> = ids
+        .filter(|&id| cluster.roles(id).client || was_asked(id))
+        .collect();
     let share =
         |at: Millis| at.0.saturating_sub(window.start) as f64 / (window.end - window.start) as f64;
     let percent = |share: f64| format!("{}%", hundredths(100.0 * share));
@@ -122,6 +135,18 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger) -> Html {
             };
             (Some("false"), says)
         }
+        _ if !has_clients(run) => (None, String::new()),
+        Linearizability::Holds
+            if run
+                .cluster()
+                .invariants()
+                .any(|(_, failure)| failure.is_some()) =>
+        {
+            (
+                Some("so-far"),
+                "No reply has revealed the violation yet.".into(),
+            )
+        }
         Linearizability::Holds => (
             Some("true"),
             "✓ The replies are linearizable, as if from one server.".into(),
@@ -139,7 +164,7 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger) -> Html {
         }
         Linearizability::Unchecked => (None, String::new()),
     };
-    if ledger.verdict != Linearizability::Violated && ledger.has_bare_replies {
+    if ledger.verdict != Linearizability::Violated && ledger.has_bare_replies && has_clients(run) {
         says += " Replies that say only “done” have no result to check.";
     }
     for command in ledger.overflows.iter().rev().take(TOLD) {

@@ -55,7 +55,7 @@ pub(super) fn table(
     let selected = selected.and_then(|envelope| envelope.message.slot());
     let column = |column: &Column| {
         let class = classes!(
-            column.is_gap.then_some("gap"),
+            (column.is_gap || cluster.has_conflict_in(column.slot)).then_some("gap"),
             (selected == Some(column.slot)).then_some("selected")
         );
         html! { <col {class} data-slot={column.slot.to_string()} /> }
@@ -145,13 +145,14 @@ fn configurations(table: &LogTable, cluster: &Cluster, look: &Look) -> Option<Ht
 fn head(column: &Column, cluster: &Cluster) -> Html {
     let chosen = column.chosen.map(|value| cluster.text(value).to_string());
     let (class, says) = match (&chosen, column.is_gap) {
+        _ if cluster.has_conflict_in(column.slot) => ("gap", ": conflict".into()),
         (Some(command), _) => ("chosen", format!(": {command} is chosen")),
         (None, true) => ("gap", ": gap".into()),
         (None, false) => ("open", ": nothing is chosen yet".into()),
     };
     html! {
         <th scope="col" {class} data-slot={column.slot.to_string()} data-chosen={chosen}>
-            { column.slot }<span class={(!column.is_gap).then_some("unseen")}>{ says }</span>
+            { column.slot }<span class={(class != "gap").then_some("unseen")}>{ says }</span>
         </th>
     }
 }

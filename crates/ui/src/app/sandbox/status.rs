@@ -120,7 +120,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
                 cluster.moment(at)
             );
             if is_log {
-                says += &format!(" It requires: {}", invariant.meaning());
+                says += &format!(" {}", invariant.violation());
             }
             Some(html! { <p class="obstacle">{ says }</p> })
         }),

@@ -114,6 +114,7 @@ pub fn table(pen: Pen, names: &Names, cluster: &Cluster, stage: Frame) -> Vec<St
                 .vote
                 .map_or("none", |vote| CLASSES[pen.0.of_vote(vote)]);
             let classes = match cell.state {
+                _ if table.is_wrong(row, index, cluster) => ["slot", "bad"],
                 State::Empty | State::Voted => ["slot", hue],
                 State::Chosen => ["chosen", ""],
                 State::Executed => ["slot", "known"],

@@ -1,0 +1,73 @@
+//! The results that replicas have computed. A reply carries only a position in the log, and its result follows from that.
+
+use std::sync::Arc;
+
+use crate::base::{ProcessId, Value};
+
+use super::{Request, Store};
+
+/// The result of every command that each replica has executed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Results {
+    /// What each command says, by its number. `None` unless it is a command of the store.
+    requests: Vec<Option<Arc<Request>>>,
+    /// By process: its store, and its executed commands with their results.
+    replicas: Vec<(Store, Vec<(Value, Option<i64>)>)>,
+}
+
+impl Results {
+    pub(super) fn new(processes: usize) -> Self {
+        Self {
+            requests: Vec::new(),
+            replicas: vec![Default::default(); processes],
+        }
+    }
+
+    pub(super) fn define(&mut self, command: Value, text: &str) {
+        let place = command.0 as usize;
+        self.requests
+            .resize(self.requests.len().max(place + 1), None);
+        self.requests[place] = Request::parse(text).ok().map(Arc::new);
+    }
+
+    pub(super) fn request(&self, command: Value) -> Option<&Request> {
+        self.requests.get(command.0 as usize)?.as_deref()
+    }
+
+    pub(super) fn execute(&mut self, server: ProcessId, command: Value) {
+        let request = self
+            .requests
+            .get(command.0 as usize)
+            .and_then(Option::as_deref);
+        if let Some((store, done)) = self.replicas.get_mut(usize::from(server.0)) {
+            done.push((command, request.and_then(|request| store.apply(request))));
+        }
+    }
+
+    /// The result that a server had for a command after executing so many, if it had one. The inner `None` is a key
+    /// without a number. With leases, a read needs no slot: it sees the latest number of its key.
+    pub(super) fn of(
+        &self,
+        server: ProcessId,
+        command: Value,
+        after: u32,
+        has_leases: bool,
+    ) -> Option<Option<i64>> {
+        let done = self
+            .replicas
+            .get(usize::from(server.0))?
+            .1
+            .get(..after as usize)?;
+        let latest = |is_meant: &dyn Fn(Value) -> bool| {
+            let found = done.iter().rfind(|(other, _)| is_meant(*other));
+            found.map(|(_, result)| *result)
+        };
+        match self.request(command) {
+            Some(Request::Get(key)) if has_leases => {
+                let has_key = |other| self.request(other).is_some_and(|its| its.key() == key);
+                Some(latest(&has_key).flatten())
+            }
+            _ => latest(&|other| other == command),
+        }
+    }
+}
