@@ -316,15 +316,17 @@ export interface CheckModel {
   maxMemory: number | null;
   /** Sentences that explain the model's assumptions. */
   says: string[];
+  /** The bounds that limit the search and the model, in words, such as "up to 2 ballots (Paxos, 3 acceptors, 2 values)". */
+  scope: string;
 }
 
 /** The result of a check. */
 export interface CheckResult {
   verdict: "holds" | "violated" | "reachable" | "unreachable" | "incomplete";
   /**
-   * Why a "holds" verdict proves nothing, or null. For example, only one value is proposed, a broken rule cannot
+   * Why a "holds" or "unreachable" verdict proves nothing, or null. For example, only one value is proposed, a broken rule cannot
    * violate the property or needs more ballots, the property does not apply to the protocol, or the model omits one of
-   * the scenario's faults or violations. A check has passed only if `verdict` is "holds" and this is null.
+   * the scenario's settings, faults or violations. A check has passed only if `verdict` is "holds" and this is null.
    */
   vacuous: string | null;
   /** The property that was checked or the invariant that was violated, or `reach` for a state search. */
@@ -938,13 +940,23 @@ export interface LogState {
   slots: (string | null)[];
   /**
    * Each replica: how many slots it has executed, its store, and whether it believes that it leads. A leaseholder also
-   * has `lease`, the milliseconds left by its own clock.
+   * has `lease`, the milliseconds left by its own clock. A former member has `membership`: "leaving" while its
+   * successors still need its log, and "removed" once it can be switched off.
    */
-  servers: { process: string; executed: number; numbers: Record<string, number>; leads: boolean; lease?: number }[];
+  servers: {
+    process: string;
+    executed: number;
+    numbers: Record<string, number>;
+    leads: boolean;
+    lease?: number;
+    membership?: "leaving" | "removed";
+  }[];
   /** With a `window`: the acceptors of each configuration and its first slot, oldest first. */
   configurations?: { from: number; members: string[] }[];
   /** The clients' commands in the order in which they were sent. `told` is the number in the reply, if any. */
   clients: { client: string; command: string; answered: boolean; told: number | null }[];
+  /** The answered commands that were proposed directly to a server, which is named as their client. */
+  direct?: LogState["clients"];
   /** How many of the clients' commands have no reply, including those that are still queued. */
   unanswered: number;
   /** Whether a single server could have given those replies, or null if that is unchecked or unknown. */

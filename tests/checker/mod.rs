@@ -1,5 +1,6 @@
 //! What the checker finds: every state and no other, and the shortest way to each violation.
 
+mod accounting;
 mod alike;
 mod asked;
 mod built_in;

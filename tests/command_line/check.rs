@@ -147,10 +147,7 @@ fn what_holds_and_says_nothing_exits_3_and_says_why() {
         assert_eq!(line["vacuous"], why);
         let (status, out, _) = run(&[&["check"], args].concat(), "");
         assert_eq!(status, 3);
-        assert!(
-            out.contains(&format!("holds, but that proves nothing: {why}\n")),
-            "{out}"
-        );
+        assert!(out.contains(&format!("inconclusive: {why}\n")), "{out}");
     }
 }
 

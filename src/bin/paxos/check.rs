@@ -87,7 +87,8 @@ pub fn command(request: &Request) -> Result<Status, String> {
 
 fn status(report: &Report) -> Status {
     match report.verdict {
-        "holds" | "reachable" if report.vacuous.is_none() => Status::AsExpected,
+        _ if report.vacuous.is_some() => Status::Incomplete,
+        "holds" | "reachable" => Status::AsExpected,
         "violated" | "unreachable" => Status::NotAsExpected,
         _ => Status::Incomplete,
     }

@@ -115,15 +115,6 @@ pub enum AboutModel {
     },
 }
 
-impl AboutModel {
-    pub(super) fn extension(&self) -> super::Extension {
-        match self {
-            AboutModel::Lease { .. } => super::Extension::Lease,
-            AboutModel::Reconfiguration { .. } => super::Extension::Reconfiguration,
-        }
-    }
-}
-
 /// The scenario whose cluster is checked.
 #[derive(Debug, Serialize)]
 pub struct AboutScenario {

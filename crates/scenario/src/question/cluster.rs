@@ -146,7 +146,7 @@ impl Scenario {
     }
 
     /// Whether it removes a server and never restarts it, which is the safe way to deal with a lost disk.
-    fn retires(&self, server: ProcessId) -> bool {
+    pub(super) fn retires(&self, server: ProcessId) -> bool {
         let commands = || self.commands().map(|(_, command)| command);
         commands().any(|its| matches!(its, Command::Reconfigure { change, .. } if change.remove.contains(&server)))
             && !commands().any(|its| *its == Command::Restart { process: server })

@@ -44,6 +44,12 @@ impl PosedModel for Posed {
         }
     }
 
+    fn steps(&self, trace: &[Action]) -> Vec<Step> {
+        let mut steps: Vec<Step> = trace.iter().map(|action| self.step(action)).collect();
+        super::causes::explain(&self.model, &self.names, trace, &mut steps);
+        steps
+    }
+
     fn vacuous(&self) -> Option<String> {
         self.model.vacuous().map(|why| why.to_string())
     }

@@ -139,8 +139,9 @@ impl Director {
         scenario.title = format!("Counterexample to {name}: {steps} steps in the model");
         scenario.summary = summary.into();
         scenario.notes = evidence::notes(&scenario, invariant, usize::MAX);
+        let cause = evidence::cause(&scenario);
         if let Some(opening) = scenario.notes.first_mut() {
-            opening.text = format!("This run violates “{}”", invariant.meaning());
+            opening.text = format!("This run violates {name}. {}{cause}", invariant.violation());
         }
         scenario.expect.violation = Expected::Just(invariant);
         Ok(scenario)

@@ -9,17 +9,20 @@ use super::steps::{self, referring};
 
 /// The notes of a scenario in which so many steps of the model break this invariant.
 pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> Vec<Note> {
-    let (name, meaning) = (invariant.name(), invariant.meaning());
+    let (name, violation) = (invariant.name(), invariant.violation());
     let agreement = invariant == Invariant::Agreement;
     let what = match agreement {
         true => "two values are chosen.".into(),
-        false => format!("{name} is violated: “{meaning}”"),
+        false => format!("{name} is violated. {violation}"),
     };
     let opening = Note {
         when: When::At(Millis(0)),
         title: "What to watch for".into(),
         // The search goes by levels: it has been through all shorter ways.
-        text: format!("In {steps} steps, {what} No schedule does it in fewer."),
+        text: format!(
+            "In {steps} steps, {what} No schedule does it in fewer.{}",
+            cause(scenario)
+        ),
         about: Vec::new(),
     };
     let mut broken = event_that_breaks(scenario, invariant).map(|(at, evidence)| Note {
@@ -30,8 +33,8 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
         },
         text: match agreement {
             true => evidence,
-            false => format!("{evidence} That violates “{meaning}”"),
-        },
+            false => format!("{evidence} {violation}"),
+        } + &cause(scenario),
         about: Vec::new(),
     });
     let mut steps = steps::steps(scenario, steps);
@@ -51,6 +54,30 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
     notes
         .filter(|note| note.text.chars().count() <= limits::TEXT)
         .collect()
+}
+
+/// Names the broken rules and the quorums that allow a violation, in sentences that each follow a space.
+pub(super) fn cause(scenario: &Scenario) -> String {
+    let mut rules = scenario.setup.rules();
+    rules.retain(|rule| !rule.is_variant());
+    // Each crash of a counterexample says itself what it loses.
+    for rule in scenario.storage_faults().map(Into::into) {
+        if !rules.contains(&rule) {
+            rules.push(rule);
+        }
+    }
+    let mut cause: String = rules
+        .iter()
+        .map(|rule| format!(" Broken rule: {} ({}).", rule.name(), rule.label()))
+        .collect();
+    if scenario
+        .setup
+        .quorums()
+        .is_ok_and(|quorums| quorums.apart().is_some())
+    {
+        cause += " The quorums do not intersect.";
+    }
+    cause
 }
 
 /// The notes of a scenario that leads there in so many steps.
@@ -189,13 +216,15 @@ mod tests {
     #[test]
     fn two_values_are_told_with_the_votes_for_each() {
         let mut scenario = found(Mutation::OwnValueAlways, Invariant::Agreement, 2);
-        let steps = "In 12 steps, two values are chosen. No schedule does it in fewer.";
+        let steps = "In 12 steps, two values are chosen. No schedule does it in fewer. \
+                     Broken rule: own-value-always (Proposers insist on their own value).";
         assert_eq!(scenario.filled_in(&scenario.notes[0].text), steps);
         let text = scenario.notes[12].text.clone();
         assert_eq!(
             scenario.filled_in(&text),
             "“World” is chosen: A and B, 2 of 3, voted in ballot 1.Q. Two values are chosen! \
-             “World” earlier, and now “Hello”: B and C, 2 of 3, voted in ballot 1.P."
+             “World” earlier, and now “Hello”: B and C, 2 of 3, voted in ballot 1.P. \
+             Broken rule: own-value-always (Proposers insist on their own value)."
         );
         scenario
             .rename(scenario.setup.id_of("A").unwrap(), "first")
@@ -216,7 +245,9 @@ mod tests {
         let text = told(Mutation::SharedBallots, Invariant::OneValuePerBallot, 1);
         assert!(text.contains(" votes for “World” in ballot 1.P"), "{text}");
         assert!(
-            text.ends_with("That violates “All votes in a ballot are for the same value.”"),
+            text.contains(
+                ". One ballot has votes for two different values. Broken rule: shared-ballots"
+            ),
             "{text}"
         );
     }

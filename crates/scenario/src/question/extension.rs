@@ -65,7 +65,15 @@ impl Extension {
         match rules.next() {
             Some(AnyMutation::Extension(rule)) => Some(Self::of_rule(rule)),
             Some(_) => None,
+            // Only the model of the log can show what these do.
             None if scenario.storage_faults().next().is_some() => None,
+            None if scenario
+                .setup
+                .quorums()
+                .is_ok_and(|its| its.apart().is_some()) =>
+            {
+                None
+            }
             None if changes && scenario.setup.extensions.window.is_some() => {
                 Some(Self::Reconfiguration)
             }

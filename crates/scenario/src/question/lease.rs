@@ -81,8 +81,7 @@ impl PosedLease {
             ..About::of_cluster(scenario, &cluster, &names)
         };
         if let Some(scenario) = scenario {
-            about.compare_with(scenario, true);
-            about.note_extensions(scenario);
+            about.account_for(scenario, true);
         }
         Ok(Self {
             model,
@@ -147,6 +146,9 @@ pub(super) fn pose_recovery(
         "reads: {} holds a lease once it is elected, and answers from its own state",
         names.proposers[1]
     ));
+    if let Some(scenario) = scenario {
+        about.account_for(scenario, true);
+    }
     Ok(PosedLog {
         model,
         names,

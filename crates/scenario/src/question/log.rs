@@ -69,8 +69,7 @@ impl LogQuestion {
             let same_cluster = (own.phase1, own.phase2) == (model.phase1, model.phase2)
                 && (&own.promise_sets, &own.vote_sets) == (&model.promise_sets, &model.vote_sets)
                 && model.forgets.is_none();
-            about.compare_with(scenario, same_cluster);
-            about.note_extensions(scenario);
+            about.account_for(scenario, same_cluster);
         }
         Ok(PosedLog {
             model,

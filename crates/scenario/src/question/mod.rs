@@ -5,6 +5,7 @@
 //! are the typed forms of a query for single-decree Paxos and Multi-Paxos.
 
 mod about;
+mod causes;
 mod check;
 mod checkable;
 mod cluster;
@@ -16,6 +17,7 @@ mod duel;
 mod evidence;
 mod extension;
 mod extension_query;
+mod headline;
 mod lease;
 mod lease_replay;
 mod log;
@@ -38,8 +40,12 @@ pub use check::ExtensionModel;
 pub use checkable::{Checkable, Outline, outline, properties};
 pub use cluster::QuorumSets;
 pub use counterexample::counterexample;
+#[doc(hidden)]
+pub use coverage::{matters_to_check, voids_check};
 pub use duel::{DuelReport, play as play_duel};
 pub use extension::Extension;
+#[doc(hidden)]
+pub use headline::violation;
 pub use log::{LogQuestion, PosedLog};
 pub use pose::Posed;
 pub use proposals::most_ballots;

@@ -41,7 +41,7 @@ impl Question {
                 && own.vote_sets == model.vote_sets
                 && own.mutations == model.mutations
                 && model.forgets.is_none();
-            about.compare_with(scenario, same_cluster);
+            about.account_for(scenario, same_cluster);
         }
         Ok(Posed {
             model,

@@ -173,14 +173,7 @@ impl PosedReconfiguration {
             "quorums: a majority of the slot's configuration".into(),
         ];
         if let Some(scenario) = scenario {
-            if own.is_none() && query.old.is_none() && query.new.is_none() {
-                about.says.push(format!(
-                    "note: this checks the rules on the smallest change, not on the scenario's cluster, which is used only \
-                     if its first change involves at most {SCENARIO_ACCEPTORS} acceptors"
-                ));
-            }
-            about.compare_with(scenario, true);
-            about.note_extensions(scenario);
+            about.account_for(scenario, true);
         }
         Ok(Self {
             model,

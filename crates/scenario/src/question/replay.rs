@@ -4,7 +4,7 @@
 //! step after the other. Each ballot has a proposer of its own, since the model lets a proposer
 //! work on several ballots at once and a process works on one.
 
-mod planned_accepts;
+pub(super) mod planned_accepts;
 
 use std::fmt;
 use std::sync::Arc;

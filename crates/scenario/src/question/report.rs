@@ -7,6 +7,7 @@ use crate::scenario::Scenario;
 
 use super::about::About;
 use super::coverage::no_effect;
+use super::headline::with_scope;
 
 /// A protocol's model with everything that is needed to explain the result of its search.
 pub trait PosedModel {
@@ -24,6 +25,11 @@ pub trait PosedModel {
 
     /// Describes one step of a trace.
     fn step(&self, action: &ActionOf<Self>) -> Step;
+
+    /// Describes a whole trace, in which a step may refer to earlier ones.
+    fn steps(&self, trace: &[ActionOf<Self>]) -> Vec<Step> {
+        trace.iter().map(|action| self.step(action)).collect()
+    }
 
     /// Why the property cannot fail within these bounds, if that is known in advance.
     fn vacuous(&self) -> Option<String>;
@@ -85,11 +91,12 @@ pub struct Report<'a> {
     pub limit: Option<&'static str>,
     /// Which states count as one.
     pub symmetry: &'static str,
-    /// Why it says nothing that the property holds; nothing if it says something.
+    /// Why it proves nothing that the property holds or the state is unreachable; `None` if that is conclusive.
     pub vacuous: Option<String>,
     /// What would help, if it is incomplete.
     pub advice: Vec<String>,
     /// What was checked.
+    #[serde(serialize_with = "with_scope")]
     pub about: &'a About,
     /// If the property holds, a broken rule that needs more ballots to violate it, and how many.
     #[serde(skip)]
@@ -126,7 +133,7 @@ impl<'a> Report<'a> {
     pub fn new<P: PosedModel>(posed: &'a P, outcome: &Outcome<ActionOf<P>>, seconds: f64) -> Self {
         let (about, progress) = (posed.about(), outcome.progress);
         let is_reach = about.property == "reach";
-        let steps = |trace: &[ActionOf<P>]| trace.iter().map(|action| posed.step(action)).collect();
+        let steps = |trace: &[ActionOf<P>]| posed.steps(trace);
         let stuck = outcome.stuck.as_deref().filter(|_| posed.can_get_stuck());
         let mut report = Self {
             verdict: "violated",
@@ -152,7 +159,10 @@ impl<'a> Report<'a> {
             report.trace = steps(trace);
         }
         match &outcome.verdict {
-            Verdict::Holds if is_reach => report.verdict = "unreachable",
+            Verdict::Holds if is_reach => {
+                report.verdict = "unreachable";
+                report.vacuous = about.warning().or_else(|| about.lack_of_commands());
+            }
             Verdict::Holds => {
                 report.verdict = "holds";
                 let masked = || Some(no_effect(posed.threat()?, about.property));

@@ -22,7 +22,7 @@ impl Step {
     }
 }
 
-/// The last so many steps by which something is sent: those are the steps of the model.
+/// The crashes, and the steps by which something is sent. The model has about so many.
 pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
     let (Ok(mut cluster), Ok(intact)) = (scenario.cluster(), intact(&scenario.setup)) else {
         return Vec::new();
@@ -36,7 +36,15 @@ pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
         events.clear();
     }
     // Ballots that only have to be there begin before the first step of the model.
-    told.drain(..told.len().saturating_sub(steps));
+    let at_start = told
+        .iter()
+        .take_while(|step| step.note.when == When::At(Millis(1)));
+    told.drain(
+        ..at_start
+            .count()
+            .saturating_sub(1)
+            .min(told.len().saturating_sub(steps)),
+    );
     // A leader of a log does at once what is several steps of its model.
     let all = told.len();
     for (index, step) in told.iter_mut().enumerate() {
@@ -62,14 +70,14 @@ fn intact(setup: &Setup) -> Result<Cluster, SetupError> {
     })
 }
 
-/// What just happened, if something was sent by it; in the second cluster it is still to come.
+/// What just happened, if it was a crash or something was sent by it; in the second cluster it is still to come.
 fn step(
     scenario: &Scenario,
     cluster: &Cluster,
     events: &[Event],
     kept: &mut Cluster,
 ) -> Option<Step> {
-    let is_step = |event: &&Event| matches!(event.fact, Fact::Step { .. });
+    let is_step = |event: &&Event| matches!(event.fact, Fact::Step { .. } | Fact::Crashed { .. });
     let step = events.iter().find(is_step)?;
     let sent = events.iter().filter_map(|event| match &event.fact {
         Fact::Sent(envelope) => Some(envelope),
@@ -84,12 +92,11 @@ fn step(
             nth: envelope.nth,
         })
         .collect();
-    let Fact::Step { process, .. } = step.fact else {
-        return None;
+    let process = match step.fact {
+        Fact::Step { process, .. } if !about.is_empty() => process,
+        Fact::Crashed { process, .. } => process,
+        _ => return None,
     };
-    if about.is_empty() {
-        return None;
-    }
     about.insert(0, Subject::Process(name(process)));
 
     let says = |cluster: &Cluster, event: &Event| {

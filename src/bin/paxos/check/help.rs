@@ -29,7 +29,7 @@ Exit status:
   1    the property is violated (the shortest counterexample is printed), or the state is unreachable
   2    invalid input
   3    inconclusive: a limit was reached, or the check proves nothing, for example because the bounds
-       are too small or the property does not apply to the protocol
+       are too small or the model leaves out a part of the scenario
 ";
 
 /// Returns the help that follows the options.

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use paxos_playground::protocol::ProtocolName;
-use paxos_playground::question::{About, AboutModel, Report, Step};
+use paxos_playground::question::{About, AboutModel, Report, Step, violation};
 
 /// Describes the model, the verdict and the trace, and where that was `saved`.
 pub fn words(report: &Report, saved: Option<&Path>) -> String {
@@ -102,23 +102,18 @@ fn asked(about: &About) -> String {
 
 fn verdict(report: &Report) -> String {
     let (about, property) = (report.about, report.property);
-    let count =
-        |count: u32, what: &str| format!("{count} {what}{}", if count == 1 { "" } else { "s" });
-    let ballots = count(about.ballots, "ballot");
-    let (bounds, lack) = match (about.slots, has_ballots(about)) {
-        (Some(slots), _) => (
-            format!("up to {ballots} and {}", count(slots, "slot")),
-            "the log is empty or has a gap",
-        ),
-        (None, _) if about.model.is_some() => ("one lease and one write".into(), ""),
-        (None, true) => (format!("up to {ballots}"), "nothing is chosen"),
-        (None, false) => (count(about.ballots, "proposal"), "nothing is chosen"),
+    let scope = about.scope();
+    let lack = match about.slots {
+        Some(_) => "the log is empty or has a gap",
+        None => "nothing is chosen",
     };
     let steps = report.steps.unwrap_or_default();
     match (report.verdict, &report.vacuous, report.limit) {
-        ("holds", Some(why), _) => format!("holds, but that proves nothing: {why}\n"),
-        ("holds", ..) => format!("holds: {property}, in every schedule of {bounds}\n"),
-        ("unreachable", ..) => format!("unreachable: no schedule of {bounds} reaches this state\n"),
+        (_, Some(why), _) => format!(
+            "inconclusive: {why}\nnothing was found in any schedule of {scope}, but that proves nothing\n"
+        ),
+        ("holds", ..) => format!("holds: {property}, in every schedule of {scope}\n"),
+        ("unreachable", ..) => format!("unreachable: no schedule of {scope} reaches this state\n"),
         ("reachable", ..) => format!("reachable: in {steps} steps (the shortest path)\n"),
         (.., Some(limit)) => {
             let why = match limit {
@@ -140,7 +135,10 @@ fn verdict(report: &Report) -> String {
                 "violated: {property}; after {steps} steps {lack} and no fair process can take a step\n"
             )
         }
-        _ => format!("violated: {property}, in {steps} steps (the shortest counterexample)\n"),
+        _ => format!(
+            "violated: {property}, in {steps} steps (the shortest counterexample)\n{}\n",
+            violation(property)
+        ),
     }
 }
 

@@ -8,26 +8,26 @@ use crate::checker::Choice;
 use crate::checker::{Action, Model};
 
 /// What the proposer of a ballot wants, and which promises lead it to what it sends.
-pub(super) struct PlannedAccept {
-    pub(super) ballot: u32,
-    pub(super) sent: u32,
-    pub(super) wanted: u32,
+pub(in crate::question) struct PlannedAccept {
+    pub(in crate::question) ballot: u32,
+    pub(in crate::question) sent: u32,
+    pub(in crate::question) wanted: u32,
     /// In the order in which they arrive.
-    pub(super) promises: Vec<Given>,
+    pub(in crate::question) promises: Vec<Given>,
 }
 
 /// A promise of the trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Given {
-    pub(super) acceptor: u32,
-    pub(super) ballot: u32,
+pub(in crate::question) struct Given {
+    pub(in crate::question) acceptor: u32,
+    pub(in crate::question) ballot: u32,
     /// The vote that it reports.
-    pub(super) vote: Option<Vote>,
+    pub(in crate::question) vote: Option<Vote>,
 }
 
 /// For each `Accept` of the trace: promises that lead a proposer to it, among those sent by then,
 /// and what the proposer has to want.
-pub(super) fn planned_accepts(model: &Model, trace: &[Action]) -> Vec<PlannedAccept> {
+pub(in crate::question) fn planned_accepts(model: &Model, trace: &[Action]) -> Vec<PlannedAccept> {
     let number = |ballot| Ballot {
         round: Round(ballot),
         proposer: ProcessId(0),

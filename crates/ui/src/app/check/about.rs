@@ -43,7 +43,7 @@ pub(super) fn about(
 /// What is checked of a cluster that changes its membership or uses leases.
 pub(super) fn about_extension(extension: Extension) -> String {
     format!(
-        "Explores every schedule of a small model of {}, with the rules that are broken in this run.",
+        "Explores every schedule of a small model of {}. The result says what it leaves out of this cluster.",
         extension.subject()
     )
 }

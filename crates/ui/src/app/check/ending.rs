@@ -7,10 +7,9 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::{get, number, text};
 use crate::app::state::{Action, Dispatch, OpenAction, Page};
-use crate::protocol::Invariant;
-use crate::question::{Extension, properties};
+use crate::question::{violation, voids_check};
 use crate::scenario::Scenario;
-use crate::simulation::{Command, Millis, Setup};
+use crate::simulation::{Millis, Setup};
 
 /// How much was tried.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -45,14 +44,16 @@ pub(super) struct Ending {
     stuck: Vec<String>,
     /// The cluster that was checked, and within which bounds.
     pub(super) setup: Setup,
-    /// How many crashes with amnesia the checked scenario had.
-    pub(super) amnesias: usize,
+    /// How many of the checked scenario's commands can void a result.
+    pub(super) hazards: usize,
     ballots: f64,
     /// How many slots, if it is about a log.
     slots: Option<f64>,
     more_ballots: Option<f64>,
-    /// The extension whose model was checked, if any.
-    extension: Option<Extension>,
+    /// The bounds and the model, in words.
+    scope: String,
+    /// The names of the broken rules.
+    broken: Vec<String>,
     /// How many steps come again and again, and from when to when in the counterexample.
     cycle: Option<f64>,
     round: Option<(Millis, Millis)>,
@@ -103,11 +104,10 @@ impl Ending {
             setup,
             cycle: number(result, "cycle"),
             round: None,
-            amnesias: 0,
+            hazards: 0,
             ballots: number(&about, "ballots").unwrap_or_default(),
-            extension: Some(get(&about, "model"))
-                .filter(JsValue::is_object)
-                .and_then(|model| Extension::named(&text(&model, "name")?)),
+            scope: text(&about, "scope").unwrap_or_default(),
+            broken: list(&about, "broken", JsValue::as_string),
             slots: number(&about, "slots"),
             more_ballots: number(&about, "takesMoreBallots"),
         }
@@ -146,7 +146,7 @@ impl Ending {
             return None;
         }
         let shown = page.as_played();
-        if !self.setup.is_like(&shown.setup) || amnesias(&shown) > self.amnesias {
+        if !self.setup.is_like(&shown.setup) || hazards(&shown) > self.hazards {
             return Some(
                 "Out of date: the cluster or its faults have changed. Check again.".into(),
             );
@@ -162,39 +162,20 @@ impl Ending {
         ))
     }
 
-    /// How much every schedule was tried of.
-    fn bounds(&self) -> String {
-        if let Some(extension) = self.extension {
-            return format!("the model of {}", extension.subject());
-        }
-        let count = grouped(self.ballots);
-        let of_log = |slots: f64| match slots {
-            1.0 => "1 slot".into(),
-            more => format!("{} slots", grouped(more)),
-        };
-        match (self.slots, self.setup.protocol.has_ballots()) {
-            (Some(slots), _) => format!("up to {count} ballots and {}", of_log(slots)),
-            (None, true) => format!("up to {count} ballots"),
-            (None, false) => format!("{count} proposals"),
-        }
-    }
-
     /// What was proved, if something was.
     pub(super) fn proof(&self) -> Option<String> {
-        let (states, bounds) = (grouped(self.covered.distinct), self.bounds());
+        let (states, bounds) = (grouped(self.covered.distinct), &self.scope);
         (self.name() == "holds").then(|| {
             format!("It is impossible. The model checker tried every schedule of {bounds}, {states} states.")
         })
     }
 }
 
-/// Counts the crashes that lose durable state.
-pub(super) fn amnesias(scenario: &Scenario) -> usize {
-    let forgets =
-        |command: &Command| matches!(command, Command::Crash { amnesia, .. } if !amnesia.is_none());
+/// Counts the commands that can void a result, such as lost disks, slow clocks and membership changes.
+pub(super) fn hazards(scenario: &Scenario) -> usize {
     scenario
         .commands()
-        .filter(|(_, command)| forgets(command))
+        .filter(|(_, command)| voids_check(command))
         .count()
 }
 
@@ -297,7 +278,7 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
     let vacuous = ending
         .vacuous
         .as_ref()
-        .map(|why| format!("Holds, but that proves nothing: {why}."));
+        .map(|why| format!("Inconclusive: {why}. Nothing was found in any schedule of {}, but that proves nothing.", ending.scope));
     if let Some(says) = contradiction.or(vacuous) {
         return html! { <p class="verdict">{ says }</p> };
     }
@@ -306,7 +287,8 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
     match ending.name().as_str() {
         "holds" => {
             let what = match ending.property.as_str() {
-                "agreement" | "all" => "Safe".into(),
+                "agreement" if ending.slots.is_none() => "Safe".into(),
+                "all" => "Safe".into(),
                 "decides" if ending.ballots == 0.0 => {
                     let says = format!(
                         "✓ It always terminates: {states} states, and every run chooses a value."
@@ -321,7 +303,7 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
             };
             html! {
                 <p class="verdict ok">
-                    { format!("✓ {what}: {states} states, every schedule of {}.", ending.bounds()) }
+                    { format!("✓ {what}: {states} states, every schedule of {}.", ending.scope) }
                 </p>
             }
         }
@@ -330,7 +312,7 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
         },
         "unreachable" => html! {
             <p class="verdict bad">
-                { format!("✗ Not possible: {states} states, every schedule of {}.", ending.bounds()) }
+                { format!("✗ Not possible: {states} states, every schedule of {}.", ending.scope) }
             </p>
         },
         "violated" if ending.property == "decides" => {
@@ -352,10 +334,10 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
             html! { <p class="verdict bad">{ says }</p> }
         }
         "violated" => {
-            let mut known = properties(ending.setup.protocol).into_iter();
-            let meaning = known
-                .find_map(|(name, meaning)| (name == ending.property).then_some(meaning))
-                .or(Invariant::named(&ending.property).map(Invariant::meaning));
+            let broken = ending
+                .broken
+                .iter()
+                .map(|rule| format!(" Broken rule: {rule}."));
             html! {
                 <>
                     <p class="verdict bad">
@@ -363,7 +345,7 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
                     </p>
                     // The search goes on step by step, so the first way that it finds is a shortest
                     // one.
-                    <p>{ meaning.unwrap_or_default() }{ " No counterexample is shorter." }</p>
+                    <p>{ violation(&ending.property) }{ broken.collect::<String>() }{ " No counterexample is shorter." }</p>
                 </>
             }
         }

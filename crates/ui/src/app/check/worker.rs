@@ -14,7 +14,7 @@ use crate::scenario::Scenario;
 use crate::simulation::Setup;
 use crate::view::terms::of_check;
 
-use super::ending::{Covered, Ending, amnesias};
+use super::ending::{Covered, Ending, hazards};
 
 /// How a check stands.
 #[derive(Clone, PartialEq)]
@@ -102,7 +102,7 @@ pub(super) fn start(
     };
     let hears = {
         let (tell, setup) = (tell.clone(), checked.clone());
-        let amnesias = amnesias(scenario);
+        let hazards = hazards(scenario);
         move |data: JsValue| {
             silent.set(Some(0));
             let said = |name| Some(get(&data, name)).filter(|value| !value.is_undefined());
@@ -115,7 +115,7 @@ pub(super) fn start(
                 let found = found.and_then(|found| Scenario::parse(&found).ok());
                 let round = get(&data, "round");
                 let mut ending = Ending::of(&result, found, setup.clone()).with_round(&round);
-                ending.amnesias = amnesias;
+                ending.hazards = hazards;
                 tell.emit(Status::Ended(Rc::new(ending)));
             }
         }

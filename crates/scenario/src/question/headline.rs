@@ -1,0 +1,111 @@
+//! The words of a verdict that the command line and the page share: what was searched, and what went wrong.
+
+use serde::{Serialize, Serializer};
+
+use crate::checker::LeaseProperty;
+use crate::protocol::multi::{Mutation, Property, Style};
+use crate::protocol::{Invariant, ProtocolName};
+
+use super::about::{About, AboutModel};
+
+fn count(count: u32, what: &str) -> String {
+    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
+}
+
+impl About {
+    /// The bounds that limit the search, and the model: what follows "every schedule of".
+    #[cold]
+    pub fn scope(&self) -> String {
+        let (acceptors, ballots) = (
+            count(self.acceptors, "acceptor"),
+            count(self.ballots, "ballot"),
+        );
+        let commands = count(self.values, "command");
+        let slots = self.slots.unwrap_or_default();
+        match &self.model {
+            Some(AboutModel::Lease { .. }) => {
+                format!("one lease and one write (lease model, {acceptors})")
+            }
+            Some(AboutModel::Reconfiguration { old, new, alpha }) => format!(
+                "up to {ballots} and {} (reconfiguration model, from {{{}}} to {{{}}}, window {alpha})",
+                count(slots, "slot"),
+                old.join(", "),
+                new.join(", ")
+            ),
+            None if self.slots.is_some() => {
+                match self.usable_slots().filter(|usable| *usable < slots) {
+                    Some(usable) => format!(
+                        "up to {ballots} and {commands}, which fill at most {usable} of the {slots} slots (Multi-Paxos, {acceptors})"
+                    ),
+                    None => format!(
+                        "up to {ballots} and {} (Multi-Paxos, {acceptors}, {commands})",
+                        count(slots, "slot")
+                    ),
+                }
+            }
+            None if ProtocolName::named(self.protocol).is_some_and(ProtocolName::has_ballots) => {
+                format!(
+                    "up to {ballots} (Paxos, {acceptors}, {})",
+                    count(self.values, "value")
+                )
+            }
+            None => format!(
+                "{} ({}, {acceptors})",
+                count(self.ballots, "proposal"),
+                self.protocol
+            ),
+        }
+    }
+
+    /// How many slots the leaders of a log can fill, if they propose each command once and in slot order. The first
+    /// fills one for each command. Each later one adopts at least the last of those, and appends the other commands.
+    fn usable_slots(&self) -> Option<u32> {
+        let repeats = [
+            Mutation::NoSessions,
+            Mutation::TakesOneWholeLog,
+            Mutation::NoPhase1,
+        ];
+        let is_ordered = self.style? != Style::Free.name()
+            && !repeats
+                .iter()
+                .any(|rule| self.broken.contains(&rule.name()));
+        is_ordered.then(|| self.ballots * self.values.saturating_sub(1) + 1)
+    }
+
+    /// Why a state may be unreachable only because there are too few commands for the slots.
+    #[cold]
+    pub(super) fn lack_of_commands(&self) -> Option<String> {
+        let slots = self
+            .slots
+            .filter(|slots| self.values < *slots && self.usable_slots().is_some())?;
+        Some(format!(
+            "one leader cannot fill {slots} slots with {}; set values to {slots}",
+            count(self.values, "command")
+        ))
+    }
+}
+
+/// Writes the description with its [scope](About::scope) as one more field.
+pub(super) fn with_scope<S: Serializer>(about: &&About, serializer: S) -> Result<S::Ok, S::Error> {
+    #[derive(Serialize)]
+    struct Scoped<'a> {
+        #[serde(flatten)]
+        about: &'a About,
+        scope: String,
+    }
+    let scope = about.scope();
+    Scoped { about, scope }.serialize(serializer)
+}
+
+/// What has happened when the safety property with this name is violated, in one sentence.
+#[doc(hidden)]
+pub fn violation(property: &str) -> &'static str {
+    match Invariant::named(property) {
+        Some(invariant) => invariant.violation(),
+        None if property == Property::CommandsOnce.name() => "A command is chosen in two slots.",
+        None if property == LeaseProperty::LeaseExcludes.name() => {
+            "A leader still holds its lease after another leader has acknowledged a write."
+        }
+        None => "",
+    }
+}

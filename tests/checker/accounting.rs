@@ -1,0 +1,365 @@
+//! A check accounts for every setting of its cluster, and names what limits it.
+
+use std::collections::BTreeMap;
+
+use paxos_playground::base::{Amnesia, ProcessId};
+use paxos_playground::checker::Limits;
+use paxos_playground::protocol::multi::Leader;
+use paxos_playground::protocol::{Change, LeaseTerms, ProtocolName};
+use paxos_playground::question::{Check, Query};
+use paxos_playground::scenario::{Scenario, built_in};
+use paxos_playground::simulation::{Command, Millis, Process, ProcessSpec, Roles};
+
+use crate::support::nemesis::Nemesis;
+use crate::support::seeds::seeds;
+
+fn finished(query: &Query, scenario: Option<&Scenario>) -> Option<Box<dyn Check>> {
+    let limits = Limits {
+        states: 100_000,
+        ..Limits::default()
+    };
+    let mut check = query.start(scenario.cloned(), limits, 1).ok()?;
+    while !check.advance(100_000) {}
+    Some(check)
+}
+
+/// The verdict of a check, or why it is inconclusive. Only "holds" and "reachable" exit with 0.
+fn outcome(query: &Query, scenario: Option<&Scenario>) -> String {
+    finished(query, scenario).map_or("refused".into(), |check| {
+        let report = check.report(0.0).unwrap();
+        report.vacuous.unwrap_or(report.verdict.into())
+    })
+}
+
+/// A cluster with random sizes, quorums, rules and extensions. Its script has its slow clocks, lost disks and
+/// membership changes.
+fn random_cluster(random: &mut Nemesis) -> Scenario {
+    let mut chance = Nemesis::new(random.between(0, u32::MAX).into());
+    let mut one_in = |count: u32| chance.between(1, count) == 1;
+    let servers = random.between(2, 3) as u16;
+    let mut setup = Nemesis::setup(0, 2, servers, 1);
+    setup.protocol = ProtocolName::ALL[random.between(0, 9).min(2) as usize];
+    let (mut first, mut script) = (2, Vec::new());
+    if setup.protocol.has_log() {
+        let spec = |name: String, roles| ProcessSpec {
+            name: name.into(),
+            roles,
+        };
+        let server = |n| {
+            spec(
+                format!("S{n}"),
+                Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER),
+            )
+        };
+        setup.processes = (0..2)
+            .map(|n| spec(format!("C{n}"), Roles::CLIENT))
+            .chain((0..servers).map(server))
+            .collect();
+        (setup.heartbeat, setup.workload) = (Some(Millis(100)), Some(Millis(40)));
+        setup.extensions.lease = one_in(2).then_some(LeaseTerms {
+            duration: 800,
+            clock_error: 80,
+        });
+        if one_in(3) {
+            setup.extensions.window = Some(random.between(1, 2));
+            setup.processes.push(server(servers));
+            setup.late.insert(ProcessId(2 + servers));
+            let change = Change {
+                add: vec![ProcessId(2 + servers)],
+                remove: vec![ProcessId(2)],
+            };
+            script.push(Command::Reconfigure {
+                process: None,
+                change,
+            });
+            first += 1;
+        }
+    }
+    if setup.extensions.window.is_none() && one_in(2) {
+        let mut size = || Some(random.between(1, servers.into()) as u16);
+        (setup.phase1, setup.phase2) = (size(), size());
+    }
+    for _ in 0..random.between(0, 3).saturating_sub(1) {
+        let rules = setup.possible_rules();
+        setup.set_rule(
+            rules[random.between(0, rules.len() as u32 - 1) as usize],
+            true,
+        );
+    }
+    if setup.extensions.lease.is_some() && one_in(2) {
+        let speed = [0, 25, 90][random.between(0, 2) as usize];
+        script.push(Command::Clock {
+            process: ProcessId(first),
+            speed,
+        });
+    }
+    if one_in(6) {
+        let process = ProcessId(first);
+        script.extend([
+            Command::Crash {
+                process,
+                amnesia: Amnesia::ALL,
+            },
+            Command::Restart { process },
+        ]);
+    }
+    Scenario::new(
+        setup,
+        script
+            .into_iter()
+            .map(|command| (Millis(1_000), command))
+            .collect(),
+    )
+}
+
+/// An invariant that a run with random faults and long partitions violates.
+fn violated_under_faults(scenario: &Scenario, nemesis: &mut Nemesis) -> Option<&'static str> {
+    let (mut cluster, mut events) = (scenario.cluster().unwrap(), Vec::new());
+    for _ in 0..4 {
+        for _ in 0..15 {
+            nemesis.inject(100, &mut cluster, &mut events);
+        }
+        Nemesis::heal(&mut cluster, &mut events);
+        cluster.run_until(cluster.now().after(Millis(600)), &mut events);
+        let leads = |its: &Process| {
+            its.node
+                .multi()
+                .and_then(|node| node.leader.as_ref())
+                .is_some_and(Leader::leads)
+        };
+        let leader = cluster.processes().find(|(_, its)| leads(its));
+        let alone = [ProcessId(0), leader.map_or(ProcessId(2), |(id, _)| id)];
+        let (near, far) = cluster
+            .processes()
+            .map(|(id, _)| id)
+            .partition(|id| alone.contains(id));
+        cluster.apply(
+            Command::Partition {
+                groups: vec![near, far],
+            },
+            &mut events,
+        );
+        cluster.run_until(cluster.now().after(Millis(2_500)), &mut events);
+        cluster.apply(
+            Command::Propose {
+                process: alone[1],
+                value: "get x".into(),
+            },
+            &mut events,
+        );
+        events.clear();
+    }
+    cluster
+        .invariants()
+        .find_map(|(invariant, failure)| failure.map(|_| invariant.name()))
+}
+
+#[test]
+fn no_check_passes_for_a_cluster_that_some_fault_schedule_breaks() {
+    let mut found = BTreeMap::<_, u32>::new();
+    for seed in seeds(300) {
+        let mut nemesis = Nemesis::new(seed).proposing(["add x 1", "get x", "set x 5", "add y 1"]);
+        let mut scenario = random_cluster(&mut nemesis);
+        let Some(violated) = (0..3).find_map(|_| violated_under_faults(&scenario, &mut nemesis))
+        else {
+            continue;
+        };
+        // The check must find out from the settings, and not by playing the scenario.
+        scenario.until = Millis(0);
+        let mut asked = Query::default();
+        asked.property = Some(violated.into());
+        for query in [Query::default(), asked] {
+            let outcome = outcome(&query, Some(&scenario));
+            assert_ne!(
+                outcome,
+                "holds",
+                "PAXOS_SEED={seed}: {violated}\n{query:?}\n{}",
+                scenario.to_json()
+            );
+            *found
+                .entry((violated, outcome.contains("leaves out")))
+                .or_default() += 1;
+        }
+    }
+    let is_exercised = |key| found.get(&key).is_some_and(|count| *count >= 3);
+    let kinds = [("agreement", false), ("fresh-reads", true)];
+    assert!(
+        seeds(300).count() < 300 || kinds.into_iter().all(is_exercised),
+        "{found:?}"
+    );
+}
+
+/// The lesson on leases after an edit, without its run.
+fn leased(edit: impl FnOnce(&mut Scenario)) -> Scenario {
+    let mut scenario = built_in("log-lease").unwrap();
+    scenario.until = Millis(0);
+    edit(&mut scenario);
+    scenario
+}
+
+#[test]
+fn whatever_a_model_leaves_out_is_named() {
+    let clock = |speed| {
+        leased(|its| {
+            its.script.push((
+                Millis(9),
+                Command::Clock {
+                    process: ProcessId(0),
+                    speed,
+                },
+            ))
+        })
+    };
+    let quorums =
+        |one, two| leased(|its| (its.setup.phase1, its.setup.phase2) = (Some(one), Some(two)));
+    for (scenario, expected) in [
+        (leased(|_| {}), "holds"),
+        (quorums(2, 2), "holds"),
+        (quorums(1, 1), "violated"),
+        (quorums(3, 1), "quorums of 3 and 1 among 3"),
+        (clock(90), "holds"),
+        (
+            clock(25),
+            "clock of A at 25% speed (beyond the clock error)",
+        ),
+        (
+            leased(|its| its.setup.processes[3].roles = Roles::PROPOSER),
+            "which is not an acceptor",
+        ),
+        (
+            built_in("log-replace").unwrap(),
+            "change from {A, B, C} to {A, B, D}",
+        ),
+    ] {
+        let outcome = outcome(&Query::default(), Some(&scenario));
+        assert!(outcome.contains(expected), "{expected}: {outcome}");
+    }
+}
+
+#[test]
+fn a_change_that_the_model_contains_passes() {
+    let file = |window: u32| {
+        format!(
+            r#"{{"version": 1, "protocol": "multi-paxos", "window": {window},
+                "processes": [{{"id": "A", "roles": ["proposer", "acceptor"]}}, {{"id": "B", "roles": ["proposer", "acceptor"], "late": true}}],
+                "script": [{{"at": 0, "do": "reconfigure", "add": ["B"], "remove": ["A"]}}]}}"#
+        )
+    };
+    let checked = |window| {
+        outcome(
+            &Query::default(),
+            Some(&Scenario::parse(&file(window)).unwrap()),
+        )
+    };
+    assert_eq!(checked(1), "holds");
+    assert!(checked(2).ends_with("with a window of 2"));
+}
+
+fn log(values: u32, ballots: u32, slots: u32) -> Query {
+    let mut query = Query::default();
+    (query.protocol, query.acceptors) = (Some(ProtocolName::MultiPaxos), Some(1));
+    (query.values, query.ballots, query.slots) = (Some(values), Some(ballots), Some(slots));
+    query
+}
+
+#[test]
+fn the_headline_names_the_slots_that_the_search_fills() {
+    for (values, ballots, usable) in [(1, 2, 1), (2, 1, 2), (2, 2, 3), (3, 1, 3)] {
+        let [fewer, exact, more] = [usable - 1, usable, usable + 1].map(|slots| {
+            let check = finished(&log(values, ballots, slots), None)?;
+            let report = check.report(0.0).unwrap();
+            assert_eq!(report.verdict, "holds");
+            Some((report.distinct, report.about.scope()))
+        });
+        let (exact, more) = (exact.unwrap(), more.unwrap());
+        assert!(
+            fewer.is_none_or(|fewer| fewer.0 < exact.0) && exact.0 == more.0,
+            "{values} {ballots}"
+        );
+        assert!(!exact.1.contains("at most"), "{}", exact.1);
+        assert!(
+            more.1.contains(&format!(
+                "fill at most {usable} of the {} slots",
+                usable + 1
+            )),
+            "{}",
+            more.1
+        );
+    }
+}
+
+#[test]
+fn a_state_that_needs_more_commands_is_not_called_unreachable() {
+    for (values, expected) in [
+        (
+            2,
+            "one leader cannot fill 3 slots with 2 commands; set values to 3",
+        ),
+        (3, "reachable"),
+    ] {
+        let mut query = log(values, 2, 3);
+        query.reach = Some("A[3]=1:x".into());
+        assert_eq!(outcome(&query, None), expected);
+    }
+}
+
+#[test]
+fn a_counterexample_shows_its_cause() {
+    for (rule, step, note) in [
+        (
+            "forgetful-proposer",
+            "P crashes, forgets that it used ballot 1.P",
+            "P crashes",
+        ),
+        (
+            "shared-ballots",
+            "a second proposer, which also uses ballot 1.P",
+            "Q starts ballot",
+        ),
+        (
+            "counts-messages",
+            "promise more than once",
+            "Broken rule: counts-messages",
+        ),
+        (
+            "stale-promise",
+            "promise for the older ballot 1.P",
+            "Broken rule: stale-promise",
+        ),
+        (
+            "own-value-always",
+            "passes over the highest reported vote",
+            "Broken rule: own-value-always",
+        ),
+        (
+            "accept-ignores-promise",
+            "although it has promised 1.Q",
+            "Broken rule: accept-ignores-promise",
+        ),
+        ("amnesia", "crashes, forgets", "crashes"),
+    ] {
+        let mut query = Query::default();
+        query.broken.push(rule.into());
+        let check = finished(&query, None).unwrap();
+        let trace = check.report(0.0).unwrap().trace;
+        assert!(
+            trace.iter().any(|its| its.says.contains(step)),
+            "{trace:#?}"
+        );
+        let found = check.counterexample().unwrap().unwrap();
+        let notes: Vec<_> = found
+            .notes
+            .iter()
+            .map(|its| found.filled_in(&its.text))
+            .collect();
+        assert!(
+            notes[1..].iter().any(|its| its.contains(note)),
+            "{notes:#?}"
+        );
+        assert!(
+            notes[0].contains(&format!("Broken rule: {rule}")),
+            "{notes:#?}"
+        );
+        assert_eq!(found.story().left_out, []);
+    }
+}
