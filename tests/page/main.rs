@@ -8,6 +8,7 @@ mod lessons;
 mod live;
 mod playback;
 mod random;
+mod reload;
 mod sandbox;
 #[path = "../support/seeds.rs"]
 #[allow(dead_code)]

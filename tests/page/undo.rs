@@ -1,6 +1,7 @@
 //! Undo and redo.
 
 use paxos_playground::simulation::Roles;
+use paxos_ui::state::{Action, OpenAction};
 
 use crate::user::User;
 
@@ -71,4 +72,39 @@ fn undoing_the_first_proposal_restores_the_scripted_value() {
     user.undo();
     user.play();
     assert_eq!(user.chosen().unwrap(), "Hello");
+}
+
+#[test]
+fn undo_returns_to_the_run_that_was_left_before_it_changes_that_run() {
+    let mut other = User::open("scenario=duel");
+    other.crash("B");
+    let (link, file) = (other.run().to_link(), other.page.session.borrow().save());
+    let switches: [&dyn Fn(&mut User); 4] = [
+        &|user| user.act(Action::Open(OpenAction::Link(link.clone()))),
+        &|user| {
+            let files = vec![("session".into(), Ok(file.clone()))];
+            user.act(Action::Open(OpenAction::Files { files, left: 0 }))
+        },
+        &|user| user.show_run(0),
+        &|user| user.open_scenario("duel"),
+    ];
+    let edits: [fn(&mut User); 2] = [|user| user.rename("B", "Bea"), |user| user.crash("C")];
+    for (switch, edit) in switches
+        .into_iter()
+        .flat_map(|switch| edits.map(|edit| (switch, edit)))
+    {
+        let mut user = User::open("");
+        user.step();
+        user.add(Roles::ACCEPTOR);
+        edit(&mut user);
+        let state = |user: &User| (user.processes(), user.events());
+        let left = state(&user);
+        switch(&mut user);
+        let opened = state(&user);
+        assert_ne!(opened, left);
+        user.undo();
+        assert_eq!(state(&user), left);
+        user.redo();
+        assert_eq!(state(&user), opened);
+    }
 }

@@ -2,10 +2,14 @@
 
 use std::sync::Arc;
 
+use paxos_scenario::question::matters_to_check;
+
 use crate::protocol::{AnyMutation, Extensions};
+
 use crate::scenario::Scenario;
 use crate::simulation::{Command, Fact, Millis, Names, Uneven};
 
+use super::history::OPEN;
 use super::undo_step::{Replaced, Target};
 use super::{Mode, Page};
 
@@ -42,23 +46,17 @@ impl Change {
 }
 
 impl Page {
-    /// The cluster as it stands, with all that the script and the reader had proposed and crashed in
-    /// this run.
+    /// The cluster as it stands, with its script and those of the user's commands that a check can depend on.
     pub fn as_played(&self) -> Scenario {
         let mut scenario = self.repeated();
-        let asked = |command: &Command| {
-            matches!(
-                command,
-                Command::Propose { .. } | Command::Crash { .. } | Command::Reconfigure { .. }
-            )
-        };
         let given: Vec<Command> = {
             let session = self.session.borrow();
             let commands = session.run().commands();
             commands.map(|(_, command)| command.clone()).collect()
         };
         // Of what the reader did, no more than that matters to a check.
-        scenario.keep_entries(&mut |_, command| asked(command) || !given.contains(command));
+        scenario
+            .keep_entries(&mut |_, command| matters_to_check(command) || !given.contains(command));
         let session = self.session.borrow();
         scenario.settle(&|name| session.run().has(name));
         scenario
@@ -145,7 +143,7 @@ impl Page {
             // It is the same cluster again, so what was changed in the old run, such as a name, can
             // be taken back in this one.
             None if anew && !keep => drop(self.substitute_run(was)),
-            None => self.record_switch(was),
+            None => self.record_switch(OPEN, was),
         }
         // What was wrong with something else is settled.
         self.notices.clear();

@@ -6,7 +6,6 @@ use crate::simulation::{Command, Millis, Network};
 use crate::view::acts::{HeldBack, is_at_rest, next_act};
 
 use super::begin::Change;
-use super::undo_step::Target;
 use super::{HandAction, Mode, Page};
 
 /// A run with more steps than this is not taken in hand: all of it would be done once more.
@@ -52,11 +51,11 @@ impl Page {
         if self.is_full() {
             return;
         }
-        let (was, fresh, hand) = {
+        let (fresh, hand) = {
             let session = self.session.borrow();
             let run = session.run();
             let short = run.cursor().steps <= STEPS;
-            (run.id(), run.is_fresh(), short.then(|| run.in_hand()))
+            (run.is_fresh(), short.then(|| run.in_hand()))
         };
         let Some(hand) = hand else {
             let text = "This run is too long to switch to manual delivery. Restart it first.";
@@ -75,9 +74,10 @@ impl Page {
             };
             self.begin(Scenario::clone(hand.scenario()), Some(change));
         } else {
-            self.session.borrow_mut().add(hand);
-            self.record_edit(what.into(), Target::Run(was));
-            self.on_run_switched();
+            self.switch_run(what, |session| {
+                session.add(hand);
+                true
+            });
         }
         self.held_back = None;
         self.live_region =

@@ -455,8 +455,9 @@ impl Page {
             return;
         };
         let now = Millis(beside.instant.get() as u64);
-        {
-            let mut session = self.session.borrow_mut();
+        self.leave_comparison();
+        self.screen = Screen::Build;
+        self.switch_run(super::history::OPEN, |session| {
             match session.show(kept.run.id()) {
                 true => {
                     // It is on that branch, or its session is another one by now.
@@ -469,10 +470,8 @@ impl Page {
                 true => run.run_until(now),
                 false => run.seek(now),
             }
-        }
-        self.leave_comparison();
-        self.screen = Screen::Build;
-        self.on_run_switched();
+            true
+        });
     }
 
     /// Back to where the reader was.

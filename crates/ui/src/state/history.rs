@@ -12,6 +12,9 @@ use crate::simulation::{Command, NAME_LIMIT, Names, shorten};
 use super::undo_step::{Renaming, Replaced, Target, UndoStep, last_possible};
 use super::{HistoryAction, Page};
 
+/// What Undo calls a switch to another run.
+pub(super) const OPEN: &str = "open another run";
+
 impl Page {
     pub(super) fn reduce_history(&mut self, action: HistoryAction) {
         match action {
@@ -33,12 +36,25 @@ impl Page {
                 }
             }
             HistoryAction::ShowRun(run) => {
-                if self.session.borrow_mut().show(run) {
-                    self.on_run_switched();
-                }
+                self.switch_run(OPEN, |session| session.show(run));
             }
             HistoryAction::Replay(run) => self.replay(run),
         }
+    }
+
+    /// Shows another run of the session, if `select` returns true. Undo returns to the run that is left.
+    pub(super) fn switch_run(
+        &mut self,
+        what: &str,
+        select: impl FnOnce(&mut Session) -> bool,
+    ) -> bool {
+        let left = self.session.borrow().run().id();
+        let is_switched = select(&mut self.session.borrow_mut());
+        if is_switched {
+            self.record_switch(what, left);
+            self.on_run_switched();
+        }
+        is_switched
     }
 
     /// Another run is shown, and rests where it was left.
@@ -92,9 +108,13 @@ impl Page {
     }
 
     /// Makes leaving a saved run the next thing to undo. Otherwise Undo would change that run out of sight.
-    pub(super) fn record_switch(&mut self, left: RunId) {
-        if !self.undo_stack.is_empty() && self.session.borrow().get(left).is_some() {
-            self.record_edit("open another run".into(), Target::Run(left));
+    pub(super) fn record_switch(&mut self, what: &str, left: RunId) {
+        let is_saved = {
+            let session = self.session.borrow();
+            session.run().id() != left && session.get(left).is_some()
+        };
+        if is_saved {
+            self.record_edit(what.into(), Target::Run(left));
         }
     }
 

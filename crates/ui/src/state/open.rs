@@ -3,15 +3,16 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use crate::goals::StartedGoal;
+use crate::goals::{GOALS, StartedGoal};
 use crate::history::{Run, Session};
 use crate::scenario::{LIVE, Scenario, built_in, limits};
 use crate::view::address::{BETWEEN, Wanted};
 use crate::view::frame::View;
 
 use super::edition::has_tools;
+use super::history::OPEN;
 use super::notices::NOTICES;
-use super::{GoalAction, Mode, Offer, OpenAction, Page, Screen, StoryAction, Unread};
+use super::{GoalAction, Mode, Offer, OpenAction, Page, Screen, Stop, StoryAction, Unread};
 
 impl Page {
     /// The page as its address wants it, with the session that was saved, if there is one, or why it
@@ -79,6 +80,50 @@ impl Page {
         page.latest_mode.set(page.clock_mode());
         page.update_clock();
         page
+    }
+
+    /// The page after a reload of its tab, with the session that it showed and its entry in the browser's history.
+    /// The URL still names what was opened first, so its link, challenge and story are not opened again.
+    pub fn reloaded(
+        wanted: &Wanted,
+        session: Session,
+        stop: Option<&Stop>,
+        reduced_motion: fn() -> bool,
+    ) -> Self {
+        let was_comparing = stop.is_none_or(|stop| stop.screen == Screen::Compare);
+        let wanted = Wanted {
+            link: None,
+            goal: None,
+            compare_any: wanted.compare_any.filter(|_| was_comparing),
+            autoplay: wanted.autoplay && session.run().scenario().setup.workload.is_some(),
+            ..wanted.clone()
+        };
+        let mut page = Self::open(&wanted, Some(Ok(session)), reduced_motion);
+        stop.into_iter().for_each(|stop| page.restore_stop(stop));
+        page
+    }
+
+    /// Returns to the screen and the challenge of an entry in the browser's history.
+    pub fn restore_stop(&mut self, stop: &Stop) {
+        if stop.screen != Screen::Compare {
+            self.screen = stop.screen;
+        }
+        let goal = GOALS.iter().find(|goal| goal.id == stop.goal);
+        // Its cluster is in the session, and what counts is what happened there.
+        self.goal = goal.map(|goal| Rc::new(StartedGoal::begin(goal).0));
+    }
+
+    /// Whether a reload needs the session, because opening the URL again would show something else.
+    pub fn has_left_url(&self, scenario: &str, has_link: bool) -> bool {
+        match has_link {
+            // Only its link can restore a comparison.
+            true => self.beside().is_none(),
+            false => {
+                self.session.borrow().runs().len() > 1
+                    || self.is_own()
+                    || self.scenario().id != scenario
+            }
+        }
     }
 
     /// The session that was saved is opened again.
@@ -205,12 +250,12 @@ impl Page {
         };
         // A run in which nothing has happened makes way for that of the link.
         let kept = self.is_own() || !self.session.borrow().run().is_fresh();
-        let (new, old) = {
-            let mut session = self.session.borrow_mut();
-            let old = session.number();
+        let old = self.session.borrow().number();
+        let mut replaced = None;
+        self.switch_run(OPEN, |session| {
             let mut runs = session.runs().iter();
-            let same = runs.find(|known| known.is_same_choice(&run)).map(Run::id);
-            match same {
+            replaced = runs.find(|known| known.is_same_choice(&run)).map(Run::id);
+            match replaced {
                 Some(same) => {
                     session.show(same);
                 }
@@ -219,8 +264,12 @@ impl Page {
             }
             // Also where the run was there: the link may show another moment of it.
             *session.run_mut() = run;
-            (session.number(), old)
-        };
+            true
+        });
+        if let Some(same) = replaced {
+            self.substitute_run(same);
+        }
+        let new = self.session.borrow().number();
         // Another attempt at the same exercise.
         let goal = self.goal.take();
         self.goal = goal.filter(|goal| {
@@ -232,7 +281,6 @@ impl Page {
         self.note = None;
         self.view = View::default();
         self.drafts.clear();
-        self.on_run_switched();
         self.notices.clear();
         if new != old {
             self.notify(
@@ -299,11 +347,14 @@ impl Page {
             Err(error) => error,
         };
         match Session::restore(text) {
-            Ok(session) => {
-                for run in session.runs() {
-                    self.session.borrow_mut().add(run.clone());
-                }
-                self.on_run_switched();
+            Ok(opened) => {
+                self.switch_run(OPEN, |session| {
+                    opened
+                        .runs()
+                        .iter()
+                        .for_each(|run| session.add(run.clone()));
+                    true
+                });
                 Ok(())
             }
             // Only a session has runs.

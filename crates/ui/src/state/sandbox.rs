@@ -11,6 +11,7 @@ use crate::view::arrange::arranged;
 use crate::view::frame::Frame;
 
 use super::edition::has_tools;
+use super::history::OPEN;
 use super::{OpenAction, Page, Screen, Tab, Thing};
 
 impl Page {
@@ -93,11 +94,10 @@ impl Page {
             .take()
             .filter(|(_, was_log)| *was_log == log && is_log != log);
         self.left_by_switch = (is_log != log).then_some((shown, is_log));
-        let returns = left.is_some_and(|(run, _)| self.session.borrow_mut().show(run));
+        let returns =
+            left.is_some_and(|(run, _)| self.switch_run(OPEN, |session| session.show(run)));
         if returns {
             self.goal = None;
-            self.record_switch(shown);
-            self.on_run_switched();
             if self.scenario().setup.workload.is_some() {
                 self.perform();
             }

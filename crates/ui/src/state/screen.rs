@@ -2,6 +2,7 @@
 
 use crate::scenario::{LIVE, built_in};
 
+use super::history::OPEN;
 use super::{Action, GoalAction, LogAction, Mode, OpenAction, Page, Screen, ScreenAction, Stop};
 
 impl Page {
@@ -51,9 +52,8 @@ impl Page {
         if shown == stop.run {
             return;
         }
-        if self.session.borrow_mut().show(stop.run) {
-            self.on_run_switched();
-        } else if self.scenario().id != stop.scenario
+        if !self.switch_run(OPEN, |session| session.show(stop.run))
+            && self.scenario().id != stop.scenario
             && let Some(scenario) = built_in(&stop.scenario)
         {
             // The run is gone, but the library still has its scenario.

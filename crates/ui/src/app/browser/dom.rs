@@ -142,3 +142,8 @@ pub fn reveal(element: &web_sys::Element) {
     options.set_block(web_sys::ScrollLogicalPosition::Nearest);
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
+
+/// The link in the URL, if there is one.
+pub fn fragment() -> Option<String> {
+    crate::view::address::link(&web_sys::window()?.location().hash().ok()?)
+}

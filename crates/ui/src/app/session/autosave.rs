@@ -8,8 +8,9 @@ use yew::prelude::*;
 
 use super::save_session::save_session;
 use super::tab_session;
-use crate::app::browser::dom::{on_window, root};
+use crate::app::browser::dom::{fragment, on_window, root};
 use crate::app::state::Page;
+use crate::view::address::Wanted;
 
 /// From a change until it is saved, in milliseconds.
 const DELAY: u32 = 1_000;
@@ -20,9 +21,10 @@ fn has_failed() -> bool {
     root().is_some_and(|root| root.has_attribute("data-failed"))
 }
 
-/// Saves the session from now on. If not `on`, it is saved only for a reload of this tab.
+/// Saves the session from now on. If the URL names what to show, it is saved only for a reload of this tab.
 #[hook]
-pub fn use_autosave(page: &UseReducerHandle<Page>, on: bool) {
+pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
+    let (on, wanted) = (wanted.keeps, wanted.clone());
     let latest = use_mut_ref(|| Page::clone(page));
     // What is saved is the page as it is then, and not as it was when the timer began.
     latest.replace(Page::clone(page));
@@ -32,8 +34,9 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, on: bool) {
         let (latest, waiting) = (latest.clone(), waiting.clone());
         Rc::new(move || {
             tab_session::save_drafts(&latest.borrow());
-            if !on && !has_failed() {
-                return tab_session::save(&latest.borrow());
+            let has_link = fragment().is_some();
+            if (!on || has_link) && !has_failed() {
+                tab_session::save(&latest.borrow(), &wanted.scenario.id, has_link);
             }
             // Where no timer waits, nothing has changed since it was saved last.
             if waiting.borrow_mut().take().is_none() || has_failed() {

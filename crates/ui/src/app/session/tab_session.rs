@@ -19,15 +19,15 @@ fn storage() -> Option<Storage> {
         .ok()?
 }
 
-/// Saves the session for this tab, if it holds any of the user's work.
-pub fn save(page: &Page) {
+/// Saves the session for this tab, unless the URL's scenario or link would show the same.
+pub fn save(page: &Page, scenario: &str, has_link: bool) {
     let Some(storage) = storage().filter(|_| page.embed.is_none()) else {
         return;
     };
     let session = page.session.borrow();
     // If storage is full, a reload shows what the URL names.
     let _ = storage.remove_item(KEY);
-    if session.runs().len() > 1 || page.is_own() {
+    if page.has_left_url(scenario, has_link) {
         let _ = storage.set_item(KEY, &session.save());
     }
 }

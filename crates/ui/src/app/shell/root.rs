@@ -11,7 +11,7 @@ use super::first_screen::{is_open, use_front};
 use super::header::header;
 use super::keys::use_keys;
 use super::notices::notices;
-use crate::app::browser::dom::{is_framed, on_window, prefers_reduced_motion, root};
+use crate::app::browser::dom::{fragment, is_framed, on_window, prefers_reduced_motion, root};
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::kept_focus::use_kept_focus;
 use crate::app::check::Check;
@@ -46,7 +46,6 @@ use crate::app::state::{
     Action, Dispatch, Mode, OpenAction, Page, Screen, enable_tools, has_tools,
 };
 use crate::app::timeline::Timeline;
-use crate::goals::{GOALS, StartedGoal};
 use crate::view::address;
 use crate::view::address::Wanted;
 
@@ -125,11 +124,6 @@ fn parameters() -> Vec<(String, String)> {
     pairs.unwrap_or_default()
 }
 
-/// The link in the address, if there is one.
-fn fragment() -> Option<String> {
-    address::link(&web_sys::window()?.location().hash().ok()?)
-}
-
 /// Opens what the address links to when that changes.
 #[hook]
 fn use_links(page: &UseReducerHandle<Page>) {
@@ -154,22 +148,26 @@ struct AppProps {
 
 /// The page as its address wants it, on the screen that it was left on if it is loaded again.
 fn open(wanted: &Wanted) -> Page {
-    let saved = match wanted.keeps {
-        true => load_session(),
-        false => tab_session::take().map(Ok),
+    let stop = stop_before();
+    // Without a link, a page that saves its session reopens the one that any tab saved last.
+    let resumed = tab_session::take().filter(|_| !wanted.keeps || wanted.link.is_some());
+    let mut page = match resumed {
+        Some(session) => Page::reloaded(wanted, session, stop.as_ref(), prefers_reduced_motion),
+        None => {
+            let saved = wanted.keeps.then(load_session).flatten();
+            let mut page = Page::open(wanted, saved, prefers_reduced_motion);
+            // Not for an address that asks for something: whoever follows it is led there.
+            if let Some(stop) = stop.filter(|_| wanted.keeps) {
+                page.restore_stop(&stop);
+            }
+            page
+        }
     };
-    let mut page = Page::open(wanted, saved, prefers_reduced_motion);
     restore_panels(&mut page);
     tab_session::restore_drafts(&mut page);
     // The script in `index.html` has decided that, before the core was there.
     if is_open() {
         page.screen = Screen::Front;
-    } else if let Some(stop) = stop_before().filter(|_| wanted.keeps) {
-        // Not for an address that asks for something: whoever follows it is led there.
-        page.screen = stop.screen;
-        let goal = GOALS.iter().find(|goal| goal.id == stop.goal);
-        // Its cluster is in the session, and what counts is what happened there.
-        page.goal = goal.map(|goal| Rc::new(StartedGoal::begin(goal).0));
     }
     page
 }
@@ -225,7 +223,7 @@ fn App(props: &AppProps) -> Html {
     };
     // All hooks come before the first `return`: Yew knows them by their order, which must not
     // change.
-    use_autosave(&page, wanted.keeps);
+    use_autosave(&page, wanted);
     let painter = use_playback(&page);
     let svg = use_node_ref();
     let panel = use_panel(&page);

@@ -1,0 +1,62 @@
+//! A reload shows what the user last saw, although the URL still names what was opened first.
+
+use std::rc::Rc;
+
+use paxos_playground::history::Session;
+use paxos_playground::view::address::{self, Wanted};
+use paxos_ui::state::{Action, OpenAction, Page, Screen, Stop};
+
+use crate::user::User;
+
+fn reload(user: &mut User, wanted: &Wanted) {
+    assert!(
+        user.page
+            .has_left_url(&wanted.scenario.id, wanted.link.is_some())
+    );
+    let session = Session::restore(&user.page.session.borrow().save()).unwrap();
+    let stop = Stop {
+        screen: user.page.screen,
+        run: user.run().id(),
+        scenario: user.page.scenario().id.clone(),
+        goal: String::new(),
+    };
+    user.page = Rc::new(Page::reloaded(wanted, session, Some(&stop), || false));
+}
+
+#[test]
+fn edits_to_a_link_survive_a_reload() {
+    let mut user = User::open("scenario=duel");
+    user.crash("A");
+    let wanted = Wanted {
+        link: Some(user.run().to_link()),
+        ..Wanted::first()
+    };
+    user.page = Rc::new(Page::open(&wanted, None, || false));
+    user.crash("B");
+    let seen = user.events();
+    reload(&mut user, &wanted);
+    assert_eq!((user.events(), user.runs()), (seen, 1));
+}
+
+#[test]
+fn the_next_lesson_survives_a_reload() {
+    for parameter in [
+        ("scenario", "hello"),
+        ("goal", paxos_playground::goals::GOALS[0].id),
+    ] {
+        let wanted = address::read(vec![(parameter.0.into(), parameter.1.into())]);
+        let mut user = User::open(&format!("{}={}", parameter.0, parameter.1));
+        user.act(Action::Open(OpenAction::Next("duel")));
+        reload(&mut user, &wanted);
+        assert_eq!(
+            (&*user.page.scenario().id, user.page.screen),
+            ("duel", Screen::Lesson)
+        );
+        assert!(user.page.goal.is_none());
+    }
+    assert!(
+        !User::open("scenario=hello")
+            .page
+            .has_left_url("hello", false)
+    );
+}
