@@ -186,3 +186,39 @@ fn compressed_utf16_is_read_and_a_cut_archive_is_refused() {
     let (status, _, err) = run(&["conform", path], "");
     assert!(status == 2 && err.contains("gzip file is cut off"), "{err}");
 }
+
+#[test]
+fn lines_are_located_and_quoted_whatever_ends_them() {
+    let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/line-breaks.jsonl");
+    let outputs = ["\n", "\r\n", "\r"].map(|end| {
+        std::fs::write(path, HIDES.replacen('\n', "\n\n", 1).replace('\n', end)).unwrap();
+        run(&["conform", path], "").1
+    });
+    assert!(
+        outputs[0].contains("     7 | {\"t\":1990"),
+        "{}",
+        outputs[0]
+    );
+    assert_eq!([&outputs[1], &outputs[2]], [&outputs[0]; 2]);
+}
+
+#[test]
+fn every_command_reads_a_scenario_in_utf16() {
+    let text = include_str!("../compat/3deb79d/scenarios/hello.json");
+    let marked = format!("\u{feff}{text}");
+    let encodings: [Vec<u8>; 4] = [
+        marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        marked.into(),
+    ];
+    let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/encoded.json");
+    for bytes in encodings {
+        std::fs::write(path, bytes).unwrap();
+        assert_eq!(run(&["run", path], ""), run(&["run", "-"], text));
+        for args in [&["check", path][..], &["export", path, "--as", "mermaid"]] {
+            let (status, _, err) = run(args, "");
+            assert_eq!(status, 0, "{args:?}: {err}");
+        }
+    }
+}

@@ -1,9 +1,12 @@
-//! Reading a scenario.
+//! Reads the user's files, whatever their compression and encoding.
 
 use std::fs::File;
-use std::io::{self, ErrorKind, Read as _};
+use std::io::{self, Cursor, ErrorKind, Read};
 use std::path::Path;
 
+use encoding_rs::{UTF_16BE, UTF_16LE};
+use encoding_rs_io::DecodeReaderBytesBuilder;
+use flate2::read::MultiGzDecoder;
 use paxos_playground::scenario::{BUILT_IN, Scenario, built_in, limits};
 
 use super::suggest::hint;
@@ -16,26 +19,17 @@ pub fn read(source: &Path) -> Result<Scenario, String> {
     // One byte more than allowed is enough to see that it is too much.
     let limit = limits::FILE as u64 + 1;
     let mut bytes = Vec::new();
-    let length = if source == Path::new("-") {
-        io::stdin().take(limit).read_to_end(&mut bytes)
-    } else {
-        match File::open(source) {
-            Ok(file) => file.take(limit).read_to_end(&mut bytes),
-            Err(error) if error.kind() == ErrorKind::NotFound => {
-                // A file of that name comes first: whoever has one means it.
-                return known.ok_or_else(|| {
-                    let ids = BUILT_IN.iter().map(|(id, _)| *id);
-                    let hint = hint(&source.to_string_lossy(), ids);
-                    said(&format_args!("no such file or built-in scenario{hint}"))
-                });
-            }
-            // The file is there and cannot be read, so it is not the built-in scenario that is
-            // meant.
-            Err(error) => Err(error),
+    match open(source).and_then(|input| input.take(limit).read_to_end(&mut bytes)) {
+        Ok(_) => {}
+        Err(error) if error.kind() == ErrorKind::NotFound => {
+            return known.ok_or_else(|| {
+                let ids = BUILT_IN.iter().map(|(id, _)| *id);
+                let hint = hint(&source.to_string_lossy(), ids);
+                said(&format_args!("no such file or built-in scenario{hint}"))
+            });
         }
-    };
-    if let Err(error) = length {
-        return Err(said(&error));
+        // An unreadable file still takes precedence over the built-in scenario.
+        Err(error) => return Err(said(&read_error(&error))),
     }
     if bytes.len() > limits::FILE {
         let limit = limits::FILE;
@@ -44,6 +38,44 @@ pub fn read(source: &Path) -> Result<Scenario, String> {
         )));
     }
     Scenario::from_bytes(&bytes).map_err(|why| said(&why))
+}
+
+/// Returns a file's text as UTF-8. `-` is standard input.
+pub fn open(source: &Path) -> io::Result<Box<dyn Read>> {
+    let raw: Box<dyn Read> = match source == Path::new("-") {
+        true => Box::new(io::stdin()),
+        false => Box::new(File::open(source)?),
+    };
+    let (start, input) = match peek(raw)? {
+        (start, raw) if start == [0x1f, 0x8b] => peek(Box::new(MultiGzDecoder::new(raw)))?,
+        plain => plain,
+    };
+    // Without a byte order mark, the zero half of an ASCII character gives UTF-16 away.
+    let encoding = match start[..] {
+        [0xff, 0xfe] | [1..=255, 0] => UTF_16LE,
+        [0xfe, 0xff] | [0, 1..=255] => UTF_16BE,
+        _ => return Ok(input),
+    };
+    Ok(Box::new(
+        DecodeReaderBytesBuilder::new()
+            .encoding(Some(encoding))
+            .build(input),
+    ))
+}
+
+/// Returns the first two bytes, and the whole input.
+fn peek(mut input: Box<dyn Read>) -> io::Result<(Vec<u8>, Box<dyn Read>)> {
+    let mut start = Vec::new();
+    input.by_ref().take(2).read_to_end(&mut start)?;
+    Ok((start.clone(), Box::new(Cursor::new(start).chain(input))))
+}
+
+/// Describes an error from the reader that [`open`] returns.
+pub fn read_error(error: &io::Error) -> String {
+    match error.kind() {
+        ErrorKind::UnexpectedEof => "the gzip file is cut off".into(),
+        _ => error.to_string(),
+    }
 }
 
 /// Writes a scenario to where `--save` says.

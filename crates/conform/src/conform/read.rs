@@ -101,6 +101,8 @@ pub struct Reader {
     size: u64,
     /// The start of a line whose end has not arrived.
     rest: Vec<u8>,
+    /// Whether the last byte was CR, so that an LF belongs to the same line break.
+    is_after_cr: bool,
     block: Option<Block>,
     /// A line that ends too early. It is forgiven if it is the last of its file.
     cut: Option<Wrong>,
@@ -158,13 +160,17 @@ impl Reader {
         self.take(bytes).map_err(|wrong| self.locate(wrong).error)
     }
 
-    /// Reads the next chunk, which may end anywhere.
+    /// Reads the next chunk, which may end anywhere. A line ends with LF, CRLF or CR.
     ///
     /// # Errors
     /// If a line cannot be read.
     pub fn bytes(&mut self, chunk: &[u8]) -> Result<(), FileError> {
-        for part in chunk.split_inclusive(|byte| *byte == b'\n') {
-            let is_ended = part.ends_with(b"\n");
+        let is_break = |byte: &u8| matches!(byte, b'\n' | b'\r');
+        for part in chunk.split_inclusive(is_break) {
+            if std::mem::replace(&mut self.is_after_cr, part.ends_with(b"\r")) && part == b"\n" {
+                continue;
+            }
+            let is_ended = part.last().is_some_and(is_break);
             let taken = if is_ended && self.rest.is_empty() {
                 self.take(part)
             } else {
@@ -204,7 +210,7 @@ impl Reader {
             let why = match (&self.records.step_hint, builder.source.unrelated + builder.source.skipped + builder.source.cut.len()) {
                 (Some(path), _) => format!("no line has a step; if {path} is the step, pass --map step={path}"),
                 (None, 0) => "the trace is empty".into(),
-                (None, _) => "no line is a header or a step, such as {\"node\":\"A\",\"step\":\"promise\",\"ballot\":1,\"vote\":null}".into(),
+                (None, _) => "no line is a header or a step, such as {\"node\":\"A\",\"step\":\"promise\",\"ballot\":1,\"vote\":null}, and the first is not in lecture notation, such as A: p1 a1x".into(),
             };
             return Err(self.locate((1, why)));
         }
@@ -233,7 +239,7 @@ impl Reader {
             .source
             .cut
             .extend(self.cut.take().map(|(line, _)| line));
-        self.has_begun = false;
+        (self.has_begun, self.is_after_cr) = (false, false);
         Ok(())
     }
 

@@ -23,6 +23,8 @@ pub fn is_log(begin: &str) -> bool {
         "\"states\"",
         "\"#meta\"",
         "}\n{\"",
+        "}\r{\"",
+        "}\r\n{\"",
         "(?<host>",
         "State 1:",
         "TLC2",
@@ -30,7 +32,7 @@ pub fn is_log(begin: &str) -> bool {
         "Error: Invariant",
     ];
     let mut lines = text
-        .lines()
+        .split(['\n', '\r'])
         .filter(|line| !line.trim().is_empty() && !line.starts_with('`'));
     text.starts_with('\u{1f}') || has(&marks) || lines.next().is_some_and(is_lecture)
 }

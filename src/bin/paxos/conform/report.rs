@@ -7,7 +7,8 @@ use std::path::Path;
 use paxos_playground::base::shorten;
 use paxos_playground::conform::{Answer, Verdict};
 
-use super::input::{STDIN, open};
+use super::input::STDIN;
+use crate::file::open;
 
 /// Where `script/server` serves the page.
 const PAGE: &str = "http://127.0.0.1:8080/#";
@@ -81,15 +82,25 @@ fn quotes<'a>(locations: impl Iterator<Item = Location<'a>>) -> BTreeMap<(&'a st
         let Ok(input) = open(Path::new(file)) else {
             continue;
         };
-        let (mut input, mut line) = (BufReader::new(input), Vec::new());
-        for number in 1..=numbers.iter().copied().max().unwrap_or(0) {
-            line.clear();
-            if input.read_until(b'\n', &mut line).is_ok() && numbers.contains(&number) {
-                let text = String::from_utf8_lossy(&line);
-                // The first line of a pretty-printed object says nothing.
-                let text = Some(text.trim()).filter(|text| text.len() > 2);
-                quotes.extend(text.map(|text| ((file, number), shorten(text, QUOTED))));
+        let (mut input, mut bytes) = (BufReader::new(input), Vec::new());
+        let (mut number, last) = (0, numbers.iter().copied().max().unwrap_or(0));
+        while number < last
+            && input
+                .read_until(b'\n', &mut bytes)
+                .is_ok_and(|read| read > 0)
+        {
+            // As in `Reader::bytes`, a line ends with LF, CRLF or CR.
+            let lines = bytes.strip_suffix(b"\r\n").unwrap_or(&bytes);
+            for line in lines.split(|byte| *byte == b'\r') {
+                number += 1;
+                if numbers.contains(&number) {
+                    let text = String::from_utf8_lossy(line);
+                    // The first line of a pretty-printed object says nothing.
+                    let text = Some(text.trim()).filter(|text| text.len() > 2);
+                    quotes.extend(text.map(|text| ((file, number), shorten(text, QUOTED))));
+                }
             }
+            bytes.clear();
         }
     }
     quotes
