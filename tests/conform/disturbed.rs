@@ -146,3 +146,78 @@ fn a_bug_that_diverges_is_always_violated() {
         );
     }
 }
+
+/// Returns a complete trace whose timestamps come from one clock.
+fn timed(run: &Run, lines: &[Value]) -> String {
+    let mut header = run.header.clone();
+    (header["complete"], header["clock"]) = (true.into(), "shared".into());
+    let lines = [&header].into_iter().chain(lines);
+    lines.map(|line| format!("{line}\n")).collect()
+}
+
+fn with_times(run: &Run) -> Vec<Value> {
+    let mut lines = run.lines.clone();
+    for (time, line) in lines.iter_mut().enumerate() {
+        line["t"] = time.into();
+    }
+    lines
+}
+
+#[test]
+fn a_vote_that_is_logged_after_the_promise_that_reports_it_conforms() {
+    let mut swaps = 0;
+    for seed in seeds(500) {
+        let run = run(seed, None);
+        let mut lines = with_times(&run);
+        // Each node has its own part of the file.
+        lines.sort_by_key(|line| line["node"].to_string());
+        for at in 1..lines.len() {
+            let (vote, promise) = (&lines[at - 1], &lines[at]);
+            let reports = promise["votes"].as_array().into_iter().flatten();
+            let is_reported = reports.chain([&promise["vote"]]).any(|its| {
+                ["slot", "ballot", "value"]
+                    .iter()
+                    .all(|name| its[name] == vote[name])
+            });
+            if vote["step"] == "accept" && vote["node"] == promise["node"] && is_reported {
+                lines.swap(at - 1, at);
+                swaps += 1;
+            }
+        }
+        let answer = judge(&[timed(&run, &lines)]);
+        assert_eq!(
+            answer.verdict,
+            Verdict::Conforms,
+            "PAXOS_SEED={seed}: {answer:?}"
+        );
+    }
+    assert!(swaps > 0 || seeds(2).count() < 2);
+}
+
+#[test]
+fn with_a_shared_clock_every_vote_before_its_quorum_is_violated() {
+    let mut early = 0;
+    for seed in seeds(500) {
+        let run = run(seed, Some(super::implementation::Bug::CountsOnePromise));
+        let lines = with_times(&run);
+        let quorum = run.header["acceptors"].as_array().unwrap().len() / 2 + 1;
+        let is_early = |(at, vote): (usize, &Value)| {
+            let promises = lines[..at]
+                .iter()
+                .filter(|line| line["step"] == "promise" && line["ballot"] == vote["ballot"]);
+            let nodes: std::collections::BTreeSet<_> =
+                promises.map(|line| line["node"].as_str()).collect();
+            vote["step"] == "accept" && nodes.len() < quorum
+        };
+        if lines.iter().enumerate().any(is_early) {
+            early += 1;
+            let answer = judge(&[timed(&run, &lines)]);
+            assert_eq!(
+                answer.verdict,
+                Verdict::Violated,
+                "PAXOS_SEED={seed}: {answer:?}"
+            );
+        }
+    }
+    assert!(early > 0 || seeds(2).count() < 2);
+}

@@ -7,6 +7,7 @@ mod implementation;
 use crate::refinement::mapping;
 mod random;
 mod samples;
+mod verdicts;
 use crate::support;
 
 use paxos_playground::conform::{Answer, Judging, ReadError, Reader};

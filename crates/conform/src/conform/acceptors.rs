@@ -11,6 +11,7 @@ use crate::protocol::multi::SlotVote;
 use super::finding::{Findings, Why};
 use super::index::Index;
 use super::log::{Entry, Step, highest, rank};
+use super::promises::allows;
 use super::tables::NONE;
 use super::variant::Variant;
 
@@ -186,13 +187,17 @@ impl Acceptor<'_, '_> {
         let (index, log) = (self.index, self.index.log);
         let strand = log.strand(entry);
         let decision = log.decision(strand.about, slot);
-        // A later line is a retransmission whose original is missing, unless it could justify its own ballot.
-        let may_follow = !log.header.is_complete() && Some(vote.ballot) < entry.step.ballot();
-        let cast = index
-            .votes
-            .with(&[self.by.0.into(), decision, rank(vote.ballot)])
-            .next();
-        if cast.is_some_and(|[.., cast]| index.vote(cast) == vote && (cast < at || may_follow)) {
+        // A later line is a retransmission, or was flushed together with the promise. Either way the report is true, unless
+        // that vote's ballot needs such a report to justify its value.
+        let may_follow = |cast: u32| {
+            Some(vote.ballot) < entry.step.ballot() || {
+                let mut promises = index.promises_for(cast);
+                promises.retain(|promise| promise.vote.is_none_or(|its| its.ballot < vote.ballot));
+                allows(&promises, vote.value, log.quorums(decision).promises()).is_ok()
+            }
+        };
+        let cast = index.cast(self.by, decision, vote);
+        if cast.is_some_and(|cast| cast < at || may_follow(cast)) {
             return None;
         }
         if index
@@ -254,7 +259,7 @@ impl Acceptor<'_, '_> {
         }
     }
 
-    /// Handles a vote below a promise. It is harmless if it is a retransmission whose original is missing.
+    /// Handles a vote below a promise. It is harmless if it was cast before the promise and only logged after it.
     fn below_promise(&mut self, at: u32, entry: &Entry, vote: Vote, promise: u32) {
         let (index, log) = (self.index, self.index.log);
         let reported = |promise: u32| {
@@ -275,6 +280,13 @@ impl Acceptor<'_, '_> {
         };
         if let Some(promise) = [first, promise].into_iter().find(denies) {
             return self.findings.add(at, Why::BelowPromise(promise), true);
+        }
+        // A promise follows the vote that it reports, so it also follows this one if that is not logged earlier.
+        if [first, promise]
+            .into_iter()
+            .any(|its| index.late_vote(its, entry.slot) >= Some(at))
+        {
+            return;
         }
         // If the trace reaches back to this ballot's phase 1, it would have the original.
         let has_phase_1 = index

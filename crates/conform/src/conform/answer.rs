@@ -459,8 +459,9 @@ fn rule(judge: &Judge, Finding { entry, why, .. }: Finding) -> &'static str {
         Why::Taken(_) => "P2",
         Why::Variant(variant) => variant.rule(),
         _ if matches!(judge.log.entry(entry).step, Step::Learn { .. }) => "L2",
+        Why::BelowVote(_) => "A6",
         Why::Circular => "P4",
-        _ if matches!(judge.obstacle(entry), Some(Obstacle::TooFew { .. })) => "P4",
+        _ if matches!(judge.obstacle(entry, why), Some(Obstacle::TooFew { .. })) => "P4",
         _ => "P5",
     }
 }

@@ -133,12 +133,24 @@ impl Builder {
                 acceptors[node as usize] = Some(ProcessId(id));
             }
         }
-        let is_stranger = |entry: &Entry| {
-            entry.step.needs_acceptor() && acceptors[entry.strand as usize].is_none()
+        // A standby server may promise and vote without being counted. But a name is probably misspelled if it differs
+        // from an acceptor's only in case, or if no acceptor has a step.
+        let mut steps = self
+            .entries
+            .iter()
+            .filter(|entry| entry.step.needs_acceptor());
+        let is_member = |entry: &Entry| acceptors[entry.strand as usize].is_some();
+        let has_members = self.source.membership.is_some() || steps.clone().any(is_member);
+        let is_misspelled = |entry: &&Entry| {
+            let name = self.nodes.list().get(entry.strand);
+            !is_member(entry)
+                && (!has_members
+                    || header
+                        .acceptors
+                        .iter()
+                        .any(|known| known.eq_ignore_ascii_case(name.trim())))
         };
-        if self.source.membership.is_some() {
-            self.entries.retain(|entry| !is_stranger(entry));
-        } else if let Some(entry) = self.entries.iter().find(|entry| is_stranger(entry)) {
+        if let Some(entry) = steps.find(is_misspelled) {
             let (name, known) = (
                 shorten(self.nodes.list().get(entry.strand), 60),
                 shorten(&header.acceptors.join(", "), 200),

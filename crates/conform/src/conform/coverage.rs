@@ -1,10 +1,11 @@
 //! What a verdict covers: what was checked, what was not, and what the user should know besides.
 
+use super::changes::CHANGE;
+use super::finding::Why;
 use super::header::Basis;
 use super::judge::Judge;
-use super::learners::learned_early;
 use super::log::{Step, Votes};
-use super::says::{Words, and, count};
+use super::says::{LISTED, Words, and, count};
 use super::variant::Variant;
 
 /// How many steps of each kind a trace has.
@@ -14,7 +15,7 @@ pub struct Counts {
     unreported: usize,
     votes: usize,
     learns: usize,
-    /// Votes and `learn` steps without a usable timestamp.
+    /// Promises, votes and `learn` steps without a usable timestamp.
     untimed: usize,
 }
 
@@ -23,10 +24,10 @@ impl Counts {
         let mut counts = Self::default();
         for entry in &judge.log.entries {
             match entry.step {
+                _ if judge.log.is_by_standby(entry) => continue,
                 Step::Promise { votes, .. } => {
                     counts.promises += 1;
                     counts.unreported += usize::from(votes == Votes::UNLOGGED);
-                    continue;
                 }
                 Step::Accept { .. } => counts.votes += 1,
                 Step::Learn { .. } => counts.learns += 1,
@@ -41,6 +42,7 @@ impl Counts {
 /// Returns the rules that the trace had steps to test.
 pub fn checked(judge: &Judge, counts: Counts) -> Vec<&'static str> {
     let (promises, votes) = (counts.promises > 0, counts.votes > 0);
+    let is_timed = judge.log.header.has_shared_clock && counts.untimed == 0;
     let rules = [
         ("no vote below a promise", promises && votes),
         (
@@ -60,7 +62,11 @@ pub fn checked(judge: &Judge, counts: Counts) -> Vec<&'static str> {
         ("only chosen values are learned", counts.learns > 0),
         (
             "no value is learned before it is chosen",
-            counts.learns > 0 && judge.log.header.has_shared_clock && counts.untimed == 0,
+            counts.learns > 0 && is_timed,
+        ),
+        (
+            "no vote before its quorum of promises",
+            promises && votes && judge.findings.assumed == 0 && is_timed,
         ),
     ];
     rules
@@ -99,13 +105,16 @@ pub fn unchecked(judge: &Judge, counts: Counts) -> Vec<String> {
     }
     if counts.promises + counts.votes > 0 && counts.learns == 0 {
         all.push("what is learned or committed, because the trace has no learn lines".into());
-    } else if log.header.has_shared_clock && counts.untimed > 0 {
+    }
+    if log.header.has_shared_clock && counts.untimed > 0 {
         all.push(format!(
             "the timing of {} without a numeric or RFC 3339 timestamp",
             count(counts.untimed, "step", "steps")
         ));
-    } else if counts.learns > 0 && !log.header.has_shared_clock {
-        all.push("whether a value is learned before it is chosen, which needs timestamps and --shared-clock".into());
+    } else if !log.header.has_shared_clock
+        && (counts.learns > 0 || counts.votes > 0 && !log.source.is_whole_run)
+    {
+        all.push("whether a value is voted for or learned too early, which needs timestamps and --shared-clock".into());
     }
     all
 }
@@ -144,6 +153,22 @@ pub fn notes(judge: &Judge) -> Vec<String> {
     if header.basis == Basis::Majorities {
         let acceptors = Words(judge).acceptors(header.quorums.acceptors().iter());
         all.push(format!("assumed majorities of {acceptors}; --acceptors, --phase1 and --phase2 declare other quorums"));
+    }
+    let mut standbys: Vec<String> = Vec::new();
+    for (at, entry) in (0..).zip(&judge.log.entries) {
+        if judge.log.is_by_standby(entry) && standbys.len() <= LISTED {
+            let name = Words(judge).node(at);
+            if !standbys.contains(&name) {
+                standbys.push(name);
+            }
+        }
+    }
+    if !standbys.is_empty() {
+        all.push(format!(
+            "promises and votes of {} do not count, because only declared acceptors form quorums; \
+             if the acceptors change, declare it, as in {CHANGE}",
+            and(standbys.into_iter())
+        ));
     }
     if !header.changes.is_empty() {
         let changes = count(
@@ -200,12 +225,17 @@ pub fn warnings(judge: &Judge, conforms: bool) -> Vec<String> {
                 .into(),
         );
     }
-    if let Some((learn, vote)) = conforms.then(|| learned_early(&judge.index)).flatten() {
-        let learns = Words(judge).step(learn, 1);
-        let [here, there] = [learn, vote].map(|at| log.source.cite(log.entry(at).line));
+    if let Some((at, why)) = conforms.then(|| judge.too_early()).flatten() {
+        let cite = |at| log.source.cite(log.entry(at).line);
+        let needed = match why {
+            Why::Early(vote) => format!("the vote that chooses it ({})", cite(vote)),
+            _ => "the promises that allow it".into(),
+        };
         all.push(format!(
-            "by the timestamps, {learns} ({here}) before the vote that chooses it ({there}). Clock skew can explain that; \
-             if all timestamps come from one clock, pass --shared-clock"
+            "by the timestamps, {} ({}) before {needed}. Clock skew can explain that; \
+             if all timestamps come from one clock, pass --shared-clock",
+            Words(judge).step(at, 1),
+            cite(at)
         ));
     }
     all

@@ -1,12 +1,13 @@
-//! Which of the simulator's broken rules would produce a wrong step.
+//! Which mistakes would produce a wrong step. Most are broken rules of the simulator.
 
-use crate::base::ProcessSet;
+use crate::base::{ProcessSet, Value};
 use crate::protocol::{ExtensionRule, Mutation, multi};
 
 use super::finding::{Finding, Why};
-use super::index::Index;
+use super::index::{Index, Proposal};
 use super::log::{Entry, Step, highest, numbered, rank};
 use super::promises::{Promise, allows};
+use super::proposers::promises_in_time;
 
 /// A broken rule that would produce the step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,6 +16,11 @@ pub struct Explanation {
     /// Whether that takes a restart which the trace does not have.
     pub if_restarted: bool,
 }
+
+/// A proposer or learner waits for fewer acceptors than a quorum.
+const QUORUM_TOO_SMALL: &str = "quorum-too-small";
+/// A proposer picks a value again when a promise arrives after its quorum.
+const PICKS_VALUE_AGAIN: &str = "picks-value-again";
 
 /// How many earlier promises are searched for one that a proposer may have counted again.
 const OLDER: usize = 200;
@@ -77,32 +83,15 @@ pub fn explain(index: &Index, Finding { entry: at, why, .. }: Finding) -> Vec<Ex
                 is_promoted && is_uniform,
             );
         }
-        Why::Taken(_) => {
-            // A ballot that names its proposer is not shared, so that proposer has used it twice.
-            let is_owned = log.proposer(index.vote(at).ballot).is_some();
-            add(Mutation::SharedBallots.name(), !is_owned);
-            add(Mutation::ForgetfulProposer.name(), true);
-            add(Mutation::SharedBallots.name(), is_owned);
+        Why::BelowVote(_) => {
+            add(Mutation::AcceptKeepsPromise.name(), true);
+            add(Mutation::OwnValueAlways.name(), true);
         }
+        Why::Taken(rival) => two_values(index, at, rival, &mut add),
         Why::Variant(_) => {}
         _ => match entry.step {
-            Step::Learn { value } => {
-                let proposals = index
-                    .proposals_of(&[log.decision_of(entry)])
-                    .filter(|&its| index.proposal(its).1.value == value);
-                let voters: ProcessSet = proposals
-                    .flat_map(|its| index.votes_for(its))
-                    .map(|(by, _)| by)
-                    .collect();
-                add(Mutation::OneVoteLearns.name(), !voters.is_empty());
-                add(
-                    Mutation::LearnerAddsBallots.name(),
-                    log.quorums(log.decision_of(entry))
-                        .votes()
-                        .is_filled_by(&voters),
-                );
-            }
-            _ => proposer(index, at, entry, why == Why::Circular, &mut add),
+            Step::Learn { value } => learner(index, entry, value, &mut add),
+            _ => proposer(index, at, entry, why, &mut add),
         },
     }
     let mut found: Vec<Explanation> = names
@@ -137,20 +126,64 @@ pub fn last_vote(index: &Index, before: u32, slot: u32) -> Option<u32> {
         .find(|&at| at < before && is_vote(index.log.entry(at)))
 }
 
+/// Adds the mistakes that put a second value into a ballot.
+fn two_values(index: &Index, at: u32, rival: Proposal, add: &mut dyn FnMut(&'static str, bool)) {
+    let (log, vote) = (index.log, index.vote(at));
+    let values = [vote.value, index.proposal(rival).1.value];
+    let is_reported = index.promises_for(at).iter().any(|promise| {
+        promise
+            .vote
+            .is_some_and(|its| its.ballot < vote.ballot && values.contains(&its.value))
+    });
+    // A ballot that names its proposer is not shared, so that proposer has used it twice.
+    let owner = log.proposer(vote.ballot);
+    let has_restarted = log.entries.iter().any(|entry| {
+        matches!(entry.step, Step::Crash | Step::Restart)
+            && owner.is_none_or(|owner| owner == log.node(entry))
+    });
+    add(PICKS_VALUE_AGAIN, is_reported && !has_restarted);
+    add(Mutation::SharedBallots.name(), owner.is_none());
+    add(Mutation::ForgetfulProposer.name(), true);
+    add(PICKS_VALUE_AGAIN, is_reported && has_restarted);
+    add(Mutation::SharedBallots.name(), owner.is_some());
+}
+
+/// Adds the mistakes under which a learner could have learned this value.
+fn learner(index: &Index, entry: &Entry, value: Value, add: &mut dyn FnMut(&'static str, bool)) {
+    let decision = index.log.decision_of(entry);
+    let mut proposals = index
+        .proposals_of(&[decision])
+        .filter(|&its| index.proposal(its).1.value == value);
+    let voters: ProcessSet = proposals
+        .clone()
+        .flat_map(|its| index.votes_for(its))
+        .map(|(by, _)| by)
+        .collect();
+    add(Mutation::OneVoteLearns.name(), !voters.is_empty());
+    add(
+        Mutation::LearnerAddsBallots.name(),
+        index.log.quorums(decision).votes().is_filled_by(&voters),
+    );
+    add(
+        QUORUM_TOO_SMALL,
+        proposals.any(|its| !index.voters(its).is_empty()),
+    );
+}
+
 /// Adds the rules under which a proposer could have sent this value with these promises.
 fn proposer(
     index: &Index,
     at: u32,
     entry: &Entry,
-    is_early: bool,
+    why: Why,
     add: &mut dyn FnMut(&'static str, bool),
 ) {
-    let (log, vote, promises) = (index.log, index.vote(at), index.promises_for(at));
+    let (log, vote, promises) = (index.log, index.vote(at), promises_in_time(index, at, why));
     let quorum = log.quorums_at(at).promises();
     let is_quorum = |counts: &dyn Fn(&&Promise) -> bool| {
         quorum.is_filled_by(&promises.iter().filter(counts).map(|its| its.by).collect())
     };
-    let has_quorum = is_quorum(&|_| true) && !is_early;
+    let has_quorum = is_quorum(&|_| true) && why != Why::Circular;
     let mut same = promises
         .iter()
         .filter_map(|promise| promise.vote)
@@ -163,6 +196,18 @@ fn proposer(
     add(Mutation::LowestVote.name(), is_lowest);
     add(Mutation::AnyVote.name(), is_reported);
     add(Mutation::OwnValueAlways.name(), has_quorum);
+    // If a promise's line does not say what it reports, the acceptor may be at fault.
+    let may_hide = |promise: &Promise| {
+        log.reports(log.entry(promise.entry)).is_none()
+            && promise.vote.is_some_and(|its| its.value != vote.value)
+    };
+    add(
+        Mutation::PromiseHidesVote.name(),
+        has_quorum && promises.iter().any(may_hide),
+    );
+    let has_support = promises
+        .iter()
+        .any(|promise| promise.vote.is_none_or(|its| its.value == vote.value));
     if !has_quorum && index.has_old_promises(at) {
         // A leader that has asked a newcomer to vote knows of the change.
         let is_new = |voter| {
@@ -177,6 +222,8 @@ fn proposer(
     if log.is_multi() {
         add(multi::Mutation::LeaderReadsOneSlot.name(), has_quorum);
         add(multi::Mutation::TakesOneWholeLog.name(), has_quorum);
+        add(Mutation::CountsMessages.name(), has_support && !has_quorum);
+        add(QUORUM_TOO_SMALL, has_support && !has_quorum);
         return add(multi::Mutation::NoPhase1.name(), !has_quorum);
     }
     let about = log.strand(entry).about;
@@ -199,13 +246,9 @@ fn proposer(
         .collect();
     add(
         Mutation::StalePromise.name(),
-        older.len() > promises.len() && allows(&older, vote.value, quorum).is_ok(),
+        older.len() > index.promises_for(at).len() && allows(&older, vote.value, quorum).is_ok(),
     );
-    add(
-        Mutation::CountsMessages.name(),
-        promises
-            .iter()
-            .any(|promise| promise.vote.is_none_or(|its| its.value == vote.value)),
-    );
+    add(Mutation::CountsMessages.name(), has_support);
+    add(QUORUM_TOO_SMALL, has_support && !has_quorum);
     add(Mutation::MostVotes.name(), is_reported);
 }

@@ -26,6 +26,10 @@ pub enum Why {
     Disagrees(u32),
     /// By the timestamps, it learns a value before this vote completes the quorum.
     Early(u32),
+    /// By the timestamps, the promises that allow its value come later.
+    Premature,
+    /// It votes below this earlier vote, and a later proposal suggests that the acceptor then reported the lower one.
+    BelowVote(u32),
     /// It needs a variant that `--strict` does not allow.
     Variant(Variant),
 }

@@ -233,6 +233,27 @@ impl<'a> Index<'a> {
         self.proposal(self.group[entry as usize]).1
     }
 
+    /// Returns the entry at which an acceptor first logs this vote.
+    pub fn cast(&self, by: ProcessId, decision: u32, vote: Vote) -> Option<u32> {
+        let [.., at] = self
+            .votes
+            .with(&[by.0.into(), decision, rank(vote.ballot)])
+            .next()?;
+        (self.vote(at) == vote).then_some(at)
+    }
+
+    /// Returns the entry of the vote that a promise reports for a slot, if the acceptor logs it after the promise.
+    pub fn late_vote(&self, promise: u32, slot: u32) -> Option<u32> {
+        let (log, entry) = (self.log, self.log.entry(promise));
+        let decision = log.decision(log.strand(entry).about, slot);
+        self.cast(
+            log.acceptor(entry.strand)?,
+            decision,
+            highest(log.reports(entry)?, slot)?,
+        )
+        .filter(|&cast| cast > promise)
+    }
+
     /// Returns the entry of an acceptor's highest vote below a ballot, among those that it logged before an entry.
     pub fn vote_below(
         &self,

@@ -3,13 +3,15 @@
 use crate::base::Value;
 
 use super::causal::Order;
+use super::explain::last_vote;
 use super::finding::{Finding, Findings, Why};
 use super::header::Basis;
 use super::index::{Index, Proposal};
 use super::log::{Log, Step};
 use super::promises::{Obstacle, allows};
-use super::proposers::{Proposers, missing};
+use super::proposers::{Proposers, missing, promises_in_time, sent_early};
 use super::scope::{Overwrite, is_register};
+use super::variant::Variant;
 use super::{acceptors, learners};
 
 /// What comes out.
@@ -83,13 +85,10 @@ impl<'a> Judge<'a> {
                 let is_certain = header.basis == Basis::Declared
                     && (header.is_complete() || !is_partial && self.has_only_late_promises(at));
                 self.findings.add(at, Why::Circular, is_certain);
-            } else if let Some((at, vote)) = header
-                .has_shared_clock
-                .then(|| learners::learned_early(&self.index))
-                .flatten()
+            } else if let Some((at, why)) =
+                header.has_shared_clock.then(|| self.too_early()).flatten()
             {
-                self.findings
-                    .add(at, Why::Early(vote), header.is_complete());
+                self.findings.add(at, why, header.is_complete());
             }
         }
         for (variant, at) in self.findings.variants.clone() {
@@ -97,6 +96,14 @@ impl<'a> Judge<'a> {
                 self.findings.add(at, Why::Variant(variant), true);
             }
         }
+    }
+
+    /// Returns a step whose timestamp is before the steps that justify it.
+    pub fn too_early(&self) -> Option<(u32, Why)> {
+        let sent = sent_early(&self.index).map(|at| (at, Why::Premature));
+        sent.or_else(|| {
+            learners::learned_early(&self.index).map(|(at, vote)| (at, Why::Early(vote)))
+        })
     }
 
     /// Whether the trace has a quorum of promises for this vote, and nothing suggests that others were lost: it is a
@@ -200,18 +207,57 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// If a learner disagrees with a choice whose proposer ignored a reported vote, the proposer is the likelier culprit.
+    /// Returns an earlier step that is a likelier culprit than the one that proves the violation.
     fn cause(&self, proof: Finding) -> Option<Finding> {
-        let Why::Disagrees(rival) = proof.why else {
-            return None;
-        };
-        self.best(|finding| finding.entry == rival && self.overwrite(*finding).is_some())
+        match proof.why {
+            // The learner disagrees with a choice whose proposer ignored a reported vote.
+            Why::Disagrees(rival) => {
+                self.best(|finding| finding.entry == rival && self.overwrite(*finding).is_some())
+            }
+            Why::Unjustified | Why::Overwrites(_) => self.overwritten_vote(proof.entry),
+            _ => None,
+        }
     }
 
-    /// Returns why the promises in the trace do not allow an entry's proposal.
-    pub fn obstacle(&self, at: u32) -> Option<Obstacle> {
+    /// A promise without a `vote` field is assumed to report the acceptor's highest vote. If the proposal is justified by
+    /// the acceptors' latest votes instead, returns the vote that replaced a higher one.
+    fn overwritten_vote(&self, at: u32) -> Option<Finding> {
+        let (log, index, mut cause) = (self.log, &self.index, None);
+        let mut promises = index.promises_for(at);
+        for promise in &mut promises {
+            let (Some(highest), None) = (promise.vote, log.reports(log.entry(promise.entry)))
+            else {
+                continue;
+            };
+            let last = last_vote(index, promise.entry, log.entry(at).slot)?;
+            if index.vote(last).ballot < highest.ballot && highest.value != index.vote(at).value {
+                promise.vote = Some(index.vote(last));
+                let higher = index.cast(promise.by, log.decision_of(log.entry(at)), highest)?;
+                cause = cause.or(Some(Finding {
+                    entry: last,
+                    why: Why::BelowVote(higher),
+                    is_certain: true,
+                }));
+            }
+        }
+        cause.filter(|_| {
+            !log.header.allowed.contains(&Variant::KeepsHighestVote)
+                && allows(
+                    &promises,
+                    index.vote(at).value,
+                    log.quorums_at(at).promises(),
+                )
+                .is_ok()
+        })
+    }
+
+    /// Returns why the promises that a finding rests on do not allow its entry's proposal.
+    pub fn obstacle(&self, at: u32, why: Why) -> Option<Obstacle> {
+        let mut promises = promises_in_time(&self.index, at, why);
+        promises
+            .retain(|promise| why != Why::Circular || self.order.is_done[promise.entry as usize]);
         allows(
-            &self.index.promises_for(at),
+            &promises,
             self.index.vote(at).value,
             self.log.quorums_at(at).promises(),
         )
@@ -222,7 +268,7 @@ impl<'a> Judge<'a> {
     pub fn overwrite(&self, Finding { entry, why, .. }: Finding) -> Option<Overwrite> {
         let old: Value = match why {
             Why::Overwrites(lower) => self.index.proposal(lower).1.value,
-            Why::Unjustified => match self.obstacle(entry)? {
+            Why::Unjustified => match self.obstacle(entry, why)? {
                 Obstacle::Bound(_, vote) => vote.value,
                 Obstacle::TooFew { .. } => return None,
             },

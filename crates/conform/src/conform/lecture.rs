@@ -1,30 +1,55 @@
 //! The notation of lectures, with one line per acceptor: `A: p1 a1x p2 a2y`.
 
 use crate::base::Vote;
-use crate::scenario::json::{list, quote};
+use crate::scenario::json::{Json, list, quote};
 
-use super::ballots::Label;
 use super::builder::{Builder, Wrong};
 use super::log::{Place, Step, Votes};
-use super::value::quoted;
+use super::value::{node, quoted};
 
 /// Whether a line is in this notation.
 pub fn is_lecture(line: &str) -> bool {
     let Some((name, steps)) = line.split_once(':') else {
         return false;
     };
-    let mut steps = steps.split_whitespace().peekable();
-    !name.trim().is_empty() && steps.peek().is_some() && steps.all(|step| token(step).is_some())
+    let mut steps = tokens(steps).peekable();
+    !name.trim().is_empty() && steps.peek().is_some() && steps.all(|step| step.is_some())
+}
+
+fn tokens(steps: &str) -> impl Iterator<Item = Option<(&str, &str)>> {
+    steps.split_whitespace().map(token)
 }
 
 /// Returns a step's ballot, and its value if it is a vote.
-fn token(step: &str) -> Option<(u64, &str)> {
-    let rest = step.strip_prefix(['p', 'a'])?;
-    let (ballot, value) = rest.split_at(
-        rest.find(|c: char| !c.is_ascii_digit())
-            .unwrap_or(rest.len()),
-    );
-    (step.starts_with('a') != value.is_empty()).then_some((ballot.parse().ok()?, value))
+///
+/// A ballot is a round with an optional proposer: `2`, `2.1`, `2.P` or `2.S1`. Any other proposer name, and a value that
+/// begins with a digit, need a separator: `a2.alice=5`.
+fn token(step: &str) -> Option<(&str, &str)> {
+    let rest = step.strip_prefix(['p', 'a', 'P', 'A'])?;
+    let rest = rest.strip_suffix([',', ';']).unwrap_or(rest);
+    let bytes = rest.as_bytes();
+    let digits = |from: usize| {
+        from + bytes[from..]
+            .iter()
+            .take_while(|byte| byte.is_ascii_digit())
+            .count()
+    };
+    let (round, is_vote) = (digits(0), step.starts_with(['a', 'A']));
+    let end = match bytes[round..] {
+        [b'.', first, ..] if first.is_ascii_alphanumeric() => {
+            let separator = bytes.iter().position(|byte| *byte == b'=');
+            separator.unwrap_or(if is_vote {
+                digits(round + 2)
+            } else {
+                bytes.len()
+            })
+        }
+        _ => round,
+    };
+    let (ballot, value) = rest.split_at_checked(end)?;
+    let value = value.strip_prefix('=').unwrap_or(value);
+    let is_plain = !ballot.contains([',', ';']);
+    (round > 0 && is_plain && is_vote != value.is_empty()).then_some((ballot, value))
 }
 
 /// Reads the lines. `first` is the line at which the text begins.
@@ -38,7 +63,8 @@ pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), Wrong> 
         if name.is_empty() || !steps.is_empty() && !is_lecture(text) {
             return Err((
                 line,
-                "expected an acceptor's promises and votes, as in A: p1 a1x".into(),
+                "expected an acceptor's promises and votes, as in A: p1 a1x or A: p2.1 a2.1x"
+                    .into(),
             ));
         }
         let name = name.trim();
@@ -49,9 +75,9 @@ pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), Wrong> 
             ));
         }
         acceptors.push(name);
-        for (ballot, value) in steps.split_whitespace().filter_map(token) {
+        for (ballot, value) in tokens(steps).flatten() {
             let ballot = builder
-                .number("the ballot", Label::number(ballot.into()))
+                .ballot("the ballot", &node(Json::Text(ballot.into())))
                 .map_err(|why| (line, why))?;
             let step = match value {
                 "" => Step::Promise {

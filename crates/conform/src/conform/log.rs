@@ -252,6 +252,11 @@ impl Log {
         self.acceptors[self.strands[strand as usize].node as usize]
     }
 
+    /// Whether an entry is a promise or vote of a process that is not an acceptor in any configuration.
+    pub(super) fn is_by_standby(&self, entry: &Entry) -> bool {
+        entry.step.needs_acceptor() && self.acceptor(entry.strand).is_none()
+    }
+
     /// Returns a value as JSON.
     pub(super) fn value(&self, value: Value) -> &str {
         self.values.get(value.0)

@@ -75,12 +75,18 @@ impl<'a> Picture<'a> {
         let mut player = Player::new(self, mutations)?;
         let log = self.judge.log;
         let before = self.until_trouble();
-        for entry in before.iter().map(|index| log.entry(*index)) {
-            // An acceptor of another configuration has no say in this slot.
+        for &at in &before {
+            let entry = log.entry(at);
+            // A standby, or an acceptor of another configuration, has no say in this slot.
             let is_outsider = log
                 .acceptor(entry.strand)
-                .is_some_and(|id| !self.quorums().is_acceptor(id));
+                .is_none_or(|id| !self.quorums().is_acceptor(id));
             if !(is_outsider && entry.step.needs_acceptor()) {
+                // A vote happens before the promise that reports it, even if it is logged later.
+                let late = self.judge.index.late_vote(at, self.slot);
+                if let Some(vote) = late.filter(|&vote| self.is_played(vote)) {
+                    player.play(log.entry(vote))?;
+                }
                 player.play(entry)?;
             }
         }

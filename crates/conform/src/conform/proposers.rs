@@ -203,6 +203,40 @@ impl Proposers {
     }
 }
 
+/// Returns the first `propose` or `accept` whose timestamp is before the promises that allow its value.
+pub fn sent_early(index: &Index) -> Option<u32> {
+    let log = index.log;
+    let time = |at: u32| log.entry(at).time;
+    let early = (0..index.proposals()).filter_map(|proposal| {
+        let first = index
+            .entries(proposal)
+            .filter(|&at| !time(at).is_nan())
+            .reduce(|first, at| if time(at) < time(first) { at } else { first })?;
+        let (vote, quorum) = (index.vote(first), log.quorums_at(first).promises());
+        let mut rows = index
+            .promises
+            .with(&[log.strand(log.entry(first)).about, rank(vote.ballot)]);
+        let is_early = rows.any(|[.., promise]| time(promise) > time(first))
+            && allows(&index.promises_for(first), vote.value, quorum).is_ok()
+            && allows(
+                &promises_in_time(index, first, Why::Premature),
+                vote.value,
+                quorum,
+            )
+            .is_err();
+        is_early.then_some(first)
+    });
+    early.min()
+}
+
+/// Returns the promises for a `propose` or `accept` entry. If it is premature, those with a later timestamp are left out.
+pub fn promises_in_time(index: &Index, at: u32, why: Why) -> Vec<Promise> {
+    let time = |at: u32| index.log.entry(at).time;
+    let mut promises = index.promises_for(at);
+    promises.retain(|promise| !(why == Why::Premature && time(promise.entry) > time(at)));
+    promises
+}
+
 /// Whether the trace has what every acceptor reported for a ballot. A late answer may repeat one that is missing, and
 /// acceptors that answer lower ballots may have answered again with a newer vote.
 fn has_every_answer(index: &Index, findings: &Findings, promises: &[Promise], author: u32) -> bool {

@@ -9,13 +9,13 @@ use super::header::Basis;
 use super::index::Proposal;
 use super::judge::Judge;
 use super::log::{Entry, Step, highest, rank};
-use super::promises::{Obstacle, allows};
+use super::promises::Obstacle;
 use super::proposers::missing;
 
 /// The most characters of a name or value in a sentence.
 const SHOWN: usize = 60;
 /// The most items of a list in a sentence, and the most related lines.
-const LISTED: usize = 8;
+pub const LISTED: usize = 8;
 
 /// Writes about one trace.
 #[derive(Clone, Copy)]
@@ -163,7 +163,12 @@ impl Words<'_> {
                     .chain(index.other_choice(decision, vote.value))
                     .take(1)
                     .map(|its| index.author(its));
-                let never = if is_certain {
+                let never = if index
+                    .late_vote(at, slot)
+                    .is_some_and(|late| index.vote(late) == vote)
+                {
+                    "it casts that vote only later"
+                } else if is_certain {
                     "it never cast that vote"
                 } else {
                     "that vote is not in the trace"
@@ -213,10 +218,19 @@ impl Words<'_> {
                 ),
                 Vec::new(),
             ),
-            Why::Unjustified | Why::NotChosen | Why::Circular => match entry.step {
-                Step::Learn { value } => self.unchosen(&step, entry, value, why),
-                _ => self.unjustified(&step, at, why),
-            },
+            Why::BelowVote(higher) => (
+                format!(
+                    "{step} after voting for {}, and seems to have forgotten the higher vote",
+                    self.vote(index.vote(higher))
+                ),
+                vec![higher],
+            ),
+            Why::Unjustified | Why::NotChosen | Why::Circular | Why::Premature => {
+                match entry.step {
+                    Step::Learn { value } => self.unchosen(&step, entry, value, why),
+                    _ => self.unjustified(&step, at, why),
+                }
+            }
         };
         let is_about_all_slots =
             matches!((why, entry.step), (Why::Variant(_), Step::Promise { .. }));
@@ -254,35 +268,35 @@ impl Words<'_> {
     }
 
     fn unjustified(self, step: &str, at: u32, why: Why) -> (String, Vec<u32>) {
-        let (index, all) = (&self.0.index, self.0.index.promises_for(at));
-        let mut given = all.clone();
-        given
-            .retain(|promise| why != Why::Circular || self.0.order.is_done[promise.entry as usize]);
-        match allows(
-            &given,
-            index.vote(at).value,
-            self.0.log.quorums_at(at).promises(),
-        ) {
-            Err(Obstacle::Bound(promise, vote)) => {
+        match self.0.obstacle(at, why) {
+            Some(Obstacle::Bound(promise, vote)) => {
                 let (who, value) = (self.node(promise.entry), self.value(vote.value));
+                let reports = match self.0.log.reports(self.0.log.entry(promise.entry)) {
+                    Some(_) => "reports",
+                    None => "promised after voting for",
+                };
+                let until = match why {
+                    Why::Premature => "; going by the timestamps, the other promises come later",
+                    _ => "",
+                };
                 (
                     format!(
-                        "{step}, but {who} reports {}, so the value must be {value}",
+                        "{step}, but {who} {reports} {}, so the value must be {value}{until}",
                         self.vote(vote)
                     ),
                     vec![promise.entry],
                 )
             }
             other => {
-                let (have, need) = if let Err(Obstacle::TooFew { have, need }) = other {
+                let (have, need) = if let Some(Obstacle::TooFew { have, need }) = other {
                     (have, need)
                 } else {
                     (0, 0)
                 };
-                let when = if why == Why::Circular {
-                    "at that point; the rest come later"
-                } else {
-                    "in the trace"
+                let when = match why {
+                    Why::Circular => "at that point; the rest come later",
+                    Why::Premature => "at that time, going by the timestamps",
+                    _ => "in the trace",
                 };
                 let says = format!(
                     "{step}, but that ballot has {have} of {} {when}",
@@ -290,7 +304,10 @@ impl Words<'_> {
                 );
                 (
                     says,
-                    all.iter()
+                    self.0
+                        .index
+                        .promises_for(at)
+                        .iter()
                         .map(|promise| promise.entry)
                         .take(LISTED)
                         .collect(),
@@ -342,6 +359,7 @@ impl Words<'_> {
                 return format!("{who}'s lines are in several files. List them oldest first, or join them into one.");
             }
             Why::BelowPromise(_) => format!("This may be a retransmission of a vote that is not in the trace: include {who}'s earlier lines."),
+            Why::Premature => "Earlier promises may be missing: log every promise before sending it.".into(),
             _ if matches!(log.entry(at).step, Step::Learn { .. }) => "Votes may be missing: log every accept step of every acceptor.".into(),
             _ => {
                 let (asking, promises) = (log.entry(at), index.promises_for(at));
