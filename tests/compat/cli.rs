@@ -25,7 +25,10 @@ fn scenario_files_produce_the_same_runs() {
 
 #[test]
 fn traces_get_the_same_verdicts() {
-    replay("3deb79d", "traces.jsonl");
+    // The first release had no traces.
+    for release in &RELEASES[1..] {
+        replay(release, "traces.jsonl");
+    }
 }
 
 /// Runs each case in the release's folder. `<out>` in an argument stands for an empty folder.

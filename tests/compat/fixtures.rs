@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-pub const RELEASES: [&str; 2] = ["1fe3534", "3deb79d"];
+pub const RELEASES: [&str; 3] = ["1fe3534", "3deb79d", "1187049"];
 
 pub fn folder(release: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))

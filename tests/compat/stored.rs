@@ -80,20 +80,19 @@ fn links_show_what_the_released_page_showed() {
             opened += 1;
         }
     }
-    assert_eq!(opened, 9);
+    assert_eq!(opened, 14);
 }
 
 #[test]
 fn local_storage_shows_what_the_released_page_showed() {
-    let case = json("3deb79d", "page-storage.json");
-    let session =
-        Session::restore(case["localStorage"]["paxos-session"].as_str().unwrap()).unwrap();
-    assert_eq!(case["runs"], session.runs().len());
-    assert_compatible(
-        &case["expect"],
-        &attributes(session.run()),
-        "page-storage.json",
-    );
+    // The first release has no such recording.
+    for release in &RELEASES[1..] {
+        let case = json(release, "page-storage.json");
+        let session =
+            Session::restore(case["localStorage"]["paxos-session"].as_str().unwrap()).unwrap();
+        assert_eq!(case["runs"], session.runs().len());
+        assert_compatible(&case["expect"], &attributes(session.run()), release);
+    }
 }
 
 /// The values of the page's `data-` attributes for this run.

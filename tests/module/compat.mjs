@@ -55,7 +55,7 @@ test("check keeps its own entry point", () => {
   assert.equal(check, paxos.check);
 });
 
-for (const release of ["1fe3534", "3deb79d"]) {
+for (const release of ["1fe3534", "3deb79d", "1187049"]) {
   const read = (file) => readFileSync(join(fixtures, release, file), "utf8");
 
   test(`module calls of ${release} return the same results`, async () => {
