@@ -1,12 +1,9 @@
 //! What a reader brings along: files that are chosen, dropped or pasted, and texts. Nothing but their content tells of
 //! which kind they are.
 
-use std::cell::Cell;
-use std::rc::Rc;
-
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::prelude::*;
-use web_sys::{Blob, DataTransfer, DragEvent, Element, File, FileList};
+use web_sys::{Blob, DataTransfer, DragEvent, Element, File, FileList, FileReader};
 use yew::prelude::*;
 
 use crate::conform::is_log;
@@ -92,27 +89,21 @@ impl Reading {
         // Of what is too large for all but a log no more is read than tells whether it is one.
         let is_large = file.size() > limits::KEPT as f64;
         let begin = is_large.then(|| file.slice_with_f64_and_f64(0.0, BEGIN).ok());
-        let text = match begin.flatten() {
-            Some(begin) => begin.text(),
+        let blob = match begin.flatten() {
+            Some(begin) => begin,
             None if is_large => return self.take(file, Err(Unread::TooLarge)),
-            None => Blob::text(&file),
+            None => Blob::clone(&file),
         };
-        // Only one of the two callbacks will come, and it takes the rest along.
-        let this = Rc::new(Cell::new(Some((self, file))));
-        let then = |read: fn(JsValue) -> Result<String, Unread>| {
-            let this = this.clone();
-            Closure::once(move |text: JsValue| {
-                if let Some((this, file)) = this.take() {
-                    this.take(file, read(text));
-                }
-            })
+        // Unlike `Blob::text`, a reader follows the byte order mark of UTF-16.
+        let reader = FileReader::new().ok();
+        let Some(reader) = reader.filter(|reader| reader.read_as_text(&blob).is_ok()) else {
+            return self.take(file, Err(Unread::Refused));
         };
-        let done = then(|text| text.as_string().ok_or(Unread::Refused));
-        let failed = then(|_| Err(Unread::Refused));
-        let text: js_sys::Promise = text.unchecked_into();
-        let _ = text.then2(&done, &failed);
+        let done = EventListener::once(&reader.clone(), "loadend", move |_| {
+            let text = reader.result().ok().and_then(|text| text.as_string());
+            self.take(file, text.ok_or(Unread::Refused));
+        });
         done.forget();
-        failed.forget();
     }
 
     /// A file, of which this was read.
