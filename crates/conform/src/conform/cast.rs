@@ -46,7 +46,9 @@ impl<'a> Cast<'a> {
     pub fn new(judge: &'a Judge<'a>, about: u32, is_played: &dyn Fn(u32) -> bool) -> Option<Self> {
         let log = judge.log;
         let (ballots, wanted, others) = named(judge, about, is_played);
-        let proposers = crate::base::sorted_set(ballots.values().cloned());
+        let mut proposers: Vec<_> = ballots.values().cloned().collect();
+        proposers.sort_unstable();
+        proposers.dedup();
         let place = |who: &Proposer| proposers.iter().position(|its| its == who);
         // A round is gone once somebody later in the list has had it.
         let (mut round, mut last) = (1, None);
@@ -65,7 +67,9 @@ impl<'a> Cast<'a> {
             Proposer::Of(_) => names.free(letters.next()?),
             Proposer::Anybody => names.free("P"),
         };
-        let ballots = crate::base::inserted(ballots);
+        let mut renumbered = BTreeMap::new();
+        renumbered.extend(ballots);
+        let ballots = renumbered;
         let first = proposers.len() as u16;
         let proposers = proposers.iter().map(&mut proposer).collect::<Option<_>>()?;
         let learners = others.iter().map(|node| names.free(log.nodes.get(*node)));
@@ -177,7 +181,9 @@ fn named(judge: &Judge, about: u32, is_played: &dyn Fn(u32) -> bool) -> Named {
                     vote.ballot
                 }
                 Step::Learn { .. } => {
-                    crate::base::insert_sorted(&mut others, its.node);
+                    if let Err(place) = others.binary_search(&its.node) {
+                        others.insert(place, its.node);
+                    }
                     continue;
                 }
                 Step::Crash | Step::Restart => continue,

@@ -403,9 +403,7 @@ impl<'a> Player<'a> {
         let mut votes: Vec<(Ballot, ProcessSet)> = played.collect();
         let quorum = judge.log.quorums(decision).votes();
         // A ballot that has chosen it, or else whatever there is.
-        crate::base::sort_by_numbers(&mut votes, |(_, by)| {
-            (u64::from(!quorum.is_filled_by(by)), 0)
-        });
+        votes.sort_by_cached_key(|(_, by)| u64::from(!quorum.is_filled_by(by)));
         for (ballot, by) in votes {
             let received = by.iter().filter(|id| {
                 let from = ProcessId(self.cast.first + id.0);
@@ -489,7 +487,7 @@ impl<'a> Player<'a> {
             (sent.after(Millis(1)), Command::Drop { message })
         });
         self.script.extend(drops);
-        crate::base::sort_by_numbers(&mut self.script, |(at, _)| (at.0, 0));
+        self.script.sort_by_cached_key(|(at, _)| at.0);
         let log = self.picture.judge.log;
         let trouble = self.picture.trouble;
         let trouble = trouble.map(|trouble| &log.entries[trouble.entry as usize]);

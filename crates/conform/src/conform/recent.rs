@@ -48,8 +48,8 @@ fn deciding(
 ) -> BTreeSet<Ballot> {
     let log = picture.judge.log;
     let step = |index: u32| log.entries[index as usize].step;
-    let mut ballots: BTreeSet<Ballot> =
-        crate::base::inserted(seen.filter_map(|index| step(index).ballot()));
+    let mut ballots = BTreeSet::new();
+    ballots.extend(seen.filter_map(|index| step(index).ballot()));
     // For each acceptor its last promise and its last vote.
     let mut stood: HashMap<(u32, bool), Ballot> = HashMap::new();
     for index in older {

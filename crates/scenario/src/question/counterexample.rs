@@ -119,7 +119,7 @@ pub(super) fn drop_the_rest(scenario: &mut Scenario) {
             scenario.script.push((after, Command::Drop { message }));
         }
     }
-    crate::base::sort_by_numbers(&mut scenario.script, |(at, _)| (at.0, 0));
+    scenario.script.sort_by_cached_key(|(at, _)| at.0);
 }
 
 /// A counterexample as a scenario of its own.

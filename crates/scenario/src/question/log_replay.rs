@@ -326,7 +326,12 @@ impl<'a> Player<'a> {
             } if of == ballot => Some((slot, command)),
             _ => None,
         });
-        crate::base::sorted_set(sent)
+        let mut sent: Vec<_> = sent.collect();
+        sent.sort_by_cached_key(|&(slot, command)| {
+            (u64::from(slot), command.map_or(0, |its| u64::from(its) + 1))
+        });
+        sent.dedup();
+        sent
     }
 
     /// The same once the leader has its promises: those by which it sends this. The model does not say which that are,

@@ -143,7 +143,7 @@ fn scripted(scenario: &Scenario) -> Vec<Proposal> {
     let mut commands: Vec<_> = scenario.commands().collect();
     // A script need not be in the order of its times; a sort keeps those of one time as they are
     // written.
-    crate::base::sort_by_numbers(&mut commands, |(at, _)| (at.0, 0));
+    commands.sort_by_cached_key(|(at, _)| at.0);
     let mut known = BTreeSet::new();
     let mut proposals = Vec::new();
     for (_, command) in commands {

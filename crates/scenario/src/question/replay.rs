@@ -130,7 +130,8 @@ impl<'a> Player<'a> {
         }
         // In the cluster a ballot is the place of its proposer in the list, so they have to be in
         // order.
-        let ballots = crate::base::sorted_set(ballots);
+        ballots.sort_by_cached_key(|ballot| u64::from(*ballot));
+        ballots.dedup();
         let (setup, slots) = setup(model, trace, names, &ballots, invariant);
         let cluster = Cluster::new(&setup).expect("names differ and sizes are the model's");
         let last = trace.last();

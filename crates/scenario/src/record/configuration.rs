@@ -55,6 +55,14 @@ impl Configuration {
         };
         let proposers = setup.ids().filter(|id| setup.spec(*id).roles.proposer);
         let variants = setup.mutations.iter().filter(|its| its.is_variant());
+        let mut weights = BTreeMap::new();
+        weights.extend(
+            setup
+                .uneven
+                .weights
+                .iter()
+                .map(|(id, weight)| (name(*id), *weight)),
+        );
         Some(Self {
             paxos: 1,
             protocol: setup.protocol.name(),
@@ -62,13 +70,7 @@ impl Configuration {
             proposers: proposers.map(name).collect(),
             phase1: shape(quorums.promises()),
             phase2: shape(quorums.votes()),
-            weights: crate::base::inserted(
-                setup
-                    .uneven
-                    .weights
-                    .iter()
-                    .map(|(id, weight)| (name(*id), *weight)),
-            ),
+            weights,
             variants: variants.map(Mutation::name).collect(),
             complete: true,
         })

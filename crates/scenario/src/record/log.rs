@@ -116,14 +116,16 @@ impl LogState {
             {
                 store.apply(&request);
             }
+            let mut numbers = BTreeMap::new();
+            numbers.extend(
+                store
+                    .all()
+                    .map(|(key, number)| (key.to_owned(), Number(number))),
+            );
             Some(ServerState {
                 process: setup.spec(id).name.to_string(),
                 executed: replica.executed(),
-                numbers: crate::base::inserted(
-                    store
-                        .all()
-                        .map(|(key, number)| (key.to_owned(), Number(number))),
-                ),
+                numbers,
                 leads: process.up && node.leader.as_ref().is_some_and(|leader| leader.leads()),
                 lease: cluster.lease_of(id),
                 membership: cluster.is_removed(id).then(|| {

@@ -114,7 +114,7 @@ impl<'s> Watch<'s> {
                 When::On(_) => {}
             }
         }
-        crate::base::sort_by_numbers(&mut ahead, |&(time, index)| (time.0, index as u64));
+        ahead.sort_by_cached_key(|&(time, index)| (time.0, index as u64));
         ahead.reverse();
         let subjects = notes.iter().flat_map(|note| &note.about);
         let mut keys: Vec<Key> = subjects.filter_map(|its| key(scenario, its)).collect();
@@ -191,7 +191,9 @@ impl<'s> Watch<'s> {
             }
         }
         // The steps decide first, since many of them may happen at one time.
-        crate::base::sort_by_numbers(&mut story.beats, |beat| (beat.steps, beat.time.0));
+        story
+            .beats
+            .sort_by_cached_key(|beat| (beat.steps, beat.time.0));
         story
     }
 

@@ -278,7 +278,7 @@ fn setup(file: &Object, demand: Demand) -> Read<(Setup, Vec<Place>)> {
 /// The processes, and where they stand.
 fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>> {
     let mut places = Vec::new();
-    let mut names = Vec::new();
+    let mut names = std::collections::BTreeSet::new();
     for item in list.items(limits::PROCESSES)? {
         let field = item.of(list);
         let process = field.object(&["id", "roles", "late", "x", "y"])?;
@@ -295,7 +295,7 @@ fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>
             Demand::Complete => as_read(&name),
             _ => name.to_string(),
         };
-        if !crate::base::insert_sorted(&mut names, read) {
+        if !names.insert(read) {
             return id.wrong(format_args!("is \"{name}\", which is already in use"));
         }
         let roles = roles(&process.need("roles")?)?;

@@ -64,7 +64,7 @@ impl Played {
         let mut asked = given;
         asked.append(&mut scenario.asked);
         // Of equal moments what was really asked for comes first: the sort keeps the order.
-        crate::base::sort_by_numbers(&mut asked, |asked| (asked.at.0, asked.after));
+        asked.sort_by_cached_key(|asked| (asked.at.0, asked.after));
         scenario.asked = asked;
         // Whoever joined only on another line has no part in this one.
         scenario.settle_unscripted(&|_| false);

@@ -25,9 +25,7 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
             }
         }
         // However they are written, it is the same configuration.
-        crate::base::sort_by_numbers(&mut uneven.weights, |&(id, weight)| {
-            (id.0.into(), weight.into())
-        });
+        uneven.weights.sort_by_cached_key(|(id, _)| u64::from(id.0));
     }
     if let Some(shape) = quorum.get("shape") {
         if quorum.len() > 1 {

@@ -60,8 +60,10 @@ impl<'a> Names<'a> {
             .processes
             .iter()
             .map(|ProcessSpec { name, .. }| &**name);
+        let mut processes = BTreeMap::new();
+        processes.extend(names.zip(setup.ids()));
         Self {
-            processes: crate::base::inserted(names.zip(setup.ids())),
+            processes,
             log: setup.protocol.has_log(),
         }
     }

@@ -1,33 +1,6 @@
-//! Reads and writes the few fractional numbers that the page has: positions, probabilities and speeds.
+//! Reads the few fractional numbers that the page has: positions, probabilities and speeds.
 //!
-//! The standard library converts every `f64` exactly, with tables that would add 20 KB to each download.
-
-use std::fmt;
-
-/// A number that is shown to at most two decimal places, and never as negative zero.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Hundredths(i64);
-
-/// Rounds a number for display. One that is not finite becomes 0.
-pub fn hundredths(number: f64) -> Hundredths {
-    Hundredths(if number.is_finite() {
-        (number * 100.0).round() as i64
-    } else {
-        0
-    })
-}
-
-impl fmt::Display for Hundredths {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (sign, size) = (if self.0 < 0 { "-" } else { "" }, self.0.unsigned_abs());
-        let (whole, part) = (size / 100, size % 100);
-        match (part, part % 10) {
-            (0, _) => write!(f, "{sign}{whole}"),
-            (_, 0) => write!(f, "{sign}{whole}.{}", part / 10),
-            _ => write!(f, "{sign}{whole}.{part:02}"),
-        }
-    }
-}
+//! The standard library parses every `f64` exactly, with a table that would add more than 15 KB to each download.
 
 /// Reads a decimal number such as `-1.5` or `2e-3`. With up to 15 digits and a power of ten of at most 22 either way,
 /// the result is the nearest `f64`; otherwise its last bits may differ from that.
@@ -60,18 +33,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_shown_to_hundredths() {
-        let shown =
-            [-0.001, 1.5, -12.25, 0.05, 99.999, f64::NAN].map(|it| hundredths(it).to_string());
-        assert_eq!(shown, ["0", "1.5", "-12.25", "0.05", "100", "0"]);
-    }
-
-    #[test]
-    fn both_directions_agree_with_the_standard_library() {
+    fn it_agrees_with_the_standard_library() {
         for count in -100_000..100_000 {
             let number = f64::from(count) / 100.0;
-            let text = hundredths(number).to_string();
-            assert_eq!((decimal(&text), &text), (Some(number), &number.to_string()));
+            assert_eq!(decimal(&number.to_string()), Some(number));
         }
         for text in [
             "1e-6",

@@ -10,7 +10,6 @@ mod phrase;
 mod process_set;
 mod quorum;
 mod roles;
-mod sort;
 mod text;
 
 #[doc(hidden)]
@@ -20,13 +19,11 @@ pub use ballot::{Ballot, ProcessId, Round, Value, Vote};
 pub use durable::Durable;
 
 #[doc(hidden)]
-pub use decimal::{Hundredths, decimal, hundredths};
+pub use decimal::decimal;
 pub use phrase::{Phrase, Token, Vocabulary};
 pub use process_set::ProcessSet;
 pub use quorum::{Quorum, QuorumError, Quorums};
 pub use roles::Roles;
 #[doc(hidden)]
-pub use sort::{insert_sorted, inserted, sort_by_numbers, sorted_set};
-#[doc(hidden)]
-pub use text::{is_blank, is_showable};
+pub use text::{hundredths, is_blank, is_showable};
 pub use text::{shorten, shorten_name, visible};

@@ -70,9 +70,7 @@ impl Quorum {
         }
         let mut all: Vec<ProcessId> = members.iter().collect();
         if let Quorum::Weight { weights, .. } = self {
-            super::sort_by_numbers(&mut all, |id| {
-                (u64::MAX - u64::from(weight(weights, *id)), 0)
-            });
+            all.sort_by_cached_key(|id| u64::MAX - u64::from(weight(weights, *id)));
         }
         let mut some = ProcessSet::new();
         for id in all {

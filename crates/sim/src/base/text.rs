@@ -120,9 +120,25 @@ pub fn is_blank(text: &str) -> bool {
         .all(|c| c.is_whitespace() || c.is_control() || is_mark(c))
 }
 
+/// Rounds a number to two decimal places for display. Negative zero and numbers that are not finite become 0.
+pub fn hundredths(number: f64) -> f64 {
+    if number.is_finite() {
+        (number * 100.0).round() / 100.0 + 0.0
+    } else {
+        0.0
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn numbers_are_shown_to_hundredths() {
+        let shown =
+            [-0.001, 1.5, -12.25, 0.05, 99.999, f64::NAN].map(|it| hundredths(it).to_string());
+        assert_eq!(shown, ["0", "1.5", "-12.25", "0.05", "100", "0"]);
+    }
 
     #[test]
     fn a_long_name_keeps_its_beginning_and_its_end() {

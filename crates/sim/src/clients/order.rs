@@ -84,9 +84,9 @@ fn sorted<'a>(
     key: fn(&Operation) -> (u32, u32),
 ) -> Vec<&'a Operation> {
     let mut sorted = operations.to_vec();
-    crate::base::sort_by_numbers(&mut sorted, |operation| {
+    sorted.sort_by_cached_key(|operation| {
         let (first, second) = key(operation);
-        (first.into(), second.into())
+        (u64::from(first), u64::from(second))
     });
     sorted
 }

@@ -23,7 +23,7 @@ impl<P: Protocol> Cluster<P> {
     /// Every schedule without faults is a sequence of these.
     pub fn possible(&self) -> Vec<Command> {
         let mut messages: Vec<MessageId> = self.under_way().map(|envelope| envelope.id).collect();
-        crate::base::sort_by_numbers(&mut messages, |id| (id.0, 0));
+        messages.sort_by_cached_key(|id| id.0);
         let arrives = |id| Command::Deliver {
             message: Selector::Id(id),
         };

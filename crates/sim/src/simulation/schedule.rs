@@ -1,35 +1,8 @@
 //! Commands that come later: at a time, or after so many events.
 
-use std::cmp::Ordering;
-use std::collections::BinaryHeap;
-
 use crate::protocol::Protocol;
 
-use super::plan::Scheduled;
 use super::{Asked, Cluster, Command, Millis};
-
-/// A command, compared by its time and order alone, which are like no other's.
-struct ByDue(Scheduled);
-
-impl PartialEq for ByDue {
-    fn eq(&self, other: &Self) -> bool {
-        self.0.0 == other.0.0
-    }
-}
-
-impl Eq for ByDue {}
-
-impl PartialOrd for ByDue {
-    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
-        Some(self.cmp(other))
-    }
-}
-
-impl Ord for ByDue {
-    fn cmp(&self, other: &Self) -> Ordering {
-        self.0.0.cmp(&other.0.0)
-    }
-}
 
 impl<P: Protocol> Cluster<P> {
     /// Has a command carried out when its time comes; now, if that has passed.
@@ -45,11 +18,9 @@ impl<P: Protocol> Cluster<P> {
             self.script.rest_mut().push((due, command));
         }
         if !self.script.left().is_sorted_by_key(|(due, _)| due) {
-            // Most scripts are in order, and a first visit does not need the code of a faster sort.
-            let script = self.script.rest_mut();
-            let heap: BinaryHeap<_> = script.drain(..).map(ByDue).collect();
-            let sorted = heap.into_sorted_vec().into_iter();
-            script.extend(sorted.map(|ByDue(command)| command));
+            self.script
+                .rest_mut()
+                .sort_by_cached_key(|((at, order), _)| (at.0, *order));
         }
     }
 

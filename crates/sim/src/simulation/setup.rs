@@ -275,13 +275,13 @@ impl Setup {
         if count > PROCESS_LIMIT {
             return Err(SetupError::TooManyProcesses { count });
         }
-        let mut names = Vec::new();
+        let mut names = std::collections::BTreeSet::new();
         for (index, ProcessSpec { name, roles }) in self.processes.iter().enumerate() {
             // More names than may be given today: links and files from before have them.
             if !was_name(name) {
                 return Err(SetupError::Name { index });
             }
-            if !crate::base::insert_sorted(&mut names, name) {
+            if !names.insert(name) {
                 let name = name.clone();
                 return Err(SetupError::DoubleName { index, name });
             }

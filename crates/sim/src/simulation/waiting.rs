@@ -65,7 +65,7 @@ impl Waiting {
     pub(super) fn all(&self) -> Vec<&Command> {
         // The map has them by their messages, which is not the order in which they were given.
         let mut all: Vec<_> = self.by_message.values().flatten().collect();
-        crate::base::sort_by_numbers(&mut all, |(order, _)| (*order, 0));
+        all.sort_by_cached_key(|(order, _)| *order);
         all.into_iter().map(|(_, command)| command).collect()
     }
 }

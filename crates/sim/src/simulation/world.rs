@@ -286,7 +286,7 @@ impl<P: Protocol> Cluster<P> {
     /// The first of them, in the order of their numbers: there may be a million.
     pub fn by_number(&self, most: usize) -> Vec<&Envelope<P::Message>> {
         let mut all: Vec<&Envelope<P::Message>> = self.under_way().take(most).collect();
-        crate::base::sort_by_numbers(&mut all, |envelope| (envelope.id.0, 0));
+        all.sort_by_cached_key(|envelope| envelope.id.0);
         all
     }
 

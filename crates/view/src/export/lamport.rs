@@ -70,7 +70,7 @@ impl State {
     pub fn at_start(cluster: &Cluster) -> Self {
         let acceptors = cluster.quorums().acceptors().iter();
         Self {
-            acceptors: crate::base::inserted(acceptors.map(|id| (id, Acceptor::default()))),
+            acceptors: acceptors.map(|id| (id, Acceptor::default())).collect(),
             msgs: BTreeSet::new(),
         }
     }

@@ -159,8 +159,15 @@ fn own_values(model: &Model, values: &[String]) -> String {
         None => "Values".to_owned(),
         Some(_) if model.mutations.reuses_ballots() => {
             // Whoever shares a ballot may propose in it, so it can have the value of each of them.
-            let all =
-                crate::base::sorted_set(model.own_values.iter().flatten().map(own_value).cloned());
+            let mut all: Vec<_> = model
+                .own_values
+                .iter()
+                .flatten()
+                .map(own_value)
+                .cloned()
+                .collect();
+            all.sort_unstable();
+            all.dedup();
             set(&all)
         }
         Some(own_values) => {

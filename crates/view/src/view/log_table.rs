@@ -337,7 +337,7 @@ fn cell(node: &Node, slot: u32) -> Cell {
 /// another has and some more, so that each command is carried out once for all of them.
 fn numbers(values: &[Arc<str>], done: &[&[Value]]) -> Vec<Vec<(String, i64)>> {
     let mut by_length: Vec<usize> = (0..done.len()).collect();
-    crate::base::sort_by_numbers(&mut by_length, |place| (done[*place].len() as u64, 0));
+    by_length.sort_by_cached_key(|place| done[*place].len() as u64);
     let mut numbers = vec![Vec::new(); done.len()];
     let (mut store, mut before) = (Store::default(), &[][..]);
     for place in by_length {

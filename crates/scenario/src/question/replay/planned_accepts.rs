@@ -181,9 +181,7 @@ fn most_reported(need: usize, value: u32, promises: &[Given]) -> Option<Vec<Give
         let others = quorum.iter().filter_map(reports);
         count(value) > 0 && others.map(count).max() == Some(count(value))
     })?;
-    crate::base::sort_by_numbers(&mut quorum, |its| {
-        (u64::from(reports(its) != Some(value)), 0)
-    });
+    quorum.sort_by_cached_key(|its| u64::from(reports(its) != Some(value)));
     Some(quorum)
 }
 

@@ -157,7 +157,9 @@ impl Lease {
     }
 
     pub(super) fn define_read(&mut self, command: Value) {
-        crate::base::insert_sorted(&mut self.reads, command);
+        if let Err(place) = self.reads.binary_search(&command) {
+            self.reads.insert(place, command);
+        }
     }
 
     pub(super) fn is_read(&self, command: Value) -> bool {

@@ -405,11 +405,11 @@ impl Monitor {
         });
         let mut again: Vec<Open> = again.collect();
         // Votes and unanswered Accepts are each in order, but came one after the other.
-        crate::base::sort_by_numbers(&mut again, |open| {
+        again.sort_by_cached_key(|open| {
             let Vote { ballot, value } = open.vote;
             (
                 u64::from(ballot.round.0) << 16 | u64::from(ballot.proposer.0),
-                value.0.into(),
+                u64::from(value.0),
             )
         });
         self.looks += looked;

@@ -245,7 +245,7 @@ fn read(setup: &Setup, texts: &[String; 3]) -> Result<ClusterAction, String> {
         weights.push(weight);
     }
     weights.retain(|(_, weight)| *weight != 1);
-    crate::base::sort_by_numbers(&mut weights, |&(id, weight)| (id.0.into(), weight.into()));
+    weights.sort_unstable();
     let uneven = Uneven {
         weights,
         promises,

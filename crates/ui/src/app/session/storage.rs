@@ -111,7 +111,11 @@ pub fn sessions_put_aside() -> Vec<String> {
     let count = storage.length().unwrap_or_default();
     let names = (0..count).filter_map(|index| storage.key(index).ok().flatten());
     // A browser has them in no particular order.
-    crate::base::sorted_set(names.filter(|name| name.starts_with(QUARANTINE) || name == OTHER))
+    let mut names: Vec<_> = names
+        .filter(|name| name.starts_with(QUARANTINE) || name == OTHER)
+        .collect();
+    names.sort_unstable();
+    names
 }
 
 /// How saving a session went.

@@ -35,7 +35,7 @@ impl<'a> Log<'a> {
         Self {
             writer,
             slots: slots.max().unwrap_or(1),
-            acceptors: crate::base::inserted(acceptors.map(|id| (id, Acceptor::default()))),
+            acceptors: acceptors.map(|id| (id, Acceptor::default())).collect(),
             elected: BTreeMap::new(),
             view: BTreeMap::new(),
             msgs: BTreeSet::new(),

@@ -43,10 +43,10 @@ impl<'a> Writer<'a> {
                 Fact::Sent(Envelope { message, .. }) => message.ballot(),
                 _ => None,
             });
-        Self {
-            played,
-            ballots: crate::base::sorted_set(sent),
-        }
+        let mut ballots: Vec<_> = sent.collect();
+        ballots.sort_unstable();
+        ballots.dedup();
+        Self { played, ballots }
     }
 
     /// All before the first state.

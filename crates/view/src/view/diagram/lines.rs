@@ -119,7 +119,7 @@ pub fn lines<'a>(
             length(to.x - from.x, to.y - from.y)
         };
         // The longest line has most room for the words, and any line of the group may carry them.
-        crate::base::sort_by_numbers(&mut group, |stroke| (u64::MAX - long(stroke).to_bits(), 0));
+        group.sort_by_cached_key(|stroke| u64::MAX - long(stroke).to_bits());
         let found = group
             .iter()
             .find_map(|stroke| write(stroke, scale, &text, &taken));

@@ -17,7 +17,7 @@ pub fn past(strokes: &[Stroke], process: ProcessId, event: usize) -> Vec<&Stroke
         .filter(|its| its.fate == Fate::Arrived)
         .collect();
     // The latest first: what a sender had got by then came earlier.
-    crate::base::sort_by_numbers(&mut arrived, |stroke| (u64::MAX - stroke.event as u64, 0));
+    arrived.sort_by_cached_key(|stroke| u64::MAX - stroke.event as u64);
     arrived.retain(|stroke| {
         let counts = Some(stroke.event) <= until[usize::from(stroke.to.0)];
         if counts {
