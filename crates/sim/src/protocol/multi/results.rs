@@ -11,8 +11,16 @@ use super::{Request, Store};
 pub(super) struct Results {
     /// What each command says, by its number. `None` unless it is a command of the store.
     requests: Vec<Option<Arc<Request>>>,
-    /// By process: its store, and its executed commands with their results.
-    replicas: Vec<(Store, Vec<(Value, Option<i64>)>)>,
+    /// By process.
+    replicas: Vec<Computed>,
+}
+
+/// What one replica has computed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct Computed {
+    store: Store,
+    /// Its executed commands with their results.
+    done: Vec<(Value, Option<i64>)>,
 }
 
 impl Results {
@@ -39,7 +47,7 @@ impl Results {
             .requests
             .get(command.0 as usize)
             .and_then(Option::as_deref);
-        if let Some((store, done)) = self.replicas.get_mut(usize::from(server.0)) {
+        if let Some(Computed { store, done }) = self.replicas.get_mut(usize::from(server.0)) {
             done.push((command, request.and_then(|request| store.apply(request))));
         }
     }
@@ -56,7 +64,7 @@ impl Results {
         let done = self
             .replicas
             .get(usize::from(server.0))?
-            .1
+            .done
             .get(..after as usize)?;
         let latest = |is_meant: &dyn Fn(Value) -> bool| {
             let found = done.iter().rfind(|(other, _)| is_meant(*other));
