@@ -8,6 +8,7 @@ use paxos_playground::simulation::{Cluster, Event, Fact, Millis, Names, Setup};
 
 use super::record::Record;
 use super::support::nemesis::Nemesis;
+use super::support::seeds::seeds;
 use super::{attacked, broken, clients, replicas};
 
 /// Of every fifth seed messages take longer than it is from one heartbeat to the next.
@@ -43,7 +44,7 @@ fn ballots(events: &[Event]) -> usize {
 #[test]
 fn no_schedule_breaks_a_log_whose_leaders_send_heartbeats() {
     let (mut chosen, mut heard) = (0, 0);
-    for seed in 0..2_000 {
+    for seed in seeds(2_000) {
         let setup = setup(seed);
         let (cluster, events) = attacked(&setup, seed, 60);
         assert!(broken(&cluster).is_empty(), "seed {seed}");
@@ -58,13 +59,15 @@ fn no_schedule_breaks_a_log_whose_leaders_send_heartbeats() {
             })
             .count();
     }
-    assert!(chosen > 3_000, "only {chosen} slots were ever chosen");
-    assert!(heard > 10_000, "only {heard} heartbeats were heeded");
+    if seeds(2_000).count() >= 2_000 {
+        assert!(chosen > 3_000, "only {chosen} slots were ever chosen");
+        assert!(heard > 10_000, "only {heard} heartbeats were heeded");
+    }
 }
 
 #[test]
 fn once_nothing_fails_one_leads_and_everything_is_done_without_another_word() {
-    for seed in 0..600 {
+    for seed in seeds(600) {
         let setup = setup(seed);
         let (mut cluster, mut events) = attacked(&setup, seed, 60);
         Nemesis::heal(&mut cluster, &mut events);
@@ -95,7 +98,7 @@ fn once_nothing_fails_one_leads_and_everything_is_done_without_another_word() {
 
 #[test]
 fn clients_of_leaders_with_heartbeats_see_one_server_and_have_their_answers() {
-    for seed in 0..600 {
+    for seed in seeds(600) {
         let setup = with_heartbeats(clients::with_clients(seed), seed);
         let (mut cluster, mut events) = clients::attacked(&setup, seed);
         assert!(broken(&cluster).is_empty(), "seed {seed}");

@@ -33,7 +33,7 @@ fn a_safe_cluster_is_found_safe_with_every_state_counted() {
         page.press("Check").await;
         let words = ends(&page, "holds").await;
         assert!(
-            words.contains("Safe: 393 states, every schedule of up to 2 ballots."),
+            words.contains("Safe: 393 states, every schedule of up to 2 ballots (Paxos, 3 acceptors, 2 values)."),
             "{words}"
         );
         assert!(words.contains("depth\n17"), "{words}");
@@ -63,7 +63,7 @@ fn the_first_vote_wins_safely_and_can_get_stuck() {
         page.press("Check").await;
         let words = ends(&page, "holds").await;
         for says in [
-            "Safe: 63 states, every schedule of 3 proposals.",
+            "Safe: 63 states, every schedule of 3 proposals (first-vote, 3 acceptors).",
             "It can get stuck: after 6 steps nothing is chosen",
             "P proposes “Monday”",
         ] {
@@ -114,7 +114,7 @@ fn what_holds_and_says_nothing_is_said_in_the_place_of_the_verdict_and_is_not_gr
         page.open("?speed=50").await;
         break_rules(&page, &["learner-adds-ballots"]).await;
         let words = ends(&page, "vacuous").await;
-        let says = "Holds, but that proves nothing: learner-adds-ballots cannot violate agreement.";
+        let says = "Inconclusive: learner-adds-ballots cannot violate agreement.";
         assert!(words.contains(says) && !words.contains("Safe"), "{words}");
         let script =
             "return [...document.querySelectorAll('[data-check] .verdict')].map(v => v.className)";
@@ -134,7 +134,7 @@ fn one_ballot_says_nothing() {
         page.press("Check").await;
         let words = ends(&page, "vacuous").await;
         assert!(
-            words.contains("Holds, but that proves nothing: there is only one ballot"),
+            words.contains("Inconclusive: there is only one ballot"),
             "{words}"
         );
     });

@@ -400,3 +400,17 @@ fn edits_to_a_scenario_from_the_url_survive_reloads_but_not_a_new_visit() {
         assert!(page.is_up("A").await);
     });
 }
+
+#[test]
+fn edits_to_a_link_survive_reloads() {
+    story(async |page| {
+        let link = include_str!("../../../links/hello-in-the-middle.txt");
+        page.open(&format!("#{}", link.lines().next().unwrap()))
+            .await;
+        crash_a(&page).await;
+        for _ in 0..2 {
+            page.reload().await;
+            assert!(!page.is_up("A").await);
+        }
+    });
+}
