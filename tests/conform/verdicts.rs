@@ -344,3 +344,50 @@ fn a_line_break_counts_once_wherever_a_chunk_ends() {
         }
     }
 }
+
+#[test]
+fn timestamps_keep_their_nanoseconds() {
+    for format in [
+        "1700000000000000{}",
+        "1700000000.000000{}",
+        "2026-01-01T00:00:00.000000{}Z",
+    ] {
+        let timed = |nanos: &str, mut line: Value| {
+            line["t"] = format.replace("{}", nanos).into();
+            line
+        };
+        for (voted, verdict) in [("002", Verdict::Violated), ("101", Verdict::Conforms)] {
+            let lines = [
+                timed("001", promise("A", 1, None)),
+                timed(voted, vote("A", 1, "x")),
+                timed("100", promise("B", 1, None)),
+            ];
+            assert_eq!(
+                validate(json!({"clock": "shared"}), &lines).verdict,
+                verdict,
+                "{format}"
+            );
+        }
+    }
+}
+
+#[test]
+fn steps_that_would_be_misread_are_refused() {
+    let line = vote("A", 1, "x").to_string();
+    let wide: String = line.chars().flat_map(|letter| [letter, '\0']).collect();
+    let pairs = line
+        .as_bytes()
+        .chunks_exact(2)
+        .map(|pair| u16::from_le_bytes([pair[0], pair[1]]));
+    let narrow = String::from_utf16(&pairs.collect::<Vec<_>>()).unwrap();
+    for (text, why) in [
+        (format!("{line}\n{wide}\n"), "the encoding changes"),
+        (format!("{line}\n{narrow}\n"), "the encoding changes"),
+        ("A: p1.alice a1.alicex\n".into(), "as in a1.alice=x"),
+    ] {
+        let error = judged(&text.lines().collect::<Vec<_>>(), Judging::default())
+            .err()
+            .unwrap();
+        assert!(error.to_string().contains(why), "{error}");
+    }
+}

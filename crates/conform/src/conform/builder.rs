@@ -31,6 +31,8 @@ pub struct Builder {
     pub zero_votes: Vec<Vote>,
     /// Whether a reported vote names its own slot.
     pub reports_slots: bool,
+    /// What timestamps count from.
+    pub origin: Option<i64>,
     nodes: Texts,
     tails: Texts,
     ballots: Numbered<Label>,
@@ -141,10 +143,25 @@ impl Builder {
             .filter(|entry| entry.step.needs_acceptor());
         let is_member = |entry: &Entry| acceptors[entry.strand as usize].is_some();
         let has_members = self.source.membership.is_some() || steps.clone().any(is_member);
+        // A vote in a ballot that no acceptor knows of points to an undeclared change.
+        let mut known = std::collections::HashSet::new();
+        let has_outsiders = self.source.membership.is_none() && !steps.clone().all(is_member);
+        known.extend(
+            steps
+                .clone()
+                .filter(|entry| has_outsiders && is_member(entry))
+                .map(|entry| entry.step.ballot()),
+        );
+        let is_stray = |entry: &Entry| {
+            has_outsiders
+                && matches!(entry.step, Step::Accept { .. })
+                && !known.contains(&entry.step.ballot())
+        };
         let is_misspelled = |entry: &&Entry| {
             let name = self.nodes.list().get(entry.strand);
             !is_member(entry)
                 && (!has_members
+                    || is_stray(entry)
                     || header
                         .acceptors
                         .iter()

@@ -52,9 +52,24 @@ fn token(step: &str) -> Option<(&str, &str)> {
     (round > 0 && is_plain && is_vote != value.is_empty()).then_some((ballot, value))
 }
 
+/// How many promises with a named proposer are compared with each vote.
+const NAMED: usize = 100;
+
+/// Whether a vote's value begins with the rest of a promised ballot, as `licex` does after `1.a` for `1.alice`.
+fn is_cut_short(ballot: &str, value: &str, promised: &str) -> bool {
+    let rest = promised
+        .strip_prefix(ballot)
+        .filter(|rest| !rest.is_empty());
+    ballot.contains('.') && rest.is_some_and(|rest| value.starts_with(rest))
+}
+
 /// Reads the lines. `first` is the line at which the text begins.
 pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), Wrong> {
     let mut acceptors: Vec<&str> = Vec::new();
+    let steps = tokens(text)
+        .flatten()
+        .filter(|(ballot, value)| value.is_empty() && ballot.ends_with(char::is_alphabetic));
+    let promised: Vec<&str> = steps.map(|(ballot, _)| ballot).take(NAMED).collect();
     for (line, text) in (first..)
         .zip(text.lines())
         .filter(|(_, text)| !text.is_empty())
@@ -76,6 +91,14 @@ pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), Wrong> 
         }
         acceptors.push(name);
         for (ballot, value) in tokens(steps).flatten() {
+            if let Some(longer) = promised.iter().find(|its| is_cut_short(ballot, value, its)) {
+                return Err((
+                    line,
+                    format!(
+                        "a{ballot}{value} is ambiguous: write = before the value, as in a{longer}=x"
+                    ),
+                ));
+            }
             let ballot = builder
                 .ballot("the ballot", &node(Json::Text(ballot.into())))
                 .map_err(|why| (line, why))?;

@@ -65,7 +65,7 @@ impl<'a> Line<'a, '_> {
         };
         let time = self
             .get(Name::Time)
-            .and_then(|node| time(&node))
+            .and_then(|node| time(&node, &mut self.builder.origin))
             .unwrap_or(f64::NAN);
         self.builder.push(self.number, time, who, place, step);
         Ok(())
@@ -305,15 +305,29 @@ fn whole(node: &Node) -> Option<u64> {
     }
 }
 
-/// Reads a number in any unit, or an RFC 3339 timestamp as microseconds.
-fn time(node: &Node) -> Option<f64> {
+/// Reads a number in any unit, or an RFC 3339 timestamp as microseconds. The result counts from `origin`, the whole part
+/// of the trace's first timestamp, because an `f64` cannot tell nanoseconds since 1970 apart.
+fn time(node: &Node, origin: &mut Option<i64>) -> Option<f64> {
     let text = word(node)?;
-    let stamp = || {
-        Some(
-            chrono::DateTime::parse_from_rfc3339(text)
-                .ok()?
-                .timestamp_micros() as f64,
-        )
+    let exact = || {
+        let (whole, fraction) = text.split_at(text.find('.').unwrap_or(text.len()));
+        let is_plain = !text.contains(['-', 'e', 'E']);
+        let fraction = if fraction.is_empty() {
+            0.0
+        } else {
+            fraction.parse().ok()?
+        };
+        Some((whole.parse().ok().filter(|_| is_plain)?, fraction))
     };
-    text.parse().ok().or_else(stamp)
+    let stamp = || {
+        let stamp = chrono::DateTime::parse_from_rfc3339(text).ok()?;
+        Some((
+            stamp.timestamp_micros(),
+            f64::from(stamp.timestamp_subsec_nanos() % 1_000) / 1e3,
+        ))
+    };
+    let (whole, rest): (i64, f64) = exact()
+        .or_else(|| Some((0, text.parse().ok()?)))
+        .or_else(stamp)?;
+    Some(whole.saturating_sub(*origin.get_or_insert(whole)) as f64 + rest)
 }

@@ -293,6 +293,14 @@ impl Reader {
                 &lossy
             }
         };
+        // The `":` of a JSON field in the other encoding: UTF-16 read as UTF-8, or UTF-8 read as UTF-16.
+        let is_wide = bytes.contains(&0) && text.contains("\"\0:");
+        if is_wide
+            || !text.is_ascii() && !text.contains('"') && text.contains(['\u{3a22}', '\u{223a}'])
+        {
+            let why = "the encoding changes here between UTF-8 and UTF-16; convert the parts before joining them";
+            return Err((line, why.into()));
+        }
         // A crash can leave a file padded with NUL.
         self.text(text.trim_matches(|c: char| c.is_whitespace() || matches!(c, '\u{feff}' | '\0')))
     }
