@@ -21,8 +21,7 @@ pub struct Member {
     pub(super) former: Vec<ProcessId>,
     /// Whether it has found out that it was removed.
     pub(super) has_left: bool,
-    /// Whether a ballot is due as soon as it may lead: its last one ended with its configuration, or it has commands
-    /// that arrived before it knew of its own membership.
+    /// Whether its ballot ended with its configuration, and the next one is due.
     pub(super) is_switching: bool,
     /// How often it has asked around for the log.
     pub(super) asked: usize,

@@ -104,9 +104,6 @@ impl Node {
         self.follow_membership(config);
         let (chosen, may_reply) = (self.chosen(), self.may_reply(config));
         let may_lead = self.may_lead() || self.leader.as_ref().is_some_and(Leader::leads);
-        if !may_lead && let Some(step) = self.hold(command, client) {
-            return Ok(step);
-        }
         let leader = self.leader.as_mut().ok_or(CannotTry::NotAProposer)?;
         if !may_lead {
             return Ok(match leader.other_leader() {

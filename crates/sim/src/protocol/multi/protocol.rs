@@ -89,8 +89,7 @@ impl Protocol for Multi {
         }
         let leader = node.leader.as_ref().filter(|_| !node.has_left())?;
         let ballot = leader.unfinished().map(Unfinished::Ballot);
-        let held = node.held_command().map(|_| Unfinished::Leader);
-        leader.waits_for().or(ballot).or(held)
+        leader.waits_for().or(ballot)
     }
 
     fn receive(
@@ -292,7 +291,7 @@ impl Protocol for Multi {
         if node.has_left() {
             return Some(Pulse::Stops);
         }
-        if matches!(step, Step::Replica(ReplicaStep::Asked { .. })) && node.is_asking_around() {
+        if matches!(step, Step::Replica(ReplicaStep::Asked { .. })) && node.is_looking_ahead() {
             // It asks the next server after a timeout.
             return Some(Pulse::Hears);
         }

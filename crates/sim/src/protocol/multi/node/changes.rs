@@ -1,6 +1,6 @@
 //! What a server does differently when the membership can change.
 
-use crate::base::{ProcessId, Value};
+use crate::base::ProcessId;
 use crate::protocol::{ExtensionRule, Membership};
 
 use super::super::member::{ignores_window, last_slot, servers};
@@ -36,11 +36,16 @@ impl Node {
                 .any(|command| all.is_change(command))
     }
 
-    /// Whether it may start a ballot: a server that votes must be a member.
+    /// Whether it may start a ballot. A server that votes must be a member, because heartbeats tell a new one when it
+    /// is. Without them, the previous leader may have left without a word, so only a former member is barred: a new
+    /// server's `Prepare` either fetches the log that it lacks, or lets it finish the change that adds it.
     pub(in super::super) fn may_lead(&self) -> bool {
-        let is_member =
-            |member: &Member| member.membership.current().quorums.is_acceptor(member.id);
-        self.acceptor.is_none() || self.member.as_deref().is_none_or(is_member)
+        let has_heartbeats = self.leader.as_ref().is_some_and(Leader::has_heartbeats);
+        let is_allowed = |member: &Member| match has_heartbeats {
+            true => member.membership.current().quorums.is_acceptor(member.id),
+            false => !member.membership.is_removed(member.id),
+        };
+        self.acceptor.is_none() || self.member.as_deref().is_none_or(is_allowed)
     }
 
     /// Brings the configurations up to date with the log, and the leader's limit with them.
@@ -72,7 +77,7 @@ impl Node {
 
     /// Ends a ballot whose configuration has no slots left, and then starts the next one or leaves the cluster.
     pub(in super::super) fn switch_configuration(&mut self, config: &Config) -> Option<Step> {
-        let (chosen, last, may_lead) = (self.chosen(), self.last_slot(config), self.may_lead());
+        let (chosen, last) = (self.chosen(), self.last_slot(config));
         let member = self.member.as_mut()?;
         let is_removed = member.membership.is_removed(member.id);
         // Under a broken rule, a removed leader still has a slot to use.
@@ -83,13 +88,11 @@ impl Node {
             return Some(Step::Member(MemberStep::Left));
         }
         let leader = self.leader.as_mut()?;
-        if may_lead && std::mem::take(&mut member.is_switching) {
+        if std::mem::take(&mut member.is_switching) {
             let command = leader.waiting().first().copied();
-            if command.is_some() || leader.has_heartbeats() {
-                return leader
-                    .begin(command, chosen, config.mutations)
-                    .map(Step::Leader);
-            }
+            return leader
+                .begin(command, chosen, config.mutations)
+                .map(Step::Leader);
         }
         let ballot = leader
             .ballot()
@@ -100,35 +103,6 @@ impl Node {
             ballot,
             from: last + 1,
         }))
-    }
-
-    /// Keeps a command that arrives before the server knows of its own membership, and asks for the log. Without
-    /// heartbeats, no leader may ever tell it: the whole previous configuration may have left.
-    pub(in super::super) fn hold(
-        &mut self,
-        command: Value,
-        client: Option<ProcessId>,
-    ) -> Option<Step> {
-        let member = self.member.as_mut()?;
-        let leader = self.leader.as_mut().filter(|its| !its.has_heartbeats())?;
-        if member.membership.is_removed(member.id) {
-            return None;
-        }
-        client
-            .into_iter()
-            .for_each(|client| leader.owes(command, client));
-        if !leader.waiting.contains(&command) {
-            leader.waiting.push(command);
-        }
-        member.is_switching = true;
-        self.ask_around()
-    }
-
-    /// The first command that waits for the server to become a member.
-    pub(in super::super) fn held_command(&self) -> Option<Value> {
-        let leader = self.leader.as_ref().filter(|its| !its.has_heartbeats())?;
-        let command = leader.waiting().first().copied();
-        command.filter(|_| !self.may_lead() && !leader.leads())
     }
 
     /// A ballot has timed out, and the announced servers are not those that the server knows from its log. Their
@@ -142,21 +116,19 @@ impl Node {
         member.has_looked.then(|| self.ask_around())?
     }
 
-    /// Whether it has commands and no heartbeats, and waits for the log.
-    pub(in super::super) fn is_asking_around(&self) -> bool {
-        let has_looked = self.member.as_ref().is_some_and(|member| member.has_looked);
-        self.held_command().is_some()
-            || has_looked
-                && self
-                    .leader
-                    .as_ref()
-                    .is_some_and(|its| its.unfinished().is_some())
+    /// Whether it has asked for the log instead of retrying a ballot that is still unfinished.
+    pub(in super::super) fn is_looking_ahead(&self) -> bool {
+        self.member.as_ref().is_some_and(|member| member.has_looked)
+            && self
+                .leader
+                .as_ref()
+                .is_some_and(|its| its.unfinished().is_some())
     }
 
     /// Asks the other servers in turn for the log, which may change the membership.
     pub(in super::super) fn ask_around(&mut self) -> Option<Step> {
         let from = self.chosen() + 1;
-        let (member, leader) = (self.member.as_mut()?, self.leader.as_ref()?);
+        let member = self.member.as_mut()?;
         let mut others = member.servers.clone();
         others.extend(member.membership.current().quorums.acceptors().iter());
         for former in &member.former {
@@ -166,10 +138,7 @@ impl Node {
         }
         others.retain(|other| *other != member.id);
         member.asked += 1;
-        let next = *others.get(member.asked.checked_rem(others.len())?)?;
-        // The last leader is the likeliest to have the log.
-        let is_first = member.asked == 1 && !leader.has_heartbeats();
-        let of = leader.other_leader().filter(|_| is_first).unwrap_or(next);
+        let of = *others.get(member.asked.checked_rem(others.len())?)?;
         Some(Step::Replica(ReplicaStep::Asked { of, from }))
     }
 
