@@ -5,8 +5,9 @@ use std::sync::Arc;
 
 use crate::base::ProcessId;
 use crate::checker::ModelNames;
+use crate::clients::{History, Linearizability};
 use crate::protocol::{Invariant, Kind};
-use crate::scenario::{Expected, Scenario};
+use crate::scenario::{Expected, Note, Scenario, When};
 use crate::simulation::{
     Cluster, Command, Millis, Network, Nth, ProcessSpec, Roles, Selector, Setup,
 };
@@ -142,6 +143,19 @@ impl Director {
         let cause = evidence::cause(&scenario);
         if let Some(opening) = scenario.notes.first_mut() {
             opening.text = format!("This run violates {name}. {}{cause}", invariant.violation());
+        }
+        if invariant == Invariant::FreshReads
+            && History::checked(&self.cluster).1 == Linearizability::Violated
+        {
+            // The violation is the read itself. Its reply is the last message to arrive.
+            scenario.notes.push(Note {
+                when: When::At(Millis(scenario.until.0 - (STEP.0 - WAY.0))),
+                title: "The stale read arrives".into(),
+                text: format!(
+                    "The client gets a result from before the acknowledged write.{cause}"
+                ),
+                about: Vec::new(),
+            });
         }
         scenario.expect.violation = Expected::Just(invariant);
         Ok(scenario)

@@ -1,7 +1,7 @@
 //! The story of a counterexample: what is to come, and by which evidence it has come.
 
 use crate::protocol::single::Invariant;
-use crate::simulation::{Event, Fact, Millis, Names};
+use crate::simulation::{Command, Event, Fact, Millis, Names};
 
 use crate::scenario::{Note, Scenario, When, limits};
 
@@ -70,6 +70,16 @@ pub(super) fn cause(scenario: &Scenario) -> String {
         .iter()
         .map(|rule| format!(" Broken rule: {} ({}).", rule.name(), rule.label()))
         .collect();
+    for (_, command) in scenario.commands() {
+        if let Command::Crash { process, amnesia } = command
+            && !amnesia.is_none()
+        {
+            cause += &format!(
+                " {{{}}} loses stored state in a crash.",
+                scenario.setup.spec(*process).name
+            );
+        }
+    }
     if scenario
         .setup
         .quorums()

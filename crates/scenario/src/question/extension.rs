@@ -2,7 +2,7 @@
 
 use crate::base::named_enum;
 use crate::checker::{LeaseProperty, ModelError};
-use crate::protocol::multi::Property;
+use crate::protocol::multi::{Mutation, Property};
 use crate::protocol::{AnyMutation, ExtensionRule, ProtocolName};
 use crate::scenario::Scenario;
 use crate::simulation::Command;
@@ -58,7 +58,8 @@ impl Extension {
             .setup
             .rules()
             .into_iter()
-            .filter(|rule| !rule.is_variant());
+            // On its own, filling a gap with a command is safe.
+            .filter(|rule| !rule.is_variant() && *rule != Mutation::GapGetsCommand.into());
         let changes = scenario
             .commands()
             .any(|(_, command)| matches!(command, Command::Reconfigure { .. }));
