@@ -60,6 +60,16 @@ fn new_servers_catch_up_after_all_old_ones_are_replaced_at_once() {
 }
 
 #[test]
+fn sentences_name_every_server_of_a_change() {
+    let all = super::replies::sentences(&replacing_all("Ann", "none"));
+    let changes: Vec<_> = all.iter().filter(|its| its.contains("replace A")).collect();
+    assert!(changes.len() > 10);
+    for sentence in changes {
+        assert!(sentence.contains("A, B, C with D, E, F"), "{sentence}");
+    }
+}
+
+#[test]
 fn a_server_is_shown_as_removed_only_once_its_successors_have_its_log() {
     let scenario = replacing_all("Ann", "random");
     let mut cluster = scenario.cluster().unwrap();

@@ -10,7 +10,7 @@ use paxos_playground::simulation::{Command, Millis, Names};
 use paxos_playground::view::ledger::Ledger;
 use paxos_playground::view::log_table::LogTable;
 
-fn sentences(scenario: &Scenario) -> Vec<String> {
+pub(super) fn sentences(scenario: &Scenario) -> Vec<String> {
     let mut all = Vec::new();
     let played = scenario.play(|cluster, events| {
         let names = Names::new(&scenario.setup, cluster);
@@ -124,4 +124,31 @@ fn the_table_marks_both_commands_of_a_conflict_before_any_replica_learns_them() 
     let commands: std::collections::BTreeSet<_> =
         marked.map(|row| row.cells[0].vote.unwrap().value).collect();
     assert_eq!(commands.len(), 2);
+}
+
+#[test]
+fn a_repeated_command_says_that_its_result_is_old() {
+    let mut scenario = built_in("log-one-leader").unwrap();
+    let propose = |(at, value): (u64, &str)| {
+        (
+            Millis(at),
+            Command::Propose {
+                process: ProcessId(0),
+                value: value.into(),
+            },
+        )
+    };
+    scenario.script = [(0, "get x"), (500, "set x 9"), (900, "get x")]
+        .map(propose)
+        .into();
+    scenario.until = Millis(1_000);
+    let all = sentences(&scenario);
+    let results: Vec<_> = all
+        .iter()
+        .filter_map(|its| its.split(". Result: ").nth(1))
+        .collect();
+    assert_eq!(
+        results,
+        ["nothing", "9", "nothing, from its earlier execution"]
+    );
 }

@@ -316,18 +316,23 @@ const learner = object<NonNullable<ProcessState["learner"]>>({
 });
 const numbers = (value: unknown): value is Record<string, number> =>
   typeof value === "object" && value !== null && !(value instanceof Map) && Object.values(value).every(number);
+const commands = list(object<LogState["clients"][number]>({ client: text, command: text, answered: flag, told: or(number) }));
 const logState = object<LogState>({
   slots: list(or(text)),
   servers: list(
-    object<LogState["servers"][number]>({ process: text, executed: number, numbers, leads: flag, lease: number }, new Set(["lease"])),
+    object<LogState["servers"][number]>(
+      { process: text, executed: number, numbers, leads: flag, lease: number, membership: word<"leaving" | "removed">({ leaving: true, removed: true }) },
+      new Set(["lease", "membership"]),
+    ),
   ),
   configurations: list(object<NonNullable<LogState["configurations"]>[number]>({ from: number, members: names })),
-  clients: list(object<LogState["clients"][number]>({ client: text, command: text, answered: flag, told: or(number) })),
+  clients: commands,
+  direct: commands,
   unanswered: number,
   linearizable: or(flag),
   linearizability: word<LogState["linearizability"]>({ holds: true, violated: true, unchecked: true, unknown: true }),
   overflows: list(text),
-}, new Set(["configurations"]));
+}, new Set(["configurations", "direct"]));
 const state = object<State>({
   time: number,
   processes: list(
@@ -478,6 +483,7 @@ const result = object<CheckResult>({
       maxStates: or(number),
       maxMemory: or(number),
       says: list(text),
+      scope: text,
     },
     new Set(["slots", "style", "model"]),
   ),

@@ -4,7 +4,7 @@
 use paxos_playground::base::{Vote, shorten};
 use paxos_playground::clients::Linearizability;
 use paxos_playground::protocol::Invariant;
-use paxos_playground::record::{Configuration, LogState, Number, Violation};
+use paxos_playground::record::{ClientCommand, Configuration, LogState, Number, Violation};
 use paxos_playground::scenario::{Expect, Expected, Reached, Scenario};
 use paxos_playground::simulation::{Cluster, Names, shorten_value};
 use serde::Serialize;
@@ -54,6 +54,15 @@ struct Learned {
     value: Option<String>,
 }
 
+fn reply(asked: &ClientCommand) -> String {
+    match asked.told {
+        Some(Number(number)) => number.to_string(),
+        None if asked.is_unset => "nothing".into(),
+        None if asked.answered => "done".into(),
+        None => "no answer".into(),
+    }
+}
+
 /// A log as lines of text; of a long one only the end.
 pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
     const MOST: usize = 20;
@@ -88,20 +97,14 @@ pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
     let clients = clients.skip(log.clients.len().saturating_sub(MOST));
     lines.extend(clients.map(|asked| {
         let (client, command) = (shorten(&asked.client, usize::MAX), &asked.command);
-        match (asked.answered, asked.told) {
-            (true, Some(Number(number))) => format!("{client} requested “{command}”: {number}"),
-            (true, None) => format!("{client} requested “{command}”: done"),
-            (false, _) => format!("{client} requested “{command}”: no answer"),
-        }
+        format!("{client} requested “{command}”: {}", reply(asked))
     }));
     let direct = log
         .direct
         .iter()
         .skip(log.direct.len().saturating_sub(MOST));
     lines.extend(direct.map(|asked| {
-        let told = asked
-            .told
-            .map_or("done".into(), |Number(number)| number.to_string());
+        let told = reply(asked);
         format!(
             "{} was asked for “{}”: {told}",
             shorten(&asked.client, usize::MAX),

@@ -78,6 +78,9 @@ pub struct ClientCommand {
     pub answered: bool,
     /// The number in the reply; `None` if the key has none, or if the reply says only "done".
     pub told: Option<Number>,
+    /// Whether the reply says that the key has no number.
+    #[serde(skip)]
+    pub is_unset: bool,
 }
 
 /// The state of a replica.
@@ -146,6 +149,7 @@ impl LogState {
             client: setup.spec(asked.client).name.to_string(),
             command: asked.command.to_string(),
             answered: asked.answer.is_some(),
+            is_unset: asked.answer == Some(Answer::Number(None)),
             told: match asked.answer {
                 Some(Answer::Number(number)) => number.map(Number),
                 _ => None,

@@ -165,7 +165,12 @@ fn of_a_log(names: &Names, message: &multi::Message) -> Phrase {
         M::Ask { from, .. } => phrase![format!("Ask from slot {from}")],
         M::Tell { slot, vote, .. } => phrase![format!("Tell slot {slot}, "), value(vote.value)],
         M::Request { command, .. } => phrase!["Request ", value(command)],
-        M::Reply { command, .. } => phrase!["Reply ", value(command)],
+        M::Reply { command, after, .. } => {
+            match crate::base::Vocabulary::result_text(names, None, command, after) {
+                Some(result) => phrase!["Reply ", value(command), format!(" → {result}")],
+                None => phrase!["Reply ", value(command)],
+            }
+        }
         M::Heartbeat { ballot: of, .. } | M::Renewal { ballot: of, .. } => {
             phrase!["Heartbeat ", ballot(of)]
         }

@@ -203,7 +203,7 @@ impl Ledger {
     }
 }
 
-/// Returns a wrong reply and the operations that limit what it may say: those on its key that overlap it, and the
+/// Returns a wrong reply and the operations that limit what it may say: the writes to its key that overlap it, and the
 /// last one that ended before it began.
 fn conflict(cluster: &Cluster, all: &[&multi::Operation], wrong: usize) -> Vec<usize> {
     let key = |index: usize| {
@@ -213,8 +213,14 @@ fn conflict(cluster: &Cluster, all: &[&multi::Operation], wrong: usize) -> Vec<u
     let others = (0..all.len()).filter(|&index| {
         index != wrong && all[index].asked < end(wrong) && key(index) == key(wrong)
     });
-    let (before, overlapping): (Vec<_>, Vec<_>) =
+    let (before, mut overlapping): (Vec<_>, Vec<_>) =
         others.partition(|&index| end(index) < all[wrong].asked);
+    overlapping.retain(|&index| {
+        !matches!(
+            Request::parse(cluster.text(all[index].command)),
+            Ok(Request::Get(_))
+        )
+    });
     let last = before.into_iter().max_by_key(|&index| end(index));
     [wrong].into_iter().chain(last).chain(overlapping).collect()
 }

@@ -60,6 +60,10 @@ fn action(names: &Names, command: &Command) -> String {
         Command::Crash { .. } => format!("You crashed {who}. "),
         Command::Restart { .. } => format!("You restarted {who}. "),
         Command::Clock { speed, .. } => format!("You set {who}’s clock to {speed}% speed. "),
+        Command::Propose { value, .. } => format!(
+            "You gave {who} “{}”. ",
+            crate::simulation::shorten_value(value)
+        ),
         Command::Partition { .. } => "You partitioned the network. ".into(),
         // The loss says that the user dropped it.
         Command::Drop { .. } => String::new(),

@@ -49,6 +49,11 @@ impl Vocabulary for Names<'_> {
         let Some(text) = text else {
             return format!("value {}", value.0);
         };
+        // A sentence has room for the servers that a change names.
+        let changes = self.cluster.membership();
+        if self.shown == VALUE_SHOWN && changes.is_some_and(|all| all.is_change(value)) {
+            return shorten(text, 3 * VALUE_SHOWN);
+        }
         let short = shorten(text, self.shown);
         let is_alike = |other: &Arc<str>| other != text && shorten(other, self.shown) == short;
         // Values that begin alike show their ends. A log has too many to compare.
@@ -67,9 +72,19 @@ impl Vocabulary for Names<'_> {
         let servers = self.setup.ids().filter(|id| by.is_none_or(|by| by == *id));
         let mut results = servers.filter_map(|id| self.cluster.result(id, command, after));
         let result = results.next()?;
+        // The same text is the same command, so a repeat gets the old result. A leaseholder's read is never logged.
+        let replica = by.and_then(|by| self.cluster.process(by)?.node.multi()?.replica.as_ref());
+        let latest = replica.and_then(|its| its.done().get(after.checked_sub(1)? as usize));
+        let is_repeat = latest.is_some_and(|latest| *latest != command);
+        let remark = match is_repeat
+            && !Any::is_local_read(self.cluster.config(), self.cluster.text(command))
+        {
+            true => ", from its earlier execution",
+            false => "",
+        };
         results
             .all(|other| other == result)
-            .then(|| result.map_or("nothing".into(), |number| number.to_string()))
+            .then(|| result.map_or("nothing".into(), |number| number.to_string()) + remark)
     }
 }
 

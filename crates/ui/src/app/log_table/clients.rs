@@ -79,15 +79,27 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
             if is_read { "get " } else { "" },
             outcome(operation)
         );
-        let label = [whole.clone(), brief, outcome(operation)]
+        let label = [whole.clone(), brief.clone(), outcome(operation)]
             .into_iter()
             .find(fits);
+        // A server answers a local read at once, so the result of its latest command stands before the bar.
+        let is_latest = shown
+            .iter()
+            .find(|(_, its)| its.client == operation.client)
+            .is_some_and(|(latest, _)| *latest == index);
+        let is_beside = label.is_none() && is_latest && !cluster.roles(operation.client).client;
+        let (x, anchor, dx) = match is_beside {
+            true if start > 0.3 => (start, "end", "-4"),
+            true => (end, "start", "6"),
+            false => ((start + end) / 2.0, "middle", "0"),
+        };
+        let label = label.or(is_beside.then_some(brief));
         html! {
             <g key={index} class={classes!(state, is_read.then_some("read"))}>
                 <title>{ format!("{whole}, sent at {}", cluster.moment(operation.asked)) }</title>
                 <line x1={percent(share(operation.asked))} x2={percent(start)} y1="50%" y2="50%" />
                 <rect x={percent(start)} width={percent((end - start).max(0.004))} y="8%" height="84%" rx="3" />
-                <text x={percent((start + end) / 2.0)} y="50%" dy="4">{ label }</text>
+                <text x={percent(x)} text-anchor={anchor} {dx} y="50%" dy="4">{ label }</text>
             </g>
         }
     };
@@ -107,7 +119,7 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     };
     html! {
         if !clients.is_empty() {
-            <ul class={classes!("clients", (clients.len() > 4).then_some("many"))} aria-label="Clients">{ for clients.iter().map(lane) }</ul>
+            <ul class={classes!("clients", (clients.len() > 4).then_some("many"), (!ledger.conflict.is_empty()).then_some("conflicted"))} aria-label="Clients">{ for clients.iter().map(lane) }</ul>
         }
     }
 }
