@@ -34,16 +34,18 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
         let (latest, waiting) = (latest.clone(), waiting.clone());
         Rc::new(move || {
             tab_session::save_drafts(&latest.borrow());
-            let has_link = fragment().is_some();
-            if (!on || has_link) && !has_failed() {
-                tab_session::save(&latest.borrow(), &wanted.scenario.id, has_link);
-            }
             // Where no timer waits, nothing has changed since it was saved last.
-            if waiting.borrow_mut().take().is_none() || has_failed() {
+            let has_changed = waiting.borrow_mut().take().is_some();
+            if has_failed() {
                 return;
             }
-            let page = latest.borrow().clone();
-            save_session(&page, &dispatch);
+            let (page, has_link) = (latest.borrow().clone(), fragment().is_some());
+            if has_changed {
+                save_session(&page, &dispatch);
+            }
+            if !on || has_link {
+                tab_session::save(&page, &wanted.scenario.id, has_link);
+            }
         })
     };
     {

@@ -158,6 +158,26 @@ pub fn save_session(text: String) -> Saved {
     }
 }
 
+/// Identifies the session that this page saved or loaded last, so that it can be recognized after a reload.
+pub fn last_fingerprint() -> String {
+    LAST.with_borrow(|last| fingerprint(last.as_deref()))
+}
+
+/// Takes the saved session for this page's own if it has this fingerprint, and so not for another tab's.
+pub fn recognize_session(own: &str) {
+    let saved = read(SESSION);
+    if fingerprint(saved.as_deref()) == own {
+        LAST.set(saved);
+    }
+}
+
+fn fingerprint(text: Option<&str>) -> String {
+    use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
+    BuildHasherDefault::<DefaultHasher>::default()
+        .hash_one(text)
+        .to_string()
+}
+
 /// Whether this page has saved or loaded nothing else since.
 fn is_last(text: &str) -> bool {
     LAST.with_borrow(|last| last.as_deref() == Some(text))

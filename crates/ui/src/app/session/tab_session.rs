@@ -4,10 +4,12 @@ use web_sys::Storage;
 
 use crate::history::Session;
 
+use super::storage::{last_fingerprint, recognize_session};
 use crate::app::browser::dom::{get, is_framed, number};
 use crate::app::state::Page;
 
 const KEY: &str = "paxos-tab-session";
+const OWN: &str = "paxos-tab-saved";
 const DRAFTS: &str = "paxos-tab-drafts";
 /// The value of `performance.navigation.type` after a reload.
 const RELOAD: f64 = 1.0;
@@ -28,6 +30,7 @@ pub fn save(page: &Page, scenario: &str, has_link: bool) {
     // If storage is full, a reload shows what the URL names.
     let _ = storage.remove_item(KEY);
     if page.has_left_url(scenario, has_link) {
+        let _ = storage.set_item(OWN, &last_fingerprint());
         let _ = storage.set_item(KEY, &session.save());
     }
 }
@@ -38,6 +41,7 @@ pub fn take() -> Option<Session> {
     let saved = storage.get_item(KEY).ok()??;
     storage.remove_item(KEY).ok()?;
     reloaded()?;
+    recognize_session(&storage.get_item(OWN).ok().flatten().unwrap_or_default());
     Session::restore(&saved).ok()
 }
 
