@@ -85,6 +85,17 @@ fn an_address_shows_a_run_with_a_rule_and_without_it() {
 }
 
 #[test]
+fn a_comparison_has_the_theme_of_its_url() {
+    story(async |page| {
+        page.open(&format!("{BROKEN}&theme=dark")).await;
+        let theme: String = page
+            .ask("return document.documentElement.dataset.theme")
+            .await;
+        assert_eq!(theme, "dark");
+    });
+}
+
+#[test]
 fn a_wrong_name_of_a_rule_is_answered_with_all_that_there_are() {
     story(async |page| {
         page.open("?compare=no-such-rule").await;

@@ -11,6 +11,7 @@ use super::first_screen::{is_open, use_front};
 use super::header::header;
 use super::keys::use_keys;
 use super::notices::notices;
+use super::theme;
 use crate::app::browser::dom::{fragment, is_framed, on_window, prefers_reduced_motion, root};
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::kept_focus::use_kept_focus;
@@ -68,6 +69,9 @@ fn start<Root: BaseComponent<Properties = AppProps>>() {
     let wanted = wanted();
     if wanted.embed.is_some() {
         place.set_class_name("embedded");
+    } else {
+        // Comparisons and presentations have no theme button.
+        theme::show(theme::initial(wanted.theme));
     }
     let props = AppProps {
         wanted: Rc::new(wanted),

@@ -9,7 +9,18 @@ use crate::view::address::THEMES;
 /// Where the choice is kept.
 const KEPT: &str = "paxos-theme";
 
-fn show(theme: &str) {
+/// The theme in the URL, which is not saved, or else the saved one.
+pub fn initial(requested: Option<&str>) -> &'static str {
+    let name = requested.map(String::from).or_else(|| read(KEPT));
+    THEMES
+        .iter()
+        .copied()
+        .find(|known| Some(*known) == name.as_deref())
+        .unwrap_or("auto")
+}
+
+/// Applies a theme to the document.
+pub fn show(theme: &str) {
     if let Some(root) = root() {
         let _ = root.set_attribute("data-theme", theme);
     }
@@ -18,15 +29,7 @@ fn show(theme: &str) {
 /// The button that goes from one to the next; the address may have asked for one.
 #[component]
 pub fn Theme(props: &ThemeProps) -> Html {
-    let theme = use_state_eq(|| {
-        // What the address asks for is for this visit alone, and not kept.
-        let wanted = props.wanted.map(String::from).or_else(|| read(KEPT));
-        THEMES
-            .iter()
-            .copied()
-            .find(|known| Some(*known) == wanted.as_deref())
-            .unwrap_or("auto")
-    });
+    let theme = use_state_eq(|| initial(props.wanted));
     use_effect_with(*theme, |theme| show(theme));
     let onclick = {
         let theme = theme.clone();
