@@ -13,6 +13,8 @@ use paxos_playground::simulation::{Command, Millis, Process, ProcessSpec, Roles}
 use crate::support::nemesis::Nemesis;
 use crate::support::seeds::seeds;
 
+const SCRIPTED_AT: Millis = Millis(2_000);
+
 fn finished(query: &Query, scenario: Option<&Scenario>) -> Option<Box<dyn Check>> {
     let limits = Limits {
         states: 100_000,
@@ -36,7 +38,7 @@ fn outcome(query: &Query, scenario: Option<&Scenario>) -> String {
 fn random_cluster(random: &mut Nemesis) -> Scenario {
     let mut chance = Nemesis::new(random.between(0, u32::MAX).into());
     let mut one_in = |count: u32| chance.between(1, count) == 1;
-    let servers = random.between(2, 3) as u16;
+    let servers = random.between(2, 6).min(3) as u16;
     let mut setup = Nemesis::setup(0, 2, servers, 1);
     setup.protocol = ProtocolName::ALL[random.between(0, 9).min(2) as usize];
     let (mut first, mut script) = (2, Vec::new());
@@ -55,12 +57,14 @@ fn random_cluster(random: &mut Nemesis) -> Scenario {
             .map(|n| spec(format!("C{n}"), Roles::CLIENT))
             .chain((0..servers).map(server))
             .collect();
-        (setup.heartbeat, setup.workload) = (Some(Millis(100)), Some(Millis(40)));
-        setup.extensions.lease = one_in(2).then_some(LeaseTerms {
+        // A leaseholder answers no read while a write is pending, so stale reads need a client that pauses.
+        let pause = Millis(if one_in(3) { 40 } else { 600 });
+        (setup.heartbeat, setup.workload) = (Some(Millis(100)), Some(pause));
+        setup.extensions.lease = (!one_in(4)).then_some(LeaseTerms {
             duration: 800,
             clock_error: 80,
         });
-        if one_in(3) {
+        if one_in(4) {
             setup.extensions.window = Some(random.between(1, 2));
             setup.processes.push(server(servers));
             setup.late.insert(ProcessId(2 + servers));
@@ -75,7 +79,7 @@ fn random_cluster(random: &mut Nemesis) -> Scenario {
             first += 1;
         }
     }
-    if setup.extensions.window.is_none() && one_in(2) {
+    if setup.extensions.window.is_none() && one_in(4) {
         let mut size = || Some(random.between(1, servers.into()) as u16);
         (setup.phase1, setup.phase2) = (size(), size());
     }
@@ -87,7 +91,7 @@ fn random_cluster(random: &mut Nemesis) -> Scenario {
         );
     }
     if setup.extensions.lease.is_some() && one_in(2) {
-        let speed = [0, 25, 90][random.between(0, 2) as usize];
+        let speed = [0, 10, 90][random.between(0, 2) as usize];
         script.push(Command::Clock {
             process: ProcessId(first),
             speed,
@@ -107,7 +111,7 @@ fn random_cluster(random: &mut Nemesis) -> Scenario {
         setup,
         script
             .into_iter()
-            .map(|command| (Millis(1_000), command))
+            .map(|command| (SCRIPTED_AT, command))
             .collect(),
     )
 }
@@ -116,11 +120,12 @@ fn random_cluster(random: &mut Nemesis) -> Scenario {
 fn violated_under_faults(scenario: &Scenario, nemesis: &mut Nemesis) -> Option<&'static str> {
     let (mut cluster, mut events) = (scenario.cluster().unwrap(), Vec::new());
     for _ in 0..4 {
-        for _ in 0..15 {
+        for _ in 0..15 * nemesis.between(0, 1) {
             nemesis.inject(100, &mut cluster, &mut events);
         }
         Nemesis::heal(&mut cluster, &mut events);
-        cluster.run_until(cluster.now().after(Millis(600)), &mut events);
+        // A leader whose clock slows down is soon replaced, so the first partition can coincide with the script.
+        cluster.run_until(cluster.now().after(SCRIPTED_AT), &mut events);
         let leads = |its: &Process| {
             its.node
                 .multi()
@@ -128,7 +133,8 @@ fn violated_under_faults(scenario: &Scenario, nemesis: &mut Nemesis) -> Option<&
                 .is_some_and(Leader::leads)
         };
         let leader = cluster.processes().find(|(_, its)| leads(its));
-        let alone = [ProcessId(0), leader.map_or(ProcessId(2), |(id, _)| id)];
+        let leader = leader.map_or(ProcessId(2), |(id, _)| id);
+        let alone = &[leader, ProcessId(0)][..nemesis.between(1, 2) as usize];
         let (near, far) = cluster
             .processes()
             .map(|(id, _)| id)
@@ -142,7 +148,7 @@ fn violated_under_faults(scenario: &Scenario, nemesis: &mut Nemesis) -> Option<&
         cluster.run_until(cluster.now().after(Millis(2_500)), &mut events);
         cluster.apply(
             Command::Propose {
-                process: alone[1],
+                process: leader,
                 value: "get x".into(),
             },
             &mut events,
@@ -157,7 +163,7 @@ fn violated_under_faults(scenario: &Scenario, nemesis: &mut Nemesis) -> Option<&
 #[test]
 fn no_check_passes_for_a_cluster_that_some_fault_schedule_breaks() {
     let mut found = BTreeMap::<_, u32>::new();
-    for seed in seeds(300) {
+    for seed in seeds(500) {
         let mut nemesis = Nemesis::new(seed).proposing(["add x 1", "get x", "set x 5", "add y 1"]);
         let mut scenario = random_cluster(&mut nemesis);
         let Some(violated) = (0..3).find_map(|_| violated_under_faults(&scenario, &mut nemesis))
@@ -184,7 +190,7 @@ fn no_check_passes_for_a_cluster_that_some_fault_schedule_breaks() {
     let is_exercised = |key| found.get(&key).is_some_and(|count| *count >= 3);
     let kinds = [("agreement", false), ("fresh-reads", true)];
     assert!(
-        seeds(300).count() < 300 || kinds.into_iter().all(is_exercised),
+        seeds(500).count() < 500 || kinds.into_iter().all(is_exercised),
         "{found:?}"
     );
 }
