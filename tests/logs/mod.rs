@@ -121,9 +121,11 @@ fn once_nothing_fails_every_command_is_executed_and_answered() {
             .find(|(id, _)| *id == process)
             .unwrap();
         let is_done = |slot: &Slot| matches!(slot, Slot::Chosen(_, true));
-        assert!(
-            asked.slots().iter().all(is_done),
-            "seed {seed}: it has executed its whole log"
+        // A vote that no later quorum reported can remain beyond the last chosen slot.
+        assert_eq!(
+            asked.slots().iter().take_while(|its| is_done(its)).count(),
+            Record::of(&setup, &events).chosen(),
+            "seed {seed}: it has executed every chosen slot"
         );
     }
 }
