@@ -62,7 +62,12 @@ impl Cluster {
     /// Whether two different commands are chosen in a slot.
     #[doc(hidden)]
     pub fn has_conflict_in(&self, slot: u32) -> bool {
-        self.log_observer()
-            .is_some_and(|observer| observer.has_conflict(slot))
+        self.conflict_in(slot).is_some()
+    }
+
+    /// The first two choices of different commands in a slot, if there are two.
+    #[doc(hidden)]
+    pub fn conflict_in(&self, slot: u32) -> Option<[crate::base::Vote; 2]> {
+        self.log_observer()?.conflict(slot)
     }
 }

@@ -1,6 +1,6 @@
 //! The status line of a Multi-Paxos run: who leads, how far the log is chosen, and what prevents progress.
 
-use crate::base::{ProcessId, ProcessSet};
+use crate::base::{ProcessId, ProcessSet, Vocabulary as _};
 use crate::simulation::{Cluster, Names, Refusal};
 
 use super::log_table::{progress, slots_in_use};
@@ -9,6 +9,20 @@ use super::server::{Role, Status, shortfall};
 /// Returns how far the log is chosen.
 pub fn chosen_slots(cluster: &Cluster) -> String {
     progress((1..=slots_in_use(cluster)).map(|slot| (slot, cluster.chosen_in(slot).is_some())))
+}
+
+/// Names both commands of the first slot in which two are chosen. Later votes may have overwritten one in every log.
+#[doc(hidden)]
+pub fn conflicting_commands(cluster: &Cluster, names: &Names) -> Option<String> {
+    // Without a violation there is no need to look at every slot.
+    cluster.invariants().find_map(|(_, failure)| failure)?;
+    let conflict = |slot| Some((slot, cluster.conflict_in(slot)?));
+    let (slot, votes) = (1..=slots_in_use(cluster)).find_map(conflict)?;
+    let [first, second] = votes.map(|vote| {
+        let (command, ballot) = (names.value_text(vote.value), names.ballot_text(vote.ballot));
+        format!("“{command}” in {ballot}")
+    });
+    Some(format!("Slot {slot} has chosen {first} and {second}."))
 }
 
 /// Returns who leads. This changes less often than the log, so it suits a cluster that never stops.

@@ -238,12 +238,12 @@ impl Observer {
         stray(&self.strays, slot, ballot)
     }
 
-    /// Whether two different commands are chosen in a slot.
-    pub(crate) fn has_conflict(&self, slot: u32) -> bool {
+    /// The first two choices of different commands in a slot, if there are two.
+    pub(crate) fn conflict(&self, slot: u32) -> Option<[crate::base::Vote; 2]> {
         let choices = slot
             .checked_sub(1)
             .and_then(|place| self.slots.get(place as usize));
-        choices.is_some_and(Choices::has_conflict)
+        choices?.conflict()
     }
 
     /// What clients have asked for, and what they were told, in the order in which they began to ask.

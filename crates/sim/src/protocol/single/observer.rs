@@ -23,9 +23,9 @@ impl Choices {
         &self.votes
     }
 
-    /// Whether two different values are chosen.
-    pub(in crate::protocol) fn has_conflict(&self) -> bool {
-        self.second.is_some()
+    /// The first two choices of different values, if there are two.
+    pub(in crate::protocol) fn conflict(&self) -> Option<[Vote; 2]> {
+        Some([self.votes.learned()?, self.second?])
     }
 
     /// A vote is cast: whether that makes its value chosen, and how much had to be looked at.

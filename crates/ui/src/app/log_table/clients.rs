@@ -5,9 +5,10 @@ use yew::prelude::*;
 use crate::base::{ProcessId, hundredths, shorten, shorten_name};
 use crate::clients::{Answer, Linearizability};
 use crate::history::Run;
-use crate::simulation::Millis;
+use crate::simulation::{Millis, Names};
 use crate::view::ledger::{Ledger, Operation, window};
 use crate::view::letters::width;
+use crate::view::log_status::conflicting_commands;
 
 /// The most operations that are described in words: per client, and of a conflict.
 const TOLD: usize = 4;
@@ -45,7 +46,9 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     let (setup, cluster, window) = (&run.scenario().setup, run.cluster(), window(run));
     let latest = ledger.operations.iter().enumerate().rev().take(DRAWN);
     let is_shown = |its: &Operation| its.ended.is_none_or(|ended| ended.0 > window.start);
-    let shown: Vec<(usize, &Operation)> = latest.filter(|(_, its)| is_shown(its)).collect();
+    // An operation of the conflict that is older than the window is drawn at its left edge.
+    let shown = latest.filter(|(index, its)| is_shown(its) || ledger.conflict.contains(index));
+    let shown: Vec<(usize, &Operation)> = shown.collect();
     // A server that was asked directly gets a lane beside those of clients, or else only to show a violation.
     let was_asked = |id| {
         shown.iter().any(|(index, its)| {
@@ -185,5 +188,12 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger) -> Html {
             shorten(run.cluster().text(*command), 60)
         );
     }
-    html! { <p class="sees" data-linearizable={linearizable}>{ says }</p> }
+    let names = Names::new(&run.scenario().setup, run.cluster());
+    let conflict = conflicting_commands(run.cluster(), &names);
+    html! {
+        <p class="sees" data-linearizable={linearizable}>
+            if let Some(conflict) = conflict { <b class="wrong">{ "✗ " }{ conflict }{ " " }</b> }
+            { says }
+        </p>
+    }
 }
