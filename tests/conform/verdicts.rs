@@ -391,3 +391,24 @@ fn steps_that_would_be_misread_are_refused() {
         assert!(error.to_string().contains(why), "{error}");
     }
 }
+
+#[test]
+fn a_ballot_that_two_nodes_propose_in_is_called_shared() {
+    let ballot = json!([1, "P"]);
+    let promise = |node| json!({"node": node, "step": "promise", "ballot": ballot, "vote": null});
+    let propose =
+        |node, value| json!({"node": node, "step": "propose", "ballot": ballot, "value": value});
+    for (second, cause) in [("Q", "shared-ballots"), ("P", "forgetful-proposer")] {
+        let lines = [
+            promise("A"),
+            promise("B"),
+            propose("P", "x"),
+            propose(second, "y"),
+        ];
+        let explained = validate(json!({}), &lines).explained.unwrap();
+        assert!(
+            explained.starts_with(&format!("Likely cause: {cause}")),
+            "{explained}"
+        );
+    }
+}

@@ -135,8 +135,15 @@ fn two_values(index: &Index, at: u32, rival: Proposal, add: &mut dyn FnMut(&'sta
             .vote
             .is_some_and(|its| its.ballot < vote.ballot && values.contains(&its.value))
     });
-    // A ballot that names its proposer is not shared, so that proposer has used it twice.
-    let owner = log.proposer(vote.ballot);
+    // A ballot that names its proposer is not shared, unless another node has logged a proposal in it.
+    let owner = log.proposer(vote.ballot).filter(|owner| {
+        let is_shared = |entry: &Entry| {
+            matches!(entry.step, Step::Propose { .. })
+                && entry.step.ballot() == Some(vote.ballot)
+                && log.node(entry) != *owner
+        };
+        !log.entries.iter().any(is_shared)
+    });
     let has_restarted = log.entries.iter().any(|entry| {
         matches!(entry.step, Step::Crash | Step::Restart)
             && owner.is_none_or(|owner| owner == log.node(entry))
