@@ -30,6 +30,7 @@ const UPLOAD = 60_000;
 const NAMES = new Set(FILES.map(([name]) => name));
 /** The build tool puts a hash into the names of files that only a page of the same build asks for. */
 const HASHED = /-[0-9a-f]{8,}(_bg)?\.\w+$/;
+const PREVIEW = /^scenario\/([\w-]+)(?:\.html)?$/;
 
 self.addEventListener('install', event => event.waitUntil(install()));
 self.addEventListener('activate', event => event.waitUntil(takeOver()));
@@ -45,7 +46,16 @@ self.addEventListener('fetch', event => {
   if (name === null) return;
   if (request.mode !== 'navigate') event.respondWith(answer(event, name));
   else if (NAMES.has(name)) event.respondWith(navigate(event, name));
+  else if (PREVIEW.test(name)) event.respondWith(fetch(request).catch(() => openScenario(name)));
 });
+
+/**
+ * Offline, a scenario's preview page is missing, so this goes where that page would lead.
+ * @param {string} name
+ */
+function openScenario(name) {
+  return Response.redirect(new URL(`./?scenario=${name.replace(PREVIEW, '$1')}`, SCOPE).href);
+}
 
 /** Fetches everything, and checks that it is of this build; if anything fails, nothing is kept. */
 async function install() {

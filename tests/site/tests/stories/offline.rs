@@ -131,6 +131,8 @@ fn the_first_visit_can_go_on_without_a_network() {
         page.press("Check every schedule").await;
         page.press("Check").await;
         ends(&page, "holds").await;
+        page.open("scenario/duel.html").await;
+        assert!(page.processes().await.contains(&"Q".to_owned()));
     });
 }
 
