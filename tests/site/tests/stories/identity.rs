@@ -139,7 +139,11 @@ fn undo_does_not_take_another_run_for_the_one_that_is_gone() {
             page.with_role("acceptor").await.len() == 4
         })
         .await;
+        page.press("Undo").await;
+        page.wait_until("the duel is back", async |page| {
+            page.processes().await.contains(&"Q".to_owned())
+        })
+        .await;
         assert!(!page.has_button("Undo").await, "there is nothing to undo");
-        assert_eq!(page.with_role("acceptor").await.len(), 4);
     });
 }

@@ -414,3 +414,22 @@ fn edits_to_a_link_survive_reloads() {
         }
     });
 }
+
+#[test]
+fn undo_after_a_link_returns_to_an_edited_scenario_of_the_same_tab() {
+    story(async |page| {
+        page.open("?scenario=duel").await;
+        crash_a(&page).await;
+        let link = include_str!("../../../links/hello-in-the-middle.txt");
+        page.open(&format!("#{}", link.lines().next().unwrap()))
+            .await;
+        page.wait_until("the link is open", async |page| page.is_up("A").await)
+            .await;
+        page.press("Undo").await;
+        page.wait_until("the duel is back", async |page| {
+            page.processes().await.contains(&"Q".to_owned())
+        })
+        .await;
+        assert!(!page.is_up("A").await);
+    });
+}

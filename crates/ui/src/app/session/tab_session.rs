@@ -35,14 +35,20 @@ pub fn save(page: &Page, scenario: &str, has_link: bool) {
     }
 }
 
-/// Returns the saved session after a reload. It is removed first, so that it cannot crash the page on every load.
+/// Returns the session of this tab's previous page. It is removed first, so that it cannot crash the page on every load.
 pub fn take() -> Option<Session> {
     let storage = storage()?;
     let saved = storage.get_item(KEY).ok()??;
     storage.remove_item(KEY).ok()?;
-    reloaded()?;
-    recognize_session(&storage.get_item(OWN).ok().flatten().unwrap_or_default());
+    if reloaded().is_some() {
+        recognize_session(&storage.get_item(OWN).ok().flatten().unwrap_or_default());
+    }
     Session::restore(&saved).ok()
+}
+
+/// Whether the previous page was this one.
+pub fn is_reload() -> bool {
+    reloaded().is_some()
 }
 
 fn reloaded() -> Option<f64> {

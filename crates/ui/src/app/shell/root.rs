@@ -47,6 +47,7 @@ use crate::app::state::{
     Action, Dispatch, Mode, OpenAction, Page, Screen, enable_tools, has_tools,
 };
 use crate::app::timeline::Timeline;
+use crate::history::{Run, Session};
 use crate::view::address;
 use crate::view::address::Wanted;
 
@@ -150,15 +151,40 @@ struct AppProps {
     wanted: Rc<Wanted>,
 }
 
+/// Adds the run that this tab showed before a link was opened, so that Undo returns to it.
+fn with_last_seen(
+    saved: Option<Result<Session, String>>,
+    previous: Session,
+) -> Result<Session, String> {
+    let Some(mut session) = saved.transpose()? else {
+        return Ok(previous);
+    };
+    let same = session
+        .runs()
+        .iter()
+        .find(|run| run.is_same_choice(previous.run()));
+    match same.map(Run::id) {
+        Some(same) => drop(session.show(same)),
+        None => session.add(previous.run().clone()),
+    }
+    Ok(session)
+}
+
 /// The page as its address wants it, on the screen that it was left on if it is loaded again.
 fn open(wanted: &Wanted) -> Page {
     let stop = stop_before();
     // Without a link, a page that saves its session reopens the one that any tab saved last.
-    let resumed = tab_session::take().filter(|_| !wanted.keeps || wanted.link.is_some());
-    let mut page = match resumed {
-        Some(session) => Page::reloaded(wanted, session, stop.as_ref(), prefers_reduced_motion),
-        None => {
+    let previous = tab_session::take().filter(|_| !wanted.keeps || wanted.link.is_some());
+    let mut page = match previous {
+        Some(session) if tab_session::is_reload() => {
+            Page::reloaded(wanted, session, stop.as_ref(), prefers_reduced_motion)
+        }
+        previous => {
             let saved = wanted.keeps.then(load_session).flatten();
+            let saved = match previous.filter(|_| wanted.keeps) {
+                Some(previous) => Some(with_last_seen(saved, previous)),
+                None => saved,
+            };
             let mut page = Page::open(wanted, saved, prefers_reduced_motion);
             // Not for an address that asks for something: whoever follows it is led there.
             if let Some(stop) = stop.filter(|_| wanted.keeps) {
