@@ -15,7 +15,7 @@ use yew::prelude::*;
 use crate::question::{Extension, outline};
 
 use super::state::{Action, Dispatch, GoalAction, Page};
-use crate::app::browser::dom::reveal;
+use crate::app::browser::dom::{closest, find, reveal, window_size};
 use crate::app::browser::layout_effect::use_layout_effect;
 use about::{about, about_extension};
 use ask::questions;
@@ -101,12 +101,33 @@ pub fn Check(props: &CheckProps) -> Html {
             if let Some(outline) = outline.as_ref().ok().filter(|_| scenario.setup.protocol.has_ballots() && extension.is_none()) {
                 { questions(outline, &begin) }
             }
-            <div role="status" ref={says}>{ state }</div>
+            <div role="status" ref={says} onclick={make_room(&props.onclose)}>{ state }</div>
             if let Status::Failed(why) = &*course {
                 <p class="verdict bad" role="alert">{ why }</p>
             }
         </section>
     }
+}
+
+/// Brings a counterexample's caption into view when the user plays it. On a narrow screen, the panel has to close.
+fn make_room(onclose: &Callback<()>) -> Callback<MouseEvent> {
+    /// The widest window in which panels are below the stage, as in `style.css`.
+    const NARROW: f64 = 860.0;
+    let onclose = onclose.clone();
+    Callback::from(move |event: MouseEvent| {
+        if closest(&event, ".plays").is_none() {
+            return;
+        }
+        for pane in [".side", ".middle"]
+            .into_iter()
+            .filter_map(find::<web_sys::Element>)
+        {
+            pane.set_scroll_top(0);
+        }
+        if window_size().0 <= NARROW {
+            onclose.emit(());
+        }
+    })
 }
 
 /// The element that says what came out, which is shown when a search ends: whoever asked may have scrolled.

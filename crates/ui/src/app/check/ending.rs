@@ -384,7 +384,7 @@ fn play_counterexample(ending: &Ending, dispatch: &Dispatch) -> Option<Html> {
     } else {
         "Play it"
     };
-    Some(html! { <button type="button" class="primary" {onclick}>{ label }</button> })
+    Some(html! { <button type="button" class="primary plays" {onclick}>{ label }</button> })
 }
 
 /// Nothing was found, but with more ballots something might be.
