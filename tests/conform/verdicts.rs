@@ -405,10 +405,6 @@ fn a_ballot_that_two_nodes_propose_in_is_called_shared() {
             propose("P", "x"),
             propose(second, "y"),
         ];
-        let explained = validate(json!({}), &lines).explained.unwrap();
-        assert!(
-            explained.starts_with(&format!("Likely cause: {cause}")),
-            "{explained}"
-        );
+        assert_eq!(validate(json!({}), &lines).mutation, Some(cause));
     }
 }
