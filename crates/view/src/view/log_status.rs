@@ -1,6 +1,6 @@
 //! The status line of a Multi-Paxos run: who leads, how far the log is chosen, and what prevents progress.
 
-use crate::base::{ProcessId, ProcessSet, Vocabulary as _};
+use crate::base::{ProcessId, ProcessSet};
 use crate::simulation::{Cluster, Names, Refusal};
 
 use super::log_table::{progress, slots_in_use};
