@@ -15,6 +15,9 @@ pub struct Goal {
     pub task: &'static str,
     /// What helps.
     pub hint: &'static str,
+    /// Why a solution works.
+    #[doc(hidden)]
+    pub explanation: &'static str,
     /// Who takes part.
     pub(super) cast: Cast,
     /// Whether rules may be broken.

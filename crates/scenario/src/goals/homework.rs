@@ -8,6 +8,7 @@ pub(super) const HOMEWORK: [Goal; 3] = [OUTVOTED, DIVIDED, COMPLETED];
 /// An acceptor has voted, and the other value is chosen.
 const OUTVOTED: Goal = Goal {
     id: "outvoted",
+    explanation: "One vote is not a choice. Q’s quorum did not include B, so it saw no vote for X, and its promises ensure that X can no longer be chosen in P’s ballot.",
     title: "B votes for X, but Y wins",
     task: "Get Y chosen while B’s latest vote is for X. You are the network: choose which messages arrive.",
     hint: "One vote is not a majority. Deliver P’s Accept only to B, then let Q ask the other two.",
@@ -27,6 +28,7 @@ const OUTVOTED: Goal = Goal {
 /// Two votes for different values, and nothing is chosen.
 const DIVIDED: Goal = Goal {
     id: "divided",
+    explanation: "Acceptors may hold votes for different values, as long as the votes are from different ballots. The next proposer adopts the highest one that it hears of.",
     title: "Two votes, two values",
     task: "Reach a state where A’s latest vote is for X, B’s is for Y, C has not voted, and nothing is chosen.",
     hint: "Q can propose Y only if no acceptor in its majority reports X. Which have not voted for X?",
@@ -52,6 +54,7 @@ const DIVIDED: Goal = Goal {
 /// A proposer that wanted something else completes what another one began.
 const COMPLETED: Goal = Goal {
     id: "completed",
+    explanation: "Q cannot tell whether A’s vote was part of a quorum. X might be chosen, so Q must propose it.",
     title: "Q finishes what P began",
     task: "Let only A vote in P’s ballot. Then get X chosen in one of Q’s ballots, although Q wants Y.",
     hint: "Q must see A’s vote before it sends its Accepts.",

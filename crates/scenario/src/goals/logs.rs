@@ -9,6 +9,7 @@ use super::goal::{Attempt, Cast, Goal};
 pub(super) const LOGS: [Goal; 3] = [
     Goal {
         id: "two-leaders",
+        explanation: "A leader cannot know that it was replaced until a message tells it. That is safe: a quorum has promised the higher ballot, so the old leader gets nothing more chosen.",
         title: "Two leaders",
         task: "Multi-Paxos: get two running servers to act as leader at the same time.",
         hint: "A leader steps down only when it hears of a higher ballot. Partition it from the majority once it is idle, and wait.",
@@ -20,6 +21,7 @@ pub(super) const LOGS: [Goal; 3] = [
     },
     Goal {
         id: "no-op",
+        explanation: "Replicas execute the log in order, so an empty slot blocks all later ones. No promise reported a vote there, so the new leader was free to fill it with a no-op.",
         title: "Fill a gap",
         task: "Multi-Paxos: A receives two commands. Get a no-op chosen.",
         hint: "Pause when A sends its Accepts, and drop both for slot 1. Crash A once slot 2 is chosen.",
@@ -38,6 +40,7 @@ pub(super) const LOGS: [Goal; 3] = [
     },
     Goal {
         id: "run-twice",
+        explanation: "A client that gets no reply must retry, so one command can be chosen in two slots. Only the servers’ record of executed commands keeps it from running twice.",
         title: "Run it twice",
         task: "Multi-Paxos: get one command executed twice. Which rule has to go? Break one under Rules.",
         hint: "With no-sessions a server cannot tell a retry from a new command. Drop a Reply, so that Ann retries.",

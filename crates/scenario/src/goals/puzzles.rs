@@ -9,6 +9,7 @@ use super::goal::{Cast, Goal};
 pub(super) const PUZZLES: [Goal; 7] = [
     Goal {
         id: "overtake",
+        explanation: "A value is chosen only when a quorum votes for it in one ballot. P’s ballot never got that far, and no promise to Q reported a vote, so Q was free to propose its own value.",
         title: "The later proposer wins",
         task: "P proposes “Hello” first. Get “World” chosen anyway.",
         hint: "A proposal alone decides nothing. Keep P’s Accepts from reaching a majority, then let Q propose “World”.",
@@ -26,6 +27,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
     },
     Goal {
         id: "one-crash",
+        explanation: "The acceptors survive one crash, but only a proposer starts a ballot. That is why real systems let any server take over as proposer.",
         title: "One crash stops it all",
         task: "Use a single crash, and nothing else, so that no value can ever be chosen.",
         hint: "The cluster survives the loss of any one acceptor. Which process is essential?",
@@ -50,6 +52,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
     },
     Goal {
         id: "unheard",
+        explanation: "Being chosen is a fact about the acceptors’ votes. It holds even if no process ever hears of it, and a later ballot would find the value again.",
         title: "Chosen but never learned",
         task: "Get a value chosen that L never learns, and play the run to its end.",
         hint: "The acceptors’ votes choose a value, but L learns of them only through messages.",
@@ -75,6 +78,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
     },
     Goal {
         id: "six-messages",
+        explanation: "Each phase needs only a quorum. Two Prepares, two Promises and two Accepts suffice, and every other message may be lost.",
         title: "Six messages",
         task: "Get a value chosen after delivering at most six messages.",
         hint: "A quorum of two needs two Prepares, two Promises and two Accepts. How can you stop the other messages?",
@@ -98,6 +102,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
     },
     Goal {
         id: "five-rounds",
+        explanation: "Each higher Prepare makes the acceptors reject the rival’s Accepts. Nothing unsafe happens, but nothing is chosen either: real systems back off or elect a leader.",
         title: "Five wasted rounds",
         task: "Let two proposers preempt each other until an acceptor promises a round 5 ballot, with nothing chosen.",
         hint: "Send a higher Prepare before the rival’s Accepts arrive: press Retry now on each proposer in turn.",
@@ -124,6 +129,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
     },
     Goal {
         id: "two-values",
+        explanation: "Paxos is safe because a later ballot always discovers a chosen value and adopts it. The rule that you broke is one link in that chain.",
         title: "Two values",
         task: "Get two different values chosen. Which rule has to go? Break one under Rules.",
         hint: "With own-value-always a proposer ignores earlier votes. Get “Hello” chosen, then \
@@ -143,6 +149,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
     },
     Goal {
         id: "no-way",
+        explanation: "Any two quorums share an acceptor. It either reports its vote to the higher ballot, which adopts the value, or has promised first and rejects the lower one.",
         title: "Two values, by the rules",
         task: "Now get two different values chosen without breaking a rule. Try it, then run the model checker.",
         hint: "“Check every schedule” tries them all.",

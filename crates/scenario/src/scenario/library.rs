@@ -118,7 +118,7 @@ pub const GROUPS: &[(&str, usize)] = &[
 pub const LESSONS: [Lesson; 12] = [
     Lesson {
         id: "hello",
-        question: "How do machines agree?",
+        question: "How does Paxos agree?",
         seen: "A value is chosen once a majority has voted for it in one ballot.",
     },
     Lesson {
@@ -178,6 +178,23 @@ pub const LESSONS: [Lesson; 12] = [
     },
 ];
 
+/// The page's course: two simpler protocols that fail, and then [`LESSONS`].
+#[doc(hidden)]
+pub const COURSE: &[Lesson] = &{
+    let mut course = [Lesson {
+        id: "one-boss",
+        question: "Why not let one machine decide?",
+        seen: "A single machine is a single point of failure, so several must vote.",
+    }; LESSONS.len() + 2];
+    course[1] = Lesson {
+        id: "first-vote-wins",
+        question: "Why not just vote?",
+        seen: "Votes can split, so acceptors must be able to vote again without overturning a chosen value.",
+    };
+    course.split_at_mut(2).1.copy_from_slice(&LESSONS);
+    course
+};
+
 /// A scenario of the library as a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lesson {
@@ -206,7 +223,7 @@ mod tests {
 
     #[test]
     fn every_lesson_is_a_scenario_and_the_first_is_the_one_that_the_page_opens_on() {
-        assert!(LESSONS.iter().all(|lesson| built_in(lesson.id).is_some()));
+        assert!(COURSE.iter().all(|lesson| built_in(lesson.id).is_some()));
         assert_eq!(LESSONS[0].id, BUILT_IN[0].0);
         let mut ids = LESSONS.map(|lesson| lesson.id);
         ids.sort_unstable();

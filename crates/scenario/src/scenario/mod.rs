@@ -57,6 +57,8 @@ pub use beats::{About, Beat, LeftOut, Story, Watch, reading};
 #[doc(hidden)]
 pub use layout::sine;
 pub use layout::{PLANE_HEIGHT, PLANE_WIDTH, Place, tidy};
+#[doc(hidden)]
+pub use library::COURSE;
 pub use library::{BUILT_IN, FIRST, GROUPS, LESSONS, LIVE, Lesson, built_in, first};
 pub use play::{Limit, Meter, PlayError, Reached};
 pub use played::Played;
