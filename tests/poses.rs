@@ -1,9 +1,8 @@
 //! At every still moment of every scenario of the library, on the stages of four windows, each message
 //! is on its link, and nothing that is written is covered.
 
-use paxos_playground::history::Run;
 use paxos_playground::protocol::ProtocolName;
-use paxos_playground::scenario::{About, BUILT_IN, Scenario, built_in};
+use paxos_playground::scenario::{BUILT_IN, Scenario, built_in};
 use paxos_playground::simulation::{Cluster, Names};
 use paxos_playground::view::area::Area;
 use paxos_playground::view::arrange::arranged;
@@ -11,7 +10,6 @@ use paxos_playground::view::face::{Face, below, face};
 use paxos_playground::view::flights::flights;
 use paxos_playground::view::frame::{Frame, View};
 use paxos_playground::view::geometry::{Point, Shape, Way};
-use paxos_playground::view::note_place::{NoteText, around_note, spans};
 use paxos_playground::view::outlines::{OutlineKind, crack, outlines};
 use paxos_playground::view::partial_quorums::partial_quorums;
 use paxos_playground::view::thread::{GivesWay, gives_way, threads};
@@ -37,17 +35,7 @@ struct Picture {
 
 impl Picture {
     /// None if the processes are a crowd on this stage, and drawn without words.
-    fn of(scenario: &Scenario, cluster: &Cluster, stage: (f64, f64)) -> Option<Self> {
-        Self::with_note(scenario, cluster, stage, None)
-    }
-
-    /// The same with a note, and what it speaks of.
-    fn with_note(
-        scenario: &Scenario,
-        cluster: &Cluster,
-        (width, height): (f64, f64),
-        note: Option<(&NoteText, &[About])>,
-    ) -> Option<Self> {
+    fn of(scenario: &Scenario, cluster: &Cluster, (width, height): (f64, f64)) -> Option<Self> {
         let setup = &scenario.setup;
         let places = arranged(scenario);
         let frame = Frame::new(width, height)
@@ -100,21 +88,10 @@ impl Picture {
             written.push(thread.area);
             texts.push((format!("“{}”", thread.says), thread.area));
         }
-        let rest =
-            |written: &[Area]| flights(&names, cluster, usize::MAX, frame, &figures, written, true);
-        let (flights, place) = match note {
-            Some(note) => {
-                let outlines = spans(cluster, frame, &figures);
-                let (flights, place) =
-                    around_note(rest, frame, &figures, &written, &outlines, note);
-                (flights, Some(("the note".to_owned(), place.area)))
-            }
-            None => (rest(&written), None),
-        };
+        let flights = flights(&names, cluster, usize::MAX, frame, &figures, &written, true);
         let tags: Vec<(String, Area)> = tags
             .into_iter()
             .map(|tag| (format!("“{}”", tag.text), tag.area))
-            .chain(place)
             .collect();
         texts.extend(tags.iter().cloned());
         let read = flights.iter().filter(|flight| flight.pose.below == 0);
@@ -197,39 +174,6 @@ fn at_every_still_moment_everything_can_be_read() {
     }
     assert!(stills > 4_000, "{stills}");
     wrong.dedup();
-    assert!(
-        wrong.is_empty(),
-        "{} faults:\n{}",
-        wrong.len(),
-        wrong.join("\n")
-    );
-}
-
-/// The stage of a lesson in the same three windows. On a phone the note has a place of its own.
-const LESSON_STAGES: [(f64, f64); 3] = [(1224.0, 433.0), (1384.0, 515.0), (1864.0, 693.0)];
-
-#[test]
-fn a_note_on_the_stage_covers_nothing_and_says_of_what_it_speaks() {
-    let mut wrong = Vec::new();
-    for scenario in on_the_plane() {
-        let mut run = Run::new(scenario.clone().into()).expect("it is sound");
-        let beats = run.beats().to_vec();
-        for (index, beat) in beats.iter().enumerate() {
-            assert!(run.go_to_beat(index, u64::MAX));
-            let text = NoteText::of(&scenario, index, &beats);
-            for stage in LESSON_STAGES {
-                let told = Some((&text, &*beat.about));
-                let picture = Picture::with_note(&scenario, run.cluster(), stage, told);
-                let picture = picture.expect("a lesson has room for cards");
-                for fault in picture.covered(stage) {
-                    wrong.push(format!(
-                        "{} {stage:?} “{}”: {fault}",
-                        scenario.id, text.title
-                    ));
-                }
-            }
-        }
-    }
     assert!(
         wrong.is_empty(),
         "{} faults:\n{}",

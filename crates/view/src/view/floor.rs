@@ -1,6 +1,7 @@
 //! What is on the floor of the stage at one moment: the quorums that grow there, and what is written.
 
 use crate::base::ProcessId;
+use crate::scenario::About;
 use crate::simulation::{Cluster, Names};
 
 use super::area::Area;
@@ -37,11 +38,25 @@ impl<'a> Floor<'a> {
         frame: Frame,
         figures: &'a [(Point, Shape)],
     ) -> Self {
+        Self::focused(cluster, names, frame, figures, &[])
+    }
+
+    /// Like [`Floor::new`], but if a caption has a subject, only quorums within that subject are drawn.
+    #[doc(hidden)]
+    pub fn focused(
+        cluster: &Cluster,
+        names: &Names,
+        frame: Frame,
+        figures: &'a [(Point, Shape)],
+        subject: &[About],
+    ) -> Self {
         // A log has a quorum in every slot, and its table shows them.
-        let partial_quorums = match frame.is_log() {
+        let mut partial_quorums = match frame.is_log() {
             true => Vec::new(),
             false => partial_quorums(cluster),
         };
+        let is_subject = |id: &ProcessId| subject.contains(&About::Process(*id));
+        partial_quorums.retain(|its| subject.is_empty() || its.members.iter().all(is_subject));
         let mut written: Vec<Area> = match frame.cards() {
             Some(_) => figures
                 .iter()
@@ -64,7 +79,11 @@ impl<'a> Floor<'a> {
         written.extend(tags.iter().map(|tag| tag.area));
         Self {
             figures,
-            in_both: in_both(cluster, &partial_quorums),
+            // The caption's subject is the only emphasis on a process.
+            in_both: match subject {
+                [] => in_both(cluster, &partial_quorums),
+                _ => Vec::new(),
+            },
             crack: crack(&partial_quorums, figures),
             partial_quorums,
             written,

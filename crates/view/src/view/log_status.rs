@@ -25,13 +25,19 @@ pub fn conflicting_commands(cluster: &Cluster, names: &Names) -> Option<String> 
     Some(format!("Slot {slot} has chosen {first} and {second}."))
 }
 
-/// Returns who leads. This changes less often than the log, so it suits a cluster that never stops.
-pub fn leadership(cluster: &Cluster, names: &Names) -> String {
+/// Returns the leader with the highest ballot among those that can reach a quorum.
+#[doc(hidden)]
+pub fn leader(cluster: &Cluster) -> Option<ProcessId> {
     let connected = |&(id, _): &(ProcessId, Status)| shortfall(cluster, id, Role::Leader).is_none();
-    let leader = contenders(cluster)
+    let leaders = contenders(cluster)
         .filter(|(_, status)| status.role == Role::Leader)
         .filter(connected);
-    if let Some((id, _)) = leader.max_by_key(|(_, status)| status.ballot) {
+    Some(leaders.max_by_key(|(_, status)| status.ballot)?.0)
+}
+
+/// Returns who leads. This changes less often than the log, so it suits a cluster that never stops.
+pub fn leadership(cluster: &Cluster, names: &Names) -> String {
+    if let Some(id) = leader(cluster) {
         return format!("{} is the leader.", names.name(id));
     }
     let mut roles = contenders(cluster).map(|(_, status)| status.role);

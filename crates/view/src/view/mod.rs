@@ -8,7 +8,7 @@
 //! | [`partial_quorums`], [`outlines`], [`thread`] | quorums that are forming, and the vote that a proposer adopts |
 //! | [`flights`], [`pose`], [`traffic`] | message labels, where paused messages rest, and which moving ones have room for a label |
 //! | [`diagram`], [`rails`] | the space-time diagram of one run, and of two |
-//! | [`note_place`], [`narration`], [`pace`] | where a note stands, what it says about the user's changes, and playback speed |
+//! | [`narration`], [`pace`] | what a caption says about the user's changes, and playback speed |
 //! | [`ring`], [`server`] | where Multi-Paxos servers and clients stand, and what is written on them |
 //! | [`log_table`], [`log_status`], [`ledger`] | the replicated log as a table, its status line, and the clients' operations |
 //!

@@ -1,4 +1,4 @@
-//! Where the note of a beat stands on the stage: beside what it speaks of, and in nobody's way.
+//! Where a floating caption would stand on the stage. The page does not use it; it remains for released programs.
 
 use crate::base::ProcessId;
 use crate::scenario::{About, Beat, LESSONS, Scenario};

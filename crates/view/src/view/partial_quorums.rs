@@ -1,6 +1,7 @@
 //! The quorums that form, as an onlooker sees them, and where two of them meet.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote};
+use crate::protocol::Kind;
 use crate::protocol::single::Phase;
 use crate::simulation::Cluster;
 
@@ -75,7 +76,12 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
     for (_, process) in cluster.processes() {
         let phase = process.node.proposer().map(|proposer| proposer.phase());
         let quorum = match phase {
-            Some(&Phase::Preparing { ballot, .. }) => promises(cluster, ballot),
+            // A promise counts once it has arrived.
+            Some(Phase::Preparing {
+                ballot,
+                promised_by,
+                ..
+            }) => PartialQuorum::of(cluster, QuorumKind::Promise, *ballot, promised_by),
             // Until there is a vote, the promises are what it has.
             Some(&Phase::Accepting { ballot, .. }) if voters(cluster, ballot).is_empty() => {
                 promises(cluster, ballot)
@@ -96,7 +102,14 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
 
 /// Who has promised a ballot, as long as they are asked for votes by nobody.
 fn promises(cluster: &Cluster, ballot: Ballot) -> PartialQuorum {
-    let members = promised(cluster, ballot).into_iter().collect();
+    let is_under_way = |acceptor: &ProcessId| {
+        cluster.under_way().any(|its| {
+            let route = (its.from, its.to) == (*acceptor, ballot.proposer);
+            route && !its.copy && its.message.kind() == Kind::Promise
+        })
+    };
+    let members = promised(cluster, ballot).into_iter();
+    let members = members.filter(|id| !is_under_way(id)).collect();
     PartialQuorum::of(cluster, QuorumKind::Promise, ballot, &members)
 }
 
