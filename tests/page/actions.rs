@@ -229,8 +229,14 @@ fn edit(dice: &mut Dice, user: &User) -> ClusterAction {
         x: dice.below(1000) as f64,
         y: dice.below(600) as f64,
     };
-    match dice.below(14) {
+    match dice.below(16) {
         12 => Replace(id),
+        14 => Experiment(pick(dice, paxos_ui::state::Experiment::ALL).0),
+        15 => SetTiming(paxos_ui::state::Timing {
+            heartbeat: pick(dice, [None, Some(Millis(100))]),
+            timeout: Millis(pick(dice, [150, 600])),
+            workload: pick(dice, [None, Some(Millis(200))]),
+        }),
         13 if protocol == ProtocolName::MultiPaxos => {
             let mut extensions = user.run().scenario().setup.extensions;
             extensions.window = pick(dice, [None, Some(1), Some(4)]);

@@ -1,8 +1,8 @@
 //! Lessons, quiz mode and presentation mode.
 
-use paxos_playground::scenario::{BUILT_IN, LESSONS};
+use paxos_playground::scenario::{BUILT_IN, COURSE};
 use paxos_playground::simulation::Millis;
-use paxos_ui::state::{Action, OpenAction, Progress, StoryAction, TeachAction, TimeAction};
+use paxos_ui::state::{Action, Onward, OpenAction, Progress, StoryAction, TeachAction, TimeAction};
 
 use crate::user::User;
 
@@ -14,7 +14,7 @@ fn open_question(user: &User) -> Option<String> {
 #[test]
 fn a_clicker_leads_through_all_lessons_at_any_rhythm() {
     for pause in (0..=2000).step_by(100) {
-        let mut user = User::open("present");
+        let mut user = User::open("present&scenario=one-boss");
         let mut visited = Vec::new();
         while let Some(action) = user.page.clicker_key("ArrowRight") {
             visited.push(user.run().scenario().id.clone());
@@ -28,7 +28,10 @@ fn a_clicker_leads_through_all_lessons_at_any_rhythm() {
         }
         assert_eq!(user.page.notices, []);
         visited.dedup();
-        assert_eq!(visited, LESSONS.map(|lesson| lesson.id));
+        assert_eq!(
+            visited,
+            Vec::from_iter(COURSE.iter().map(|lesson| lesson.id))
+        );
     }
 }
 
@@ -97,4 +100,18 @@ fn a_repeated_answer_does_not_open_another_lesson() {
     assert!(user.page.clicker_key("1").is_none());
     user.wait(2000);
     assert!(user.page.clicker_key("1").is_none());
+}
+
+#[test]
+fn a_lesson_and_its_challenge_lead_to_the_same_next_lesson() {
+    let ends = COURSE
+        .iter()
+        .map(|lesson| Onward::after(lesson.id).unwrap());
+    let practiced: Vec<_> = ends
+        .filter_map(|end| Some((end, end.challenge()?)))
+        .collect();
+    assert_eq!(practiced.len(), 8);
+    for (end, goal) in practiced {
+        assert_eq!(Onward::after_challenge(goal).unwrap().place(), end.place());
+    }
 }

@@ -2,13 +2,17 @@
 
 mod actions;
 mod canvas;
+mod demo;
 #[path = "../../examples/support/dice.rs"]
 mod dice;
+mod experiments;
 mod lessons;
 mod live;
+mod outlook;
 mod playback;
 mod random;
 mod reload;
+mod resume;
 mod sandbox;
 #[path = "../support/seeds.rs"]
 #[allow(dead_code)]

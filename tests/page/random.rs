@@ -167,11 +167,17 @@ fn assert_undoable(user: &mut User, action: Action) {
         )
     };
     let before = snapshot(user);
+    let commands = user.run().commands_done();
     user.act(action.clone());
     let after = snapshot(user);
     if after != before {
         user.undo();
-        assert_eq!(snapshot(user), before, "undo of {action:?}");
+        // An experiment may let time pass until there is a leader, and Undo takes back only commands.
+        if matches!(action, Action::Cluster(ClusterAction::Experiment(_))) {
+            assert_eq!(user.run().commands_done(), commands, "undo of {action:?}");
+        } else {
+            assert_eq!(snapshot(user), before, "undo of {action:?}");
+        }
         user.redo();
         assert_eq!(snapshot(user), after, "redo of {action:?}");
     }

@@ -7,12 +7,11 @@ pub mod app;
 pub mod state;
 
 use paxos_scenario::{compare, goals, history, prediction, scenario};
-use paxos_sim::{base, protocol, simulation};
+use paxos_sim::{base, clients, protocol, simulation};
 use paxos_view::view;
 #[cfg(target_arch = "wasm32")]
 use {
     paxos_checker::checker,
     paxos_conform::conform,
     paxos_scenario::{question, record},
-    paxos_sim::clients,
 };

@@ -11,7 +11,7 @@ use crate::simulation::{Command, Millis, Roles, Setup, Uneven};
 use crate::view::acts::HeldBack;
 use crate::view::frame::View;
 
-use super::{Dialog, LineRef, LogAction, Screen, Stop, Tab, TeachAction, Thing, Tool};
+use super::{Dialog, Experiment, LineRef, LogAction, Screen, Stop, Tab, TeachAction, Thing, Tool};
 
 /// A gesture of the reader, the clock's word that something is due, or what another page asks for.
 #[derive(Clone, Debug)]
@@ -118,6 +118,10 @@ pub enum ClusterAction {
     Replace(ProcessId),
     /// Change the settings of membership changes and leases.
     SetExtensions(crate::protocol::Extensions),
+    /// Change the timers of the servers and the pace of the clients.
+    SetTiming(Timing),
+    /// Carry out an experiment on a live cluster.
+    Experiment(Experiment),
     /// Give a process other roles.
     SetRoles(ProcessId, Roles),
     /// Give a process another name.
@@ -134,6 +138,17 @@ pub enum ClusterAction {
     SetChaos(bool),
     /// Put all processes where the page would.
     Tidy,
+}
+
+/// The timers of a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Timing {
+    /// The interval between a leader's heartbeats, if it sends any.
+    pub heartbeat: Option<Millis>,
+    /// The election or retry timeout.
+    pub timeout: Millis,
+    /// How long clients wait between commands, unless they are paused.
+    pub workload: Option<Millis>,
 }
 
 /// What can be done with the network in hand.
@@ -239,6 +254,8 @@ pub enum StoryAction {
     Begin,
     /// The note that is shown was read.
     GoOn,
+    /// Discard the user's experiment, and show the original lesson where it was left.
+    Resume,
 }
 
 /// What can be done to a goal.

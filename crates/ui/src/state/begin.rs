@@ -11,7 +11,7 @@ use crate::simulation::{Command, Fact, Millis, Names, Uneven};
 
 use super::history::OPEN;
 use super::undo_step::{Replaced, Target};
-use super::{Mode, Page};
+use super::{Mode, Page, Timing};
 
 /// A change of the cluster, with which another run begins.
 pub(super) struct Change {
@@ -99,7 +99,7 @@ impl Page {
             scenario.summary = change.summary.into();
         }
         if change.is_none() {
-            self.drafts.clear();
+            self.left_drafts = std::mem::take(&mut self.drafts);
         }
         let why = change.as_ref().map(|change| change.why.clone());
         let old = self.session.borrow().number();
@@ -126,7 +126,9 @@ impl Page {
             (session.run().id(), session.run().scenario().clone())
         };
         let anew = before.setup == scenario.setup;
-        let stays_live = self.mode == Mode::Playing && scenario.setup.workload.is_some();
+        let stays_live = self.mode == Mode::Playing
+            && (scenario.setup.workload.is_some()
+                || edit.is_some() && before.setup.workload.is_some());
         let begun = self.session.borrow_mut().begin(Arc::new(scenario), keep);
         if let Err(error) = begun {
             self.notify(format!("Cannot do that: {error}."), true);
@@ -213,6 +215,23 @@ impl Page {
                 .heartbeat
                 .get_or_insert(Millis(setup.retry.timeout.0.div_ceil(4)));
         }
+        self.begin_with_settings(scenario);
+    }
+
+    pub(super) fn set_timing(&mut self, timing: Timing) {
+        let mut scenario = self.repeated();
+        let setup = &mut scenario.setup;
+        let was_live = setup.workload.is_some();
+        (setup.heartbeat, setup.retry.timeout, setup.workload) =
+            (timing.heartbeat, timing.timeout, timing.workload);
+        // A live cluster ignores its scenario's end, and should not stop there once its clients pause.
+        if was_live && timing.workload.is_none() {
+            scenario.until = scenario.until.max(Millis(60_000));
+        }
+        self.begin_with_settings(scenario);
+    }
+
+    fn begin_with_settings(&mut self, scenario: Scenario) {
         let why = "The settings have changed.".into();
         self.begin(
             scenario,

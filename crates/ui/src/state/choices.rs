@@ -130,3 +130,29 @@ pub struct Stop {
     /// The id of the goal that the reader was after; empty if it was none.
     pub goal: String,
 }
+
+/// An experiment on a live cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Experiment {
+    /// Crashes the leader.
+    CrashLeader,
+    /// Partitions the leader from all other processes.
+    IsolateLeader,
+    /// Crashes the leader after it has skipped a slot.
+    LeaveGap,
+    /// Replaces a follower through the log.
+    ReplaceServer,
+    /// Isolates a leaseholder whose clock is too slow, and reads from it.
+    StaleRead,
+}
+
+impl Experiment {
+    /// All experiments, with the labels of their buttons.
+    pub const ALL: [(Self, &str); 5] = [
+        (Self::CrashLeader, "Crash the leader"),
+        (Self::IsolateLeader, "Isolate the leader"),
+        (Self::LeaveGap, "Leave a gap"),
+        (Self::ReplaceServer, "Replace a server"),
+        (Self::StaleRead, "Get a stale read"),
+    ];
+}

@@ -1,7 +1,7 @@
 //! The keys of presentation mode and of quiz questions.
 
 use crate::history::Run;
-use crate::scenario::LESSONS;
+use crate::scenario::COURSE;
 
 use super::{
     Action, CompareAction, Onward, OpenAction, Page, Progress, Screen, StoryAction, TeachAction,
@@ -48,7 +48,7 @@ impl Page {
             _ if self.teaching.asked.is_some() => self.quiz_key(run, key),
             _ => {
                 let number: usize = key.parse().ok()?;
-                let lesson = LESSONS.get(number.checked_sub(1)?)?;
+                let lesson = COURSE.get(number.checked_sub(1)?)?;
                 Some(Action::Open(OpenAction::BuiltIn(lesson.id)))
             }
         }

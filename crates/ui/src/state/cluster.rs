@@ -21,6 +21,8 @@ impl Page {
             ClusterAction::Remove(id) => self.remove(id),
             ClusterAction::Replace(id) => self.replace(id),
             ClusterAction::SetExtensions(extensions) => self.set_extensions(extensions),
+            ClusterAction::SetTiming(timing) => self.set_timing(timing),
+            ClusterAction::Experiment(experiment) => self.run_experiment(experiment),
             ClusterAction::SetRoles(id, roles) => self.set_roles(id, roles),
             ClusterAction::Rename(id, name) => self.rename(id, name.trim()),
             ClusterAction::SetMutation(mutation, broken) => self.set_mutation(mutation, broken),

@@ -209,7 +209,12 @@ impl Page {
                 }
                 Target::Placed(run, now)
             }
-            Target::Run(_) => Target::Run(current),
+            Target::Run(_) => {
+                if what == OPEN {
+                    std::mem::swap(&mut self.drafts, &mut self.left_drafts);
+                }
+                Target::Run(current)
+            }
             // What has happened since is kept.
             Target::Replaced(old) if !self.session.borrow().run().is_fresh() => {
                 self.session.borrow_mut().begin(old.scenario, true).ok()?;

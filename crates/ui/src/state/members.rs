@@ -16,7 +16,7 @@ const SAID: usize = 3;
 
 impl Page {
     /// The cluster as it stands, as one's own: the script was another's idea.
-    fn own(&self) -> Scenario {
+    pub(super) fn own(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
         // Default places depend on who is there, so they would shift with the next change.
         scenario.places = arranged(&scenario);
@@ -123,13 +123,26 @@ impl Page {
 
     fn add_at(&mut self, roles: Roles, place: Place) {
         let fresh = self.session.borrow().run().is_fresh();
-        if !fresh && !roles.acceptor || self.changes_through_log() {
+        // Clients know every proposer from the start, so one that joined would change their past requests.
+        let has_clients = self
+            .scenario()
+            .setup
+            .processes
+            .iter()
+            .any(|spec| spec.roles.client);
+        let alters_past = has_clients && roles.proposer && !roles.acceptor;
+        if !alters_past && (!fresh && !roles.acceptor || self.changes_through_log()) {
             return self.join(roles, place, None);
         }
+        let because = if alters_past {
+            "Clients know their servers from the start"
+        } else {
+            self.why_fixed()
+        };
         let mut scenario = self.own();
         let id = scenario.add(roles, place);
         let name = scenario.setup.spec(id).name.clone();
-        self.begin_own(scenario, format!("{name} joins."), self.why_fixed());
+        self.begin_own(scenario, format!("{name} joins."), because);
     }
 
     /// Whether adding or removing a server is a command in the run. Before the run starts, it edits the cluster.
@@ -141,7 +154,7 @@ impl Page {
     /// Why a change of the acceptors begins another run.
     fn why_fixed(&self) -> &'static str {
         match self.is_log() && !self.changes_through_log() {
-            true => "Membership changes are off (see Rules)",
+            true => "Membership changes are off (see Settings)",
             false => "Acceptors are fixed within a run",
         }
     }

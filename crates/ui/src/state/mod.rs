@@ -12,6 +12,7 @@ mod action;
 mod announce;
 mod asking;
 mod begin;
+mod bookmark;
 mod by_hand;
 mod chaos;
 mod choices;
@@ -19,7 +20,9 @@ mod clicker;
 mod clock;
 mod cluster;
 mod compare;
+mod demo;
 mod edition;
+mod experiments;
 mod full;
 mod history;
 mod judged;
@@ -28,10 +31,12 @@ mod next_move;
 mod notices;
 mod onward;
 mod open;
+mod outlook;
 mod own_log;
 mod page;
 mod presenting;
 mod reduce;
+mod resume;
 mod sandbox;
 mod screen;
 mod stale_card;
@@ -42,10 +47,10 @@ mod undo_step;
 
 pub use action::{
     Action, Brought, ClusterAction, CompareAction, DialogAction, GoalAction, HandAction,
-    HistoryAction, NoticeAction, OpenAction, ScreenAction, StoryAction, TimeAction, Unread,
+    HistoryAction, NoticeAction, OpenAction, ScreenAction, StoryAction, TimeAction, Timing, Unread,
     ViewAction,
 };
-pub use choices::{Dialog, LineRef, Mode, Screen, Stop, Tab, Thing, Tool};
+pub use choices::{Dialog, Experiment, LineRef, Mode, Screen, Stop, Tab, Thing, Tool};
 pub use clock::Clock;
 pub use compare::{line_name, line_of};
 pub use edition::{enable_tools, has_tools};
@@ -53,5 +58,6 @@ pub use judged::{Judged, LogAction, OwnLog};
 pub use next_move::Advice;
 pub use notices::{Notice, Offer};
 pub use onward::Onward;
+pub use outlook::{Mark, Outlook};
 pub use page::{Beside, Page, Playback};
 pub use teaching::{Asked, Progress, TeachAction, Teaching};

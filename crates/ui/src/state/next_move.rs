@@ -72,7 +72,7 @@ impl Page {
         };
         // A lesson explains its own stalls, and a challenge would be given away.
         let is_told = self.tells() && self.has_story() && !run.is_changed();
-        if is_told && !self.is_sandbox() || self.embed == Some(Controls::None) {
+        if is_told && !self.is_sandbox() || self.embed == Some(Controls::None) || self.is_demo() {
             return advice;
         }
         advice.offer(cluster, "Heal".into(), Command::Heal { link: None });

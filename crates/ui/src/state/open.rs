@@ -77,6 +77,7 @@ impl Page {
                 false => page.perform(),
             }
         }
+        page.find_lesson();
         page.latest_mode.set(page.clock_mode());
         page.update_clock();
         page
@@ -280,7 +281,7 @@ impl Page {
         });
         self.note = None;
         self.view = View::default();
-        self.drafts.clear();
+        self.left_drafts = std::mem::take(&mut self.drafts);
         self.notices.clear();
         if new != old {
             self.notify(

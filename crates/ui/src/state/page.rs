@@ -18,6 +18,8 @@ use crate::view::address::{Controls, Wanted};
 use crate::view::frame::View;
 use crate::view::pace::pace;
 
+use super::bookmark::Bookmark;
+use super::outlook::{Outlook, OutlookCache};
 use super::undo_step::UndoStep;
 use super::{
     Brought, Dialog, DialogAction, Mode, Notice, OwnLog, Screen, Tab, Teaching, Thing, Tool,
@@ -64,8 +66,14 @@ pub struct Page {
     pub details: bool,
     /// Whether the space-time diagram is open in the sandbox.
     pub diagram: bool,
+    /// The same in a lesson, which starts without it whatever the sandbox shows.
+    pub(super) lesson_diagram: bool,
     /// The values that are typed but not proposed yet, by process name.
     pub(super) drafts: Vec<(Arc<str>, String)>,
+    /// The same of the run that the user left last, for Undo.
+    pub(super) left_drafts: Vec<(Arc<str>, String)>,
+    /// Counts how often the user has gone on to another lesson, link, file or cluster.
+    pub visits: u32,
     /// Whether playback is paused only until the open card or the partition tool is closed.
     pub(super) resumes: bool,
     /// Which dialog covers the page, if one does.
@@ -74,6 +82,11 @@ pub struct Page {
     pub view: View,
     /// Which note of the story the reader went to; if none, the one of the moment is shown.
     pub note: Option<usize>,
+    /// The lesson that is shown, or that the user's experiment began with.
+    pub(super) bookmark: Option<Bookmark>,
+    /// What to watch after an experiment on a live cluster, with its run and how many commands that had then.
+    pub(super) watch: Option<(RunId, usize, Rc<str>)>,
+    pub(super) outlook: Rc<OutlookCache>,
     /// Two runs beside each other, as they were last shown.
     pub(super) compared: Option<Rc<Beside>>,
     /// On a page beside another one: what is not the same there.
@@ -196,11 +209,17 @@ impl Page {
             tab: Tab::default(),
             details: false,
             diagram: false,
+            lesson_diagram: false,
             drafts: Vec::new(),
+            left_drafts: Vec::new(),
+            visits: 0,
             resumes: false,
             dialog: None,
             view: View::default(),
             note: None,
+            bookmark: None,
+            watch: None,
+            outlook: Rc::default(),
             compared: None,
             differing: None,
             asked_rule: wanted.compare_any.filter(|_| wanted.embed.is_some()),
@@ -305,6 +324,19 @@ impl Page {
     pub fn shown_round(&self) -> Option<(Millis, Millis)> {
         let (run, round) = self.round?;
         (self.session.borrow().run().id() == run).then_some(round)
+    }
+
+    /// Whether the space-time diagram is open on this screen.
+    pub fn shows_diagram(&self) -> bool {
+        match self.screen {
+            Screen::Lesson if self.embed.is_none() => self.lesson_diagram,
+            _ => self.diagram,
+        }
+    }
+
+    /// The whole of the shown branch, for the scrubber.
+    pub fn outlook(&self) -> Rc<Outlook> {
+        self.outlook.of(self.session.borrow().run())
     }
 
     /// The process whose card is open.

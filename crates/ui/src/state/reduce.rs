@@ -9,8 +9,8 @@ use crate::view::address::Controls;
 use super::edition::has_tools;
 use super::notices::NOTICES;
 use super::{
-    Action, ClusterAction, GoalAction, Mode, Notice, NoticeAction, Offer, Page, StoryAction, Thing,
-    TimeAction, Tool, ViewAction,
+    Action, ClusterAction, GoalAction, Mode, Notice, NoticeAction, Offer, Page, Screen,
+    StoryAction, Thing, TimeAction, Tool, ViewAction,
 };
 
 impl Page {
@@ -29,7 +29,7 @@ impl Page {
         let mut page = Page::clone(&self);
         page.revision += 1;
         // Who only looks around while time stands still changes nothing in the session.
-        if !page.mode.is_still() || !matches!(action, Action::View(_)) {
+        if !page.mode.is_still() || !matches!(action, Action::View(_)) || page.is_demo() {
             page.edits += 1;
         }
         // Before time catches up, since what has passed by itself is to be told too.
@@ -45,9 +45,16 @@ impl Page {
         let arrived = self.mode == Mode::Playing && page.mode.is_still();
         let had_quiz = page.has_open_quiz();
         let is_edit = matches!(action, Action::Cluster(_));
+        page.update_bookmark();
+        let departure = action.departure();
+        let run = page.session.borrow().run().id();
         if !(arrived && matches!(action, Action::Story(StoryAction::Next))) {
             page.reduce_with(action);
         }
+        if page.session.borrow().run().id() != run {
+            page.on_departure(departure);
+        }
+        page.update_bookmark();
         if had_quiz && is_edit && page.session.borrow().run().is_touched() {
             page.notify(
                 "The quiz covers only the unchanged run. Restart for its questions.".into(),
@@ -148,6 +155,10 @@ impl Page {
 
     fn reduce_view(&mut self, action: ViewAction) {
         match action {
+            ViewAction::Select(Some(Thing::Process(id))) if self.is_demo() => {
+                self.toggle_process(id)
+            }
+            ViewAction::Select(_) if self.is_demo() => {}
             ViewAction::Select(Some(Thing::Process(id))) if self.tool == Tool::Partition => {
                 self.pick(id)
             }
@@ -171,6 +182,11 @@ impl Page {
             }
             ViewAction::ShowTab(tab) => (self.tab, self.details) = (tab, true),
             ViewAction::ShowDetails(open) => self.details = open,
+            ViewAction::ShowDiagram(open)
+                if self.screen == Screen::Lesson && self.embed.is_none() =>
+            {
+                self.lesson_diagram = open
+            }
             ViewAction::ShowDiagram(open) => self.diagram = open,
             ViewAction::Draft(id, text) => self.set_draft(id, text),
             ViewAction::SetView(view) => self.view = view,

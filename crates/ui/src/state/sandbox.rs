@@ -125,6 +125,11 @@ impl Page {
         }
     }
 
+    /// Sets what was typed in the run that Undo would return to, by process name.
+    pub fn set_left_drafts(&mut self, drafts: Vec<(Arc<str>, String)>) {
+        self.left_drafts = drafts;
+    }
+
     /// Returns the script's proposals and the user's, the latest last.
     fn proposals(&self) -> Vec<(ProcessId, Arc<str>)> {
         let session = self.session.borrow();

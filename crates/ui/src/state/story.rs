@@ -63,6 +63,11 @@ impl Page {
         if let Some(differing) = &self.differing {
             return differing;
         }
+        self.subject_of_caption(run)
+    }
+
+    /// What the caption or the question is about, while it is read.
+    pub fn subject_of_caption<'r>(&'r self, run: &'r Run) -> &'r [About] {
         if let Some(asked) = &self.teaching.asked {
             return match asked.progress {
                 Progress::Awaited => &[],
@@ -133,6 +138,7 @@ impl Page {
                 }
             },
             StoryAction::Back => self.go_back(hurried),
+            StoryAction::Resume => self.resume_lesson(),
             StoryAction::GoTo(note) => {
                 let (now, next) = {
                     let session = self.session.borrow();

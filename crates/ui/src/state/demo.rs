@@ -1,0 +1,70 @@
+//! The cluster on the front page, in which a click crashes or restarts a process.
+
+use crate::base::{Amnesia, ProcessId};
+use crate::scenario::{Scenario, first};
+use crate::simulation::Command;
+use crate::view::address::{Controls, Wanted};
+
+use super::{Mode, Page, Screen};
+
+fn crash(process: ProcessId) -> Command {
+    let amnesia = Amnesia::NONE;
+    Command::Crash { process, amnesia }
+}
+
+impl Page {
+    /// A running page of its own, so that the user's session stays as it is. The named processes start out crashed.
+    pub fn demo(crashed: &[String], reduced_motion: fn() -> bool) -> Self {
+        let scenario = Scenario {
+            notes: Vec::new(),
+            ..first()
+        };
+        let crashed = crashed.iter().filter_map(|name| scenario.setup.id_of(name));
+        let crashed = crashed.collect();
+        let wanted = Wanted {
+            scenario,
+            speed: 2.0,
+            embed: Some(Controls::Minimal),
+            ..Wanted::first()
+        };
+        let mut page = Self::new(&wanted, reduced_motion);
+        page.screen = Screen::Front;
+        page.start_round(crashed);
+        page.latest_mode.set(page.clock_mode());
+        page.update_clock();
+        page
+    }
+
+    pub(super) fn is_demo(&self) -> bool {
+        self.screen == Screen::Front && self.embed.is_some()
+    }
+
+    /// Crashes or restarts a process. A crash disturbs the ballot in progress; anything else starts a new one.
+    pub(super) fn toggle_process(&mut self, process: ProcessId) {
+        let mut crashed: Vec<ProcessId> = {
+            let session = self.session.borrow();
+            let processes = session.run().cluster().processes();
+            processes
+                .filter(|(_, its)| !its.up)
+                .map(|(id, _)| id)
+                .collect()
+        };
+        let is_undecided = self.session.borrow().run().cluster().chosen().is_none();
+        if crashed.contains(&process) {
+            crashed.retain(|other| *other != process);
+        } else if self.mode == Mode::Playing && is_undecided {
+            return self.run_to_command().apply(crash(process));
+        } else {
+            crashed.push(process);
+        }
+        self.start_round(crashed);
+    }
+
+    fn start_round(&mut self, crashed: Vec<ProcessId>) {
+        self.begin_and_keep(Scenario::clone(&self.scenario()), None, false);
+        for process in crashed {
+            self.run_to_command().apply(crash(process));
+        }
+        self.mode = Mode::Playing;
+    }
+}

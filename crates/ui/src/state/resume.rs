@@ -1,0 +1,117 @@
+//! Leaving a lesson to experiment, and resuming it.
+
+use crate::scenario::{Note, Scenario, built_in};
+
+use super::bookmark::Bookmark;
+use super::{Action, HistoryAction, OpenAction, Page, Tool};
+
+/// How an action relates to the lesson on the stage, if it shows another run.
+#[derive(Clone, Copy)]
+pub(super) enum Departure {
+    /// The run is an experiment with the lesson.
+    Experiment,
+    /// The user has gone to something else.
+    Navigation,
+    /// Either, depending on the run's scenario.
+    Undo,
+}
+
+impl Action {
+    pub(super) fn departure(&self) -> Departure {
+        match self {
+            Self::Open(OpenAction::Counterexample(_) | OpenAction::Loop(..)) => {
+                Departure::Experiment
+            }
+            Self::History(HistoryAction::Undo | HistoryAction::Redo) => Departure::Undo,
+            Self::Open(_)
+            | Self::Goal(_)
+            | Self::History(HistoryAction::ShowRun(_))
+            | Self::Screen(_) => Departure::Navigation,
+            _ => Departure::Experiment,
+        }
+    }
+}
+
+impl Page {
+    /// Follows the lesson on the stage until the user changes it.
+    pub(super) fn update_bookmark(&mut self) {
+        if self.is_experiment() {
+            return;
+        }
+        let session = self.session.borrow();
+        let run = session.run();
+        let step = run.beat_before_change().or(self.latest_note(run));
+        let has_ended = self.bookmark.as_ref().is_some_and(|its| its.has_ended)
+            || step.map(|step| step + 1) == Some(run.beats().len());
+        self.bookmark = (!run.beats().is_empty()).then(|| Bookmark {
+            scenario: run.scenario().clone(),
+            step: step.unwrap_or_default(),
+            has_ended,
+        });
+    }
+
+    /// Drops the bookmark if the run that is now shown has nothing to do with it.
+    pub(super) fn on_departure(&mut self, departure: Departure) {
+        let shown = self.scenario();
+        let has_left = match departure {
+            Departure::Experiment => false,
+            Departure::Navigation => true,
+            Departure::Undo => self.lesson().is_none_or(|lesson| lesson.id != shown.id),
+        };
+        if has_left {
+            self.visits += u32::from(matches!(departure, Departure::Navigation));
+            self.find_lesson();
+        }
+    }
+
+    /// A restored run that has lost its notes to an edit still has the id of its lesson.
+    pub(super) fn find_lesson(&mut self) {
+        let shown = self.scenario();
+        let lesson =
+            built_in(&shown.id).filter(|its| shown.notes.is_empty() && !its.notes.is_empty());
+        self.bookmark = lesson.map(|lesson| Bookmark {
+            scenario: lesson.into(),
+            step: 0,
+            has_ended: false,
+        });
+        self.update_bookmark();
+    }
+
+    /// The experiment that a finished lesson of the library has suggested.
+    pub fn suggestion(&self) -> Option<String> {
+        let lesson = &self.bookmark.as_ref().filter(|its| its.has_ended)?.scenario;
+        let is_suggestion = |note: &&Note| note.title == "Your turn";
+        Some(lesson.filled_in(&lesson.notes.last().filter(is_suggestion)?.text))
+    }
+
+    /// Whether the user has changed a lesson's run, cluster or rules.
+    pub fn is_experiment(&self) -> bool {
+        let session = self.session.borrow();
+        let run = session.run();
+        self.bookmark
+            .as_ref()
+            .is_some_and(|its| run.commands().next().is_some() || !its.is_of(run.scenario()))
+    }
+
+    /// The lesson that is shown, or that the experiment began with.
+    pub fn lesson(&self) -> Option<&Scenario> {
+        Some(&self.bookmark.as_ref()?.scenario)
+    }
+
+    /// Shows the original lesson at the step that the user left, or at its end once they have seen that. Undo returns to the experiment.
+    pub(super) fn resume_lesson(&mut self) {
+        let Some(Bookmark {
+            scenario,
+            step,
+            has_ended,
+        }) = self.bookmark.clone()
+        else {
+            return;
+        };
+        let is_changed = self.is_experiment();
+        (self.selected, self.tool, self.performs) = (None, Tool::Hand, false);
+        self.begin_and_keep(Scenario::clone(&scenario), None, is_changed);
+        let last = self.session.borrow().run().beats().len().saturating_sub(1);
+        self.go_to_note(if has_ended { last } else { step });
+    }
+}

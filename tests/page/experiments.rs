@@ -1,0 +1,123 @@
+//! Each experiment of the live cluster shows what it promises, whenever it is clicked.
+
+use paxos_playground::protocol::Invariant;
+use paxos_playground::simulation::Millis;
+use paxos_playground::view::log_status::leader;
+use paxos_ui::state::{Action, ClusterAction, Experiment, Mode, TimeAction, Timing};
+
+use crate::user::User;
+
+fn live_at(time: u64) -> User {
+    let mut user = User::open("scenario=live-cluster");
+    user.act(Action::Time(TimeAction::RunTo(Millis(time))));
+    user
+}
+
+fn play_for(user: &mut User, millis: u64) {
+    user.act(Action::Time(TimeAction::RunTo(Millis(
+        user.time() + millis,
+    ))));
+}
+
+/// Clicks the experiment, lets it play out, and checks its result.
+fn try_out(user: &mut User, experiment: Experiment, context: &str) {
+    user.edit(ClusterAction::Experiment(experiment));
+    let context = format!("{experiment:?} {context}: {:?}", user.page.notices);
+    let watch = user.page.watch().expect(&context).to_owned();
+    assert_eq!(user.page.mode, Mode::Playing, "{context}");
+    let before = user.events().len();
+    play_for(user, 4_000);
+    let events = user.events().split_off(before);
+    let sees = |words: &str| events.iter().any(|row| row.contains(words));
+    let run = user.run();
+    let violated = run
+        .cluster()
+        .invariants()
+        .find_map(|(its, failure)| failure.map(|_| its));
+    let is_stale = experiment == Experiment::StaleRead;
+    assert_eq!(
+        violated,
+        is_stale.then_some(Invariant::FreshReads),
+        "{context}"
+    );
+    let new_leader = run
+        .scenario()
+        .setup
+        .spec(leader(run.cluster()).expect(&context))
+        .shown();
+    let is_shown = match experiment {
+        Experiment::CrashLeader | Experiment::IsolateLeader => {
+            !watch.starts_with(&new_leader) && sees("becomes leader")
+        }
+        Experiment::LeaveGap => {
+            sees("no-op") && sees("executes “set z 2") && !sees("executes “set y 1")
+        }
+        Experiment::ReplaceServer => sees("executes “replace"),
+        Experiment::StaleRead => sees("becomes leader"),
+    };
+    assert!(is_shown, "{context}");
+}
+
+#[test]
+fn every_experiment_works_at_any_moment() {
+    for time in (0..2_000).step_by(97) {
+        for (experiment, _) in Experiment::ALL {
+            try_out(&mut live_at(time), experiment, &format!("at {time} ms"));
+        }
+    }
+}
+
+#[test]
+fn experiments_work_one_after_another() {
+    let safe = &Experiment::ALL[..4];
+    for (first, _) in safe {
+        for (second, _) in Experiment::ALL {
+            let mut user = live_at(700);
+            for _ in 0..3 {
+                try_out(&mut user, *first, "repeated");
+            }
+            try_out(&mut user, second, &format!("after {first:?}"));
+        }
+    }
+}
+
+#[test]
+fn fast_clicks_leave_a_working_cluster() {
+    let mut user = live_at(0);
+    for (experiment, _) in Experiment::ALL.iter().cycle().take(14) {
+        user.edit(ClusterAction::Experiment(*experiment));
+        assert!(
+            user.page.watch().is_some(),
+            "{experiment:?}: {:?}",
+            user.page.notices
+        );
+    }
+}
+
+#[test]
+fn undo_takes_back_a_whole_experiment() {
+    let mut user = live_at(700);
+    user.edit(ClusterAction::Experiment(Experiment::LeaveGap));
+    user.undo();
+    assert_eq!(
+        (user.run().commands().count(), user.page.watch()),
+        (0, None)
+    );
+}
+
+#[test]
+fn a_paused_client_sends_nothing_and_the_cluster_keeps_running() {
+    let mut user = live_at(700);
+    user.act(Action::Time(TimeAction::Play));
+    let timing = Timing {
+        heartbeat: Some(Millis(50)),
+        timeout: Millis(600),
+        workload: None,
+    };
+    user.edit(ClusterAction::SetTiming(timing));
+    user.wait_until("it has run past the scenario's end", |user| {
+        user.time() > 2_000
+    });
+    assert!(user.sees("becomes leader") && !user.sees("add x"));
+    try_out(&mut user, Experiment::LeaveGap, "with a paused client");
+}

@@ -1,0 +1,58 @@
+//! What the scrubber shows of a run.
+
+use paxos_playground::scenario::BUILT_IN;
+use paxos_playground::simulation::Millis;
+use paxos_ui::state::{Action, Mark, TimeAction};
+
+use crate::user::User;
+
+fn times(user: &User, kind: Mark) -> Vec<u64> {
+    let marks = user.page.outlook().marks.clone();
+    marks
+        .iter()
+        .filter(|(its, _)| *its == kind)
+        .map(|(_, at)| at.0)
+        .collect()
+}
+
+#[test]
+fn the_end_is_known_before_a_run_plays() {
+    for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != "live-cluster") {
+        let mut user = User::open(&format!("scenario={id}"));
+        let outlook = user.page.outlook();
+        assert!(user.run().is_fresh() && outlook.end > Millis(0), "{id}");
+        assert_eq!(
+            times(&user, Mark::Note).len(),
+            user.run().beats().len(),
+            "{id}"
+        );
+        user.act(Action::Time(TimeAction::RunTo(outlook.end)));
+        let run = user.run();
+        assert!(
+            run.next_due().is_none_or(|due| due > run.scenario().until),
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn marks_follow_the_users_faults() {
+    let mut user = User::open("scenario=hello");
+    assert_eq!(
+        (
+            times(&user, Mark::Fault).len(),
+            times(&user, Mark::Choice).len()
+        ),
+        (0, 1)
+    );
+    user.act(Action::Time(TimeAction::RunTo(Millis(35))));
+    user.crash("A");
+    user.crash("B");
+    assert_eq!(times(&user, Mark::Fault), [35, 35]);
+    assert_eq!(
+        (times(&user, Mark::Note), times(&user, Mark::Choice)),
+        (vec![0, 30], vec![])
+    );
+    user.undo();
+    assert_eq!(times(&user, Mark::Choice).len(), 1);
+}
