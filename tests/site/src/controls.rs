@@ -84,6 +84,24 @@ impl Page {
         self.ask_with(script, vec![name.into()]).await
     }
 
+    /// Opens the folded group that hides the control with this name, if there is one.
+    async fn unfold(&self, name: &str) {
+        let script = "for (const control of document.querySelectorAll('details:is(.fold, .asks):not([open]) :is(button, select)'))
+                if ((control.ariaLabel ?? control.textContent) === arguments[0]) control.closest('details:is(.fold, .asks)').open = true;
+            return null";
+        self.ask_with::<()>(script, vec![name.into()]).await;
+    }
+
+    /// Moves the slider of a lesson to a step, counted from 1.
+    pub async fn go_to_step(&self, step: usize) {
+        self.did(format!("goes to step {step}"));
+        let script = "const slider = document.querySelector('.steps input');
+            slider.value = arguments[0];
+            slider.dispatchEvent(new Event('input', { bubbles: true }));
+            return null";
+        self.ask_with::<()>(script, vec![step.into()]).await;
+    }
+
     /// Choose what a select offers, by the position of the option, and say its text.
     pub async fn choose(&self, label: &str, position: usize) -> String {
         let select = self.select(label).await;
@@ -250,6 +268,8 @@ impl Page {
                 && let Some(menu) = page.look_for(Role::Button, "More").await?
             {
                 page.click(&menu).await?;
+            } else if found.is_none() {
+                page.unfold(name).await;
             }
             Ok(found)
         })

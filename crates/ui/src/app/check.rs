@@ -89,21 +89,24 @@ pub fn Check(props: &CheckProps) -> Html {
                 <h2 id="check-title" ref={title} tabindex="-1">{ "Check every schedule" }</h2>
                 <button type="button" class="icon" aria-label="Close the model checker" onclick={onclose}>{ "×" }</button>
             </header>
-            <p>{ extension.map_or_else(|| about(&scenario, &outline, &bounds), about_extension) }</p>
-            <div class="fields">
-                if extension.is_none() { { choices(scenario.setup.protocol, outline.as_ref().ok(), &bounds) } }
-                if matches!(*course, Status::Running(_)) {
-                    <button type="button" class="primary" onclick={stop}>{ "Stop" }</button>
-                } else {
-                    <button type="button" class="primary" {onclick}>{ "Check" }</button>
-                }
-            </div>
-            if let Some(outline) = outline.as_ref().ok().filter(|_| scenario.setup.protocol.has_ballots() && extension.is_none()) {
-                { questions(outline, &begin) }
+            if matches!(*course, Status::Running(_)) {
+                <button type="button" class="primary" onclick={stop}>{ "Stop" }</button>
+            } else {
+                <button type="button" class="primary" {onclick}>{ "Check" }</button>
             }
             <div role="status" ref={says} onclick={make_room(&props.onclose)}>{ state }</div>
             if let Status::Failed(why) = &*course {
                 <p class="verdict bad" role="alert">{ why }</p>
+            }
+            <p class="soft about">{ extension.map_or_else(|| about(&scenario, &outline, &bounds), about_extension) }</p>
+            if extension.is_none() {
+                <details class="asks">
+                    <summary>{ "Bounds and property" }</summary>
+                    <div class="fields">{ choices(scenario.setup.protocol, outline.as_ref().ok(), &bounds) }</div>
+                </details>
+            }
+            if let Some(outline) = outline.as_ref().ok().filter(|_| scenario.setup.protocol.has_ballots() && extension.is_none()) {
+                { questions(outline, &begin) }
             }
         </section>
     }
@@ -173,6 +176,15 @@ fn use_search(
 ) {
     let course = use_state_eq(|| Status::Idle);
     let running = use_mut_ref(|| None::<Running>);
+    {
+        // A counterexample must not stand beside an unrelated cluster.
+        let course = course.clone();
+        use_effect_with(page.visits, move |_| {
+            if matches!(&*course, Status::Ended(ending) if ending.has_counterexample()) {
+                course.set(Status::Idle);
+            }
+        });
+    }
     let tell = {
         // The worker must not keep itself: it ends when the panel does.
         let (course, running) = (course.setter(), Rc::downgrade(&running));

@@ -67,7 +67,7 @@ async fn lesson(page: &Page, id: &str) {
 fn play_tells_the_story_and_holds_each_note_as_long_as_it_takes_to_read() {
     story(async |page| {
         page.arrive().await;
-        page.press("Play or press Space").await;
+        page.press("Play lesson 1 of 14").await;
         arrives(&page, 0).await;
         page.ask::<()>(WATCH).await;
         arrives(&page, 1).await;
@@ -154,7 +154,7 @@ fn with_reduced_motion_nothing_is_between_two_notes() {
 fn nothing_runs_while_a_note_is_read() {
     story(async |page| {
         page.arrive().await;
-        page.press("Play or press Space").await;
+        page.press("Play lesson 1 of 14").await;
         arrives(&page, 1).await;
         // What has just flown glides to its place, and one timer waits for the reader.
         let mut before = page.scheduled().await;
@@ -171,7 +171,6 @@ fn nothing_runs_while_a_note_is_read() {
 fn the_end_of_a_lesson_leads_to_the_next() {
     story(async |page| {
         lesson(&page, "hello").await;
-        let last = "[...document.querySelectorAll('.story ol button')].at(-1).click(); return null";
         let is_lesson = async |number: usize| {
             let crumb = format!(
                 "return document.querySelector('.crumb').innerText.startsWith('Lesson {number} of')"
@@ -182,17 +181,17 @@ fn the_end_of_a_lesson_leads_to_the_next() {
             .await;
             arrives(&page, 0).await;
         };
-        page.ask::<()>(last).await;
+        page.go_to_step(7).await;
         arrives(&page, 6).await;
-        assert!(page.has_button("Open sandbox").await, "it needs the tools");
-        page.press("What if a proposer arrives late? Lesson 2 of 12 →")
-            .await;
-        is_lesson(2).await;
-        page.ask::<()>(last).await;
-        page.wait_until("all is told", async |page| {
-            let last = "const told = [...document.querySelectorAll('.story ol button')];
-                return Number(document.querySelector('[data-time]').dataset.beat) === told.length - 1";
-            page.ask(last).await
+        assert!(page.has_button("Challenge: One crash stops it all").await);
+        page.press("Lesson 4 of 14 →").await;
+        is_lesson(4).await;
+        page.go_to_step(7).await;
+        arrives(&page, 6).await;
+        page.press("Diagram").await;
+        page.wait_until("the diagram is open", async |page| {
+            page.ask("return document.querySelector('svg.diagram text') !== null")
+                .await
         })
         .await;
         let diagram: String = page
@@ -200,8 +199,9 @@ fn the_end_of_a_lesson_leads_to_the_next() {
             .await;
         assert!(diagram.contains("chosen here") && diagram.contains("chosen again"));
         // The keyboard leads on as well.
+        page.tab_to("Lesson 5 of 14 →").await;
         page.strike(key::SPACE).await;
-        is_lesson(3).await;
+        is_lesson(5).await;
     });
 }
 
@@ -229,18 +229,12 @@ fn seen_as_the_learner_nobody_has_voted_until_it_hears_of_it() {
     story(async |page| {
         lesson(&page, "hello").await;
         let said = "return document.querySelector('[data-process=C]').getAttribute('aria-label')";
-        let chosen = "[...document.querySelectorAll('.story ol button')][4].click(); return null";
-        page.ask::<()>(chosen).await;
+        page.go_to_step(5).await;
         arrives(&page, 4).await;
         let all: String = page.ask(said).await;
         assert!(all.contains("voted “Hello”"), "{all}");
-        let see_as = async |page: &Page, who: &str| {
-            let click = format!(
-                "[...document.querySelectorAll('.see-as label')].find(e => e.textContent === '{who}').click(); return null"
-            );
-            page.ask::<()>(&click).await;
-        };
-        see_as(&page, "L").await;
+        page.select_process("L").await;
+        page.press("See what L knows").await;
         page.wait_until("C's vote is not seen", async |page| {
             !page.ask::<String>(said).await.contains("voted")
         })
@@ -250,7 +244,7 @@ fn seen_as_the_learner_nobody_has_voted_until_it_hears_of_it() {
         page.press("Next").await;
         arrives(&page, 5).await;
         assert!(page.ask::<String>(said).await.contains("voted “Hello”"));
-        see_as(&page, "observer").await;
+        page.press("See everything").await;
         page.wait_until("all is seen again", async |page| {
             page.ask::<bool>("return document.querySelector('.stage.known') === null")
                 .await

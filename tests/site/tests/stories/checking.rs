@@ -77,9 +77,8 @@ fn the_first_vote_wins_safely_and_can_get_stuck() {
 async fn break_rules(page: &Page, mutations: &[&str]) {
     page.press("Rules").await;
     for mutation in mutations {
-        let script = "const label = [...document.querySelectorAll('.switch label')]
-                .find(label => label.querySelector('small').innerText === arguments[0]);
-            label?.querySelector('input').click(); return label !== undefined;";
+        let script = "const box = document.querySelector(`[data-rule=${arguments[0]}] input`);
+            box?.click(); return box !== null;";
         page.wait_until(&format!("{mutation} is broken"), async |page| {
             page.ask_with::<bool>(script, vec![(*mutation).into()])
                 .await

@@ -203,7 +203,7 @@ fn a_reader_walks_and_crashes_by_touch() {
         page.press("Next").await;
         page.wait_until("the second note is told, and it stands", async |page| {
             let title: String = page
-                .ask("return document.querySelector('.note.shown strong')?.textContent ?? ''")
+                .ask("return document.querySelector('.note h2')?.textContent ?? ''")
                 .await;
             title.starts_with("P asks") && !page.state().await.playing
         })

@@ -1,6 +1,6 @@
 //! Somebody comes for the first time: the first screen, its three doors, and the way back to it.
 
-use site_tests::{Page, key, story};
+use site_tests::{Page, Pointer, key, story};
 
 /// Whether the first screen is seen, and not what it covers.
 async fn is_first(page: &Page) -> bool {
@@ -47,16 +47,41 @@ fn the_first_screen_has_a_sentence_a_play_three_doors_and_the_article() {
     });
 }
 
+async fn status_says(page: &Page, words: &str) {
+    page.wait_until(words, async |page| {
+        let script = "return document.querySelector('.live .status')?.innerText ?? ''";
+        page.ask::<String>(script).await.contains(words)
+    })
+    .await;
+}
+
 #[test]
-fn its_picture_is_of_the_first_scenario() {
+fn clicks_before_the_program_has_loaded_crash_processes() {
+    story(async |page| {
+        let early = "addEventListener('DOMContentLoaded', () => ['A', 'C'].forEach(name => document.querySelector(`.wide [value=${name}]`).click()))";
+        let page = crate::enduring::hurt(&page, early).await;
+        page.arrive().await;
+        status_says(&page, "Nothing can be chosen").await;
+    });
+}
+
+#[test]
+fn a_click_crashes_a_process_of_its_cluster() {
     story(async |page| {
         page.arrive().await;
         let names = "return [...document.querySelectorAll('.idle.wide > text.i-name')].map(e => e.textContent)";
         assert_eq!(page.ask::<Vec<String>>(names).await, ["A", "B", "C"]);
-        page.press("Play or press Space").await;
-        page.wait_until("it plays", async |page| page.state().await.time > 0.0)
+        page.tap(Pointer::Mouse, page.centre_of(".wide [value=B]").await)
             .await;
-        assert_eq!(page.processes().await, ["A", "B", "C", "L", "P"]);
+        status_says(&page, "“Hello” is chosen: A and C").await;
+        page.tap(
+            Pointer::Mouse,
+            page.centre_of(".live [data-process=A]").await,
+        )
+        .await;
+        status_says(&page, "Nothing can be chosen").await;
+        assert!(is_first(&page).await);
+        assert_eq!(page.accessibility_complaints().await, [""; 0]);
     });
 }
 
@@ -64,12 +89,12 @@ fn its_picture_is_of_the_first_scenario() {
 fn play_begins_the_first_lesson_and_the_browser_leads_back_and_on() {
     story(async |page| {
         page.arrive().await;
-        page.press("Play or press Space").await;
+        page.press("Play lesson 1 of 14").await;
         page.wait_until("it plays", async |page| page.state().await.time > 0.0)
             .await;
         assert!(is_lesson(&page).await);
-        let beside = "return document.querySelector('.side, .palette') === null";
-        assert!(page.ask::<bool>(beside).await, "nothing stands beside it");
+        let beside = "return document.querySelector('.details, .palette, .timeline') === null";
+        assert!(page.ask::<bool>(beside).await, "no tool is open");
         go_back(&page).await;
         page.wait_until("it is the first screen", is_first).await;
         assert!(!page.state().await.playing);
@@ -116,7 +141,7 @@ fn lessons_stand_in_order_and_the_browser_leads_back_from_each() {
         })
         .await;
         let entries: Vec<(String, bool, bool)> = page.ask(entries).await;
-        assert_eq!(entries[0], ("hello".into(), true, true));
+        assert_eq!(entries[0], ("one-boss".into(), true, true));
         assert!(
             entries.iter().all(|(_, picture, _)| *picture),
             "{entries:?}"
@@ -198,15 +223,14 @@ fn a_challenge_comes_with_tools_and_its_fewest_moves_are_kept() {
 #[test]
 fn what_was_seen_to_its_end_is_marked_and_the_next_one_is_named() {
     story(async |page| {
-        page.open("?scenario=hello&speed=100").await;
-        page.strike(key::END).await;
-        page.play_until_learned("Hello").await;
+        page.open("?scenario=one-boss&speed=100").await;
+        page.go_to_step(5).await;
         let seen = "return localStorage.getItem('paxos-seen')";
         page.wait_until("it is kept", async |page| {
-            page.ask::<Option<String>>(seen).await.as_deref() == Some("hello")
+            page.ask::<Option<String>>(seen).await.as_deref() == Some("one-boss")
         })
         .await;
-        page.press("Scenarios: Hello").await;
+        page.press("Scenarios: One boss").await;
         let next = "return document.querySelector('dialog[open] .next')?.innerText.startsWith('2. ') ?? false";
         page.wait_until("the second one is next", async |page| page.ask(next).await)
             .await;

@@ -54,7 +54,7 @@ fn the_list_of_messages_is_that_of_the_run_that_is_shown() {
         page.step().await;
         rename(&page, "P", "Paula").await;
         // The same cluster once more, with other quorums: its messages have the same numbers and times.
-        page.press("Rules").await;
+        page.press("Settings").await;
         page.press("Increase the quorum of promises").await;
         page.wait_until("another run begins", async |page| page.runs().await == 2)
             .await;
@@ -144,6 +144,10 @@ fn undo_does_not_take_another_run_for_the_one_that_is_gone() {
             page.processes().await.contains(&"Q".to_owned())
         })
         .await;
-        assert!(!page.has_button("Undo").await, "there is nothing to undo");
+        page.choose("Run", 1).await;
+        page.wait_until("the second one is as it was", async |page| {
+            page.with_role("acceptor").await.len() == 4
+        })
+        .await;
     });
 }

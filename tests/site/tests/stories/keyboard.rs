@@ -138,7 +138,7 @@ fn a_cluster_is_built_broken_and_mended_with_keys_alone() {
 /// What has the focus after this button's dialog or panel closes: the button, or the menu that it is in.
 fn opener(button: &str) -> &str {
     match button {
-        "Challenges" | "Embed" | "Help" | "Network" => "More",
+        "Challenges" | "Embed" | "Help" => "More",
         shown => shown,
     }
 }
@@ -235,7 +235,7 @@ fn a_whole_session_is_had_by_keys() {
 fn enter_on_a_process_leads_into_its_card_also_below_another() {
     story(async |page| {
         page.open("").await;
-        for panel in ["Check every schedule", "Network"] {
+        for panel in ["Check every schedule", "Settings"] {
             press_by_key(&page, panel).await;
             page.tab_until("A has the focus", async |page| {
                 focused_process(page).await == "A"
@@ -268,7 +268,7 @@ fn whoever_closes_a_panel_goes_on_where_it_was_opened() {
             .await;
         };
         closes(&page, "Challenges", "Close challenges").await;
-        closes(&page, "Network", "Close the network settings").await;
+        closes(&page, "Settings", "Close the settings").await;
         closes(&page, "Check every schedule", "Close the model checker").await;
 
         press_by_key(&page, "Challenges").await;

@@ -86,8 +86,7 @@ fn a_rule_of_a_log_is_left_out_and_its_harm_is_seen() {
     story(async |page| {
         page.open("?scenario=log-asked-twice&speed=50").await;
         page.press("Rules").await;
-        let switch = "const name = [...document.querySelectorAll('.switch small')].find(it => it.innerText === 'no-sessions');
-            name.closest('label').click(); return true";
+        let switch = "document.querySelector('[data-rule=no-sessions] input').click(); return true";
         page.ask::<bool>(switch).await;
         page.press("Play").await;
         page.wait_until("it is executed twice", async |page| {

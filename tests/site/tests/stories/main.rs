@@ -30,6 +30,7 @@ mod keeping;
 mod keyboard;
 mod lazy;
 mod legible;
+mod lesson_layout;
 mod library;
 mod live;
 mod logs;

@@ -49,7 +49,7 @@ async fn lesson(page: &Page, query: &str) {
     page.use_screen(1440, 900).await;
     page.open(query).await;
     let shown = match query.contains("predict") {
-        true => "How do machines agree?",
+        true => "How does Paxos agree?",
         false => "Hello",
     };
     page.open_lesson(shown, "late-proposer").await;
@@ -73,7 +73,7 @@ fn the_late_proposer_is_asked_about_twice_and_nothing_gives_it_away() {
     story(async |page| {
         lesson(&page, "?predict&speed=5").await;
         // Once to the end and back: all of it is recorded then.
-        page.press("Play through").await;
+        page.go_to_step(7).await;
         page.wait_until("it is over", async |page| {
             let state = page.state().await;
             state.learned.is_some() && !state.playing
@@ -195,7 +195,7 @@ fn a_figure_asks_too_if_its_author_wants_that() {
             .await;
         let next = "document.querySelector('.bar [aria-label=Next]').click(); return null";
         let shown = async |page: &Page| -> String {
-            page.ask("return document.querySelector('.say .note.shown')?.innerText ?? ''")
+            page.ask("return document.querySelector('.say .note')?.innerText ?? ''")
                 .await
         };
         for _ in 0..3 {

@@ -152,8 +152,8 @@ fn a_desk_has_keys_for_all_else_and_the_focus_stays() {
         })
         .await;
         assert_eq!(read(&page).await, before, "and has not gone on");
-        page.strike("1").await;
-        page.wait_until("it is the first lesson", async |page| {
+        page.strike("3").await;
+        page.wait_until("it is the third lesson", async |page| {
             read(page).await.starts_with("One value")
         })
         .await;

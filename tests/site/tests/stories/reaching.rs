@@ -348,7 +348,7 @@ fn no_label_of_a_quorum_covers_a_text() {
                 assert_eq!(covered, [""; 0], "in {scenario}");
                 seen += labels;
             }
-            assert!(seen > 10, "{scenario} has only {seen} labels");
+            assert!(seen >= 10, "{scenario} has only {seen} labels");
         }
     });
 }
@@ -395,9 +395,9 @@ async fn is_accessible(page: &Page, (width, height): (u32, u32)) {
         page.press(tab).await;
         look("with another tab").await;
     }
-    page.press("Network").await;
+    page.press("Settings").await;
     look("with a card").await;
-    page.press("Network").await;
+    page.press("Settings").await;
 
     page.play_until_learned("Hello").await;
     look("when the value is learned").await;

@@ -225,7 +225,8 @@ fn a_goal_does_not_count_with_a_rule_broken() {
         page.open("").await;
         aim(&page, "The later proposer wins").await;
         page.press("Rules").await;
-        let script = "document.querySelector('[data-line=P5] input').click(); return null";
+        let script =
+            "document.querySelector('[data-rule=own-value-always] input').click(); return null";
         page.ask::<()>(script).await;
         page.wait_until("it does not count", async |page| {
             standing(page).await == "wrong"

@@ -155,11 +155,12 @@ fn a_link_is_cut_one_way_from_the_card_of_a_process() {
 fn the_network_loses_all_when_told_so() {
     story(async |page| {
         page.open("?speed=50").await;
-        page.press("Network").await;
+        page.press("Settings").await;
         let script = "const s = document.querySelector('.slider input'); s.value = '100';
             s.dispatchEvent(new Event('input', { bubbles: true }));
             s.dispatchEvent(new Event('change', { bubbles: true })); return null";
         page.ask::<()>(script).await;
+        page.press("Close the settings").await;
         page.press("Play").await;
         page.wait_until("messages are lost", async |page| {
             page.log_says("lost").await

@@ -94,14 +94,16 @@ fn the_lines_that_ran_are_marked_step_by_step() {
 }
 
 #[test]
-fn a_rule_is_broken_beside_its_line_in_a_run_of_its_own() {
+fn a_rule_is_broken_in_a_run_of_its_own() {
     story(async |page| {
         page.open("?scenario=late-proposer&speed=50&autoplay").await;
         page.wait_until("it is over", async |page| !page.state().await.playing)
             .await;
         page.press("Rules").await;
-        page.ask::<()>("document.querySelector('[data-line=P5] input').click(); return null")
-            .await;
+        page.ask::<()>(
+            "document.querySelector('[data-rule=own-value-always] input').click(); return null",
+        )
+        .await;
         page.wait_until("another run begins", async |page| page.runs().await == 2)
             .await;
         page.play().await;
@@ -194,7 +196,7 @@ fn a_protocol_without_ballots_has_its_own_rules_and_no_control_that_does_nothing
         .await;
         assert_eq!(page.state().await.chosen, None);
         page.press("Rules").await;
-        let rules = "return document.querySelector('section.rules')?.innerText ?? ''";
+        let rules = "return document.querySelector('section.rules')?.textContent ?? ''";
         page.wait_until("the rules are shown", async |page| {
             let rules = page.ask::<String>(rules).await;
             rules.contains("On Suggest(v), if it has not voted: vote ← v")

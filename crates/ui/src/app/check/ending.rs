@@ -82,6 +82,10 @@ fn list(object: &JsValue, name: &str, read: fn(&JsValue) -> Option<String>) -> V
 }
 
 impl Ending {
+    pub(super) fn has_counterexample(&self) -> bool {
+        self.counterexample.is_some()
+    }
+
     /// What a worker says, of this cluster.
     pub(super) fn of(result: &JsValue, counterexample: Option<Scenario>, setup: Setup) -> Self {
         let about = get(result, "about");

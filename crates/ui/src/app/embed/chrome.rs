@@ -2,22 +2,20 @@
 
 use yew::prelude::*;
 
-use crate::app::lessons::asking::{answers, asked_note};
-use crate::app::lessons::note_texts::note_texts;
+use crate::app::lessons::asking::answers;
+use crate::app::lessons::note::{caption, note_aloud};
 use crate::app::lessons::story::story;
 use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::playback::controls::controls;
 use crate::app::playback::painter::Painter;
 use crate::app::sandbox::legend::legend;
 use crate::app::sandbox::partition::partition_bar;
-use crate::app::sandbox::status::status;
+use crate::app::sandbox::status::{rules_off, status};
 use crate::app::sandbox::tools::build_tools;
 use crate::app::shell::buttons::press;
 use crate::app::shell::notices::notices;
 use crate::app::state::{Action, Dispatch, Page, ViewAction};
 use crate::view::address::Controls;
-
-use crate::scenario::BUILT_IN;
 
 use super::bar::{bar, open};
 use crate::app::state::has_tools;
@@ -56,12 +54,13 @@ pub fn embedded(
             <h1 class="unseen">{ title }</h1>
             if full { { build_tools(page, dispatch, svg) } }
             if !hidden { { notices(page, dispatch) } }
+            if !hidden { { rules_off(page) } }
             { stage.clone() }
             if !hidden { { legend(&page.scenario().setup) } }
+            { note_aloud(page) }
             <div class={if hidden { "unseen" } else { "below" }}>
-                { telling(page, dispatch) }
+                { telling(page, dispatch, full) }
                 { asking(page, dispatch, full) }
-                if full { { story(page, dispatch) } }
                 { partition_bar(page, dispatch) }
             </div>
             if full {
@@ -99,43 +98,14 @@ fn is_told(page: &Page) -> bool {
     told && !run.is_touched() && !run.is_changed()
 }
 
-/// The note of the moment, or how things stand. All notes are there and one is seen, so that the
-/// page is as high as the longest and never jumps.
-fn telling(page: &Page, dispatch: &Dispatch) -> Html {
+/// The lesson's caption, or else how things stand. With full controls, the caption comes with the lesson's buttons.
+fn telling(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
     let session = page.session.borrow();
-    let run = session.run();
-    let asked = asked_note(page);
-    let told = is_told(page) || asked.is_some();
-    // The last note of a built-in story is about what to try: an embed has no room for that.
-    let last = run.scenario().notes.last().map(|note| &*note.title);
-    let built_in = BUILT_IN.iter().any(|(id, _)| *id == run.scenario().id);
-    let last = last.filter(|_| built_in);
-    let note = |key: usize, title: &str, text: &str, seen: bool| {
-        let seen = told && seen && asked.is_none();
-        // Title and text are read in one line, so the title needs an end.
-        let stop = if title.ends_with(['.', '!', '?', '…', ':']) {
-            " "
-        } else {
-            ". "
-        };
-        html! {
-            <p {key} class={if seen { "note shown" } else { "note" }} aria-hidden={if seen { "false" } else { "true" }}>
-                if !title.is_empty() {
-                    <strong>{ title }{ if last == Some(title) { " in the playground" } else { "" } }{ stop }</strong>
-                }
-                { text }
-            </p>
-        }
-    };
+    let is_told = is_told(page) || page.teaching.asked.is_some();
     html! {
-        <section class="say" aria-label="Note">
-            <div class="notes" aria-live="polite">
-                { note_texts(page, run, note) }
-                if let Some((title, text)) = &asked {
-                    <p key="asked" class="note shown"><strong>{ title }{ ". " }</strong>{ text }</p>
-                }
-            </div>
-            if told { { broken(page) } } else { { status(page, dispatch) } }
+        <section class={classes!("say", (!is_told).then_some("own"))} aria-label="Note">
+            if full { { story(page, dispatch) } } else { { caption(page, session.run()) } }
+            if is_told { { broken(page) } } else { { status(page, dispatch) } }
         </section>
     }
 }

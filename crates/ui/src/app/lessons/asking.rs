@@ -76,25 +76,12 @@ pub fn onward(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     Some(html! { <button type="button" class="next" {title} {onclick}>{ word }</button> })
 }
 
-/// The question where there is no story in whose place it could stand.
-pub fn alone(page: &Page, dispatch: &Dispatch) -> Html {
-    let Some((title, text)) = asked_note(page) else {
-        return Html::default();
-    };
-    html! {
-        <section class="story" aria-label="Question">
-            <div class="telling in-place"><div class="note"><h2>{ title }</h2><p>{ text }</p></div></div>
-            <div class="walk">{ answers(page, dispatch) }{ onward(page, dispatch) }</div>
-        </section>
-    }
-}
-
-/// The switch beside the story's controls.
+/// The switch for quiz mode.
 pub fn ask_first(page: &Page, dispatch: &Dispatch) -> Html {
     let asks = page.teaching.asks();
     let onclick = press(dispatch, Action::Teach(TeachAction::AskFirst(!asks)), None);
     html! {
-        <button type="button" class="through asks" aria-pressed={asks.to_string()}
+        <button type="button" aria-pressed={asks.to_string()}
             title="Pause before each key event and ask me to predict it" {onclick}>{ "Quiz me" }</button>
     }
 }

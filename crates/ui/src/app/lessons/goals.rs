@@ -5,10 +5,11 @@ use yew::prelude::*;
 use crate::goals::{Attempt, GOALS, Goal, Standing, StartedGoal};
 use crate::simulation::{Command, Event};
 
+use super::story::next_lesson;
 use crate::app::session::storage::{read, write};
 use crate::app::shell::buttons::button;
 use crate::app::shell::dialog::dialog;
-use crate::app::state::{Action, Dialog, DialogAction, Dispatch, GoalAction, Page};
+use crate::app::state::{Action, Dialog, DialogAction, Dispatch, GoalAction, Onward, Page};
 
 /// Where those that were reached are kept.
 const KEPT: &str = "paxos-goals";
@@ -89,10 +90,11 @@ pub fn goal_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent
     };
     let (goal, standing) = (started.goal, standing(page, started));
     let (class, text) = match &standing {
-        Standing::Reached(how) => ("fine", format!("✓ Solved: {how}")),
+        Standing::Reached(how) => ("fine", format!("✓ Solved{}: {how}", in_moves(moves(page)))),
         Standing::Open(how) => ("open", how.clone()),
         Standing::Void(why) => ("wrong", (*why).to_owned()),
     };
+    let is_solved = matches!(standing, Standing::Reached(_));
     let again = Action::Goal(GoalAction::Pursue(Some(goal)));
     html! {
         <section class="story goal" aria-labelledby="goal-title" data-goal={goal.id} data-standing={class}>
@@ -101,37 +103,57 @@ pub fn goal_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent
                     <h2 id="goal-title">{ format!("Challenge: {}", goal.title) }</h2>
                     <p>{ goal.task }</p>
                     <p class={classes!("standing", class)} role="status">{ text }</p>
-                    <details><summary>{ "Hint" }</summary><p>{ goal.hint }</p></details>
+                    if is_solved {
+                        <p class="explanation">{ goal.explanation }</p>
+                    } else {
+                        <details><summary>{ "Hint" }</summary><p>{ goal.hint }</p></details>
+                    }
                 </div>
             </div>
             <div class="walk">
                 { button(dispatch, Action::Goal(GoalAction::Pursue(None)), None, "Leave the challenge".into(), None) }
-                if goal.impossible {
+                if goal.impossible && !is_solved {
                     <button type="button" onclick={oncheck.clone()}>{ "Ask the model checker" }</button>
                 }
                 { button(dispatch, again, None, "Retry".into(), None) }
             </div>
-            if goal.by_hand && matches!(standing, Standing::Reached(_)) { { hand_in(goal, dispatch) } }
-            if matches!(standing, Standing::Reached(_)) {
+            { onward(goal, is_solved, dispatch) }
+            if is_solved {
                 <Reached key={goal.id} id={goal.id} moves={moves(page)} />
             }
         </section>
     }
 }
 
-/// What comes after an exercise: handing it in, and the next one.
-fn hand_in(goal: &'static Goal, dispatch: &Dispatch) -> Html {
+/// How many moves a solution took, as the end of a phrase. A proof takes none.
+fn in_moves(moves: usize) -> String {
+    match moves {
+        0 => String::new(),
+        1 => " in 1 move".into(),
+        moves => format!(" in {moves} moves"),
+    }
+}
+
+/// The way back into the course, and once the challenge is solved, the next one.
+fn onward(goal: &'static Goal, is_solved: bool, dispatch: &Dispatch) -> Html {
     let share = Action::Dialog(DialogAction::Open(Dialog::Share));
-    let mut rest = GOALS.iter().skip_while(|its| *its != goal).skip(1);
-    let next = rest.next().map(|next| {
-        let pursue = Action::Goal(GoalAction::Pursue(Some(next)));
-        button(dispatch, pursue, None, "Next challenge".into(), None)
-    });
+    let following = GOALS.iter().skip_while(|its| *its != goal).nth(1);
+    let (next, label) = match following {
+        Some(next) => (
+            Action::Goal(GoalAction::Pursue(Some(next))),
+            "Next challenge",
+        ),
+        None => (
+            Action::Dialog(DialogAction::Open(Dialog::Goals)),
+            "All challenges",
+        ),
+    };
+    let lesson = Onward::after_challenge(goal);
     html! {
-        <div class="hand-in">
-            <p class="nothing">{ "Anyone who opens the link sees your run and that it solves the challenge." }</p>
-            { button(dispatch, share, None, "Share solution".into(), None) }
-            { next }
+        <div class="alternatives">
+            if is_solved { { button(dispatch, next, None, label.into(), None) } }
+            { for lesson.map(|lesson| next_lesson(lesson, dispatch, None)) }
+            if is_solved && goal.by_hand { { button(dispatch, share, None, "Share solution".into(), None) } }
         </div>
     }
 }
@@ -160,9 +182,7 @@ pub fn goal_list(page: &Page, dispatch: &Dispatch) -> Html {
                     <span>{ goal.task }</span>
                     <span class="state">{ match fewest {
                         None => html! { "Not solved yet" },
-                        Some(0) => html! { <b>{ "✓ Solved" }</b> },
-                        Some(1) => html! { <><b>{ "✓ Solved" }</b>{ " in 1 move" }</> },
-                        Some(moves) => html! { <><b>{ "✓ Solved" }</b>{ format!(" in {moves} moves") }</> },
+                        Some(moves) => html! { <><b>{ "✓ Solved" }</b>{ in_moves(moves) }</> },
                     } }</span>
                 </button>
             </li>

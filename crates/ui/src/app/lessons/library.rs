@@ -4,7 +4,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
-use crate::scenario::{BUILT_IN, GROUPS, LESSONS, Scenario, built_in};
+use crate::scenario::{BUILT_IN, COURSE, GROUPS, Scenario, built_in};
 
 use super::path::Path;
 use crate::app::browser::dom::{find, on_typed};
@@ -31,7 +31,7 @@ fn title(scenario: &Scenario) -> &str {
 
 /// The same for whoever is asked what comes: the name of a lesson may say how it ends, and its question does not.
 pub fn shown_title<'s>(page: &Page, scenario: &'s Scenario) -> &'s str {
-    let mut lessons = LESSONS.iter();
+    let mut lessons = COURSE.iter();
     let lesson = lessons.find(|lesson| page.teaching.asks() && lesson.id == scenario.id);
     match lesson {
         Some(lesson) => lesson.question,

@@ -4,7 +4,6 @@ pub mod asking;
 pub mod goals;
 pub mod library;
 pub mod note;
-pub mod note_texts;
 pub mod path;
 pub mod picture;
 pub mod story;

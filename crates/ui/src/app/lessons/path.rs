@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::scenario::{GROUPS, LESSONS, Lesson, Scenario};
+use crate::scenario::{BUILT_IN, COURSE, GROUPS, Lesson, Scenario};
 
 use super::picture::picture;
 use crate::app::session::progress::Progress;
@@ -32,7 +32,7 @@ pub fn Path(props: &PathProps) -> Html {
     let entry = |&(index, ref scenario): &(usize, Scenario)| {
         let onclick = props.onopen.reform(move |_: MouseEvent| index);
         let id = scenario.id.as_str();
-        let lesson = LESSONS.iter().position(|lesson| lesson.id == id);
+        let lesson = COURSE.iter().position(|lesson| lesson.id == id);
         let (seen, is_next) = (progress.has_seen(id), next == Some(id));
         html! {
             <li key={id.to_owned()}>
@@ -41,7 +41,7 @@ pub fn Path(props: &PathProps) -> Html {
                     aria-current={(props.open == id).then_some("true")}>
                     <Picture scenario={scenario.clone()} />
                     <strong>{ for lesson.map(|place| format!("{}. ", place + 1)) }{ &scenario.title }</strong>
-                    <span>{ about(lesson.map(|place| &LESSONS[place]), scenario, seen) }</span>
+                    <span>{ about(lesson.map(|place| &COURSE[place]), scenario, seen) }</span>
                     <span class="state">
                         if is_next { <b>{ "Next" }</b>{ " · " } }
                         if seen { <b>{ "✓ Seen" }</b>{ " · " } }
@@ -51,18 +51,20 @@ pub fn Path(props: &PathProps) -> Html {
             </li>
         }
     };
-    let section = |title: &'static str, entries: Vec<Html>| match entries.is_empty() {
-        true => Html::default(),
-        false => html! {
-            <section key={title}>
-                <h3>{ title }</h3>
-                <ol>{ entries }</ol>
-            </section>
-        },
+    let is_searching = props.found.len() < BUILT_IN.len();
+    let section = |title: &'static str, open: bool, entries: Vec<Html>| {
+        html! {
+            if !entries.is_empty() {
+                <details class="fold" open={open || is_searching}>
+                    <summary><h3>{ title }</h3><small>{ entries.len() }</small></summary>
+                    <ol>{ entries }</ol>
+                </details>
+            }
+        }
     };
     let find = |id: &str| props.found.iter().find(|(_, scenario)| scenario.id == id);
-    let lessons = LESSONS.iter().filter_map(|lesson| find(lesson.id));
-    let is_other = |scenario: &Scenario| LESSONS.iter().all(|lesson| lesson.id != scenario.id);
+    let lessons = COURSE.iter().filter_map(|lesson| find(lesson.id));
+    let is_other = |scenario: &Scenario| COURSE.iter().all(|lesson| lesson.id != scenario.id);
     let mut first = 0;
     let groups = GROUPS.iter().map(|&(title, count)| {
         let these = first..first + count;
@@ -70,11 +72,12 @@ pub fn Path(props: &PathProps) -> Html {
         let others = props.found.iter();
         // Lessons have a section of their own, and are not listed twice.
         let others = others.filter(|(index, one)| these.contains(index) && is_other(one));
-        section(title, others.map(entry).collect())
+        let has_shown = others.clone().any(|(_, one)| props.open == one.id);
+        section(title, has_shown, others.map(entry).collect())
     });
     html! {
         <div class="shelf">
-            { section("Lessons", lessons.map(entry).collect()) }
+            { section("Lessons", true, lessons.map(entry).collect()) }
             { for groups }
         </div>
     }

@@ -1,50 +1,46 @@
-//! The row of beats: where the story is, and the way on and back.
+//! The lesson's card: its caption, its steps, and the buttons that lead on and back.
 
 use yew::prelude::*;
 
 use crate::history::Run;
 use crate::simulation::visible;
 
-use super::asking::{self, answers, ask_first};
-use super::note::{Ring, is_on_stage, note_in_place};
+use super::asking::{self, answers};
+use super::note::{Ring, caption};
+use crate::app::browser::dom::on_typed;
+use crate::app::browser::focus::{focus_onward, focus_soon};
 use crate::app::shell::buttons::press;
 use crate::app::state::{
-    Action, Dispatch, Onward, Page, Screen, ScreenAction, StoryAction, Tab, TimeAction, ViewAction,
+    Action, Dispatch, GoalAction, Onward, Page, Screen, ScreenAction, StoryAction, Tab, TimeAction,
+    ViewAction,
 };
 
-/// The row, and above it the note where one builds.
+/// The card, if there is a lesson, an experiment with one, or a question.
 pub fn story(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
-    let scenario = run.scenario();
-    if run.beats().is_empty() {
-        return asking::alone(page, dispatch);
+    let has_steps = !run.beats().is_empty();
+    let is_asking = page.teaching.asked.is_some();
+    if !has_steps && !is_asking && !page.is_experiment() {
+        return Html::default();
     }
-    let title = |beat: &crate::scenario::Beat| {
-        let note = &scenario.notes[beat.note];
-        let title = match note.title.as_str() {
-            "" => &note.text,
-            title => title,
-        };
-        visible(&scenario.filled_in(title))
-    };
-    let titles: Vec<String> = run.beats().iter().map(title).collect();
+    // The sandbox has a transport bar, and its events say what happens.
+    let has_caption = has_steps || is_asking || !page.is_sandbox();
+    let has_play = has_steps && !page.is_sandbox();
     html! {
-        <section class="story" aria-label="Lesson">
-            if !page.tells() { { note_in_place(page, run, dispatch) } }
+        <section class="story" aria-label={if has_steps || !is_asking { "Lesson" } else { "Question" }}>
+            if has_caption { { caption(page, run) } }
             <div class="walk">
-                { back(page, run, dispatch) }
-                if let Some(answers) = answers(page, dispatch) { { answers } } else {
-                <ol>{ for titles.iter().enumerate().map(|(index, title)| segment(page, run, dispatch, index, title)) }</ol>
-                }
-                { play(page, run, dispatch) }
+                { answers(page, dispatch).unwrap_or_else(|| steps(page, run, dispatch)) }
+                if has_steps { { back(page, run, dispatch) } }
+                if has_play { { play(page, run, dispatch) } }
                 { onward(page, run, dispatch) }
             </div>
+            if page.embed.is_none() && !page.teaching.presents { { alternatives(page, run, dispatch) } }
         </section>
     }
 }
 
-/// The way back.
 fn back(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let first = page.note_before(run).is_none();
     let first = first.then_some("this is the beginning");
@@ -57,43 +53,44 @@ fn back(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// A beat, by its title.
-fn segment(page: &Page, run: &Run, dispatch: &Dispatch, index: usize, title: &str) -> Html {
-    let at = page.place_in_story(run);
-    let here = at == Some(index);
-    // Whoever is asked what comes is not told it here.
-    let unread = page.teaching.asks() && at.is_none_or(|at| index > at);
-    let number = format!("{}", index + 1);
-    let title = if unread { &number } else { title };
-    let class = match at {
-        Some(at) if index < at => "past",
-        // On the way there it is not there yet.
-        _ if here && page.shown_note(run).is_none() => "coming",
-        _ if here => "here",
-        _ => "ahead",
+/// A segment for each step, with one slider over all of them.
+fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
+    let (count, at) = (run.beats().len(), page.place_in_story(run));
+    if count == 0 {
+        return Html::default();
+    }
+    let at = at.or(run.beat_before_change());
+    let segment = |index: usize| {
+        let class = match at {
+            Some(at) if index == at && page.next_stop.is_some() => "coming",
+            Some(at) if index <= at => "past",
+            _ => "ahead",
+        };
+        html! { <i {class} /> }
     };
-    let onclick = press(dispatch, Action::Story(StoryAction::GoTo(index)), None);
+    let note = at.map(|at| &run.scenario().notes[run.beats()[at].note]);
+    // In a quiz, the title of the coming step would give the answer away.
+    let title = note.filter(|_| page.next_stop.is_none());
+    let title = title.map(|note| visible(&run.scenario().filled_in(&note.title)));
+    let number = at.unwrap_or_default() + 1;
+    let says = format!("{number} of {count}. {}", title.unwrap_or_default());
+    let dispatch = dispatch.clone();
+    let oninput = on_typed(move |number| {
+        if let Ok(number @ 1..) = number.parse::<usize>() {
+            dispatch.dispatch(Action::Story(StoryAction::GoTo(number - 1)));
+        }
+    });
     html! {
-        <li key={index} {class}>
-            <button type="button" aria-current={here.then_some("step")} title={title.to_owned()} {onclick}><span>{ title }</span></button>
-        </li>
+        <div class="steps">
+            { for (0..count).map(segment) }
+            <input type="range" aria-label="Lesson step" aria-valuetext={says} min="1" max={count.to_string()} value={number.to_string()} {oninput} />
+        </div>
     }
 }
 
-/// Play, which tells the story by itself, or Pause, or all of it again; and the way to see it without
-/// its notes.
+/// Play, which pauses at each caption, or Pause, or Replay.
 fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let send = |action: Action| press(dispatch, action, None);
-    // There all of time has controls of its own.
-    if !is_on_stage(page) {
-        let onclick = send(Action::Story(StoryAction::Begin));
-        return html! {
-            if !page.tells() && !page.mode.is_playing() && page.note_after(run).is_some() {
-                <button type="button" class="through" {onclick}>{ "Play with notes" }</button>
-                { ask_first(page, dispatch) }
-            }
-        };
-    }
     // The last note may come after the last event, so both have to be over.
     let over = run.next_due().is_none() && page.note_after(run).is_none();
     let over = over && page.teaching.asked.is_none();
@@ -113,33 +110,26 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     };
     let line = (name == "Replay").then_some("line");
     html! {
-        <>
-            <button type="button" class="icon round" aria-label={name} title={name} {onclick}>
-                <svg class={classes!("icon", line)} viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>
-            </button>
-            if ends(page, run) {
-                <button type="button" class="tries" onclick={open_sandbox(run, dispatch)}>{ "Open sandbox" }</button>
-            } else if !over {
-                <button type="button" class="through" title="Play without stopping at notes"
-                    onclick={send(Action::Time(TimeAction::PlayThrough))}>{ "Play through" }</button>
-                { ask_first(page, dispatch) }
-            }
-        </>
+        <button type="button" class="icon round" aria-label={name} title={name} {onclick}>
+            <svg class={classes!("icon", line)} viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>
+        </button>
     }
 }
 
 /// Leads to the tools that the last note's suggestion needs, which may include the rules.
-fn open_sandbox(run: &Run, dispatch: &Dispatch) -> Callback<MouseEvent> {
-    let last = run.scenario().notes.last();
-    let needs_rules =
-        last.is_some_and(|note| note.text.contains("Rules") || note.text.contains(" rule"));
+fn open_sandbox(run: &Run, dispatch: &Dispatch) -> Option<Html> {
+    let suggestion = &run.scenario().notes.last()?.text;
+    let needs_rules = suggestion.contains("Rules") || suggestion.contains(" rule");
     let dispatch = dispatch.clone();
-    Callback::from(move |_| {
+    let onclick = Callback::from(move |_| {
         dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Build)));
         if needs_rules {
             dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Mutations)));
+            focus_soon(".switch.suggested input");
         }
-    })
+    });
+    (needs_rules || suggestion.contains("sandbox"))
+        .then(|| html! { <button type="button" {onclick}>{ "Try it in the sandbox" }</button> })
 }
 
 /// Whether the last note is read.
@@ -148,25 +138,39 @@ fn ends(page: &Page, run: &Run) -> bool {
     !asks && page.note_after(run).is_none() && page.next_stop.is_none()
 }
 
-/// The button that leads on: to the next note, and after the last one to what comes next.
+/// Whether the user's changes have replaced the lesson's steps.
+fn is_diverted(page: &Page, run: &Run) -> bool {
+    page.is_experiment() && (run.is_changed() || run.beats().is_empty())
+}
+
+fn resume(dispatch: &Dispatch, class: Option<&'static str>) -> Html {
+    let onclick = press(dispatch, Action::Story(StoryAction::Resume), None).reform(|event| {
+        focus_soon(".walk .next");
+        event
+    });
+    html! { <button type="button" {class} {onclick}>{ "Back to the lesson" }</button> }
+}
+
+/// The button that opens the next lesson, or the library after the last one.
+pub fn next_lesson(onward: Onward, dispatch: &Dispatch, class: Option<&'static str>) -> Html {
+    let onclick = press(dispatch, onward.action(), None).reform(|event| {
+        focus_onward();
+        event
+    });
+    html! { <button type="button" {class} title={onward.question()} {onclick}>{ onward.place() }</button> }
+}
+
+/// The main button: the next step, the next lesson, or the way back from an experiment.
 fn onward(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     if let Some(onward) = asking::onward(page, dispatch) {
         return onward;
     }
-    if run.is_changed() {
-        let onclick = press(dispatch, Action::Story(StoryAction::Back), None);
-        return html! { <button type="button" class="next returns" {onclick}>{ "Back to the lesson" }</button> };
+    if is_diverted(page, run) {
+        return resume(dispatch, Some("next returns"));
     }
     if ends(page, run) {
-        let Some(next) = Onward::after(&run.scenario().id).filter(|_| page.embed.is_none()) else {
-            return Html::default();
-        };
-        return html! {
-            <button type="button" class="next leads" onclick={press(dispatch, next.action(), None)}>
-                if let Some(question) = next.question() { <small>{ question }</small> }
-                { next.place() }
-            </button>
-        };
+        let next = Onward::after(&run.scenario().id).filter(|_| page.embed.is_none());
+        return html! { { for next.map(|next| next_lesson(next, dispatch, Some("next leads"))) } };
     }
     let onclick = press(dispatch, Action::Story(StoryAction::Next), None);
     html! {
@@ -176,5 +180,36 @@ fn onward(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
                 <Ring key={page.latest_note(run).unwrap_or_default()} {time} />
             }
         </button>
+    }
+}
+
+/// What else the user can do at the end of a lesson or during an experiment.
+fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
+    let lesson = page.lesson().and_then(|lesson| Onward::after(&lesson.id));
+    let is_diverted = is_diverted(page, run);
+    let end = lesson.filter(|_| !is_diverted && ends(page, run));
+    let challenge = end.and_then(Onward::challenge).map(|goal| {
+        let onclick = press(dispatch, Action::Goal(GoalAction::Pursue(Some(goal))), None);
+        html! { <button type="button" {onclick}>{ format!("Challenge: {}", goal.title) }</button> }
+    });
+    let sandbox = end
+        .filter(|_| !page.is_sandbox())
+        .and_then(|_| open_sandbox(run, dispatch));
+    html! {
+        <div class="alternatives">
+            if let Some(seen) = end.and_then(Onward::seen).filter(|_| !page.is_sandbox()) {
+                <p>{ seen }{ end.and_then(Onward::question).map(|next| format!(" Next: {next}")) }</p>
+            }
+            if let Some(suggestion) = page.suggestion().filter(|_| end.is_none()) {
+                <p class="suggestion"><b>{ "Your turn: " }</b>{ visible(&suggestion) }</p>
+            }
+            { sandbox }
+            { challenge }
+            if is_diverted {
+                { for lesson.filter(|_| !page.is_sandbox()).map(|next| next_lesson(next, dispatch, None)) }
+            } else if page.is_experiment() {
+                { resume(dispatch, None) }
+            }
+        </div>
     }
 }

@@ -8,7 +8,6 @@ use super::clients::{timeline, verdict};
 use super::table::{Room, table};
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::size::use_size;
-use crate::app::lessons::note::{is_on_stage, note_in_place};
 use crate::app::playback::painter::Painter;
 use crate::app::stage::{Stage, StageProps};
 use crate::app::state::{Dispatch, Page};
@@ -39,12 +38,7 @@ pub fn stage_of(
 
 #[component]
 fn LogStage(props: &StageProps) -> Html {
-    let StageProps {
-        page,
-        painter,
-        dispatch,
-        ..
-    } = props;
+    let StageProps { page, painter, .. } = props;
     let place = use_node_ref();
     let size = use_size(&place);
     let ledger = use_mut_ref(Ledger::default);
@@ -64,18 +58,15 @@ fn LogStage(props: &StageProps) -> Html {
         },
     };
     html! {
-        <>
-            if is_on_stage(page) { { note_in_place(page, run, dispatch) } }
-            <div class={classes!("log-stage", is_stacked.then_some("stacked"))} ref={place}>
-                <div class="canvas"><Stage ..props.clone() /></div>
-                <div class="ledger">
-                    <div class="sheets" role="group" aria-label="Replicated log and clients" tabindex="0">
-                        { table(page, run, &ledger, &painter.0, room) }
-                        { timeline(run, &ledger, room.width) }
-                    </div>
-                    { verdict(run, &ledger) }
+        <div class={classes!("log-stage", is_stacked.then_some("stacked"))} ref={place}>
+            <div class="canvas"><Stage ..props.clone() /></div>
+            <div class="ledger">
+                <div class="sheets" role="group" aria-label="Replicated log and clients" tabindex="0">
+                    { table(page, run, &ledger, &painter.0, room) }
+                    { timeline(run, &ledger, room.width) }
                 </div>
+                { verdict(run, &ledger) }
             </div>
-        </>
+        </div>
     }
 }

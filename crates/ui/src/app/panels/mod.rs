@@ -1,6 +1,5 @@
 //! The side panels: events, messages, state, rules and settings.
 
-mod extensions;
 pub mod log;
 pub mod message_entries;
 pub mod message_list;
@@ -9,5 +8,6 @@ pub mod panel;
 pub mod process_states;
 pub mod quorums;
 pub mod rules;
+pub mod settings;
 pub mod spoken_messages;
 pub mod tabs;

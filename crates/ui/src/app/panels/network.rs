@@ -1,4 +1,4 @@
-//! The network's card: how it treats messages.
+//! The network's settings: how it treats messages.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -11,42 +11,18 @@ use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 /// The longest delay that the sliders offer, in milliseconds.
 const LONGEST: u32 = 400;
 
-/// What the card shows, and what it does.
-#[derive(Properties, PartialEq)]
-pub struct NetworkProps {
-    /// The page whose network it is.
-    pub page: Page,
-    /// Takes the gestures.
-    pub dispatch: Dispatch,
-    /// Closes the card.
-    pub onclose: Callback<()>,
-}
-
-/// The card.
-#[component]
-pub fn Network(props: &NetworkProps) -> Html {
-    let (page, dispatch) = (&props.page, &props.dispatch);
-    let session = page.session.borrow();
-    let run = session.run();
-    let cluster = run.cluster();
-    let onclose = props.onclose.reform(|_: MouseEvent| ());
+/// The sliders, and the buttons that hold and release all messages.
+pub(super) fn network(page: &Page, cluster: &Cluster, dispatch: &Dispatch) -> Html {
     html! {
-        <section class="card inspector network" aria-labelledby="network-title">
-            <header>
-                <h2 id="network-title">{ "Network" }</h2>
-                <button type="button" class="icon" aria-label="Close the network settings" onclick={onclose}>{ "×" }</button>
-            </header>
-            if page.is_in_hand() {
-                <p>{ "Manual delivery is on: no message arrives until you deliver it, and no time passes." }</p>
-            } else {
-                <p class="nothing">{ "These settings apply to messages sent from now on." }</p>
-                { sliders(cluster, dispatch) }
-                <div class="actions">
-                    { command_button(cluster, dispatch, Command::Hold { message: None }, "Hold all messages") }
-                    { command_button(cluster, dispatch, Command::Release { message: None }, "Release all messages") }
-                </div>
-            }
-        </section>
+        if page.is_in_hand() {
+            <p>{ "Manual delivery is on: no message arrives until you deliver it, and no time passes." }</p>
+        } else {
+            { sliders(cluster, dispatch) }
+            <div class="actions">
+                { command_button(cluster, dispatch, Command::Hold { message: None }, "Hold all messages") }
+                { command_button(cluster, dispatch, Command::Release { message: None }, "Release all messages") }
+            </div>
+        }
     }
 }
 

@@ -35,8 +35,8 @@ pub enum Panel {
     Check,
     /// The same, which begins at once.
     Proof,
-    /// The network's card.
-    Network,
+    /// Quorums, the network and timers.
+    Settings,
 }
 
 impl Panel {
@@ -114,7 +114,7 @@ impl OpenPanel {
     pub fn make_room(&self) -> Callback<()> {
         let panel = self.panel.clone();
         Callback::from(move |()| {
-            if *panel == Some(Panel::Network) {
+            if *panel == Some(Panel::Settings) {
                 panel.set(None);
             }
         })

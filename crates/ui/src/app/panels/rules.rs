@@ -1,10 +1,7 @@
-//! The rules: the pseudocode with the lines that just ran, the switches that break it, and the
-//! invariants that are to hold all the same.
+//! The rules: switches that break them, grouped by role, and on request the pseudocode and the invariants.
 
 use yew::prelude::*;
 
-use super::extensions::{lease_choices, window_choice};
-use super::quorums::quorums;
 use crate::app::browser::dom::find;
 use crate::app::shell::buttons::button;
 use crate::app::state::{
@@ -12,48 +9,144 @@ use crate::app::state::{
 };
 use crate::history::Run;
 use crate::protocol::{AnyMutation, Invariant};
-use crate::simulation::shorten_name;
+use crate::simulation::{Setup, shorten_name};
 
 use crate::view::pseudocode::{self, Line, ran};
+
+/// The pseudocode of each role and of each extension that is on.
+fn parts(setup: &Setup) -> Vec<(&'static str, Vec<Line>)> {
+    let mut parts = pseudocode::of(setup.protocol);
+    let [membership, lease] = pseudocode::of_extensions();
+    parts.extend(setup.extensions.window.map(|_| ("Membership", membership)));
+    parts.extend(setup.extensions.lease.map(|_| ("Lease", lease)));
+    parts
+}
 
 /// The tab.
 pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
-    let now = running(run);
-    let protocol = run.scenario().setup.protocol;
-    // The line that was not kept to in a log of the reader's.
+    let setup = &run.scenario().setup;
+    let (parts, now) = (parts(setup), running(run));
+    let judged = page.judged().filter(|its| its.scenario.is_some());
+    // The line that the user's trace violates.
     let wrong = |line: &Line| {
-        let judged = page.judged().filter(|its| its.scenario.is_some())?;
-        let is_it = judged.rule.as_deref() == Some(line.id);
-        judged.place.as_deref().filter(|_| is_it)
+        let judged = judged.filter(|its| its.rule.as_deref() == Some(line.id))?;
+        judged.place.as_deref()
     };
-    let list = |name: &str, lines: &[Line]| {
+    let suggestion = page.lesson().and_then(|lesson| lesson.notes.last());
+    let possible = setup.possible_rules();
+    let group = |(name, lines): &(&'static str, Vec<Line>)| {
+        let of_line = |line: &Line| {
+            let rules = possible.iter().filter(|rule| rule.line() == line.id);
+            rules.map(|rule| (*rule, line.text)).collect::<Vec<_>>()
+        };
+        let rules: Vec<_> = lines.iter().flat_map(of_line).collect();
+        let changed = rules
+            .iter()
+            .filter(|(rule, _)| setup.has_rule(*rule))
+            .count();
+        let is_suggested = |(rule, _): &(AnyMutation, _)| {
+            suggestion.is_some_and(|note| {
+                note.text.contains(rule.label()) || note.text.contains(rule.name())
+            })
+        };
+        let open = changed > 0 || rules.iter().any(is_suggested);
+        let remark = match changed {
+            0 => rules.len().to_string(),
+            _ => format!("{changed} of {} changed", rules.len()),
+        };
         html! {
-            <ol class="code" aria-label={format!("Pseudocode for the {}", name.to_ascii_lowercase())}>
-                { for lines.iter().map(|line| code(run, dispatch, &now, line, wrong(line))) }
-            </ol>
+            if !rules.is_empty() {
+                <Fold title={format!("{name} rules")} {remark} {open}>
+                    { for rules.iter().map(|&(rule, line)| switch(setup, dispatch, rule, line, is_suggested(&(rule, line)))) }
+                </Fold>
+            }
         }
     };
-    let part =
-        |name: &'static str, lines: &[Line]| html! { <><h3>{ name }</h3>{ list(name, lines) }</> };
-    let (extensions, [membership, lease]) =
-        (run.scenario().setup.extensions, pseudocode::of_extensions());
+    let listing = |(name, lines): &(&'static str, Vec<Line>)| {
+        html! {
+            <>
+                <h3>{ *name }</h3>
+                <ol class="code" aria-label={format!("Pseudocode for the {}", name.to_ascii_lowercase())}>
+                    { for lines.iter().map(|line| code(setup, &now, line, wrong(line))) }
+                </ol>
+            </>
+        }
+    };
+    let violated = run
+        .cluster()
+        .invariants()
+        .filter(|(_, failure)| failure.is_some())
+        .count();
+    let remark = if violated == 0 {
+        "all hold".into()
+    } else {
+        format!("{violated} violated")
+    };
     html! {
         <section class="rules" aria-label="Rules">
-            { for pseudocode::of(protocol).into_iter().map(|(role, lines)| part(role, &lines)) }
-            if protocol.has_log() {
-                <h3>{ "Membership" }</h3>
-                { window_choice(extensions, dispatch) }
-                if extensions.window.is_some() { { list("Membership", &membership) } }
-                <h3>{ "Lease" }</h3>
-                { lease_choices(extensions, dispatch) }
-                if extensions.lease.is_some() { { list("Lease", &lease) } }
-            }
-            { quorums(run.cluster(), &run.scenario().setup, dispatch) }
-            <h3>{ "Invariants at this moment" }</h3>
-            { invariants(run, dispatch) }
+            <p class="nothing">{ "Check a box to break a rule. The run starts over without it." }</p>
+            { for parts.iter().map(group) }
+            <Fold title="Pseudocode" remark="" open={judged.is_some()}>{ for parts.iter().map(listing) }</Fold>
+            <Fold title="Invariants" {remark} open=false>{ invariants(run, dispatch) }</Fold>
         </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct FoldProps {
+    title: AttrValue,
+    remark: AttrValue,
+    /// Whether it is open at first. From then on, the user decides.
+    open: bool,
+    children: Html,
+}
+
+/// A group that opens on request.
+#[component]
+fn Fold(props: &FoldProps) -> Html {
+    let open = *use_memo((), |()| props.open);
+    html! {
+        <details class="fold" {open}>
+            <summary><h2>{ &props.title }</h2><small>{ &props.remark }</small></summary>
+            { props.children.clone() }
+        </details>
+    }
+}
+
+/// The checkbox that breaks a rule, and on request what that means for this line of the pseudocode.
+fn switch(
+    setup: &Setup,
+    dispatch: &Dispatch,
+    rule: AnyMutation,
+    line: &'static str,
+    is_suggested: bool,
+) -> Html {
+    let is = setup.has_rule(rule);
+    let name = format!("Compare with and without it: {}", rule.label());
+    let action = Action::Compare(CompareAction::Rule(rule));
+    let compare = button(dispatch, action, None, "Compare".into(), Some(name.into()));
+    let dispatch = dispatch.clone();
+    let onchange = Callback::from(move |_: Event| {
+        dispatch.dispatch(Action::Cluster(ClusterAction::SetMutation(rule, !is)))
+    });
+    html! {
+        <div class={classes!("switch", rule.is_variant().then_some("variant"), is_suggested.then_some("suggested"))} key={rule.name()} data-rule={rule.name()}>
+            <label class="check">
+                <input type="checkbox" checked={is} {onchange} />
+                <span>{ rule.label() }{ " " }<small>{ rule.name() } if rule.is_variant() { { ", safe" } }</small></span>
+            </label>
+            <details>
+                <summary aria-label={format!("Why: {}", rule.label())}>{ "Why" }</summary>
+                if rule.is_variant() {
+                    <p class="variant">{ "A safe variant of this rule. You can confirm that with the model checker." }</p>
+                }
+                <p>{ rule.meaning() }</p>
+                <p class="source">{ format!("Changes “{line}”. ") }{ rule.source() }</p>
+                { compare }
+            </details>
+        </div>
     }
 }
 
@@ -74,55 +167,17 @@ fn running(run: &Run) -> Vec<(&'static str, String)> {
         .collect()
 }
 
-fn code(
-    run: &Run,
-    dispatch: &Dispatch,
-    now: &[(&'static str, String)],
-    line: &Line,
-    wrong: Option<&str>,
-) -> Html {
-    let setup = &run.scenario().setup;
-    let mut rules = setup.possible_rules();
+fn code(setup: &Setup, now: &[(&'static str, String)], line: &Line, wrong: Option<&str>) -> Html {
+    let mut rules = setup.rules();
     rules.retain(|rule| rule.line() == line.id);
-    let broken = |rule: &AnyMutation| setup.has_rule(*rule);
     let who = now.iter().find(|(id, _)| *id == line.id);
-    let changed = |variant: bool| {
-        let mut changed = rules.iter().filter(|rule| broken(rule));
-        changed.any(|rule| rule.is_variant() == variant)
-    };
+    let changed = |variant: bool| rules.iter().any(|rule| rule.is_variant() == variant);
     let (off, varies) = (changed(false), changed(true));
     let class = classes!(
         who.map(|_| "ran"),
         off.then_some("off"),
         (line.indent > 0).then_some("deep"),
     );
-    let switch = |&rule: &AnyMutation| {
-        let is = broken(&rule);
-        let name = format!("Compare with and without it: {}", rule.label());
-        let action = Action::Compare(CompareAction::Rule(rule));
-        let compare = button(dispatch, action, None, "Compare".into(), Some(name.into()));
-        let dispatch = dispatch.clone();
-        let onchange = Callback::from(move |_: Event| {
-            dispatch.dispatch(Action::Cluster(ClusterAction::SetMutation(rule, !is)))
-        });
-        html! {
-            <div class={classes!("switch", rule.is_variant().then_some("variant"))} key={rule.name()}>
-                <label class="check">
-                    <input type="checkbox" checked={is} {onchange} />
-                    <span>{ rule.label() }{ " " }<small>{ rule.name() }</small></span>
-                </label>
-                <details>
-                    <summary aria-label={format!("Why: {}", rule.label())}>{ "Why" }</summary>
-                    if rule.is_variant() {
-                        <p class="variant">{ "A safe variant of this rule. You can confirm that with the model checker." }</p>
-                    }
-                    <p>{ rule.meaning() }</p>
-                    <p class="source">{ rule.source() }</p>
-                </details>
-                { compare }
-            </div>
-        }
-    };
     html! {
         <li key={line.id} {class} data-line={line.id} data-ran={who.map(|(_, name)| name.clone())}>
             <span class="text">{ line.text }</span>
@@ -138,7 +193,6 @@ fn code(
             if varies {
                 <span class="by variant">{ "variant" }</span>
             }
-            { for rules.iter().map(switch) }
         </li>
     }
 }
@@ -177,6 +231,8 @@ pub fn badge(page: &Page, dispatch: &Dispatch) -> Html {
         // The invariants are at the end of the tab, which is not there yet.
         gloo_timers::callback::Timeout::new(0, || {
             if let Some(list) = find::<web_sys::Element>(".invariants") {
+                let group = list.parent_element();
+                let _ = group.map(|group| group.set_attribute("open", ""));
                 list.scroll_into_view();
             }
         })

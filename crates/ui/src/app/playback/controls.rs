@@ -53,8 +53,8 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             { act_icon(undo, "Undo", dispatch, Action::History(HistoryAction::Undo), "M8 5L4 9l4 4M4 9h7a4 4 0 0 1 0 8h-2") }
             { act_icon(redo, "Redo", dispatch, Action::History(HistoryAction::Redo), "M12 5l4 4-4 4M16 9H9a4 4 0 0 0 0 8h2") }
             </span>
-            // The sandbox has it in its menu.
-            if page.tells() { { speed(page, dispatch) } }
+            // The page has it in its menu.
+            if page.embed.is_some() { { speed(page, dispatch) } }
         </div>
     }
 }

@@ -3,38 +3,87 @@
 use yew::prelude::*;
 
 use crate::simulation::Millis;
+use crate::view::geometry::px;
+use crate::view::title::of_branch;
 
 use super::painter::Painter;
 use crate::app::browser::dom::on_typed;
-use crate::app::state::{Action, Dispatch, Page, TimeAction};
+use crate::app::browser::focus::focus_soon;
+use crate::app::shell::buttons::press;
+use crate::app::state::{Action, Dispatch, HistoryAction, Mark, Page, TimeAction};
 
-/// The slider over all that has happened on the shown branch. Arrow keys go from event to event.
+/// The slider over the whole run, with marks for its key moments. Arrow keys go from event to event.
 pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
+    let outlook = page.outlook();
     let session = page.session.borrow();
     let run = session.run();
     let now = Millis(page.instant.get() as u64);
-    let end = run.end().time.max(now);
+    let played = run.end().time.max(now);
+    let end = outlook.end.max(played).max(Millis(1));
     let oninput = {
         let dispatch = dispatch.clone();
         on_typed(move |time| {
-            if let Ok(time) = time.parse() {
-                dispatch.dispatch(Action::Time(TimeAction::Seek(Millis(time))));
+            if let Ok(time) = time.parse().map(Millis) {
+                let action = if time > played {
+                    TimeAction::RunTo
+                } else {
+                    TimeAction::Seek
+                };
+                dispatch.dispatch(Action::Time(action(time)));
             }
         })
     };
-    let dispatch = dispatch.clone();
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        let action = match event.key().as_str() {
-            "ArrowLeft" | "ArrowDown" => TimeAction::StepBack,
-            "ArrowRight" | "ArrowUp" => TimeAction::Step,
-            _ => return,
+    let onkeydown = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let action = match event.key().as_str() {
+                "ArrowLeft" | "ArrowDown" => TimeAction::StepBack,
+                "ArrowRight" | "ArrowUp" => TimeAction::Step,
+                _ => return,
+            };
+            event.prevent_default();
+            dispatch.dispatch(Action::Time(action));
+        })
+    };
+    let x = |at: Millis| format!("{}%", px(100.0 * at.0 as f64 / end.0 as f64));
+    // In a quiz, marks ahead would give the answer away.
+    let marks = outlook
+        .marks
+        .iter()
+        .filter(|(_, at)| *at <= now || !page.teaching.asks());
+    let mark = |&(mark, at): &(Mark, Millis)| {
+        let (class, sign) = match mark {
+            Mark::Note => ("step", "•"),
+            Mark::Fault => ("fault", "×"),
+            Mark::Choice => ("choice", "◆"),
         };
-        event.prevent_default();
-        dispatch.dispatch(Action::Time(action));
+        html! { <text {class} x={x(at)} y={if mark == Mark::Note { "36" } else { "10" }}>{ sign }</text> }
+    };
+    let branch = run.branch();
+    let mut branches = run.branches().iter();
+    let parent = branches.find(|other| Some(other.id()) == branch.parent());
+    let way_back = parent.map(|parent| {
+        let onclick = press(dispatch, Action::History(HistoryAction::ShowBranch(parent.id())), None);
+        let onclick = onclick.reform(|event| {
+            focus_soon(".position");
+            event
+        });
+        let fork = run.cluster().moment(branch.fork().time);
+        let title = format!("Acting in the past, at {fork}, began {}", of_branch(branch));
+        html! { <button type="button" class="way-back" {title} {onclick}>{ format!("Back to {}", of_branch(parent)) }</button> }
     });
     let says = format!("{} of {}", now.0, run.cluster().moment(end));
     html! {
-        <input ref={painter.scrubber.clone()} class="position" type="range" aria-label="Position" aria-valuetext={says}
-            min="0" max={end.0.max(1).to_string()} {oninput} {onkeydown} />
+        <>
+            <div class="track">
+                <svg aria-hidden="true">
+                    if parent.is_some() { <line class="branched" x1={x(branch.fork().time)} x2="100%" y1="26" y2="26" /> }
+                    { for marks.map(mark) }
+                </svg>
+                <input ref={painter.scrubber.clone()} class="position" type="range" aria-label="Position" aria-valuetext={says}
+                    title="Marks: • note, × fault, ◆ value chosen" min="0" max={end.0.to_string()} {oninput} {onkeydown} />
+            </div>
+            { way_back }
+        </>
     }
 }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::app::lessons::note::note_aloud;
 use crate::app::lessons::story::story;
+use crate::app::sandbox::status::rules_off;
 use crate::app::shell::buttons::press;
 use crate::app::shell::notices::notices;
 use crate::app::state::{Action, Dispatch, Page, TeachAction};
@@ -29,8 +30,10 @@ pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
             <div class="theatre">
                 { notices(page, dispatch) }
                 { note_aloud(page) }
+                { rules_off(page) }
                 { stage.clone() }
             </div>
+            // At this magnification the window is narrow, so the caption is below the stage.
             <div class="bottom">
                 { story(page, dispatch) }
                 <div class="run">
@@ -51,5 +54,5 @@ pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
 /// The button that shows the page to a hall.
 pub fn presents(dispatch: &Dispatch) -> Html {
     let onclick = press(dispatch, Action::Teach(TeachAction::Present(true)), None);
-    html! { <button type="button" class="opens-hall" title="Presentation mode: large text, controlled with a clicker (F)" {onclick}>{ "Present" }</button> }
+    html! { <button type="button" title="Presentation mode: large text, controlled with a clicker (F)" {onclick}>{ "Present" }</button> }
 }

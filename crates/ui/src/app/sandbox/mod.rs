@@ -1,6 +1,7 @@
 //! The tools and cards that build and break a cluster.
 
 pub mod cards;
+pub mod experiments;
 pub mod inspector;
 pub mod legend;
 pub mod next_acts;

@@ -16,6 +16,8 @@ use crate::view::arrange::arranged;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, length};
 
+/// Selects the value field of the proposer that was added last.
+pub const NEW_VALUE_FIELD: &str = ".value-fields .vacant:last-child input";
 /// Less movement than this is a click.
 const SLACK: f64 = 6.0;
 /// The size of what is dragged.
@@ -109,7 +111,7 @@ impl Table {
     fn add(&self, roles: Roles, place: Option<Place>) {
         // A new proposer needs a value next. On the button, its letters would be shortcuts.
         if roles == Roles::PROPOSER {
-            focus_soon(".value-fields .vacant:last-child input");
+            focus_soon(NEW_VALUE_FIELD);
         }
         let add = Action::Cluster(ClusterAction::Add(roles, place));
         self.props.dispatch.dispatch(add);

@@ -132,6 +132,10 @@ fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
         },
     };
     let (width, height) = window_size();
+    // A caption beside the stage stays readable.
+    let caption =
+        find::<Element>(".side .story").map(|story| story.get_bounding_client_rect().left());
+    let width = caption.filter(|left| *left > stage.at.x).unwrap_or(width);
     // The toolbar stays within reach.
     let ceiling = find::<Element>(".toolbar")
         .map_or(0.0, |bar| bar.get_bounding_client_rect().bottom())

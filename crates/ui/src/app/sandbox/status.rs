@@ -41,7 +41,13 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
             }
             (None, Obstacle::NoProposer | Obstacle::NoProposerUp) => "Nothing can be proposed",
         };
-        html! { <p class="obstacle" data-obstacle="">{ format!("{effect}: {obstacle}.") }</p> }
+        let mut says = format!("{effect}: {obstacle}.");
+        // The front page and the first lesson come before the word's definition.
+        let is_early = page.screen == Screen::Front || !run.scenario().setup.protocol.has_ballots();
+        if is_early && says.contains("quorum") {
+            says += " A quorum is enough acceptors to decide.";
+        }
+        html! { <p class="obstacle" data-obstacle="">{ says }</p> }
     });
     let line = match cluster.chosen() {
         None if !why.is_empty() => {
@@ -145,6 +151,26 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     });
     let moves = moves.into_iter().chain(stop).map(offer);
     html! { <div class="status" {role}>{ line }{ for broken }{ for obstacle }{ for moves }</div> }
+}
+
+/// Says which rules are broken or varied, for as long as they are.
+pub fn rules_off(page: &Page) -> Html {
+    let rules = page.scenario().setup.rules();
+    let list = |what: &str, is_variant: bool| {
+        let rules = rules.iter().filter(|rule| rule.is_variant() == is_variant);
+        let labels: Vec<_> = rules.map(|rule| rule.label()).collect();
+        let plural = if labels.len() > 1 { "s" } else { "" };
+        html! {
+            if !labels.is_empty() {
+                <span class={if is_variant { "fine" } else { "wrong" }}><b>{ what }{ plural }{ ": " }</b>{ labels.join("; ") }{ ". " }</span>
+            }
+        }
+    };
+    html! {
+        if !rules.is_empty() {
+            <p class="rules-off">{ list("Broken rule", false) }{ list("Safe variant", true) }</p>
+        }
+    }
 }
 
 /// Whether one process can tell that a value is chosen.

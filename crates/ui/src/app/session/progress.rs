@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::scenario::{BUILT_IN, LESSONS};
+use crate::scenario::{BUILT_IN, COURSE};
 
 use super::storage::{read, write};
 use crate::app::state::Page;
@@ -27,7 +27,7 @@ impl Progress {
 
     /// The first lesson that was not seen, unless all were.
     pub fn next(&self) -> Option<&'static str> {
-        let mut ids = LESSONS.iter().map(|lesson| lesson.id);
+        let mut ids = COURSE.iter().map(|lesson| lesson.id);
         ids.find(|id| !self.has_seen(id))
     }
 }

@@ -82,3 +82,13 @@ pub fn restore_drafts(page: &mut Page) -> Option<()> {
     }
     Some(())
 }
+
+/// The values that were typed on the previous page, whose session this is, by process name.
+pub fn previous_drafts(previous: &Session) -> Vec<(std::sync::Arc<str>, String)> {
+    let lines = storage().and_then(|storage| storage.get_item(DRAFTS).ok()?);
+    let processes = previous.run().scenario().setup.processes.iter();
+    let drafts = processes.zip(lines.as_deref().unwrap_or_default().lines());
+    drafts
+        .map(|(spec, line)| (spec.name.clone(), line.into()))
+        .collect()
+}

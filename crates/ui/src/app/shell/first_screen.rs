@@ -6,11 +6,13 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::scenario::FIRST;
+use crate::scenario::COURSE;
 
+use super::demo::Demo;
 use super::dialog::open;
 use crate::app::browser::dom::{find, root};
 use crate::app::browser::focus::focus_onward;
+use crate::app::session::progress::Progress;
 use crate::app::state::{Action, Dialog, Dispatch, OpenAction, StoryAction};
 
 /// Whether it is seen. At first the script in `index.html` decides.
@@ -22,7 +24,9 @@ pub fn is_open() -> bool {
 pub fn enter(dispatch: &Dispatch, door: &str) {
     let actions = match door {
         "play" => vec![
-            Action::Open(OpenAction::BuiltIn(FIRST)),
+            Action::Open(OpenAction::BuiltIn(
+                Progress::read().next().unwrap_or(COURSE[0].id),
+            )),
             Action::Story(StoryAction::Begin),
         ],
         "lessons" => vec![open(Dialog::Scenarios)],
@@ -40,7 +44,7 @@ pub fn enter(dispatch: &Dispatch, door: &str) {
 }
 
 /// Shows the first screen, or what it covers.
-fn show(seen: bool) {
+pub fn show_front(seen: bool) {
     if let Some(front) = find::<HtmlElement>("#front") {
         front.set_hidden(!seen);
     }
@@ -59,26 +63,46 @@ fn show(seen: bool) {
     }
 }
 
-/// Shows the first screen if it is `seen`, and hears its doors.
+/// Says which lesson Play opens, if the user has already finished some.
+fn show_progress() {
+    let next = Progress::read().next();
+    let next = COURSE.iter().position(|lesson| Some(lesson.id) == next);
+    if let Some(hint) = find::<Element>("#front .go span") {
+        let number = next.unwrap_or_default() + 1;
+        hint.set_text_content(Some(&format!("lesson {number} of {}", COURSE.len())));
+    }
+}
+
+/// Shows the first screen if it is `seen`, and hears its doors. Returns the cluster that replaces its picture once the
+/// user has clicked a process there.
 #[hook]
-pub fn use_front(seen: bool, dispatch: &Dispatch) {
-    let dispatch = dispatch.clone();
+pub fn use_front(seen: bool, dispatch: &Dispatch) -> Html {
+    let is_touched = use_state_eq(|| false);
+    let (dispatch, touch) = (dispatch.clone(), is_touched.setter());
     use_effect_with((), move |()| {
+        let open = move |door: Option<String>| match door.as_deref() {
+            Some("crash") => touch.set(true),
+            Some(door) => enter(&dispatch, door),
+            None => {}
+        };
         // What was pressed before the wasm had come.
-        if let Some(root) = root() {
-            let door = root.get_attribute("data-door");
-            door.into_iter().for_each(|door| enter(&dispatch, &door));
-        }
+        open(root().and_then(|root| root.get_attribute("data-door")));
         let front = find::<Element>("#front");
         let hears = front.map(|front| {
             EventListener::new(&front, "click", move |event| {
                 let pressed = event.target().and_then(|it| it.dyn_into::<Element>().ok());
                 let door = pressed.and_then(|it| it.closest("[data-door]").ok().flatten());
-                let door = door.and_then(|it| it.get_attribute("data-door"));
-                door.into_iter().for_each(|door| enter(&dispatch, &door));
+                open(door.and_then(|it| it.get_attribute("data-door")));
             })
         });
         move || drop(hears)
     });
-    use_effect_with(seen, |&seen| show(seen));
+    use_effect_with(seen, |&seen| {
+        show_front(seen);
+        show_progress();
+    });
+    let place = find::<Element>("#front .live").filter(|_| seen && *is_touched);
+    place.map_or_else(Html::default, |place| {
+        create_portal(html! { <Demo /> }, place)
+    })
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::scenario::{LESSONS, Scenario};
+use crate::scenario::{COURSE, Scenario};
 
 use super::buttons::press;
 use super::dialog::open;
@@ -11,6 +11,7 @@ use super::menu::Menu;
 use super::theme::Theme;
 use crate::app::browser::focus::focus_stage;
 use crate::app::embed::author;
+use crate::app::lessons::asking::ask_first;
 use crate::app::lessons::goals::goals;
 use crate::app::lessons::library::{lessons_button, library, shown_title};
 use crate::app::panels::panel::{OpenPanel, Panel};
@@ -59,37 +60,46 @@ pub fn header(
     };
     let diagram = shows(
         "Diagram",
-        page.diagram,
-        ViewAction::ShowDiagram(!page.diagram),
+        page.shows_diagram(),
+        ViewAction::ShowDiagram(!page.shows_diagram()),
     );
     if page.screen != Screen::Build {
+        let leave = html! { <button type="button" class="leave" onclick={leave}>{ "Open in sandbox" }</button> };
         return html! {
             <header class="top lesson">
                 { brand }
                 <p class="crumb">{ for place(scenario) }<span>{ shown_title(page, scenario) }</span></p>
-                <Menu label="More" sign="⋯">
-                    { lessons_button(page, dispatch) }
+                { lessons_button(page, dispatch) }
+                { leave.clone() }
+                <Menu label="More" sign="⋯" class="popup">
+                    // A phone has no room for it in the header.
+                    { leave }
+                    { diagram }
                     { opens(Panel::Log, "Events") }
-                    // A phone has room for the diagram only at the stage's expense.
-                    <div class="on-phone">{ diagram }</div>
                     { opens(Panel::Check, "Check") }
                     { any_rule(dispatch) }
+                    { ask_first(page, dispatch) }
+                    { speed(page, dispatch) }
                     { share(page, dispatch) }
                     { author(page, dispatch, false) }
                     { presents(dispatch) }
                     { goals(page, dispatch) }
                     <Theme wanted={theme} />
                     { help(page, dispatch) }
-                    <button type="button" class="leave" onclick={leave}>{ "Open in sandbox" }</button>
                 </Menu>
             </header>
         };
     }
-    let tab = |name: &'static str, tab: Tab| match page.details && page.tab == tab {
+    let tab = |name: &'static str, tab: Tab| match page.details
+        && page.tab == tab
+        && !panel.is(Panel::Settings)
+    {
         true => shows(name, true, ViewAction::ShowDetails(false)),
         false => {
             let show = press(dispatch, Action::View(ViewAction::ShowTab(tab)), None);
-            let onclick = show.reform(|event| {
+            let make_room = panel.make_room();
+            let onclick = show.reform(move |event| {
+                make_room.emit(());
                 reveal_tabs();
                 event
             });
@@ -99,8 +109,8 @@ pub fn header(
     // In the toolbar where it has room, and otherwise in the menu.
     let panels = html! {
         <div class="panels">
-            { tab("Events", Tab::Events) }
-            { diagram }
+            { tab("Rules", Tab::Mutations) }
+            { opens(Panel::Settings, "Settings") }
             <button type="button" aria-label="Check every schedule" title="Check every schedule with the model checker"
                 aria-expanded={panel.is(Panel::Check).to_string()} onclick={panel.toggle(Panel::Check)}>{ "Check" }</button>
         </div>
@@ -120,12 +130,13 @@ pub fn header(
                 { protocols(page, dispatch) }
                 if !page.is_log() { { chaos(page, dispatch) } }
                 { panels }
-                { tab("Rules", Tab::Mutations) }
+                { tab("Events", Tab::Events) }
+                { diagram }
                 { badge(page, dispatch) }
                 <button type="button" aria-pressed={page.is_in_hand().to_string()} onclick={press(dispatch, take_or_give_back(page), None)}
                     title="Be the network: no message arrives until you deliver it (H)">{ "Manual delivery" }</button>
-                { opens(Panel::Network, "Network") }
                 { any_rule(dispatch) }
+                if page.has_story() { { ask_first(page, dispatch) } }
                 { speed(page, dispatch) }
                 { view_tools(page, dispatch) }
                 { goals(page, dispatch) }
@@ -140,7 +151,7 @@ pub fn header(
 
 /// Which lesson it is, if it is one.
 fn place(scenario: &Scenario) -> Option<Html> {
-    let index = LESSONS.iter().position(|lesson| lesson.id == scenario.id)?;
-    let (place, count) = (index + 1, LESSONS.len());
+    let index = COURSE.iter().position(|lesson| lesson.id == scenario.id)?;
+    let (place, count) = (index + 1, COURSE.len());
     Some(html! { <b>{ format!("Lesson {place} of {count}") }</b> })
 }

@@ -12,6 +12,7 @@ use super::first_screen;
 use crate::app::browser::dom::root;
 use crate::app::browser::focus::{focus_soon, focus_stage};
 use crate::app::sandbox::next_acts;
+use crate::app::sandbox::palette::NEW_VALUE_FIELD;
 use crate::app::sandbox::tools::{NEARER, take_or_give_back, zoom};
 use crate::app::session::storage::{read, write};
 use crate::app::state::{
@@ -91,7 +92,9 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
             // With Alt, browsers and systems have commands of their own; in a field a letter is a
             // letter.
             if event.alt_key()
-                || inside("input:not([type=checkbox], .position), select, textarea, dialog")
+                || inside(
+                    "input:not([type=checkbox], .position, .steps *), select, textarea, dialog",
+                )
             {
                 return;
             }
@@ -143,6 +146,8 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
             event.prevent_default();
             match key.as_str() {
                 "x" => focus_soon(".sides button"),
+                "o" if page.is_sandbox() && !page.is_log() => focus_soon(NEW_VALUE_FIELD),
+                "o" | "a" | "l" if page.is_sandbox() => focus_soon(".processes > :last-child"),
                 // The Heal button goes away, and Space should play next.
                 "m" if inside(".status") => focus_stage(),
                 _ => {}

@@ -2,6 +2,7 @@
 
 pub mod buttons;
 pub mod choice;
+mod demo;
 pub mod dialog;
 pub mod first_screen;
 pub mod header;
@@ -9,5 +10,6 @@ pub mod help;
 pub mod keys;
 pub mod menu;
 pub mod notices;
+mod protocol_help;
 pub mod root;
 pub mod theme;

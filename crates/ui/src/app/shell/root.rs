@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{CustomEvent, CustomEventInit, UrlSearchParams};
 use yew::prelude::*;
 
-use super::first_screen::{is_open, use_front};
+use super::first_screen::{is_open, show_front, use_front};
 use super::header::header;
 use super::keys::use_keys;
 use super::notices::notices;
@@ -24,19 +24,19 @@ use crate::app::lessons::note::note_aloud;
 use crate::app::lessons::story::story;
 use crate::app::log_table::log_stage::stage_of;
 use crate::app::own_log::{bring, log_card};
-use crate::app::panels::network::Network;
 use crate::app::panels::panel::{OpenPanel, Panel, restore_panels, use_panel};
+use crate::app::panels::settings::settings;
 use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::panels::tabs::tabs;
 use crate::app::playback::clock::use_clock;
 use crate::app::playback::controls::controls;
 use crate::app::playback::painter::Painter;
 use crate::app::present::{hall, use_clicker, use_full_screen};
+use crate::app::sandbox::experiments::experiments;
 use crate::app::sandbox::legend::legend;
 use crate::app::sandbox::next_acts::NextActs;
 use crate::app::sandbox::partition::partition_bar;
-use crate::app::sandbox::see_as::see_as;
-use crate::app::sandbox::status::status;
+use crate::app::sandbox::status::{rules_off, status};
 use crate::app::session::autosave::use_autosave;
 use crate::app::session::brought::{use_dropping, use_pasting};
 use crate::app::session::progress::seen;
@@ -181,11 +181,13 @@ fn open(wanted: &Wanted) -> Page {
         }
         previous => {
             let saved = wanted.keeps.then(load_session).flatten();
+            let drafts = previous.as_ref().map(tab_session::previous_drafts);
             let saved = match previous.filter(|_| wanted.keeps) {
                 Some(previous) => Some(with_last_seen(saved, previous)),
                 None => saved,
             };
             let mut page = Page::open(wanted, saved, prefers_reduced_motion);
+            page.set_left_drafts(drafts.unwrap_or_default());
             // Not for an address that asks for something: whoever follows it is led there.
             if let Some(stop) = stop.filter(|_| wanted.keeps) {
                 page.restore_stop(&stop);
@@ -219,7 +221,6 @@ fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
     );
     use_root_attributes(page);
     use_teaching_attributes(page);
-    use_front(page.screen == Screen::Front, &dispatch);
     use_links(page);
     use_dropping(&dispatch);
     use_keys(page);
@@ -233,6 +234,7 @@ fn Figure(props: &AppProps) -> Html {
     let wanted = props.wanted.clone();
     let page = use_reducer_eq(|| Page::open(&wanted, None, prefers_reduced_motion));
     let painter = use_playback(&page);
+    use_effect_with((), |()| show_front(false));
     let svg = use_node_ref();
     let (dispatch, page) = (page.dispatcher(), Page::clone(&page));
     let stage = stage_of(&page, &painter, &dispatch, &svg);
@@ -259,6 +261,7 @@ fn App(props: &AppProps) -> Html {
     let panel = use_panel(&page);
     let dispatch = page.dispatcher();
     let alone = page.embed.is_none();
+    let demo = use_front(page.screen == Screen::Front, &dispatch);
     use_clicker(&page);
     use_full_screen(page.teaching.presents, &dispatch);
     use_way_back(&page, alone && !wanted.framed);
@@ -274,7 +277,7 @@ fn App(props: &AppProps) -> Html {
         };
     }
     let stage = stage_of(&snapshot, &painter, &dispatch, &svg);
-    let timeline = html! { <Timeline playback={snapshot.playback()} dispatch={dispatch.clone()} painter={painter.clone()} folds={snapshot.tells() && !snapshot.is_sandbox()} /> };
+    let timeline = html! { <Timeline playback={snapshot.playback()} dispatch={dispatch.clone()} painter={painter.clone()} /> };
     let around = html! { <Around page={snapshot.clone()} dispatch={dispatch.clone()} wanted={wanted.clone()} /> };
     if !alone {
         return html! {
@@ -292,29 +295,29 @@ fn App(props: &AppProps) -> Html {
     html! {
         <>
             { header(&snapshot, &dispatch, &panel, wanted.theme, &svg) }
-            <main class={classes!("middle", screen, snapshot.diagram.then_some("with-diagram"))}>
+            <main class={classes!("middle", screen)}>
                 <div class="theatre">
+                    { experiments(&snapshot, &dispatch) }
+                    { rules_off(&snapshot) }
                     { notices(&snapshot, &dispatch) }
                     { note_aloud(&snapshot) }
                     { stage }
                     { status(&snapshot, &dispatch) }
                     { partition_bar(&snapshot, &dispatch) }
                     { legend(&snapshot.scenario().setup) }
-                    { see_as(&snapshot, &dispatch) }
                 </div>
                 <div class="bottom">
-                    if !builds { { story(&snapshot, &dispatch) } }
-                    // A story has a row of its own, with Play in it.
-                    if !builds && !snapshot.has_story() { { controls(&snapshot, &dispatch, &painter.0) } }
                     if snapshot.is_in_hand() {
                         <NextActs page={snapshot.clone()} dispatch={dispatch.clone()} painter={painter.clone()} />
                     }
-                    if !builds || snapshot.diagram { { timeline } }
-                    if builds { { controls(&snapshot, &dispatch, &painter.0) } }
+                    if snapshot.shows_diagram() { { timeline } }
+                    // A lesson has Play on its card.
+                    if builds || !snapshot.has_story() { { controls(&snapshot, &dispatch, &painter.0) } }
                 </div>
                 { side(&snapshot, &dispatch, &panel) }
                 if builds && !snapshot.details { { spoken_messages(&snapshot) } }
             </main>
+            { demo }
             { bring(&snapshot, &dispatch) }
             { around }
             { seen(&snapshot) }
@@ -322,7 +325,7 @@ fn App(props: &AppProps) -> Html {
     }
 }
 
-/// What stands beside the stage: only what the user opened, and in the sandbox a challenge, a trace or a scenario's notes.
+/// What stands beside the stage: a lesson, a challenge or a trace, and what the user opened.
 fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
     let builds = page.screen == Screen::Build;
     let details = if builds {
@@ -331,7 +334,13 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
         panel.is(Panel::Log)
     };
     let has_card = page.goal.is_some()
-        || builds && (page.has_story() || page.judged().is_some() || page.asks_or_tells());
+        || page.has_story()
+        || page.asks_or_tells()
+        || if builds {
+            page.judged().is_some()
+        } else {
+            page.is_experiment()
+        };
     if !details && !has_card && panel.get().is_none_or(|open| open == Panel::Log) {
         return Html::default();
     }
@@ -342,17 +351,15 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
             { goal_card(page, dispatch, &proves) }
             { log_card(page, dispatch) }
             // What is said about a log has the words of its note.
-            if builds && page.judged().is_none_or(|log| log.scenario.is_none()) { { story(page, dispatch) } }
+            if page.judged().is_none_or(|log| log.scenario.is_none()) { { story(page, dispatch) } }
             { match open {
                 None | Some(Panel::Log) => Html::default(),
-                Some(Panel::Network) => html! {
-                    <Network page={page.clone()} dispatch={dispatch.clone()} onclose={close} />
-                },
+                Some(Panel::Settings) => settings(page, dispatch, &close),
                 Some(Panel::Check | Panel::Proof) => {
                     html! { <Check page={page.clone()} dispatch={dispatch.clone()} begins={open == Some(Panel::Proof)} onclose={close} /> }
                 }
             } }
-            if details { { tabs(page, dispatch, &panel.make_room()) } }
+            if details && open != Some(Panel::Settings) { { tabs(page, dispatch, &panel.make_room()) } }
         </aside>
     }
 }

@@ -12,7 +12,6 @@ use yew::prelude::*;
 use crate::app::browser::dom::{closest, prefers_reduced_motion};
 use crate::app::browser::focus::enter_card;
 use crate::app::browser::keyed::{Templates, drawn, set_all};
-use crate::app::lessons::note::{ShownNote, is_on_stage, note_in_place, note_on_stage, pointer};
 use crate::app::look::Look;
 use crate::app::panels::message_entries::MOST;
 use crate::app::playback::painter::{Flight, Painter, Signature};
@@ -25,19 +24,16 @@ use crate::view::area::Area;
 use crate::view::flights::{self, CROWD, HALF_HEIGHT, SIGN};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, length, px};
-use crate::view::note_place::{NARROWEST, around_note, spans};
-use crate::view::thread::{Thread, threads};
+use crate::view::thread::{GivesWay, Thread, gives_way, threads};
 
 use super::ground::message;
 
-/// What is between the processes, and what is said of it.
+/// What is between the processes.
 pub struct Scene {
     /// The messages that fly.
     pub flights: Vec<Flight>,
-    /// The threads from votes to proposers that give way to them, and the line from the note.
+    /// The threads from votes to proposers that give way to them.
     pub lines: Html,
-    /// The note, which is over the stage or on top of it.
-    pub note: Html,
     /// What a label must not cover.
     pub taken: Vec<Area>,
 }
@@ -47,7 +43,6 @@ pub struct Scene {
 pub fn scene(
     page: &Page,
     cluster: &Cluster,
-    dispatch: &Dispatch,
     frame: Frame,
     figures: &[(Point, Shape)],
     written: &[Area],
@@ -60,43 +55,22 @@ pub fn scene(
     let nodes = figures.iter().map(|&figure| Area::around(figure));
     let mut taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
     // Messages make room for what is said about the votes.
-    let threads = threads(&look.names, cluster, frame, figures, &taken);
+    let mut threads = threads(&look.names, cluster, frame, figures, &taken);
+    let subject = page.subject_of_caption(run);
+    let is_subject = |its: &GivesWay| subject.contains(&About::Process(its.proposer));
+    if !subject.is_empty() && !gives_way(cluster).iter().any(is_subject) {
+        threads.clear();
+    }
     let mut written = written.to_vec();
     written.extend(threads.iter().map(|thread| thread.area));
-    let fly = |written: &[Area]| {
-        flights::flights(&look.names, cluster, MOST, frame, figures, written, still)
-    };
+    let all = flights::flights(&look.names, cluster, MOST, frame, figures, &written, still);
     let about = page.spotlight(run);
-    let told = ShownNote::now(page, run).filter(|_| is_on_stage(page) && !frame.is_log());
-    // A note is read while time stands still. That the run was changed is said at any time.
-    let shown = told
-        .as_ref()
-        .filter(|_| page.shown_note(run).is_some() || run.is_changed() || page.asks_or_tells());
-    let (all, place) = match shown.filter(|_| frame.width >= NARROWEST) {
-        Some(told) => {
-            let (all, place) = around_note(
-                fly,
-                frame,
-                figures,
-                &written,
-                &spans(cluster, frame, figures),
-                (&told.size(run), about),
-            );
-            (all, Some(place))
-        }
-        None => (fly(&written), None),
-    };
     let is_dim = |id: MessageId| !about.is_empty() && !about.contains(&About::Message(id));
     let holds = |envelope: &Envelope| match cluster.is_in_hand() {
         true => page.held_back().is_some_and(|its| its.holds(envelope)),
         false => envelope.held,
     };
-    taken.extend(
-        threads
-            .iter()
-            .map(|thread| thread.area)
-            .chain(place.map(|place| place.area)),
-    );
+    taken.extend(threads.iter().map(|thread| thread.area));
     let crowded = all.len() > CROWD;
     let is_offered = page.mode.is_still()
         && !crowded
@@ -111,15 +85,9 @@ pub fn scene(
         dim: is_dim(flies.envelope.id),
         flies,
     });
-    let note = match told {
-        None => Html::default(),
-        Some(_) if frame.width < NARROWEST => note_in_place(page, run, dispatch),
-        Some(_) => note_on_stage(page, run, dispatch, shown.zip(place)),
-    };
     Scene {
         flights: dressed.collect(),
-        lines: html! { <>{ draw_threads(&look, &threads) }{ pointer(place) }</> },
-        note,
+        lines: draw_threads(&look, &threads),
         taken,
     }
 }

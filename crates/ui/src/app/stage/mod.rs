@@ -106,7 +106,8 @@ pub fn Stage(props: &StageProps) -> Html {
     let ground = use_ground(svg, frame, page, &standing, &painter.0, dispatch);
     let links = use_links(run, cluster, page.selected, frame, &figures);
     // From here on each part keeps off what those before it have taken.
-    let floor = Floor::new(cluster, &look.names, frame, &figures);
+    let subject = page.subject_of_caption(run);
+    let floor = Floor::focused(cluster, &look.names, frame, &figures, subject);
     let mut written = floor.written.clone();
     let timers = match frame.is_log() {
         true => overlays::election_timers(cluster, &figures),
@@ -115,7 +116,7 @@ pub fn Stage(props: &StageProps) -> Html {
     written.extend(timers.iter().map(|(area, _)| area));
     let plans = plans::plans(page, run, frame, &figures, &written);
     written.extend(plans.iter().map(|plan| plan.area));
-    let scene = flights::scene(page, cluster, dispatch, frame, &figures, &written);
+    let scene = flights::scene(page, cluster, frame, &figures, &written);
     let anchor = anchor(page.selected, &figures, &scene.flights);
     let many = (scene.flights.len() > CROWD).then_some("many");
     let is_offered = scene.flights.iter().any(|flight| flight.says.is_some());
@@ -159,7 +160,6 @@ pub fn Stage(props: &StageProps) -> Html {
     let class = looks(page, run, frame, &floor);
     html! {
         <>
-        { scene.note }
         // The focus comes here when what had it goes, but not by Tab.
         <svg ref={svg.clone()} viewBox={view_box} {class} role="group" aria-label="Cluster" tabindex="-1"
             onpointerdown={ground.down.clone()} onpointermove={ground.shift.clone()}

@@ -30,11 +30,10 @@ use super::margin::{ALL, Margin, filter};
 use super::time_window::TimeWindow;
 use super::writing::{ROOM, find, highlighted, phases, sentence, words};
 
-/// A lane is at least so high, and so high where the panel can grow.
+/// The minimum height of a lane.
 const LEAST_LANE: f64 = 12.0;
-const LANE: f64 = 15.0;
-/// The room for lanes in the sandbox, whose canvas must not shrink when a process is added.
-const SANDBOX_LANES: f64 = 9.0 * LEAST_LANE;
+/// The room for lanes is fixed, so that the stage does not shrink when a process is added.
+const LANES: f64 = 9.0 * LEAST_LANE;
 /// How much of the panel is not the picture.
 const BAR: f64 = 58.0;
 /// The height of the row of branches.
@@ -51,8 +50,6 @@ pub struct TimelineProps {
     pub dispatch: Dispatch,
     /// Moves the cursor.
     pub painter: ByAddress<Painter>,
-    /// Whether it has its own button to fold it away. The sandbox's toolbar has one instead.
-    pub folds: bool,
 }
 
 /// The diagram.
@@ -67,8 +64,6 @@ fn Drawn(props: &TimelineProps) -> Html {
     let (playback, dispatch) = (&props.playback, &props.dispatch);
     let window = use_mut_ref(TimeWindow::default);
     let chosen = use_state_eq(|| String::from(ALL));
-    let unfolded = use_state_eq(|| true);
-    let open = *unfolded || !props.folds;
     let (why, height) = (use_state_eq(|| false), use_state_eq(|| None::<f64>));
     let lit = use_lit(&props.painter.0);
     let render = use_force_update();
@@ -108,40 +103,30 @@ fn Drawn(props: &TimelineProps) -> Html {
         // event.
         use_callback((), move |now: String, ()| chosen.set(now))
     };
-    // Closed, it is as high as its buttons need.
-    let lanes = if props.folds {
-        setup.processes.len() as f64 * LANE
-    } else {
-        SANDBOX_LANES
-    };
     let branches = if run.branches().len() > 1 {
         BRANCHES
     } else {
         0.0
     };
-    let least = scale.top + lanes + AXIS + BAR + branches;
-    use_height(&section, height.filter(|_| open), least);
+    let least = scale.top + LANES + AXIS + BAR + branches;
+    use_height(&section, *height, least);
     let onheight = {
         let height = height.setter();
         use_callback((), move |now: f64, ()| height.set(Some(now)))
     };
     html! {
-        <section ref={section.clone()} class={classes!("timeline", (!open).then_some("closed"))} aria-label="Space-time diagram">
-            if open { <Edge {section} {onheight} /> }
+        <section ref={section.clone()} class="timeline" aria-label="Space-time diagram">
+            <Edge {section} {onheight} />
             <div class="bar">
-                if props.folds { <button type="button" aria-expanded={open.to_string()} onclick={toggle(&unfolded)}>{ "Diagram" }</button> }
                 { branches::runs(&session, dispatch) }
-                if open {
-                    <Choice class="show" label="Show" value={shown_choice(gestures.filter, &chosen)} options={margin.options.clone()} {onchoose} />
-                    <button type="button" aria-pressed={why.to_string()} onclick={toggle(&why)}
-                        title="Highlight the messages that led to the last event">{ "Why?" }</button>
-                    { branches::compare(&session, dispatch) }
-                    { zoom_buttons(&window, &render, run.end().time.0 as f64) }
-                }
+                <Choice class="show" label="Show" value={shown_choice(gestures.filter, &chosen)} options={margin.options.clone()} {onchoose} />
+                <button type="button" aria-pressed={why.to_string()} onclick={toggle(&why)}
+                    title="Highlight the messages that led to the last event">{ "Why?" }</button>
+                { branches::compare(&session, dispatch) }
+                { zoom_buttons(&window, &render, run.end().time.0 as f64) }
             </div>
             { branches::buttons(run, dispatch) }
-            // Hidden and not left out: its size is watched from the first rendering on.
-            <div class="area" ref={area} hidden={!open}>
+            <div class="area" ref={area}>
                 { picture(run, instant, &props.painter.0, &margin, &gestures, (*why, playback.round)) }
             </div>
         </section>

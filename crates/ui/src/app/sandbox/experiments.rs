@@ -1,0 +1,23 @@
+//! The experiments of a live cluster, and what to watch after one.
+
+use yew::prelude::*;
+
+use crate::app::shell::buttons::button;
+use crate::app::state::{Action, ClusterAction, Dispatch, Experiment, Page};
+
+/// A row of buttons above the stage, if the cluster offers experiments.
+pub fn experiments(page: &Page, dispatch: &Dispatch) -> Html {
+    if !page.offers_experiments() {
+        return Html::default();
+    }
+    let offer = |(experiment, label): (Experiment, &'static str)| {
+        let action = Action::Cluster(ClusterAction::Experiment(experiment));
+        button(dispatch, action, None, label.into(), None)
+    };
+    html! {
+        <div class="experiments">
+            <div role="group" aria-label="Experiments">{ for Experiment::ALL.map(offer) }</div>
+            <p aria-live="polite">{ page.watch().unwrap_or("Pick an experiment, or click a server to crash it.") }</p>
+        </div>
+    }
+}

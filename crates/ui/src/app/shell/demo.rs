@@ -1,0 +1,55 @@
+//! The running cluster on the front page.
+
+use std::rc::Rc;
+
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::app::browser::dom::{find, prefers_reduced_motion};
+use crate::app::browser::focus::focus_soon;
+use crate::app::browser::identity::ByAddress;
+use crate::app::playback::clock::use_clock;
+use crate::app::playback::painter::Painter;
+use crate::app::sandbox::status::status;
+use crate::app::stage::Stage;
+use crate::app::state::Page;
+use crate::scenario::first;
+
+/// Takes the names of the processes that the user has clicked in the picture, and hands the focus to the stage.
+fn take_clicked() -> Vec<String> {
+    if let Some(name) =
+        find::<Element>(".idle :focus-visible").and_then(|it| it.get_attribute("value"))
+    {
+        focus_soon(format!("#front [data-process='{name}']"));
+    }
+    let is_clicked = |name: &String| {
+        let checkbox = find::<HtmlInputElement>(&format!(".idle [value='{name}']:checked"));
+        checkbox
+            .map(|checkbox| checkbox.set_checked(false))
+            .is_some()
+    };
+    let processes = first().setup.processes.into_iter();
+    processes
+        .map(|spec| spec.name.to_string())
+        .filter(is_clicked)
+        .collect()
+}
+
+/// The stage and its status line.
+#[component]
+pub fn Demo() -> Html {
+    let page = use_reducer_eq(|| Page::demo(&take_clicked(), prefers_reduced_motion));
+    let (painter, svg) = (use_memo((), |()| Painter::default()), use_node_ref());
+    let dispatch = page.dispatcher();
+    let animate = {
+        let painter = painter.clone();
+        Rc::new(move |instant| painter.animate(instant))
+    };
+    use_clock(Some(&page), &dispatch, None, animate);
+    html! {
+        <>
+            <Stage page={Page::clone(&page)} painter={ByAddress(painter)} dispatch={dispatch.clone()} {svg} />
+            { status(&page, &dispatch) }
+        </>
+    }
+}

@@ -1,0 +1,107 @@
+//! A lesson has a large stage, few controls and a caption that stays put.
+
+use site_tests::{Page, story};
+
+/// The stage's share of the window, the caption's corner, and whether the two overlap.
+const LAYOUT: &str =
+    "const stage = document.querySelector('.log-stage, svg.stage').getBoundingClientRect();
+    const caption = document.querySelector('.telling').getBoundingClientRect();
+    return [stage.width * stage.height / innerWidth / innerHeight, [caption.left, caption.top],
+        caption.left < stage.right - 1 && caption.top < stage.bottom - 1]";
+
+/// Every visible control that is not part of the stage.
+const CONTROLS: &str = "return [...document.querySelectorAll('a[href], button, input, select, summary, [role=button], [role=slider]')]
+    .filter(e => e.checkVisibility({ visibilityProperty: true }) && e.getBoundingClientRect().width > 1 && !e.closest('svg.stage'))
+    .map(e => e.ariaLabel ?? e.textContent)";
+
+async fn at_step(page: &Page, step: usize) {
+    page.go_to_step(step + 1).await;
+    page.wait_until("the step is shown", async |page| {
+        let script = "return document.documentElement.dataset.beat ?? ''";
+        page.ask::<String>(script).await == step.to_string()
+    })
+    .await;
+}
+
+#[test]
+fn every_lesson_has_a_large_stage_and_few_controls() {
+    story(async |page| {
+        page.use_screen(1366, 650).await;
+        page.prefer("prefers-reduced-motion", "reduce").await;
+        page.arrive().await;
+        page.press("Play lesson 1 of 14").await;
+        page.press("Scenarios: Lessons").await;
+        page.centre_of("dialog[open] .fold").await;
+        let lessons = "return [...document.querySelector('dialog[open] .fold').querySelectorAll('[data-scenario]')].map(e => e.dataset.scenario)";
+        let lessons: Vec<String> = page.ask(lessons).await;
+        assert_eq!(lessons.len(), 14);
+        page.press("Close scenarios").await;
+        for id in lessons {
+            page.open_lesson("Lessons", &id).await;
+            page.wait_until("the library closes", async |page| {
+                page.ask("return !document.querySelector('dialog[open]')")
+                    .await
+            })
+            .await;
+            let steps: usize = page
+                .ask("return Number(document.querySelector('.steps input').max)")
+                .await;
+            let (mut least, mut most, mut corners) = (1.0_f64, 0, Vec::new());
+            for step in [0, steps / 2, steps - 1] {
+                at_step(&page, step).await;
+                let (share, corner, overlaps): (f64, [f64; 2], bool) = page.ask(LAYOUT).await;
+                let controls: Vec<String> = page.ask(CONTROLS).await;
+                assert!(share >= 0.55 && !overlaps, "{id}, step {step}: {share}");
+                assert!(controls.len() <= 10, "{id}: {controls:?}");
+                (least, most) = (least.min(share), most.max(controls.len()));
+                corners.push(corner);
+            }
+            assert!(corners.iter().all(|corner| *corner == corners[0]), "{id}");
+            println!("{id}: at least {least:.3} of the window, at most {most} controls");
+        }
+    });
+}
+
+#[test]
+fn on_a_phone_an_experiment_is_discarded_with_one_tap() {
+    story(async |page| {
+        page.use_screen(390, 844).await;
+        page.open("").await;
+        page.open_lesson("Hello", "hello").await;
+        at_step(&page, 2).await;
+        let (_, _, overlaps): (f64, [f64; 2], bool) = page.ask(LAYOUT).await;
+        assert!(!overlaps);
+        page.select_process("A").await;
+        page.press("Crash A").await;
+        page.button("Lesson 4 of 14 →").await;
+        assert_eq!(page.accessibility_complaints().await, [""; 0]);
+        page.press("Back to the lesson").await;
+        page.wait_until("A is up again", async |page| page.is_up("A").await)
+            .await;
+        page.button("Next").await;
+    });
+}
+
+#[test]
+fn the_live_cluster_offers_experiments_and_short_panels() {
+    story(async |page| {
+        page.use_screen(1366, 650).await;
+        page.open("?scenario=live-cluster&speed=20").await;
+        page.press("Get a stale read").await;
+        page.wait_until("a read is stale", async |page| {
+            page.ask("return document.querySelector('[data-linearizable=false]') !== null")
+                .await
+        })
+        .await;
+        page.press("Pause").await;
+        for (panel, content) in [("Settings", ".settings"), ("Rules", ".rules")] {
+            page.press(panel).await;
+            page.centre_of(content).await;
+            let script = "return document.querySelector(arguments[0]).scrollHeight";
+            let height: u32 = page.ask_with(script, vec![content.into()]).await;
+            println!("{panel}: {height} px");
+            assert!(height <= 700, "{panel} is {height} px high");
+            assert_eq!(page.accessibility_complaints().await, [""; 0]);
+        }
+    });
+}
