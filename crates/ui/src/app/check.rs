@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use crate::question::{Extension, outline};
 
-use super::state::{Action, Dispatch, GoalAction, Page};
+use super::state::{Action, Dispatch, GoalAction, Page, Screen, ScreenAction};
 use crate::app::browser::dom::{closest, find, reveal, window_size};
 use crate::app::browser::layout_effect::use_layout_effect;
 use about::{about, about_extension};
@@ -94,7 +94,7 @@ pub fn Check(props: &CheckProps) -> Html {
             } else {
                 <button type="button" class="primary" {onclick}>{ "Check" }</button>
             }
-            <div role="status" ref={says} onclick={make_room(&props.onclose)}>{ state }</div>
+            <div role="status" ref={says} onclick={make_room(dispatch, &props.onclose)}>{ state }</div>
             if let Status::Failed(why) = &*course {
                 <p class="verdict bad" role="alert">{ why }</p>
             }
@@ -112,11 +112,11 @@ pub fn Check(props: &CheckProps) -> Html {
     }
 }
 
-/// Brings a counterexample's caption into view when the user plays it. On a narrow screen, the panel has to close.
-fn make_room(onclose: &Callback<()>) -> Callback<MouseEvent> {
+/// Brings a counterexample's caption into view when the user plays it. On a narrow screen, the tools have to go.
+fn make_room(dispatch: &Dispatch, onclose: &Callback<()>) -> Callback<MouseEvent> {
     /// The widest window in which panels are below the stage, as in `style.css`.
     const NARROW: f64 = 860.0;
-    let onclose = onclose.clone();
+    let (dispatch, onclose) = (dispatch.clone(), onclose.clone());
     Callback::from(move |event: MouseEvent| {
         if closest(&event, ".plays").is_none() {
             return;
@@ -129,6 +129,7 @@ fn make_room(onclose: &Callback<()>) -> Callback<MouseEvent> {
         }
         if window_size().0 <= NARROW {
             onclose.emit(());
+            dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Lesson)));
         }
     })
 }
@@ -159,6 +160,9 @@ fn use_focus(title: &NodeRef) {
     let focus = move || {
         if let Some(title) = title.cast::<web_sys::HtmlElement>() {
             let _ = title.focus();
+        }
+        if let Some(button) = find(".checker > .primary") {
+            reveal(&button);
         }
     };
     use_layout_effect(true, Box::new(focus));

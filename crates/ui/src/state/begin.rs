@@ -195,7 +195,7 @@ impl Page {
     }
 
     fn begin_by_rules(&mut self, scenario: Scenario, rule: &str, broken: bool) {
-        let word = if broken { "broken" } else { "restored" };
+        let word = if broken { "broken" } else { "switched off" };
         let why = format!("{rule} is {word}.");
         self.begin(
             scenario,

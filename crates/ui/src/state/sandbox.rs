@@ -217,7 +217,7 @@ impl Page {
         match self.proposal(id) {
             // A replicated log takes one command after another, so the card stays open for the next.
             Ok(_) if self.is_log() => {
-                let card = self.selected;
+                let card = self.selected.filter(|_| self.is_sandbox());
                 self.propose_all(vec![id]);
                 self.selected = card;
                 self.resume();
