@@ -174,7 +174,7 @@ pub const LESSONS: [Lesson; 12] = [
     Lesson {
         id: "log-lease",
         question: "Is a read at the leader fresh?",
-        seen: "Only while the leader holds a lease, and only if its clock error stays within the bound.",
+        seen: "A local read is fresh only while the leader holds a lease, and only if its clock error stays within the bound.",
     },
 ];
 
