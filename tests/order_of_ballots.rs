@@ -60,7 +60,7 @@ fn the_round_decides_and_then_the_place_in_the_list() {
 #[test]
 fn whoever_explains_it_says_so() {
     for file in [
-        "crates/ui/src/app/shell/help.rs",
+        "crates/ui/src/app/shell/protocol_help.rs",
         "www/paxos-explained.html",
         "www/paxos_playground.d.ts",
         "crates/sim/src/base/ballot.rs",
