@@ -47,7 +47,7 @@ export function check(scenario, options = {}, onProgress = undefined) {
       if (news.progress) onProgress?.(news.progress);
       if (news.result) {
         const counterexample = news.counterexample && JSON.parse(news.counterexample);
-        end(resolve, { ...news.result, about, counterexample });
+        end(resolve, { about, ...news.result, counterexample });
       }
     };
     const failed = (message) => {
