@@ -306,3 +306,24 @@ fn compare_opens_on_runs_that_differ() {
         }
     }
 }
+
+#[test]
+fn typed_values_stay_with_their_run() {
+    let mut user = User::open("");
+    for value in ["first", "second", "third"] {
+        user.act(Action::Open(OpenAction::Sandbox));
+        user.act(Action::Open(OpenAction::Blank));
+        user.add(Roles::PROPOSER);
+        user.act(Action::View(ViewAction::Draft(user.id("P"), value.into())));
+    }
+    let typed = |user: &User| user.page.draft(user.id("P")).to_owned();
+    let last = user.runs() - 1;
+    user.show_run(last - 2);
+    assert_eq!(typed(&user), "first");
+    user.show_run(last - 1);
+    assert_eq!(typed(&user), "second");
+    user.undo();
+    assert_eq!(typed(&user), "first");
+    user.undo();
+    assert_eq!(typed(&user), "third");
+}

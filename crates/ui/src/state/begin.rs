@@ -98,12 +98,13 @@ impl Page {
             scenario.forget_story();
             scenario.summary = change.summary.into();
         }
-        if change.is_none() {
-            self.left_drafts = std::mem::take(&mut self.drafts);
-        }
         let why = change.as_ref().map(|change| change.why.clone());
         let old = self.session.borrow().number();
+        let left = self.session.borrow().run().id();
         let kept = self.begin_run(scenario, why, keep);
+        if change.is_none() {
+            self.switch_drafts(left);
+        }
         if let Some(Change { why, because, .. }) = change.filter(|_| kept && self.embed.is_none()) {
             let new = self.session.borrow().runs().len();
             // A notice is announced by itself.

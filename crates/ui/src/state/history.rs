@@ -52,6 +52,9 @@ impl Page {
         let is_switched = select(&mut self.session.borrow_mut());
         if is_switched {
             self.record_switch(what, left);
+            if what == OPEN {
+                self.switch_drafts(left);
+            }
             self.on_run_switched();
         }
         is_switched
@@ -211,7 +214,7 @@ impl Page {
             }
             Target::Run(_) => {
                 if what == OPEN {
-                    std::mem::swap(&mut self.drafts, &mut self.left_drafts);
+                    self.switch_drafts(current);
                 }
                 Target::Run(current)
             }

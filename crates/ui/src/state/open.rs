@@ -109,9 +109,15 @@ impl Page {
         if stop.screen != Screen::Compare {
             self.screen = stop.screen;
         }
-        let goal = GOALS.iter().find(|goal| goal.id == stop.goal);
-        // Its cluster is in the session, and what counts is what happened there.
-        self.goal = goal.map(|goal| Rc::new(StartedGoal::begin(goal).0));
+        self.restore_goal(stop);
+    }
+
+    /// Resumes the challenge of a history entry. Its cluster is in the session, and what counts is what happened there.
+    pub(super) fn restore_goal(&mut self, stop: &Stop) {
+        if self.goal.as_ref().map_or("", |started| started.goal.id) != stop.goal {
+            let goal = GOALS.iter().find(|goal| goal.id == stop.goal);
+            self.goal = goal.map(|goal| Rc::new(StartedGoal::begin(goal).0));
+        }
     }
 
     /// Whether a reload needs the session, because opening the URL again would show something else.
@@ -281,7 +287,7 @@ impl Page {
         });
         self.note = None;
         self.view = View::default();
-        self.left_drafts = std::mem::take(&mut self.drafts);
+        self.drafts.clear();
         self.notices.clear();
         if new != old {
             self.notify(

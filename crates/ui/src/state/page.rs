@@ -25,6 +25,9 @@ use super::{
     Brought, Dialog, DialogAction, Mode, Notice, OwnLog, Screen, Tab, Teaching, Thing, Tool,
 };
 
+/// Values that are typed but not proposed yet, by process name.
+pub(super) type Drafts = Vec<(Arc<str>, String)>;
+
 /// Everything that the page shows.
 ///
 /// The session is shared, not copied: a run may hold very many events. `revision` stands for its
@@ -68,10 +71,10 @@ pub struct Page {
     pub diagram: bool,
     /// The same in a lesson, which starts without it whatever the sandbox shows.
     pub(super) lesson_diagram: bool,
-    /// The values that are typed but not proposed yet, by process name.
-    pub(super) drafts: Vec<(Arc<str>, String)>,
-    /// The same of the run that the user left last, for Undo.
-    pub(super) left_drafts: Vec<(Arc<str>, String)>,
+    /// What is typed in the run that is shown.
+    pub(super) drafts: Drafts,
+    /// What was typed in each run when the user left it.
+    pub(super) left_drafts: Vec<(RunId, Drafts)>,
     /// Counts how often the user has gone on to another lesson, link, file or cluster.
     pub visits: u32,
     /// Whether playback is paused only until the open card or the partition tool is closed.

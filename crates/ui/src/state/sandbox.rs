@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::base::ProcessId;
+use crate::history::RunId;
 use crate::protocol::multi::Request;
 use crate::scenario::{LIVE, Scenario, first, limits};
 use crate::simulation::{Backoff, Command, Refusal, Setup, refusal};
@@ -12,6 +13,7 @@ use crate::view::frame::Frame;
 
 use super::edition::has_tools;
 use super::history::OPEN;
+use super::page::Drafts;
 use super::{OpenAction, Page, Screen, Tab, Thing};
 
 impl Page {
@@ -126,8 +128,23 @@ impl Page {
     }
 
     /// Sets what was typed in the run that Undo would return to, by process name.
-    pub fn set_left_drafts(&mut self, drafts: Vec<(Arc<str>, String)>) {
-        self.left_drafts = drafts;
+    pub fn set_left_drafts(&mut self, drafts: Drafts) {
+        if let Some(step) = self.undo_stack.last() {
+            self.left_drafts.push((step.target.run(), drafts));
+        }
+    }
+
+    /// Keeps the typed values with the run that was left, and brings back those of the run that is shown.
+    pub(super) fn switch_drafts(&mut self, left: RunId) {
+        let session = self.session.borrow();
+        let typed = std::mem::take(&mut self.drafts);
+        self.left_drafts.push((left, typed));
+        let shown = session.run().id();
+        if let Some((_, drafts)) = self.left_drafts.iter().rfind(|(run, _)| *run == shown) {
+            self.drafts = drafts.clone();
+        }
+        self.left_drafts
+            .retain(|(run, _)| *run != shown && session.get(*run).is_some());
     }
 
     /// Returns the script's proposals and the user's, the latest last.

@@ -1,6 +1,5 @@
 //! Which screen is shown, and where the reader was before.
 
-use crate::goals::{GOALS, StartedGoal};
 use crate::scenario::{LIVE, built_in};
 
 use super::history::OPEN;
@@ -49,10 +48,7 @@ impl Page {
             Screen::Compare if self.compared.is_none() => Screen::Build,
             screen => screen,
         };
-        if self.goal.as_ref().map_or("", |started| started.goal.id) != stop.goal {
-            let goal = GOALS.iter().find(|goal| goal.id == stop.goal);
-            self.goal = goal.map(|goal| StartedGoal::begin(goal).0.into());
-        }
+        self.restore_goal(stop);
         let shown = self.session.borrow().run().id();
         if shown == stop.run {
             return;

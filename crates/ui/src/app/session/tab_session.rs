@@ -68,27 +68,23 @@ pub fn save_drafts(page: &Page) {
 }
 
 /// After a reload, types them again.
-pub fn restore_drafts(page: &mut Page) -> Option<()> {
-    let lines = storage()?.get_item(DRAFTS).ok()??;
-    reloaded()?;
-    for (id, line) in page
-        .scenario()
-        .setup
-        .ids()
-        .zip(lines.lines())
-        .filter(|(_, line)| !line.is_empty())
-    {
-        page.set_draft(id, line.into());
+pub fn restore_drafts(page: &mut Page) {
+    let ids = page.scenario().setup.ids().collect::<Vec<_>>();
+    for (id, text) in ids.into_iter().zip(saved_drafts()) {
+        if is_reload() && !text.is_empty() {
+            page.set_draft(id, text);
+        }
     }
-    Some(())
 }
 
 /// The values that were typed on the previous page, whose session this is, by process name.
 pub fn previous_drafts(previous: &Session) -> Vec<(std::sync::Arc<str>, String)> {
-    let lines = storage().and_then(|storage| storage.get_item(DRAFTS).ok()?);
     let processes = previous.run().scenario().setup.processes.iter();
-    let drafts = processes.zip(lines.as_deref().unwrap_or_default().lines());
-    drafts
-        .map(|(spec, line)| (spec.name.clone(), line.into()))
-        .collect()
+    let names = processes.map(|spec| spec.name.clone());
+    names.zip(saved_drafts()).collect()
+}
+
+fn saved_drafts() -> Vec<String> {
+    let lines = storage().and_then(|storage| storage.get_item(DRAFTS).ok()?);
+    lines.unwrap_or_default().lines().map(Into::into).collect()
 }
