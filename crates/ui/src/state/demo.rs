@@ -1,16 +1,11 @@
 //! The cluster on the front page, in which a click crashes or restarts a process.
 
-use crate::base::{Amnesia, ProcessId};
+use crate::base::ProcessId;
 use crate::scenario::{Scenario, first};
-use crate::simulation::Command;
 use crate::view::address::{Controls, Wanted};
 
+use super::experiments::crash;
 use super::{Mode, Page, Screen};
-
-fn crash(process: ProcessId) -> Command {
-    let amnesia = Amnesia::NONE;
-    Command::Crash { process, amnesia }
-}
 
 impl Page {
     /// A running page of its own, so that the user's session stays as it is. The named processes start out crashed.

@@ -23,7 +23,8 @@ type Outcome = Result<String, &'static str>;
 
 const NO_LEADER: &str = "this cluster does not elect a leader";
 
-fn crash(process: ProcessId) -> Command {
+/// A crash that keeps the disk.
+pub(super) fn crash(process: ProcessId) -> Command {
     let amnesia = Amnesia::NONE;
     Command::Crash { process, amnesia }
 }
@@ -45,14 +46,14 @@ fn name(run: &Run, id: ProcessId) -> String {
 }
 
 /// Plays a copy of the run until `attempt` succeeds on it with the current leader. Failed attempts leave no trace.
-fn when_ready(run: &mut Run, attempt: fn(&mut Run, ProcessId) -> Option<String>) -> Option<String> {
+fn when_ready<T>(run: &mut Run, attempt: fn(&mut Run, ProcessId) -> Option<T>) -> Option<T> {
     let mut waiting = run.clone();
     for _ in 0..PATIENCE {
         if let Some(leader) = leader(waiting.cluster()) {
             let mut tried = waiting.clone();
-            if let Some(watch) = attempt(&mut tried, leader) {
+            if let Some(result) = attempt(&mut tried, leader) {
                 *run = tried;
-                return Some(watch);
+                return Some(result);
             }
         }
         waiting.step().then_some(())?;
@@ -116,14 +117,9 @@ fn leave_gap(run: &mut Run, leader: ProcessId) -> Option<String> {
     ))
 }
 
-/// Succeeds once a server can be replaced, and changes nothing.
-fn await_replacement(run: &mut Run, _: ProcessId) -> Option<String> {
-    replaceable(run.cluster()).map(|_| String::new())
-}
-
 /// A member other than the leader, preferably one that has lost its disk or is down.
-fn replaceable(cluster: &Cluster) -> Option<ProcessId> {
-    let leader = leader(cluster)?;
+fn replaceable(run: &mut Run, leader: ProcessId) -> Option<ProcessId> {
+    let cluster = run.cluster();
     let members = cluster.processes().filter(|(id, _)| {
         let is_member = cluster.roles(*id).acceptor && !cluster.is_removed(*id);
         is_member && *id != leader && cluster.check_addition(Some(*id)).is_ok()
@@ -219,16 +215,16 @@ impl Page {
     }
 
     /// Repairs what earlier experiments broke, so that a quorum remains, and carries out the next one.
-    fn attempt(
+    fn attempt<T>(
         &mut self,
-        attempt: fn(&mut Run, ProcessId) -> Option<String>,
+        attempt: fn(&mut Run, ProcessId) -> Option<T>,
         otherwise: &'static str,
-    ) -> Outcome {
+    ) -> Result<T, &'static str> {
         let mut run = self.session.borrow().run().clone();
         repair(&mut run);
-        let watch = when_ready(&mut run, attempt).ok_or(otherwise)?;
+        let result = when_ready(&mut run, attempt).ok_or(otherwise)?;
         *self.run_to_command() = run;
-        Ok(watch)
+        Ok(result)
     }
 
     fn replace_any(&mut self) -> Outcome {
@@ -236,9 +232,12 @@ impl Page {
         if self.scenario().setup.extensions.window.is_none() {
             return Err(FIXED);
         }
-        self.attempt(await_replacement, NO_LEADER)?;
-        let server = replaceable(self.session.borrow().run().cluster()).ok_or(FIXED)?;
+        let server = self.attempt(replaceable, "no leader can replace a server now")?;
+        let before = self.session.borrow().run().commands_done();
         self.replace(server);
+        if self.session.borrow().run().commands_done() == before {
+            return Err("this run cannot take another server");
+        }
         Ok(format!(
             "Replacing {} is a command in the log. Watch it get chosen: the new server votes a few slots later, and catches up.",
             name(self.session.borrow().run(), server)

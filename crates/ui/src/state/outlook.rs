@@ -33,8 +33,8 @@ pub struct Outlook {
     pub marks: Vec<(Mark, Millis)>,
 }
 
-/// The run, the branch, the number of commands and the last command that an outlook holds for.
-type Key = (RunId, BranchId, usize, Option<(Position, Command)>);
+/// The run, the branch and the last command, with its index, that an outlook holds for.
+type Key = (RunId, BranchId, Option<(usize, Position, Command)>);
 
 /// Only a command changes an outlook, so it is cached until the next one.
 #[derive(Default)]
@@ -42,11 +42,9 @@ pub(super) struct OutlookCache(Cell<Option<(Key, Rc<Outlook>)>>);
 
 impl OutlookCache {
     pub(super) fn of(&self, run: &Run) -> Rc<Outlook> {
-        let last = run
-            .commands()
-            .last()
-            .map(|(at, command)| (at, command.clone()));
-        let key = (run.id(), run.branch().id(), run.commands().count(), last);
+        let last = run.commands().enumerate().last();
+        let last = last.map(|(index, (at, command))| (index, at, command.clone()));
+        let key = (run.id(), run.branch().id(), last);
         let cached = self.0.take().filter(|(known, _)| *known == key);
         let outlook = cached.map_or_else(|| Rc::new(Outlook::of(run)), |(_, outlook)| outlook);
         self.0.set(Some((key, outlook.clone())));
