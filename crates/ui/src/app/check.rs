@@ -10,12 +10,13 @@ mod worker;
 
 use std::rc::Rc;
 
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::question::{Extension, outline};
 
-use super::state::{Action, Dispatch, GoalAction, Page, Screen, ScreenAction};
-use crate::app::browser::dom::{closest, find, reveal, window_size};
+use super::state::{Action, Dispatch, GoalAction, OpenAction, Page, Screen, ScreenAction};
+use crate::app::browser::dom::{find, reveal};
 use crate::app::browser::layout_effect::use_layout_effect;
 use about::{about, about_extension};
 use ask::questions;
@@ -77,7 +78,7 @@ pub fn Check(props: &CheckProps) -> Html {
         // That it failed is an alert, and would be said twice here.
         Status::Idle | Status::Failed(_) => Html::default(),
         Status::Running(covered) => progress(covered),
-        Status::Ended(ending) => result(ending, page, dispatch, &wider),
+        Status::Ended(ending) => result(ending, page, &play(dispatch, &props.onclose), &wider),
     };
     let status = match &*course {
         Status::Ended(ending) if ending.contradiction(page).is_some() => "vacuous".into(),
@@ -94,7 +95,7 @@ pub fn Check(props: &CheckProps) -> Html {
             } else {
                 <button type="button" class="primary" {onclick}>{ "Check" }</button>
             }
-            <div role="status" ref={says} onclick={make_room(dispatch, &props.onclose)}>{ state }</div>
+            <div role="status" ref={says}>{ state }</div>
             if let Status::Failed(why) = &*course {
                 <p class="verdict bad" role="alert">{ why }</p>
             }
@@ -112,22 +113,18 @@ pub fn Check(props: &CheckProps) -> Html {
     }
 }
 
-/// Brings a counterexample's caption into view when the user plays it. On a narrow screen, the tools have to go.
-fn make_room(dispatch: &Dispatch, onclose: &Callback<()>) -> Callback<MouseEvent> {
-    /// The widest window in which panels are below the stage, as in `style.css`.
-    const NARROW: f64 = 860.0;
+/// Opens a counterexample with its caption in view. Where the panel is below the stage, the tools have to go.
+fn play(dispatch: &Dispatch, onclose: &Callback<()>) -> Callback<OpenAction> {
     let (dispatch, onclose) = (dispatch.clone(), onclose.clone());
-    Callback::from(move |event: MouseEvent| {
-        if closest(&event, ".plays").is_none() {
+    Callback::from(move |open| {
+        dispatch.dispatch(Action::Open(open));
+        let Some((side, middle)) = find::<Element>(".side").zip(find::<Element>(".middle")) else {
             return;
-        }
-        for pane in [".side", ".middle"]
-            .into_iter()
-            .filter_map(find::<web_sys::Element>)
-        {
-            pane.set_scroll_top(0);
-        }
-        if window_size().0 <= NARROW {
+        };
+        side.set_scroll_top(0);
+        middle.set_scroll_top(0);
+        let left = |pane: &Element| pane.get_bounding_client_rect().left();
+        if left(&side) - left(&middle) < f64::from(middle.client_width()) / 4.0 {
             onclose.emit(());
             dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Lesson)));
         }

@@ -6,7 +6,7 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use crate::app::browser::dom::{get, number, text};
-use crate::app::state::{Action, Dispatch, OpenAction, Page};
+use crate::app::state::{OpenAction, Page};
 use crate::question::{violation, voids_check};
 use crate::scenario::Scenario;
 use crate::simulation::{Millis, Setup};
@@ -249,7 +249,7 @@ pub(super) fn progress(covered: &Covered) -> Html {
 pub(super) fn result(
     ending: &Rc<Ending>,
     page: &Page,
-    dispatch: &Dispatch,
+    play: &Callback<OpenAction>,
     wider: &Callback<u32>,
 ) -> Html {
     // The counterexample is about the same cluster, and names and delays are nothing to a check.
@@ -265,7 +265,7 @@ pub(super) fn result(
                     { format!("✗ It can get stuck: after {} steps nothing is chosen, and nothing more can happen.", ending.stuck.len()) }
                 </p>
             }
-            { play_counterexample(ending, dispatch) }
+            { play_counterexample(ending, play) }
             { check_wider(ending, wider) }
             { steps(&ending.trace) }
             { steps(&ending.stuck) }
@@ -373,22 +373,18 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
     }
 }
 
-fn play_counterexample(ending: &Ending, dispatch: &Dispatch) -> Option<Html> {
-    let scenario = Rc::new(ending.counterexample.clone()?);
-    let (dispatch, round) = (dispatch.clone(), ending.round);
-    let onclick = Callback::from(move |_: MouseEvent| {
-        let scenario = scenario.clone();
-        dispatch.dispatch(Action::Open(match round {
-            Some(round) => OpenAction::Loop(scenario, round),
-            None => OpenAction::Counterexample(scenario),
-        }));
+fn play_counterexample(ending: &Ending, play: &Callback<OpenAction>) -> Option<Html> {
+    let (scenario, round) = (Rc::new(ending.counterexample.clone()?), ending.round);
+    let onclick = play.reform(move |_: MouseEvent| match round {
+        Some(round) => OpenAction::Loop(scenario.clone(), round),
+        None => OpenAction::Counterexample(scenario.clone()),
     });
     let label = if round.is_some() {
         "Play the livelock"
     } else {
         "Play it"
     };
-    Some(html! { <button type="button" class="primary plays" {onclick}>{ label }</button> })
+    Some(html! { <button type="button" class="primary" {onclick}>{ label }</button> })
 }
 
 /// Nothing was found, but with more ballots something might be.
