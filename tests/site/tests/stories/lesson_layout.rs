@@ -1,6 +1,6 @@
 //! A lesson has a large stage, few controls and a caption that stays put.
 
-use site_tests::{Page, story};
+use site_tests::{Page, key, story};
 
 /// The stage's share of the window, the caption's corner, and whether the two overlap.
 const LAYOUT: &str =
@@ -102,6 +102,25 @@ fn the_live_cluster_offers_experiments_and_short_panels() {
             println!("{panel}: {height} px");
             assert!(height <= 700, "{panel} is {height} px high");
             assert_eq!(page.accessibility_complaints().await, [""; 0]);
+        }
+    });
+}
+
+#[test]
+fn arrow_keys_step_through_a_lesson() {
+    story(async |page| {
+        page.open("").await;
+        page.open_lesson("Hello", "hello").await;
+        at_step(&page, 1).await;
+        page.ask::<()>("document.activeElement.blur(); return null")
+            .await;
+        for (arrow, step) in [(key::RIGHT, "2"), (key::LEFT, "1")] {
+            page.strike(arrow).await;
+            page.wait_until("the step changes", async |page| {
+                let script = "return document.documentElement.dataset.beat ?? ''";
+                page.ask::<String>(script).await == step
+            })
+            .await;
         }
     });
 }

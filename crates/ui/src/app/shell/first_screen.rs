@@ -68,8 +68,11 @@ fn show_progress() {
     let next = Progress::read().next();
     let next = COURSE.iter().position(|lesson| Some(lesson.id) == next);
     if let Some(hint) = find::<Element>("#front .go span") {
-        let number = next.unwrap_or_default() + 1;
-        hint.set_text_content(Some(&format!("lesson {number} of {}", COURSE.len())));
+        let text = match next {
+            Some(index) => format!("lesson {} of {}", index + 1, COURSE.len()),
+            None => "again from lesson 1".into(),
+        };
+        hint.set_text_content(Some(&text));
     }
 }
 

@@ -27,7 +27,7 @@ pub const KEYS: [(&str, &str); 19] = [
     (". and ,", "one step forward, one step back"),
     ("Home, End", "jump to the start or the end"),
     ("< and >", "slower, faster"),
-    ("n, p", "next note, previous note"),
+    ("n, p", "next note, previous note; in a lesson also → and ←"),
     ("u, r", "undo, redo"),
     ("o, a, l", "add a proposer, an acceptor, a learner"),
     ("x", "start or cancel a partition"),
@@ -122,6 +122,9 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
                     "button, [type=checkbox], summary, [role=button], [role=slider], a[href]",
                 ),
                 "Home" | "End" => inside("input, [role=slider], [role=tab], [tabindex='0']"),
+                "ArrowLeft" | "ArrowRight" => {
+                    event.default_prevented() || inside("input, [role=slider], .menu.open")
+                }
                 _ => false,
             };
             // A key that is held down repeats: steps may, but nobody wants a crowd of proposers.
@@ -212,6 +215,10 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         )),
         "n" => Action::Story(StoryAction::Next),
         "p" => Action::Story(StoryAction::Back),
+        // A presentation has its own keys.
+        "ArrowLeft" | "ArrowRight" if page.is_sandbox() || page.teaching.presents => return None,
+        "ArrowRight" if page.has_story() => Action::Story(StoryAction::Next),
+        "ArrowLeft" if page.has_story() => Action::Story(StoryAction::Back),
         "u" => page
             .undoable()
             .map(|_| Action::History(HistoryAction::Undo))?,
