@@ -102,15 +102,16 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
 
 /// Who has promised a ballot, as long as they are asked for votes by nobody.
 fn promises(cluster: &Cluster, ballot: Ballot) -> PartialQuorum {
-    let is_under_way = |acceptor: &ProcessId| {
-        cluster.under_way().any(|its| {
-            let route = (its.from, its.to) == (*acceptor, ballot.proposer);
-            route && !its.copy && its.message.kind() == Kind::Promise
-        })
-    };
     let members = promised(cluster, ballot).into_iter();
-    let members = members.filter(|id| !is_under_way(id)).collect();
-    PartialQuorum::of(cluster, QuorumKind::Promise, ballot, &members)
+    let members = members.filter(|id| !is_promise_in_flight(cluster, *id, ballot.proposer));
+    PartialQuorum::of(cluster, QuorumKind::Promise, ballot, &members.collect())
+}
+
+/// Whether an acceptor's promise has yet to reach the proposer. A duplicate tells it nothing new.
+pub(super) fn is_promise_in_flight(cluster: &Cluster, from: ProcessId, to: ProcessId) -> bool {
+    cluster.under_way().any(|its| {
+        (its.from, its.to) == (from, to) && !its.copy && its.message.kind() == Kind::Promise
+    })
 }
 
 /// Who has voted in a ballot.

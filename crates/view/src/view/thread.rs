@@ -2,7 +2,6 @@
 //! because an acceptor that has promised it something had voted before.
 
 use crate::base::{Phrase, ProcessId, ProcessSet, Token, Vote, phrase};
-use crate::protocol::Kind;
 use crate::protocol::single::Phase;
 use crate::simulation::{Cluster, Names};
 
@@ -10,6 +9,7 @@ use super::area::Area;
 use super::frame::Frame;
 use super::geometry::{Point, Shape, Way};
 use super::letters::phrase_width;
+use super::partial_quorums::is_promise_in_flight;
 
 /// A proposer that gives way, and whose vote made it do so.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,18 +60,12 @@ pub fn gives_way(cluster: &Cluster) -> Vec<GivesWay> {
             return None;
         }
         // Of those that have promised, the vote of the highest ballot decides.
-        let unheard = |acceptor: ProcessId| {
-            let mut under_way = cluster.in_flight().chain(cluster.held());
-            under_way.any(|its| {
-                let promises = its.message.kind() == Kind::Promise;
-                promises && (its.from, its.to) == (acceptor, proposer)
-            })
-        };
         let votes = cluster.processes().filter_map(|(acceptor, process)| {
             let role = process.node.acceptor()?;
             let vote = role.vote().filter(|vote| vote.value == *value)?;
             // A promise that is still on its way has told the proposer nothing.
-            let heard = role.promised() == Some(*ballot) && !unheard(acceptor);
+            let heard = role.promised() == Some(*ballot)
+                && !is_promise_in_flight(cluster, acceptor, proposer);
             heard.then_some(GivesWay {
                 proposer,
                 acceptor,
