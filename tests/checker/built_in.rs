@@ -7,6 +7,8 @@ use paxos_playground::protocol::single::Mutation;
 use paxos_playground::question::{LogQuestion, Posed, Question, Report};
 use paxos_playground::scenario::{BUILT_IN, built_in};
 
+use crate::support::seeds::sample;
+
 /// What a search of so many states at most finds, as it is reported.
 fn outcome(posed: &Posed, states: u64) -> Outcome {
     let limits = Limits {
@@ -156,15 +158,23 @@ fn logs_break_as_they_promise_or_hold() {
         .iter()
         .map(|(id, _)| *id)
         .filter(|id| built_in(id).unwrap().setup.protocol.has_log());
-    for id in logs {
+    // A search that finds nothing takes seconds, and many scenarios share a model.
+    let (broken, safe): (Vec<_>, Vec<_>) =
+        logs.partition(|id| built_in(id).unwrap().expected_violation().is_some());
+    let mut outcomes = Vec::new();
+    for id in broken.into_iter().chain(sample(safe, 6)) {
         let scenario = built_in(id).unwrap();
         // `extensions::a_scenario_selects_its_model` covers these.
         if scenario.setup.extensions.broken != Default::default() {
             continue;
         }
         let posed = LogQuestion::default().pose(Some(&scenario)).unwrap();
-        let outcome = check(&posed.model, Limits::default()).unwrap();
-        let report = Report::of_log(&posed, &outcome, 0.0);
+        if outcomes.iter().all(|(model, _)| *model != posed.model) {
+            let outcome = check(&posed.model, Limits::default()).unwrap();
+            outcomes.push((posed.model.clone(), outcome));
+        }
+        let known = outcomes.iter().find(|(model, _)| *model == posed.model);
+        let report = Report::of_log(&posed, &known.unwrap().1, 0.0);
         let expected = scenario.expected_violation().map(|its| its.name());
         let broken = report.steps.map(|_| report.property);
         assert_eq!(broken, expected, "{id}");

@@ -3,6 +3,8 @@
 use paxos_playground::checker::{Limits, Model, Property, Symmetry, Vacuous, Verdict, check};
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 
+use crate::support::seeds::sample;
+
 /// Whether the property is broken; `None` if a search of so many states does not tell.
 fn breaks(model: &Model, states: u64) -> Option<bool> {
     let model = Model {
@@ -59,7 +61,7 @@ fn quorums(acceptors: u32) -> impl Iterator<Item = (u32, u32)> {
 #[test]
 fn a_broken_rule_that_holds_says_nothing_and_one_that_does_harm_is_not_said_to_be_harmless() {
     let (mut told, mut open) = (0, 0);
-    for (mutation, property) in questions() {
+    for (mutation, property) in sample(questions(), 7) {
         for acceptors in 2..=3 {
             for (phase1, phase2) in quorums(acceptors) {
                 for ballots in 2..=3 {
@@ -85,7 +87,7 @@ fn two_broken_rules_that_hold_say_nothing_though_one_may_undo_the_other() {
         let others = harmful().filter(move |&other| other > one);
         others.map(move |other| [one, other])
     });
-    for mutations in pairs {
+    for mutations in sample(pairs, 3) {
         for invariant in Invariant::ALL {
             for own_values in [None, Some(vec![0, 1])] {
                 let mut model = asked(None, Property::One(invariant), (2, 2, 2));

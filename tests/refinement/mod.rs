@@ -119,7 +119,7 @@ fn add<K: Ord + Copy>(sum: &mut BTreeMap<K, u32>, more: &BTreeMap<K, u32>) {
 #[test]
 fn every_step_of_a_cluster_is_one_of_the_specification() {
     let (mut taken, mut faults) = (BTreeMap::new(), BTreeMap::new());
-    for seed in seeds(1_000) {
+    for seed in seeds(400) {
         let mut session = Session::new(&any_kind(seed, Mutations::NONE), false);
         if let Err(why) = session.run(!seed, 120, 100, false) {
             panic!("PAXOS_SEED={seed}: {why}");

@@ -20,3 +20,9 @@ pub fn some_seeds(default: u64) -> std::ops::Range<u64> {
     let seeds = seeds(default);
     seeds.start..seeds.end.min(seeds.start + default)
 }
+
+/// Every `nth` case of an exhaustive test, or all of them in a long run.
+pub fn sample<T>(cases: impl IntoIterator<Item = T>, nth: usize) -> impl Iterator<Item = T> {
+    let is_long = number("PAXOS_SEEDS").is_some();
+    cases.into_iter().step_by(if is_long { 1 } else { nth })
+}

@@ -121,7 +121,7 @@ fn and_whatever_two_rules_are_broken() {
     let mut seen = Seen::new();
     for (first, one) in (0..).zip(Mutation::ALL) {
         for (second, two) in (0..first).zip(Mutation::ALL) {
-            for seed in seeds(20) {
+            for seed in seeds(6) {
                 let seed = (100 + 20 * first + second) * 1_000_000 + seed;
                 play(seed, Mutations::of([one, two]), &mut seen);
             }

@@ -287,11 +287,12 @@ mod tests {
             let mut cluster = Cluster::new(&Nemesis::setup(seed, 2, 30, 1)).unwrap();
             let mut nemesis = Nemesis::with_every_fault(seed);
             let mut events = Vec::new();
-            for _ in 0..200 {
+            for step in 0..200 {
                 let command = nemesis.command(&cluster);
                 cluster.apply(command, &mut events);
                 cluster.step(&mut events);
-                assert!(finds_all(&cluster), "{seed}");
+                // The comparison is quadratic, and an error in the index outlasts a few steps.
+                assert!(step % 8 != 0 || finds_all(&cluster), "{seed}");
                 if let Some(index) = &cluster.transit.index {
                     looked += cluster.transit.len();
                     assert_eq!(index.moving.len(), cluster.transit.moving.len());

@@ -57,8 +57,17 @@ fn the_check_notices_both_faults() {
 }
 
 #[test]
-fn no_text_is_clipped_or_wrapped_inside_a_word() {
-    story(async |page| {
+fn no_text_is_clipped_or_split_on_a_phone() {
+    assert_legible(&[(390, 844)]);
+}
+
+#[test]
+fn no_text_is_clipped_or_split_in_larger_windows() {
+    assert_legible(&[(1280, 800), (1366, 650), (680, 760)]);
+}
+
+fn assert_legible(sizes: &'static [(u32, u32)]) {
+    story(async move |page| {
         let mut wrong = vec![];
         // Each screen, and the keys that lead to its most crowded state.
         let screens = [
@@ -76,7 +85,7 @@ fn no_text_is_clipped_or_wrapped_inside_a_word() {
             ("?scenario=duel", "2x"),
             ("?scenario=duel", "?"),
         ];
-        for (width, height) in [(1280, 800), (1366, 650), (680, 760), (390, 844)] {
+        for &(width, height) in sizes {
             page.use_screen(width, height).await;
             for (query, keys) in screens {
                 page.open(query).await;
