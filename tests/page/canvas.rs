@@ -327,3 +327,40 @@ fn typed_values_stay_with_their_run() {
     user.undo();
     assert_eq!(typed(&user), "third");
 }
+
+#[test]
+fn undone_proposals_return_to_their_fields() {
+    let mut user = prepared();
+    let typed = |user: &User| ["P", "Q"].map(|name| user.page.draft(user.id(name)).to_owned());
+    user.play();
+    user.settle();
+    user.undo();
+    assert_eq!(typed(&user), ["cats", "dogs"]);
+    user.redo();
+    assert_eq!(typed(&user), ["", ""]);
+}
+
+#[test]
+fn a_counterexample_leads_back_and_its_processes_stand_apart() {
+    use paxos_playground::checker::{Limits, Verdict, check};
+    use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
+
+    let mut user = User::open("");
+    user.act(Action::Open(OpenAction::Sandbox));
+    let (own, mut scenario) = (user.run().id(), user.page.as_played());
+    scenario.setup.mutations = Mutations::of(Mutation::named("own-value-always"));
+    let posed = paxos_playground::question::Question::default()
+        .pose(Some(&scenario))
+        .unwrap();
+    let Verdict::Violated { trace, .. } = check(&posed.model, Limits::default()).unwrap().verdict
+    else {
+        panic!("the rule is needed")
+    };
+    let found = scenario
+        .counterexample(&posed.model, &trace, Invariant::Agreement, &posed.names)
+        .unwrap();
+    user.act(Action::Open(OpenAction::Counterexample(found.into())));
+    assert_eq!(user.page.checked_run(), Some(own));
+    let [p, q] = ["P", "Q"].map(|name| arranged(&user.page.scenario())[usize::from(user.id(name).0)]);
+    assert!((p.y - q.y).abs() >= 200.0, "{p:?} {q:?}");
+}

@@ -350,7 +350,8 @@ impl About {
         if !self.added.is_empty() {
             let mut added = Vec::new();
             for one in &proposals.added {
-                let which = if one.process.is_none() { ", which" } else { "" };
+                let is_alone = one.process.is_none() && proposals.added.len() == 1;
+                let which = if is_alone { ", which" } else { "" };
                 added.push(format!(
                     "{}{which} proposes {}",
                     one.proposer,

@@ -72,8 +72,19 @@ pub(super) fn tell_way(scenario: &mut Scenario, reach: Option<&str>, lack: &str,
 }
 
 impl Scenario {
-    /// Puts whoever has a namesake in this scenario where that one stands.
+    /// Puts whoever has a namesake in this scenario where that one stands, unless a newcomer would then cover a process.
     fn place(&self, other: &mut Scenario) {
+        /// The room that a card needs on the plane, in either direction.
+        const ROOM: f64 = 200.0;
+        let specs = other.setup.processes.iter().zip(&other.places);
+        let mut newcomers = specs.filter(|(spec, _)| self.setup.id_of(&spec.name).is_none());
+        let is_crowded = newcomers.any(|(_, new)| {
+            let mut known = self.places.iter();
+            known.any(|old| (old.x - new.x).abs().max((old.y - new.y).abs()) < ROOM)
+        });
+        if is_crowded {
+            return;
+        }
         for (spec, place) in other.setup.processes.iter().zip(&mut other.places) {
             // The reader knows them by where they stand.
             if let Some(id) = self.setup.id_of(&spec.name) {

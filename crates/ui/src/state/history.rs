@@ -156,10 +156,18 @@ impl Page {
 
     pub(super) fn undo(&mut self) {
         if self.command_to_undo(&self.session.borrow()).is_some() {
-            return self.repeat_within_group(|run| {
+            let before = self.proposals();
+            self.repeat_within_group(|run| {
                 run.seek_to(run.end());
                 run.undo()
             });
+            // A proposal that is taken back returns to its field.
+            for (id, value) in before.into_iter().skip(self.proposals().len()) {
+                if !self.is_log() && self.draft(id).is_empty() {
+                    self.set_draft(id, value.to_string());
+                }
+            }
+            return;
         }
         let step = last_possible(&mut self.undo_stack, &self.session.borrow());
         if let Some(step) = step {
@@ -170,7 +178,8 @@ impl Page {
 
     pub(super) fn redo(&mut self) {
         if self.command_to_redo(&self.session.borrow()).is_some() {
-            return self.repeat_within_group(Run::redo);
+            self.repeat_within_group(Run::redo);
+            return self.drop_proposed_drafts();
         }
         let step = last_possible(&mut self.redo_stack, &self.session.borrow());
         if let Some(step) = step {

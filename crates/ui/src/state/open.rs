@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::goals::{GOALS, StartedGoal};
-use crate::history::{Run, Session};
+use crate::history::{Run, RunId, Session};
 use crate::scenario::{LIVE, Scenario, built_in, limits};
 use crate::view::address::{BETWEEN, Wanted};
 use crate::view::frame::View;
@@ -200,8 +200,10 @@ impl Page {
             }
             OpenAction::Counterexample(scenario) => {
                 let old = self.session.borrow().number();
+                let checked = self.session.borrow().run().id();
                 self.selected = None;
                 self.begin_and_keep(Scenario::clone(&scenario), None, true);
+                self.checked = Some((self.session.borrow().run().id(), checked));
                 let text = format!("This is the shortest run that gets there. Run {old} is saved.");
                 self.notify(text, false);
                 self.reduce_story(StoryAction::Begin, None);
@@ -230,6 +232,12 @@ impl Page {
         for left_out in sentences {
             self.notify(format!("{left_out}."), true);
         }
+    }
+
+    /// The run that was checked, while its counterexample is shown.
+    pub fn checked_run(&self) -> Option<RunId> {
+        let (session, (counterexample, checked)) = (self.session.borrow(), self.checked?);
+        (session.run().id() == counterexample && session.get(checked).is_some()).then_some(checked)
     }
 
     /// Whether the reader made something of the run that is shown: such a run is kept.

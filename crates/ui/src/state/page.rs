@@ -110,6 +110,8 @@ pub struct Page {
     pub(super) reading: u32,
     /// A run that comes to where it was before, and from when to when its last round is.
     pub round: Option<(RunId, (Millis, Millis))>,
+    /// The counterexample that was opened last, and the run that was checked.
+    pub(super) checked: Option<(RunId, RunId)>,
     /// The run in which chaos is on.
     pub(super) chaos: Option<RunId>,
     /// The run that was last left with the protocol switch, and whether it has a replicated log.
@@ -237,6 +239,7 @@ impl Page {
             left_at: None,
             reading: 0,
             round: None,
+            checked: None,
             chaos: None,
             left_by_switch: None,
             past_end: false,

@@ -148,7 +148,7 @@ impl Page {
     }
 
     /// Returns the script's proposals and the user's, the latest last.
-    fn proposals(&self) -> Vec<(ProcessId, Arc<str>)> {
+    pub(super) fn proposals(&self) -> Vec<(ProcessId, Arc<str>)> {
         let session = self.session.borrow();
         let run = session.run();
         let planned = run.scenario().script.iter().map(|(_, command)| command);

@@ -8,6 +8,10 @@ use super::events::{changed_nothing, has_row, sentence};
 /// Only this many of the latest events are searched, because this runs for every rendering.
 const RECENT: usize = 400;
 
+/// Ends a narration in which nothing has followed from the change yet.
+#[doc(hidden)]
+pub const PRESS_PLAY: &str = "Press Play to continue.";
+
 /// Returns the user's last change, the first loss after it, and the outcome or else the latest event.
 pub fn narrate(run: &Run) -> String {
     let names = Names::new(&run.scenario().setup, run.cluster());
@@ -46,7 +50,7 @@ pub fn narrate(run: &Run) -> String {
         );
     }
     if loss.is_none() && outcome.is_none() && run.next_due().is_some() {
-        text += "Press Play to continue.";
+        text += PRESS_PLAY;
     }
     text.trim_end().into()
 }

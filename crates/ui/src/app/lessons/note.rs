@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::history::Run;
 use crate::scenario::Note;
 use crate::simulation::visible;
-use crate::view::narration::narrate;
+use crate::view::narration::{PRESS_PLAY, narrate};
 
 use super::asking::{asked_note, spoken_answers};
 use crate::app::state::{Mode, Onward, Page};
@@ -48,7 +48,11 @@ fn current(page: &Page, run: &Run) -> Option<Caption> {
         run.is_changed()
     };
     if is_own {
-        return Some(("Your experiment".into(), visible(&narrate(run))));
+        let mut text = narrate(run);
+        if page.mode.is_playing() {
+            text.truncate(text.trim_end_matches(PRESS_PLAY).len());
+        }
+        return Some(("Your experiment".into(), visible(&text)));
     }
     let Some(index) = page.latest_note(run) else {
         return (!beats.is_empty()).then(|| opening(run));

@@ -8,11 +8,11 @@ use crate::simulation::visible;
 use super::asking::{self, answers};
 use super::note::{Ring, caption};
 use crate::app::browser::dom::on_typed;
-use crate::app::browser::focus::{focus_onward, focus_soon};
+use crate::app::browser::focus::{focus_onward, focus_soon, focus_stage};
 use crate::app::shell::buttons::press;
 use crate::app::state::{
-    Action, Dispatch, GoalAction, Onward, Page, Screen, ScreenAction, StoryAction, Tab, TimeAction,
-    ViewAction,
+    Action, Dispatch, GoalAction, HistoryAction, Onward, Page, Screen, ScreenAction, StoryAction,
+    Tab, TimeAction, ViewAction,
 };
 
 /// The card, if there is a lesson, an experiment with one, or a question.
@@ -167,6 +167,15 @@ fn onward(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
     if is_diverted(page, run) {
         return resume(dispatch, Some("next returns"));
+    }
+    if let Some(checked) = page.checked_run().filter(|_| ends(page, run)) {
+        let dispatch = dispatch.clone();
+        let onclick = Callback::from(move |_| {
+            dispatch.dispatch(Action::History(HistoryAction::ShowRun(checked)));
+            dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Build)));
+            focus_stage();
+        });
+        return html! { <button type="button" class="next leads returns" {onclick}>{ "Back to your cluster" }</button> };
     }
     if ends(page, run) {
         let next = Onward::after(&run.scenario().id).filter(|_| page.embed.is_none());
