@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::protocol::{Any, Protocol};
 use crate::simulation::Cluster;
 
 /// How many keyframes a run keeps.
@@ -32,25 +33,25 @@ impl Default for KeyframePolicy {
 
 /// The cluster as it was after so many steps, at the time of the last of them.
 #[derive(Debug)]
-pub(super) struct Keyframe {
+pub(super) struct Keyframe<P: Protocol> {
     pub(super) steps: u64,
     pub(super) events: usize,
-    pub(super) cluster: Cluster,
+    pub(super) cluster: Cluster<P>,
     bytes: usize,
 }
 
 /// The keyframes of a line, oldest first. The first is the start of the run and always stays.
 #[derive(Clone, Debug)]
-pub(super) struct Keyframes {
-    frames: Vec<Arc<Keyframe>>,
+pub(super) struct Keyframes<P: Protocol = Any> {
+    frames: Vec<Arc<Keyframe<P>>>,
     policy: KeyframePolicy,
     /// The distance that is kept now, in events.
     distance: usize,
     bytes: usize,
 }
 
-impl Keyframes {
-    pub(super) fn new(start: Cluster, bytes: usize, policy: KeyframePolicy) -> Self {
+impl<P: Protocol> Keyframes<P> {
+    pub(super) fn new(start: Cluster<P>, bytes: usize, policy: KeyframePolicy) -> Self {
         let start = Keyframe {
             steps: 0,
             events: 0,
@@ -67,7 +68,7 @@ impl Keyframes {
     }
 
     /// Returns the last one that is not later than so many steps.
-    pub(super) fn before(&self, steps: u64) -> &Keyframe {
+    pub(super) fn before(&self, steps: u64) -> &Keyframe<P> {
         // The first one has no steps, so there is always one before.
         let after = self.frames.partition_point(|frame| frame.steps <= steps);
         &self.frames[after.max(1) - 1]
@@ -81,7 +82,7 @@ impl Keyframes {
     }
 
     /// Keeps this state, and drops others if that is too much.
-    pub(super) fn add(&mut self, cluster: &Cluster, steps: u64, events: usize, bytes: usize) {
+    pub(super) fn add(&mut self, cluster: &Cluster<P>, steps: u64, events: usize, bytes: usize) {
         self.bytes += bytes;
         self.frames.push(Arc::new(Keyframe {
             steps,

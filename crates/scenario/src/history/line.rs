@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::protocol::{Any, Protocol};
 use crate::simulation::{Cluster, Event, Millis};
 
 use super::branch::{Recorded, commands_before};
@@ -20,16 +21,16 @@ struct Mark {
 
 /// The events of a line, the steps that brought them, and keyframes.
 #[derive(Clone, Debug)]
-pub(super) struct Line {
-    pub(super) events: Log<Event>,
-    pub(super) keyframes: Keyframes,
+pub(super) struct Line<P: Protocol = Any> {
+    pub(super) events: Log<Event<P>>,
+    pub(super) keyframes: Keyframes<P>,
     marks: Log<Mark>,
     /// How many commands the scenario's script has.
     script: usize,
 }
 
-impl Line {
-    pub(super) fn new(start: &Cluster, script: usize, policy: KeyframePolicy) -> Self {
+impl<P: Protocol> Line<P> {
+    pub(super) fn new(start: &Cluster<P>, script: usize, policy: KeyframePolicy) -> Self {
         let bytes = memory::of_cluster(start);
         Self {
             events: Log::default(),
@@ -90,7 +91,7 @@ impl Line {
     }
 
     /// Records one more step, with the state that it led to; takes the events.
-    pub(super) fn push(&mut self, events: &mut Vec<Event>, cluster: &Cluster) {
+    pub(super) fn push(&mut self, events: &mut Vec<Event<P>>, cluster: &Cluster<P>) {
         events.drain(..).for_each(|event| self.events.push(event));
         self.marks.push(Mark {
             at: cluster.now(),
@@ -111,12 +112,12 @@ impl Line {
     }
 
     /// Returns the bytes of the line and of the state at the cursor.
-    pub(super) fn bytes(&self, cluster: &Cluster) -> usize {
+    pub(super) fn bytes(&self, cluster: &Cluster<P>) -> usize {
         let processes = cluster.processes().count();
         // The pieces of a log may be shared with others; here each is counted, for the line keeps it
         // alive.
         let seen = &mut BTreeSet::new();
-        let beside = |event: &Event| memory::beside_event(event, processes);
+        let beside = |event: &Event<P>| memory::beside_event(event, processes);
         let events = self.events.bytes(seen, beside) + self.marks.bytes(seen, |_| 0);
         let states = self.keyframes.bytes() + memory::of_cluster(cluster);
         events + states + self.script * memory::SCHEDULED
@@ -128,12 +129,12 @@ impl Line {
 ///
 /// Nothing is decided anew: a command is given after as many steps as it was the first time and
 /// when the clock shows the same, and everything between follows from the state.
-pub(super) fn replay(
-    cluster: &mut Cluster,
+pub(super) fn replay<P: Protocol>(
+    cluster: &mut Cluster<P>,
     steps: u64,
     to: Position,
     commands: &Log<Recorded>,
-    mut each: impl FnMut(&Cluster, &mut Vec<Event>),
+    mut each: impl FnMut(&Cluster<P>, &mut Vec<Event<P>>),
 ) {
     let mut events = Vec::new();
     let mut given = commands_before(commands, steps);
@@ -155,7 +156,7 @@ pub(super) fn replay(
 }
 
 /// Lets the clock go on to a time before which nothing is due.
-pub(super) fn wait(cluster: &mut Cluster, time: Millis) {
+pub(super) fn wait<P: Protocol>(cluster: &mut Cluster<P>, time: Millis) {
     // Also what is due at this very instant may be meant to come only after the next command.
     if cluster.now() < time {
         debug_assert!(cluster.next_due().is_none_or(|due| due > time));

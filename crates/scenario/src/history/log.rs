@@ -5,6 +5,7 @@ use std::fmt;
 use std::ops::{Index, Range};
 use std::sync::Arc;
 
+use crate::protocol::{Any, Protocol};
 use crate::simulation::Event;
 
 /// How many entries lie in one piece. The last piece of a list is its own; all others may be
@@ -122,15 +123,22 @@ impl<T: Clone> Log<T> {
 }
 
 /// The first events of a line, in their order: cheap to pass around, to index and to cut.
-#[derive(Clone, Copy)]
-pub struct Events<'a> {
-    log: &'a Log<Event>,
+pub struct Events<'a, P: Protocol = Any> {
+    log: &'a Log<Event<P>>,
     start: usize,
     end: usize,
 }
 
-impl<'a> Events<'a> {
-    pub(super) fn of(log: &'a Log<Event>, end: usize) -> Self {
+impl<P: Protocol> Clone for Events<'_, P> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<P: Protocol> Copy for Events<'_, P> {}
+
+impl<'a, P: Protocol> Events<'a, P> {
+    pub(super) fn of(log: &'a Log<Event<P>>, end: usize) -> Self {
         let start = 0;
         Self { log, start, end }
     }
@@ -146,19 +154,19 @@ impl<'a> Events<'a> {
     }
 
     /// Returns the event at this index.
-    pub fn get(&self, index: usize) -> Option<&'a Event> {
+    pub fn get(&self, index: usize) -> Option<&'a Event<P>> {
         let index = self.start.checked_add(index)?;
         self.log.get(index).filter(|_| index < self.end)
     }
 
     /// Returns the latest event.
-    pub fn last(&self) -> Option<&'a Event> {
+    pub fn last(&self) -> Option<&'a Event<P>> {
         self.len().checked_sub(1).and_then(|last| self.get(last))
     }
 
     /// Returns those from one index up to another, which is not included. What is not there is left
     /// out.
-    pub fn range(&self, range: Range<usize>) -> Events<'a> {
+    pub fn range(&self, range: Range<usize>) -> Events<'a, P> {
         let end = self.start.saturating_add(range.end).min(self.end);
         Events {
             log: self.log,
@@ -168,48 +176,48 @@ impl<'a> Events<'a> {
     }
 
     /// One after another, from either end.
-    pub fn iter(&self) -> EventsIter<'a> {
+    pub fn iter(&self) -> EventsIter<'a, P> {
         EventsIter(*self)
     }
 
     /// A copy that does not depend on the run.
-    pub fn to_vec(&self) -> Vec<Event> {
+    pub fn to_vec(&self) -> Vec<Event<P>> {
         self.iter().cloned().collect()
     }
 }
 
-impl Index<usize> for Events<'_> {
-    type Output = Event;
+impl<P: Protocol> Index<usize> for Events<'_, P> {
+    type Output = Event<P>;
 
     /// Panics if there is no such event, as indexing a slice does.
-    fn index(&self, index: usize) -> &Event {
+    fn index(&self, index: usize) -> &Event<P> {
         let event = self.get(index);
         event.expect("the index is less than the number of events")
     }
 }
 
-impl<'a> IntoIterator for Events<'a> {
-    type Item = &'a Event;
-    type IntoIter = EventsIter<'a>;
+impl<'a, P: Protocol> IntoIterator for Events<'a, P> {
+    type Item = &'a Event<P>;
+    type IntoIter = EventsIter<'a, P>;
 
-    fn into_iter(self) -> EventsIter<'a> {
+    fn into_iter(self) -> EventsIter<'a, P> {
         self.iter()
     }
 }
 
-impl PartialEq for Events<'_> {
+impl<P: Protocol> PartialEq for Events<'_, P> {
     fn eq(&self, other: &Self) -> bool {
         self.iter().eq(other.iter())
     }
 }
 
-impl<T: AsRef<[Event]> + ?Sized> PartialEq<T> for Events<'_> {
+impl<P: Protocol, T: AsRef<[Event<P>]> + ?Sized> PartialEq<T> for Events<'_, P> {
     fn eq(&self, other: &T) -> bool {
         self.iter().eq(other.as_ref())
     }
 }
 
-impl fmt::Debug for Events<'_> {
+impl<P: Protocol> fmt::Debug for Events<'_, P> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_list().entries(self.iter()).finish()
     }
@@ -217,12 +225,12 @@ impl fmt::Debug for Events<'_> {
 
 /// What [`Events::iter`] gives.
 #[derive(Clone, Debug)]
-pub struct EventsIter<'a>(Events<'a>);
+pub struct EventsIter<'a, P: Protocol = Any>(Events<'a, P>);
 
-impl<'a> Iterator for EventsIter<'a> {
-    type Item = &'a Event;
+impl<'a, P: Protocol> Iterator for EventsIter<'a, P> {
+    type Item = &'a Event<P>;
 
-    fn next(&mut self) -> Option<&'a Event> {
+    fn next(&mut self) -> Option<&'a Event<P>> {
         let event = self.0.get(0)?;
         self.0.start += 1;
         Some(event)
@@ -232,22 +240,22 @@ impl<'a> Iterator for EventsIter<'a> {
         (self.0.len(), Some(self.0.len()))
     }
 
-    fn nth(&mut self, n: usize) -> Option<&'a Event> {
+    fn nth(&mut self, n: usize) -> Option<&'a Event<P>> {
         // At once: the usual way looks at every event that is skipped.
         self.0 = self.0.range(n..usize::MAX);
         self.next()
     }
 }
 
-impl<'a> DoubleEndedIterator for EventsIter<'a> {
-    fn next_back(&mut self) -> Option<&'a Event> {
+impl<'a, P: Protocol> DoubleEndedIterator for EventsIter<'a, P> {
+    fn next_back(&mut self) -> Option<&'a Event<P>> {
         let event = self.0.last()?;
         self.0.end -= 1;
         Some(event)
     }
 }
 
-impl ExactSizeIterator for EventsIter<'_> {}
+impl<P: Protocol> ExactSizeIterator for EventsIter<'_, P> {}
 
 #[cfg(test)]
 mod tests {

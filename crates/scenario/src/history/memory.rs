@@ -1,15 +1,12 @@
 //! How many bytes a history takes: an estimate from what it holds, on the high side, for nothing
 //! can ask the allocator in a browser.
 
-use crate::base::{Ballot, ProcessId};
-use crate::protocol::{Kind, Tally, multi};
+use crate::base::{Ballot, ProcessId, Roles};
+use crate::protocol::{Kind, Protocol, Tally};
 use crate::simulation::{Cluster, Command, Envelope, Event, Fact, Process};
 
 /// What an allocator takes for itself, and loses by rounding up.
 const ALLOCATION: usize = 24;
-/// A place in the queue of what is to come: key and content, in tree nodes that are two thirds
-/// full or better.
-const QUEUED: usize = (size_of::<Envelope>() + 32) * 3 / 2;
 
 /// What is counted for each pair of processes that talk: how many messages of each kind.
 const PAIR: usize = size_of::<u32>() * Kind::ALL.len();
@@ -29,12 +26,12 @@ fn set(processes: usize) -> usize {
 pub(super) const SCHEDULED: usize = size_of::<Command>() + 16;
 
 /// A cluster, without its script.
-pub(super) fn of_cluster(cluster: &Cluster) -> usize {
+pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
     let count = cluster.processes().count();
     let tally = size_of::<Tally>() + set(count);
     let tallies: usize = cluster
         .processes()
-        .filter_map(|(_, process)| process.node.learner())
+        .filter_map(|(_, process)| P::learner(&process.node))
         .map(|learner| {
             let outside = learner.tallies().iter();
             let outside: usize = outside.map(|tally| tally.elsewhere.len()).sum();
@@ -45,34 +42,32 @@ pub(super) fn of_cluster(cluster: &Cluster) -> usize {
     // The observer counts votes as a learner does.
     let tallies = tallies + cluster.votes_cast().len();
     let messages = cluster.count_under_way();
-    let has = |wanted: fn(&Process) -> bool| {
+    // A place in the queue of what is to come: key and content, in tree nodes that are two thirds full or better.
+    let queued = (size_of::<Envelope<P::Message>>() + 32) * 3 / 2;
+    let has = |wanted: fn(Roles) -> bool| {
         let all = cluster.processes();
-        all.filter(|(_, process)| wanted(process)).count()
+        all.filter(|(id, _)| wanted(cluster.roles(*id))).count()
     };
     // Acceptors talk to the others, who talk to acceptors: of each pair each counts what it has sent.
-    let pairs = 2
-        * has(|its| its.node.acceptor().is_some())
-        * has(|its| its.node.proposer().is_some() || its.node.learner().is_some());
-    let logs = cluster
-        .processes()
-        .filter_map(|(_, process)| process.node.multi());
-    let logs: usize = logs.map(multi::Node::bytes).sum();
+    let pairs = 2 * has(|its| its.acceptor) * has(|its| its.proposer || its.learner);
+    let nodes = cluster.processes().map(|(_, process)| &process.node);
+    let logs: usize = nodes.map(P::heap_bytes).sum();
     // Each proposer has two sets, and a link another; a list can have grown to twice of what it needs.
-    size_of::<Cluster>()
-        + count * (size_of::<Process>() + ALLOCATION + 3 * set(count) + WATCHED)
+    size_of::<Cluster<P>>()
+        + count * (size_of::<Process<P>>() + ALLOCATION + 3 * set(count) + WATCHED)
         + tallies * tally
         + logs
         + cluster.watched() * REMEMBERED
         + (messages * if cluster.names_messages() { 3 } else { 1 } + cluster.waiting().len())
-            * QUEUED
+            * queued
         + pairs * PAIR
 }
 
 /// What an event points to, beside its own bytes.
-pub(super) fn beside_event(event: &Event, processes: usize) -> usize {
+pub(super) fn beside_event<P: Protocol>(event: &Event<P>, processes: usize) -> usize {
     match &event.fact {
         Fact::Step { step, .. } => {
-            let summary = step.summary();
+            let summary = P::summary(step);
             summary.quorum.map_or(0, |_| set(processes)) + of_list(summary.elsewhere)
         }
         Fact::Chosen { .. } => set(processes),

@@ -13,6 +13,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use crate::base::ProcessId;
+use crate::protocol::{Any, Protocol};
 use crate::scenario::{Place, Scenario, Story, tidy};
 use crate::simulation::{Cluster, Command, Event, Millis, SetupError};
 
@@ -32,7 +33,7 @@ pub use repeat::GivenCommand;
 ///
 /// The rules are in the documentation of [the module](super).
 #[derive(Clone, Debug)]
-pub struct Run {
+pub struct Run<P: Protocol = Any> {
     id: RunId,
     scenario: Arc<Scenario>,
     /// The beats of the scenario, once somebody has asked for them.
@@ -46,9 +47,9 @@ pub struct Run {
     cut: Option<Position>,
     cursor: Position,
     /// The state at the cursor.
-    cluster: Cluster,
+    cluster: Cluster<P>,
     /// All of the shown branch, also what lies beyond the cursor and the cut.
-    line: Line,
+    line: Line<P>,
     /// The texts of the values of that line.
     values: Vec<Arc<str>>,
     /// What redo returns to, the latest last.
@@ -73,7 +74,52 @@ impl Run {
         scenario: Arc<Scenario>,
         policy: KeyframePolicy,
     ) -> Result<Self, SetupError> {
-        let cluster = scenario.cluster()?;
+        Self::start(scenario, policy)
+    }
+
+    /// Gives a process another name. Names mean nothing to the protocol, so the run stays.
+    ///
+    /// # Errors
+    /// If the name is none (see [`is_name`](crate::simulation::is_name)) or taken; then nothing changes.
+    pub fn rename(&mut self, id: ProcessId, name: &str) -> Result<(), SetupError> {
+        let mut scenario = Scenario::clone(&self.scenario);
+        // Tried on a copy, so that a name that is refused leaves the run as it was.
+        scenario.rename(id, name)?;
+        // Membership changes name their servers in the log. A run that is too long to replay keeps the old names there.
+        if scenario.setup.extensions.window.is_some() && self.replay_as(scenario.clone()).is_ok() {
+            return Ok(());
+        }
+        self.scenario = Arc::new(scenario);
+        // Notes call processes by their names, so their texts are made anew.
+        self.story = OnceLock::new();
+        Ok(())
+    }
+
+    /// Returns the cluster at the cursor as one of its processes knows it; for a replicated log, from the last 10,000 events.
+    pub fn known_by(&self, id: ProcessId) -> Cluster {
+        // Of a replicated log only the latest slots are shown, and its runs have no end.
+        let most = if self.scenario.setup.protocol.has_log() {
+            10_000
+        } else {
+            usize::MAX
+        };
+        let events = self.events();
+        self.cluster
+            .known_by(id, events.iter().skip(events.len().saturating_sub(most)))
+    }
+}
+
+impl<P: Protocol> Run<P> {
+    /// Like [`Run::new`], but every process runs the protocol `P`, whichever one the scenario names.
+    ///
+    /// # Errors
+    /// If the scenario's setup is unsound.
+    pub fn of_protocol(scenario: Arc<Scenario>) -> Result<Self, SetupError> {
+        Self::start(scenario, KeyframePolicy::default())
+    }
+
+    fn start(scenario: Arc<Scenario>, policy: KeyframePolicy) -> Result<Self, SetupError> {
+        let cluster = scenario.cluster_of()?;
         let script = scenario.commands().count();
         Ok(Self {
             id: RunId::next(),
@@ -111,49 +157,18 @@ impl Run {
         scenario.places = tidy(&scenario.setup.processes);
     }
 
-    /// Gives a process another name. Names mean nothing to the protocol, so the run stays.
-    ///
-    /// # Errors
-    /// If the name is none (see [`is_name`](crate::simulation::is_name)) or taken; then nothing changes.
-    pub fn rename(&mut self, id: ProcessId, name: &str) -> Result<(), SetupError> {
-        let mut scenario = Scenario::clone(&self.scenario);
-        // Tried on a copy, so that a name that is refused leaves the run as it was.
-        scenario.rename(id, name)?;
-        // Membership changes name their servers in the log. A run that is too long to replay keeps the old names there.
-        if scenario.setup.extensions.window.is_some() && self.replay_as(scenario.clone()).is_ok() {
-            return Ok(());
-        }
-        self.scenario = Arc::new(scenario);
-        // Notes call processes by their names, so their texts are made anew.
-        self.story = OnceLock::new();
-        Ok(())
-    }
-
     /// Returns the cluster at the cursor.
-    pub fn cluster(&self) -> &Cluster {
+    pub fn cluster(&self) -> &Cluster<P> {
         &self.cluster
     }
 
-    /// Returns the cluster at the cursor as one of its processes knows it; for a replicated log, from the last 10,000 events.
-    pub fn known_by(&self, id: ProcessId) -> Cluster {
-        // Of a replicated log only the latest slots are shown, and its runs have no end.
-        let most = if self.scenario.setup.protocol.has_log() {
-            10_000
-        } else {
-            usize::MAX
-        };
-        let events = self.events();
-        self.cluster
-            .known_by(id, events.iter().skip(events.len().saturating_sub(most)))
-    }
-
     /// Returns all that has happened at the cursor.
-    pub fn events(&self) -> Events<'_> {
+    pub fn events(&self) -> Events<'_, P> {
         Events::of(&self.line.events, self.line.events_at(self.cursor.steps))
     }
 
     /// Returns all that is recorded of the shown line, what lies beyond the cursor included.
-    pub fn recorded(&self) -> Events<'_> {
+    pub fn recorded(&self) -> Events<'_, P> {
         Events::of(&self.line.events, self.line.events_at(self.end().steps))
     }
 
@@ -174,7 +189,7 @@ impl Run {
     }
 
     /// Returns the cluster as it was before the last step at the cursor; `None` at the start.
-    pub fn before_last_step(&self) -> Option<Cluster> {
+    pub fn before_last_step(&self) -> Option<Cluster<P>> {
         let to = self.line.stop(self.cursor.steps.checked_sub(1)?);
         // Only one state is kept beside the keyframes; any other is played again when somebody asks.
         let frame = self.line.keyframes.before(to.steps);
@@ -367,7 +382,7 @@ impl Run {
     }
 
     /// Records a step that was just done from the cursor on, and was not recorded before.
-    fn record(&mut self, events: &mut Vec<Event>) {
+    fn record(&mut self, events: &mut Vec<Event<P>>) {
         // Something else has happened here before: that future stays whole, and this one is a branch.
         if self.cursor.steps < self.branch().end.steps {
             self.open_branch();

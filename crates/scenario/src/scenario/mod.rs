@@ -50,6 +50,7 @@ mod write;
 
 use std::fmt;
 
+use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Command, Millis, Setup, SetupError};
 
 pub use crate::simulation::Asked;
@@ -127,7 +128,12 @@ impl Scenario {
     /// # Errors
     /// If the setup is unsound, which a scenario that was read is not.
     pub fn cluster(&self) -> Result<Cluster, SetupError> {
-        let mut cluster = Cluster::new(&self.setup)?;
+        self.cluster_of()
+    }
+
+    /// The same with the protocol `P`, whichever one the scenario names.
+    pub(crate) fn cluster_of<P: Protocol>(&self) -> Result<Cluster<P>, SetupError> {
+        let mut cluster = Cluster::of_protocol(&self.setup)?;
         cluster.schedule_all(self.script.iter().cloned());
         for asked in &self.asked {
             cluster.schedule_after(asked.clone());

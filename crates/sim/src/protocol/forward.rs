@@ -59,6 +59,10 @@ impl Protocol for Any {
     type Step = AnyStep;
     type Observer = AnyObserver;
 
+    fn heap_bytes(node: &AnyNode) -> usize {
+        node.multi().map_or(0, multi::Node::bytes)
+    }
+
     fn config(parameters: Parameters) -> AnyConfig {
         crate::with_protocol!(parameters.protocol, P => P::config(parameters).into())
     }

@@ -106,6 +106,13 @@ impl Membership {
         self.changes.iter().any(|(known, _)| *known == command)
     }
 
+    /// Each server that was proposed as a replacement, with the one that it replaces, oldest first.
+    #[doc(hidden)]
+    pub fn replacements(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
+        let changes = self.changes.iter();
+        changes.flat_map(|(_, its)| its.add.iter().copied().zip(its.remove.iter().copied()))
+    }
+
     pub(super) fn define(&mut self, command: Value, change: Change) {
         self.changes.push((command, change));
     }

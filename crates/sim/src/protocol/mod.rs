@@ -9,6 +9,7 @@
 //! sent follows from the step, and its recipients from the message. For local time, further messages and timers,
 //! [`Protocol::on_start`], [`Protocol::on_step`] and [`Protocol::on_timer`] get a [`Context`].
 
+pub mod actor;
 mod any;
 mod any_mutation;
 mod audiences;
@@ -234,6 +235,12 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
 
     /// How much the observer keeps in mind: what may still be chosen, or the slots of a log.
     fn remembered(observer: &Self::Observer) -> usize;
+
+    /// An estimate of the heap memory of a node, in bytes, for the budgets of a history.
+    #[doc(hidden)]
+    fn heap_bytes(_: &Self::Node) -> usize {
+        0
+    }
 
     /// The first choice, if there is one.
     fn chosen(observer: &Self::Observer) -> Option<Vote>;

@@ -83,6 +83,24 @@ impl<M> Envelope<M> {
         (moved + WHOLE.saturating_sub(moved) * passed / total) as u32
     }
 
+    /// The same envelope with other content.
+    #[doc(hidden)]
+    pub fn carrying<N>(&self, message: N) -> Envelope<N> {
+        Envelope {
+            id: self.id,
+            from: self.from,
+            to: self.to,
+            nth: self.nth,
+            message,
+            sent: self.sent,
+            arrives: self.arrives,
+            since: self.since,
+            moved: self.moved,
+            held: self.held,
+            copy: self.copy,
+        }
+    }
+
     /// It stops here, with the rest of its way to go.
     pub(super) fn stop(&mut self, now: Millis) {
         self.moved = self.progress(now);

@@ -64,6 +64,18 @@ impl<P: Protocol> Process<P> {
     }
 }
 
+impl Process {
+    /// Whether it makes sense to fire its retry timer now.
+    #[doc(hidden)]
+    pub fn may_retry(&self) -> bool {
+        let waits = self
+            .node
+            .proposer()
+            .is_some_and(|its| its.unfinished().is_some());
+        self.up && (self.node.multi().is_some() || waits)
+    }
+}
+
 /// The processes of a cluster, as a protocol sees them.
 pub(super) struct All<'a, P: Protocol>(pub(super) &'a [Process<P>]);
 

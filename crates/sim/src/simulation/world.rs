@@ -312,6 +312,15 @@ impl<P: Protocol> Cluster<P> {
         script.chain(asked.map(|asked| (asked.at, None, &asked.command)))
     }
 
+    /// The value that the script is going to have a process propose next.
+    #[doc(hidden)]
+    pub fn planned_value(&self, id: ProcessId) -> Option<&Arc<str>> {
+        self.planned().find_map(|(_, _, command)| match command {
+            Command::Propose { process, value } if *process == id => Some(value),
+            _ => None,
+        })
+    }
+
     /// Whether this entry is planned, or anything at all, such as what waits for its message.
     pub(super) fn is_planned(&self, entry: Option<u32>) -> bool {
         let mut planned = self.planned();

@@ -1,5 +1,6 @@
 //! Which future is shown: branches, undo and redo.
 
+use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Command, Event};
 
 use super::super::branch::{Branch, BranchError, BranchId, Recorded, commands_before};
@@ -8,7 +9,7 @@ use super::super::position::Position;
 use super::super::undone::{Place, Undone};
 use super::Run;
 
-impl Run {
+impl<P: Protocol> Run<P> {
     /// Returns the command that undo would take back.
     pub fn undoable(&self) -> Option<&Command> {
         self.last_command().map(|recorded| &recorded.command)
@@ -242,7 +243,8 @@ impl Run {
             let common = self.line.stop(self.line.steps());
             replay(&mut cluster, steps, common, &branch.commands, |_, _| ());
             let line = &mut self.line;
-            let record = |cluster: &Cluster, events: &mut Vec<Event>| line.push(events, cluster);
+            let record =
+                |cluster: &Cluster<P>, events: &mut Vec<Event<P>>| line.push(events, cluster);
             replay(
                 &mut cluster,
                 common.steps,

@@ -5,7 +5,7 @@ use crate::base::{
 };
 
 use super::names::Names;
-use crate::protocol::{Change, Mutation};
+use crate::protocol::{Change, Mutation, Protocol};
 use crate::simulation::reconfigure::change_text;
 use crate::simulation::{
     Command, DelayRange, Link, LossReason, Network, Nth, Refusal, Selector, Stored,
@@ -20,7 +20,7 @@ fn ordinal_suffix(number: u32) -> &'static str {
     }
 }
 
-impl Names<'_> {
+impl<P: Protocol> Names<'_, P> {
     /// A link, such as "between A and B".
     pub(super) fn link(&self, link: Link) -> Phrase {
         let (words, and) = if link.one_way {
@@ -174,13 +174,13 @@ impl Names<'_> {
 }
 
 /// What broken storage lost, and what of it was there to lose.
-impl Names<'_> {
+impl<P: Protocol> Names<'_, P> {
     pub(super) fn crashed(&self, process: ProcessId, lost: Amnesia, stored: &Stored) -> Phrase {
         let me = self.process(process);
         if lost.is_none() {
             let forgets = self.cluster.mutations().has(Mutation::ForgetfulProposer);
             let process = self.cluster.process(process);
-            let proposes = process.is_some_and(|process| process.node.attempt().is_some());
+            let proposes = process.is_some_and(|process| P::attempt(&process.node).is_some());
             return match forgets && proposes {
                 true => phrase![
                     me,

@@ -8,7 +8,7 @@ mod faults;
 mod names;
 
 use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, Vote, phrase};
-use crate::protocol::{Any, Invariant, Protocol as _, Unfinished};
+use crate::protocol::{Invariant, Protocol, Unfinished};
 
 use super::{Command, Envelope, Fact, Millis};
 
@@ -17,9 +17,9 @@ use faults::{delay_changed, lost, network_changed};
 pub use faults::refusal;
 pub use names::{Names, shorten_value};
 
-impl Names<'_> {
+impl<P: Protocol> Names<'_, P> {
     /// The sentence for a fact.
-    pub fn fact(&self, fact: &Fact) -> Phrase {
+    pub fn fact(&self, fact: &Fact<P>) -> Phrase {
         match fact {
             Fact::Sent(envelope) => self.sent(envelope),
             Fact::Delivered(envelope) => self.delivered(envelope),
@@ -33,7 +33,7 @@ impl Names<'_> {
                 .travels(envelope)
                 .and(phrase![format!(" is delayed by {by} ms")]),
             Fact::Step { process, step } => {
-                Any::describe(self, self.cluster.config(), *process, step)
+                P::describe(self, self.cluster.config(), *process, step)
             }
             Fact::Chosen {
                 slot,
@@ -87,8 +87,8 @@ impl Names<'_> {
 }
 
 /// What happens to messages.
-impl Names<'_> {
-    fn sent(&self, envelope: &Envelope) -> Phrase {
+impl<P: Protocol> Names<'_, P> {
+    fn sent(&self, envelope: &Envelope<P::Message>) -> Phrase {
         phrase![
             self.process(envelope.from),
             " sends ",
@@ -98,7 +98,7 @@ impl Names<'_> {
         ]
     }
 
-    fn delivered(&self, envelope: &Envelope) -> Phrase {
+    fn delivered(&self, envelope: &Envelope<P::Message>) -> Phrase {
         phrase![
             self.message(&envelope.message),
             " from ",
@@ -108,7 +108,7 @@ impl Names<'_> {
         ]
     }
 
-    fn doubled(&self, envelope: &Envelope, by_hand: bool) -> Phrase {
+    fn doubled(&self, envelope: &Envelope<P::Message>, by_hand: bool) -> Phrase {
         self.travels(envelope).and(phrase![if by_hand {
             " is duplicated"
         } else {
@@ -116,7 +116,7 @@ impl Names<'_> {
         }])
     }
 
-    fn released(&self, envelope: &Envelope) -> Phrase {
+    fn released(&self, envelope: &Envelope<P::Message>) -> Phrase {
         self.travels(envelope).and(phrase![format!(
             " is released and arrives in {} ms",
             envelope.arrives.since(envelope.since)
@@ -131,7 +131,7 @@ impl Names<'_> {
 }
 
 /// What becomes of ballots.
-impl Names<'_> {
+impl<P: Protocol> Names<'_, P> {
     fn timed_out(&self, process: ProcessId, left: Unfinished, by_hand: bool) -> Phrase {
         let me = self.process(process);
         let ballot = match left {
@@ -182,11 +182,10 @@ impl Names<'_> {
         voted_by: &ProcessSet,
         before: Option<Vote>,
     ) -> Phrase {
-        let of = self
-            .cluster
-            .voters_in(slot.unwrap_or(1), vote.ballot)
-            .acceptors()
-            .len();
+        let voters = self
+            .built_in
+            .map(|cluster| cluster.voters_in(slot.unwrap_or(1), vote.ballot));
+        let of = voters.unwrap_or(self.cluster.quorums()).acceptors().len();
         let slot = slot
             .map(|slot| format!(" for slot {slot}"))
             .unwrap_or_default();

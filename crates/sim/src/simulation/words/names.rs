@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::base::{
     Ballot, Phrase, ProcessId, ProcessSet, Token, Value, Vocabulary, phrase, shorten, shorten_name,
 };
-use crate::protocol::{Any, AnyMessage, Protocol as _};
+use crate::protocol::{Any, Protocol};
 use crate::simulation::{Cluster, Envelope, Millis, Setup};
 
 /// How many characters of a value are shown.
@@ -17,16 +17,25 @@ pub fn shorten_value(value: &str) -> String {
 }
 
 /// What ids and values are called in one run.
-#[derive(Clone, Copy)]
-pub struct Names<'a> {
+pub struct Names<'a, P: Protocol = Any> {
     setup: &'a Setup,
-    pub(super) cluster: &'a Cluster,
+    pub(super) cluster: &'a Cluster<P>,
+    /// The same cluster, if it runs a built-in protocol, whose replies have results.
+    pub(super) built_in: Option<&'a Cluster>,
     values: &'a [Arc<str>],
     pub(super) shown: usize,
     named: usize,
 }
 
-impl Vocabulary for Names<'_> {
+impl<P: Protocol> Clone for Names<'_, P> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<P: Protocol> Copy for Names<'_, P> {}
+
+impl<P: Protocol> Vocabulary for Names<'_, P> {
     fn name(&self, id: ProcessId) -> Arc<str> {
         // A command may name somebody who is not there, and the sentence that refuses it needs a
         // name.
@@ -65,19 +74,16 @@ impl Vocabulary for Names<'_> {
     }
 
     fn result_text(&self, by: Option<ProcessId>, command: Value, after: u32) -> Option<String> {
-        if !self.cluster.is_request(command) {
-            return None;
-        }
+        let cluster = self.built_in.filter(|its| its.is_request(command))?;
         // A message does not name its sender, so its result is known if the servers agree on it.
         let servers = self.setup.ids().filter(|id| by.is_none_or(|by| by == *id));
-        let mut results = servers.filter_map(|id| self.cluster.result(id, command, after));
+        let mut results = servers.filter_map(|id| cluster.result(id, command, after));
         let result = results.next()?;
         // The same text is the same command, so a repeat gets the old result. A leaseholder's read is never logged.
-        let replica = by.and_then(|by| self.cluster.process(by)?.node.multi()?.replica.as_ref());
+        let replica = by.and_then(|by| cluster.process(by)?.node.multi()?.replica.as_ref());
         let latest = replica.and_then(|its| its.done().get(after.checked_sub(1)? as usize));
         let is_repeat = latest.is_some_and(|latest| *latest != command);
-        let remark = match is_repeat
-            && !Any::is_local_read(self.cluster.config(), self.cluster.text(command))
+        let remark = match is_repeat && !Any::is_local_read(cluster.config(), cluster.text(command))
         {
             true => ", from its earlier execution",
             false => "",
@@ -92,12 +98,29 @@ impl<'a> Names<'a> {
     /// The names of a cluster that was made of this setup.
     pub fn new(setup: &'a Setup, cluster: &'a Cluster) -> Self {
         Self {
+            built_in: Some(cluster),
+            ..Self::of_protocol(setup, cluster)
+        }
+    }
+}
+
+impl<'a, P: Protocol> Names<'a, P> {
+    /// Like [`Names::new`], for a cluster of any protocol.
+    pub fn of_protocol(setup: &'a Setup, cluster: &'a Cluster<P>) -> Self {
+        Self {
             setup,
             cluster,
+            built_in: None,
             values: cluster.values(),
             shown: VALUE_SHOWN,
             named: VALUE_SHOWN,
         }
+    }
+
+    /// The setup whose processes it names.
+    #[doc(hidden)]
+    pub fn setup(&self) -> &'a Setup {
+        self.setup
     }
 
     /// The same for events that the cluster has still to see, with the texts of their values.
@@ -159,8 +182,8 @@ impl<'a> Names<'a> {
     }
 
     /// A message as the papers write it.
-    pub fn message(&self, message: &AnyMessage) -> Token {
-        Any::describe_message(self, message)
+    pub fn message(&self, message: &P::Message) -> Token {
+        P::describe_message(self, message)
     }
 
     /// What a process joins as.
@@ -179,7 +202,7 @@ impl<'a> Names<'a> {
     }
 
     /// A message and its way, such as "Prepare(1.P) from P to A".
-    pub fn travels(&self, envelope: &Envelope) -> Phrase {
+    pub fn travels(&self, envelope: &Envelope<P::Message>) -> Phrase {
         phrase![
             self.message(&envelope.message),
             " from ",
