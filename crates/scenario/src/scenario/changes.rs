@@ -194,13 +194,17 @@ impl Scenario {
 
     /// The first letter of the role's series that is free, then letters with numbers.
     fn free_name(&self, roles: Roles) -> Arc<str> {
-        // Links leave out a name that follows this series, so the series is part of their format.
         let series = if roles.client {
             ["Ann", "Ben", "Cleo", "Dan", "Eve"].as_slice()
         } else if roles.proposer && !roles.acceptor {
             ["P", "Q", "R", "S"].as_slice()
         } else if roles.acceptor {
-            ["A", "B", "C", "D", "E", "F", "G", "H"].as_slice()
+            // The other roles have L to S.
+            [
+                "A", "B", "C", "D", "E", "F", "G", "H", "I", "J", "K", "T", "U", "V", "W", "X",
+                "Y", "Z",
+            ]
+            .as_slice()
         } else {
             ["L", "M", "N"].as_slice()
         };
