@@ -1,5 +1,8 @@
 //! The layout of the sandbox on generated clusters: traffic, outlines, walls and cards.
 
+// The released wrappers run the same layout as the scene, and return its parts.
+#![allow(deprecated)]
+
 use paxos_playground::base::ProcessId;
 use paxos_playground::scenario::{Scenario, built_in};
 use paxos_playground::simulation::{Cluster, Command, Names, Roles};

@@ -2,6 +2,7 @@
 //!
 //! `cargo test --test native plays::` runs one module.
 
+mod actors;
 mod boundary;
 mod budgets;
 mod canvas;
@@ -29,6 +30,7 @@ mod refinement;
 mod rules;
 mod scenario_files;
 mod scenario_fuzz;
+mod scene;
 mod schedules;
 mod second_opinion;
 mod support;

@@ -1,6 +1,9 @@
 //! At every still moment of every scenario of the library, on the stages of four windows, each message
 //! is on its link, and nothing that is written is covered.
 
+// The released wrappers run the same layout as the scene, and return its parts.
+#![allow(deprecated)]
+
 use paxos_playground::protocol::ProtocolName;
 use paxos_playground::scenario::{BUILT_IN, Scenario, built_in};
 use paxos_playground::simulation::{Cluster, Names};

@@ -224,7 +224,7 @@ fn where_nothing_moves_the_end_is_seen() {
         .filter(|node| !node.has_tag_name("style"))
         .map(|node| text(&node))
         .collect();
-    for says in ["◆ “Hello” is chosen", "learned Hello", "votedHello 1.P"] {
+    for says in ["◆ “Hello” is chosen", "learned Hello", "voted Hello 1.P"] {
         assert!(seen.contains(says), "{says}: {seen}");
     }
     assert!(!seen.contains("Prepare 1.P"), "all messages have arrived");

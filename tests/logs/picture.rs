@@ -180,6 +180,7 @@ fn a_small_server_shows_its_fault_instead_of_its_role() {
         let names = Names::new(&run.scenario().setup, run.cluster());
         let status = Status::of(run.cluster(), server, None).unwrap();
         let captions = |radius| -> Vec<String> {
+            #[allow(deprecated)]
             let texts = status.face(&names, "A", Shape::Circle(radius)).texts;
             texts
                 .iter()

@@ -361,6 +361,6 @@ fn a_counterexample_leads_back_and_its_processes_stand_apart() {
         .unwrap();
     user.act(Action::Open(OpenAction::Counterexample(found.into())));
     assert_eq!(user.page.checked_run(), Some(own));
-    let [p, q] = ["P", "Q"].map(|name| arranged(&user.page.scenario())[usize::from(user.id(name).0)]);
+    let [p, q] = ["P", "Q"].map(|name| user.page.places()[usize::from(user.id(name).0)]);
     assert!((p.y - q.y).abs() >= 200.0, "{p:?} {q:?}");
 }

@@ -1,10 +1,107 @@
-//! Deprecated names of methods from release `1fe3534`. `docs/upgrading.md` lists their replacements.
+//! Released items that the page no longer uses. `docs/upgrading.md` lists their replacements.
 
+use crate::base::Quorums;
 use crate::export::lamport::State;
-use crate::protocol::Mutations;
+use crate::protocol::{AnyMessage, Mutations};
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
-use crate::simulation::Event;
+use crate::simulation::{Cluster, Envelope, Event, Names, Process, ProcessSpec};
+use crate::view::area::Area;
+use crate::view::cards::Cards;
+use crate::view::description::{Moment, Placement};
+use crate::view::face::card::{card, diamond};
+use crate::view::face::parts::Face;
+use crate::view::face::round::round;
+use crate::view::flights::layout::{Flight, lay_out};
 use crate::view::frame::{Frame, LEAST_AREA, PLANE};
+use crate::view::geometry::{Point, Shape};
+use crate::view::protocols::{multi, single};
+use crate::view::server::Status;
+
+/// What is on the card of a process; `planned` is the value that the script is going to give it.
+#[deprecated(note = "`export::Film` draws the whole stage")]
+pub fn face(
+    cards: &Cards,
+    names: &Names,
+    quorums: &Quorums,
+    spec: &ProcessSpec,
+    process: &Process,
+    planned: Option<&str>,
+) -> Face {
+    card(
+        cards,
+        spec,
+        &single::node(names, quorums, spec.roles, process, planned),
+    )
+}
+
+/// What is on the sign of a learner, and below it on a line that reaches so far to either side.
+#[deprecated(note = "`export::Film` draws the whole stage")]
+pub fn below(
+    cards: &Cards,
+    names: &Names,
+    quorums: &Quorums,
+    spec: &ProcessSpec,
+    process: &Process,
+    reach: f64,
+) -> Face {
+    diamond(
+        cards,
+        spec,
+        &single::node(names, quorums, spec.roles, process, None),
+        reach,
+    )
+}
+
+/// The first `most` messages, clear of the `written` areas, while time stands still or passes.
+#[deprecated(note = "`export::Film` draws the whole stage")]
+pub fn flights(
+    names: &Names,
+    cluster: &Cluster,
+    most: usize,
+    frame: Frame,
+    figures: &[(Point, Shape)],
+    written: &[Area],
+    still: bool,
+) -> Vec<Flight> {
+    let moment = Moment {
+        setup: names.setup(),
+        cluster,
+        names: *names,
+        viewer: None,
+    };
+    let placement = Placement {
+        frame,
+        figures,
+        subject: &[],
+    };
+    let mut envelopes = cluster.by_number(most).into_iter();
+    let all = lay_out(&moment, most, placement, written, still).into_iter();
+    all.filter_map(|flight| {
+        Some(Flight {
+            envelope: envelopes.find(|its| its.id == flight.envelope.id)?.clone(),
+            way: flight.way,
+            label: flight.label,
+            labelled: flight.labelled,
+            half: flight.half,
+            pose: flight.pose,
+        })
+    })
+    .collect()
+}
+
+/// Whether a message is drawn small, with a label only when it is pointed at.
+#[deprecated(note = "`export::Film` draws the whole stage")]
+pub fn is_quiet(envelope: &Envelope) -> bool {
+    matches!(&envelope.message, AnyMessage::Multi(it) if multi::is_quiet(it, envelope.to))
+}
+
+impl Status {
+    /// Lays out the name inside an outline of this shape, and as much of the status below it as has room.
+    #[deprecated(note = "`export::Film` draws the whole stage")]
+    pub fn face(&self, names: &Names, name: &str, shape: Shape) -> Face {
+        round(&multi::of_status(names, self), name, shape)
+    }
+}
 
 #[doc(hidden)]
 impl State {

@@ -4,7 +4,7 @@ use crate::base::ProcessId;
 use crate::history::RunId;
 use crate::scenario::{Place, Scenario, built_in, tidy};
 use crate::simulation::{Backoff, Command, Names, Roles, refusal};
-use crate::view::arrange::{arranged, is_tidy};
+use crate::view::arrange::is_tidy;
 use crate::view::frame::Frame;
 use crate::view::free_place::free_place;
 
@@ -19,7 +19,7 @@ impl Page {
     pub(super) fn own(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
         // Default places depend on who is there, so they would shift with the next change.
-        scenario.places = arranged(&scenario);
+        scenario.places = self.places();
         // A lesson turns retries off to keep its story short. The user's own cluster should not get stuck.
         let is_lesson = !scenario.notes.is_empty() && built_in(&scenario.id).is_some();
         let protocol = scenario.setup.protocol;
@@ -89,7 +89,7 @@ impl Page {
         let (is_tidy, free) = {
             let session = self.session.borrow();
             let scenario = session.run().scenario();
-            let places = arranged(scenario);
+            let places = self.places();
             // How large the stage is, is not known here: one of the usual size has to do.
             let frame = Frame::UNMEASURED.canvas(&scenario.setup.processes);
             let free = free_place(frame, roles, &places);
@@ -178,7 +178,7 @@ impl Page {
             }
         }
         let was_at_rest = self.is_at_rest();
-        let places = arranged(&self.scenario());
+        let places = self.places();
         let mut run = self.run_to_command();
         let joined = match roles.acceptor {
             true => run.add_server(roles, place, replaces),

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use crate::base::ProcessId;
 use crate::history::RunId;
 use crate::protocol::multi::Request;
-use crate::scenario::{LIVE, Scenario, first, limits};
+use crate::scenario::{LIVE, Place, Scenario, first, limits};
 use crate::simulation::{Backoff, Command, Refusal, Setup, refusal};
 use crate::view::address::Controls;
-use crate::view::arrange::arranged;
 use crate::view::frame::Frame;
+use crate::view::seats::{places, ring_frame};
 
 use super::edition::has_tools;
 use super::history::OPEN;
@@ -39,12 +39,20 @@ impl Page {
             .is_some_and(|thing| !(is_listed && matches!(thing, Thing::Message(_))))
     }
 
+    /// Where each process is shown.
+    pub fn places(&self) -> Vec<Place> {
+        let session = self.session.borrow();
+        places(session.run().scenario(), session.run().cluster())
+    }
+
     /// Returns the layout of a stage of this size.
     pub fn frame(&self, size: Frame) -> Frame {
         let scenario = self.scenario();
-        let (processes, places) = (&scenario.setup.processes, arranged(&scenario));
+        let session = self.session.borrow();
+        let cluster = session.run().cluster();
+        let (processes, places) = (&scenario.setup.processes, self.places());
         let frame = match self.is_sandbox() {
-            _ if self.is_log() => size.for_log(processes),
+            _ if self.is_log() => ring_frame(size, &scenario, cluster),
             true => size.canvas(processes),
             false => size.of(processes, &places),
         };

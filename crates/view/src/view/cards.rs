@@ -16,7 +16,7 @@ use super::geometry::{Point, Shape, within};
 pub enum Form {
     /// With words for everything.
     Wide,
-    /// With signs for some of the words.
+    /// With shorter values.
     Compact,
     /// The same for a phone.
     Small,
@@ -69,9 +69,9 @@ impl Form {
         match self {
             Form::Wide => (222.0, 80.0, 31.0),
             Form::Compact => (176.0, 72.0, 30.0),
-            Form::Small => (118.0, 60.0, 26.0),
-            Form::Flat => (196.0, 32.0, 26.0),
-            Form::Tall => (66.0, 70.0, 22.0),
+            Form::Small => (118.0, 73.0, 26.0),
+            Form::Flat => (234.0, 32.0, 26.0),
+            Form::Tall => (66.0, 90.0, 33.0),
         }
     }
 

@@ -41,6 +41,24 @@ impl<'a> Floor<'a> {
         Self::focused(cluster, names, frame, figures, &[])
     }
 
+    /// The floor of a protocol that has no quorums to show.
+    pub(crate) fn without_quorums(frame: Frame, figures: &'a [(Point, Shape)]) -> Self {
+        let caption = |figure: &(Point, Shape)| match frame.cards() {
+            Some(_) => frame.caption(*figure),
+            None if frame.is_log() => Some(caption_area(figure)),
+            None => frame.has_captions().then(|| captions_of(figure)),
+        };
+        Self {
+            figures,
+            partial_quorums: Vec::new(),
+            in_both: Vec::new(),
+            written: figures.iter().filter_map(caption).collect(),
+            crack: None,
+            outlines: Vec::new(),
+            tags: Vec::new(),
+        }
+    }
+
     /// Like [`Floor::new`], but if a caption has a subject, only quorums within that subject are drawn.
     #[doc(hidden)]
     pub fn focused(
@@ -57,21 +75,10 @@ impl<'a> Floor<'a> {
         };
         let is_subject = |id: &ProcessId| subject.contains(&About::Process(*id));
         partial_quorums.retain(|its| subject.is_empty() || its.members.iter().all(is_subject));
-        let mut written: Vec<Area> = match frame.cards() {
-            Some(_) => figures
-                .iter()
-                .filter_map(|&each| frame.caption(each))
-                .collect(),
-            None if frame.is_log() => {
-                let leads =
-                    |id| Status::of(cluster, id, None).is_some_and(|it| it.role == Role::Leader);
-                let leaders = cluster.processes().filter(|&(id, _)| leads(id));
-                let crowns = leaders.map(|(id, _)| crown_area(&figures[usize::from(id.0)]));
-                figures.iter().map(caption_area).chain(crowns).collect()
-            }
-            None if frame.has_captions() => figures.iter().map(captions_of).collect(),
-            None => Vec::new(),
-        };
+        let mut written = Self::without_quorums(frame, figures).written;
+        let leads = |id| Status::of(cluster, id, None).is_some_and(|it| it.role == Role::Leader);
+        let leaders = cluster.processes().filter(|&(id, _)| leads(id));
+        written.extend(leaders.map(|(id, _)| crown_area(&figures[usize::from(id.0)])));
         let nodes = figures.iter().map(|&figure| Area::around(figure));
         let taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
         let (outlines, tags) = outlines(names, &partial_quorums, figures, frame, &taken);

@@ -213,9 +213,14 @@ impl Frame {
 
     /// The same stage for the servers and clients of a replicated log. It spans the whole plane.
     pub fn for_log(self, processes: &[ProcessSpec]) -> Self {
-        let (edge, largest) = ring::room(self.height);
+        let (mut edge, largest) = ring::room(self.height);
+        // A stage that gets narrower scales the ring instead of stretching it.
+        let [top, right, bottom, left] = edge;
+        let spare = (self.height - top - bottom - (self.width - left - right)).max(0.0);
+        (edge[0], edge[2]) = (top + spare / 2.0, bottom + spare / 2.0);
         let frame = Self {
             edge,
+            ring: Some(Ring::of(&[], largest)),
             processes: processes.len(),
             ..self
         };
@@ -271,7 +276,7 @@ impl Frame {
     /// Whether the plane is laid on its side, so that proposers are at the top and learners at the
     /// bottom.
     pub fn upright(&self) -> bool {
-        is_upright((self.width, self.height))
+        !self.is_log() && is_upright((self.width, self.height))
     }
 
     /// How large shapes are, as a part of their full size: so that they keep off each other, also

@@ -9,6 +9,10 @@ use super::partial_quorums::PartialQuorum;
 /// So many colours there are, each with a line pattern of its own.
 pub const HUES: usize = 6;
 
+/// The CSS class of each.
+#[doc(hidden)]
+pub const CLASSES: [&str; HUES] = ["hue-0", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5"];
+
 /// The colours of one run, as numbers below [`HUES`].
 #[derive(Clone, Copy)]
 pub struct Hues<'a>(pub &'a Setup);

@@ -22,7 +22,12 @@ pub mod barriers;
 pub mod captions;
 pub mod cards;
 pub mod counts;
+#[doc(hidden)]
+pub mod description;
 pub mod diagram;
+#[doc(hidden)]
+pub mod element;
+mod enclosure;
 pub mod events;
 pub mod face;
 pub mod flights;
@@ -38,15 +43,24 @@ pub mod log_status;
 pub mod log_table;
 pub mod marker;
 pub mod narration;
+#[doc(hidden)]
+pub mod node;
 pub mod note_place;
 pub mod outlines;
 pub mod pace;
 pub mod partial_quorums;
 pub mod pose;
+pub(crate) mod protocols;
 pub mod pseudocode;
 pub mod rails;
 pub mod ring;
+#[doc(hidden)]
+pub mod scene;
+#[doc(hidden)]
+pub mod seats;
 pub mod server;
+#[doc(hidden)]
+pub mod style;
 pub mod terms;
 pub mod thread;
 pub mod time_scale;

@@ -50,9 +50,19 @@ impl Ring {
             }
             size
         };
+        let server = size(false, SERVER).max(0.25);
+        // On a narrow stage, clients also give way to the captions of the nearest server.
+        let across = |clients: bool| {
+            let kind = nodes
+                .iter()
+                .filter(move |(roles, _)| roles.client == clients);
+            kind.map(|(_, at)| at.x)
+        };
+        let gap = across(false).fold(f64::MAX, f64::min) - across(true).fold(0.0, f64::max);
+        let beside = (gap - SERVER.0 / 2.0 * server - 2.0) / 32.0;
         Self {
-            server: size(false, SERVER).max(0.25),
-            client: within(size(true, CLIENT), 0.5, 1.0),
+            server,
+            client: within(size(true, CLIENT).min(beside), 0.5, 1.0),
         }
     }
 

@@ -1,26 +1,16 @@
 //! What the stage shows of a Multi-Paxos process: its role, its ballot and what it is waiting for.
 
-use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, phrase, shorten_name};
+use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, phrase};
 use crate::protocol::multi::{Node, Phase, Slot};
 use crate::simulation::{Cluster, Names};
 
-use super::area::Area;
-use super::face::{Anchor, Badge, Face, Text, Tint};
-use super::geometry::{Point, Shape};
-use super::letters::{bold_width, phrase_width};
+pub use super::face::round::{CROWN, TIMER_GAP, caption_area, crown_area};
 
-/// The leader's crown, as a path whose base is centered on the origin.
-pub const CROWN: &str = "M-10 0l-2-12l7 5l5-8l5 8l7-5l-2 12z";
-/// The distance from a server's outline to its election timer.
-pub const TIMER_GAP: f64 = 6.0;
 /// The caption of a leader that cannot reach a quorum. It is never shortened to its first word.
 const NO_QUORUM: &str = "no\u{a0}quorum";
 const SLOW_CLOCK: &str = "slow\u{a0}clock";
 const DISK_LOST: &str = "disk\u{a0}lost";
 const STILL_NEEDED: &str = "needed";
-/// The size of a caption's letters, and the height of its lines.
-const LETTERS: f64 = 12.5;
-const LINE: f64 = 15.0;
 
 /// What a process is doing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -186,105 +176,9 @@ impl Status {
         }
     }
 
-    /// Lays out the name inside an outline of this shape, and as much of the status below it as has room.
-    pub fn face(&self, names: &Names, name: &str, shape: Shape) -> Face {
-        let (w, h) = (shape.half_width(), shape.half_height());
-        let mut face = Face::default();
-        if let Shape::Circle(radius) = shape {
-            let tint = self.ballot.map_or(Tint::Nobody, Tint::Ballot);
-            face.badge = Some(Badge {
-                at: Point { x: 0.0, y: 0.0 },
-                radius,
-                promise: tint,
-                vote: if self.role == Role::Leader {
-                    tint
-                } else {
-                    Tint::Nobody
-                },
-            });
-        }
-        let mut write = |y: f64, size: f64, kind, says: Phrase| {
-            face.texts.push(Text {
-                at: Point { x: 0.0, y },
-                anchor: Anchor::Middle,
-                size,
-                kind,
-                says,
-            });
-        };
-        let size = if bold_width(name, 16.0) <= 1.2 * w {
-            16.0
-        } else {
-            12.0
-        };
-        let mut short = (1..=12).rev().map(|length| shorten_name(name, length));
-        if let Some(name) = short
-            .find(|name| bold_width(name, size) <= 2.0 * w)
-            .filter(|_| h >= 9.0)
-        {
-            write(size * 0.36, size, "who", phrase![name]);
-        }
-        let area = caption_area(&(Point { x: 0.0, y: 0.0 }, shape));
-        let fits = |says: &Phrase| phrase_width(says, LETTERS) <= 2.0 * area.w + 8.0;
-        let title = [self.title(names), phrase![self.role.name()]]
-            .into_iter()
-            .find(fits);
-        // "1 of 3 promises" can do without its noun, and a command without its number.
-        let brief = self
-            .waits
-            .rsplit_once(' ')
-            .map_or("", |(brief, _)| brief.trim_end_matches(','));
-        let waits = [&*self.waits, brief]
-            .map(|text| phrase![text.to_owned()])
-            .into_iter()
-            .find(fits);
-        // A client's command says more than its role. So does a fault, if there is room for only one line.
-        let room = (2.0 * area.h / LINE) as usize;
-        let is_fault = self.waits == DISK_LOST || self.waits.starts_with(SLOW_CLOCK);
-        let yields = self.role == Role::Client && !self.waits.is_empty()
-            || is_fault && room < 2 && waits.is_some();
-        let title = title.filter(|_| !yields);
-        let lines = title
-            .into_iter()
-            .chain(waits.filter(|_| !self.waits.is_empty()));
-        for (line, says) in (1..).zip(lines.take(room)) {
-            write(
-                area.at.y - area.h + LINE * f64::from(line) - 3.0,
-                LETTERS,
-                "caption",
-                says,
-            );
-        }
-        face
-    }
-}
-
-/// Returns what the crown of a leader covers.
-pub fn crown_area(&(at, shape): &(Point, Shape)) -> Area {
-    let y = at.y - shape.half_height() - TIMER_GAP - 8.0;
-    Area {
-        at: Point { y, ..at },
-        w: 12.0,
-        h: 8.0,
-    }
-}
-
-/// Returns the room for the captions below a process. It shrinks with the process, down to nothing.
-pub fn caption_area(&(at, shape): &(Point, Shape)) -> Area {
-    let (w, lines, gap) = match shape {
-        Shape::Circle(radius) => (
-            (2.0 * radius).min(54.0),
-            (radius - 7.0) / 6.0,
-            TIMER_GAP + 2.0,
-        ),
-        _ => (1.4 * shape.half_width(), shape.half_width() / 26.0, 2.0),
-    };
-    let h = f64::from((lines as u8).min(2)) * LINE / 2.0;
-    let y = at.y + shape.half_height() + gap + h;
-    Area {
-        at: Point { y, ..at },
-        w,
-        h,
+    /// Whether it has a fault that its role does not show.
+    pub(crate) fn has_fault(&self) -> bool {
+        self.waits == DISK_LOST || self.waits.starts_with(SLOW_CLOCK)
     }
 }
 

@@ -1,10 +1,12 @@
 //! The two sides of a split network, and the wall that stands between them.
 
 use crate::base::ProcessId;
+use crate::protocol::Protocol;
 use crate::scenario::sine;
 use crate::simulation::{Cluster, Roles};
 
 use super::area::Area;
+use super::enclosure::enclosure;
 use super::frame::Frame;
 use super::geometry::{Point, Shape, Way, length};
 
@@ -13,6 +15,8 @@ const LEAST: f64 = 4.0;
 const MOST: f64 = 20.0;
 /// The thickness of a wall that winds.
 const WINDING: f64 = 10.0;
+/// The thickness of a wall around one side.
+const ENCLOSING: f64 = 7.0;
 /// It keeps so far away from processes.
 const GAP: f64 = 1.5;
 /// So many directions are tried, of which two are along the edges of the stage.
@@ -34,12 +38,23 @@ pub struct Split {
 
 impl Split {
     /// How the network is split, where processes are drawn like this.
-    pub fn of(
-        cluster: &Cluster,
+    pub fn of<P: Protocol>(
+        cluster: &Cluster<P>,
         figure: impl Fn(ProcessId) -> (Point, Shape),
         frame: Frame,
     ) -> Self {
-        let sides = sides(cluster);
+        let ids: Vec<_> = cluster.processes().map(|(id, _)| id).collect();
+        Self::among(cluster, &ids, figure, frame)
+    }
+
+    /// The same, if only these processes are on the stage.
+    pub(crate) fn among<P: Protocol>(
+        cluster: &Cluster<P>,
+        ids: &[ProcessId],
+        figure: impl Fn(ProcessId) -> (Point, Shape),
+        frame: Frame,
+    ) -> Self {
+        let sides = sides(cluster, ids);
         let figures = |side: &Vec<ProcessId>| side.iter().map(|&id| figure(id)).collect::<Vec<_>>();
         let wall = match &sides[..] {
             // Three sides or more cannot be told apart by one straight wall.
@@ -55,8 +70,8 @@ impl Split {
         side.is_some_and(|side| !side.contains(&other))
     }
 
-    /// Returns the path and thickness of the wall, if the network is split. Where no straight wall fits, it winds
-    /// between the sides, always halfway between the nearest processes.
+    /// Returns the path and thickness of the wall, if the network is split. Where no straight wall fits, it
+    /// encloses one side of a ring. Failing that, it winds halfway between the nearest processes of different sides.
     pub fn path(
         &self,
         figure: &dyn Fn(ProcessId) -> (Point, Shape),
@@ -64,6 +79,15 @@ impl Split {
     ) -> Option<(String, f64)> {
         if let Some(Wall { start, end, thick }) = self.wall {
             return Some((format!("M{start}L{end}"), thick));
+        }
+        if let [one, other] = &self.sides[..]
+            && frame.is_log()
+        {
+            let [one, other] =
+                [one, other].map(|side| side.iter().map(|&id| figure(id)).collect::<Vec<_>>());
+            if let Some(path) = enclosure(&one, &other).or_else(|| enclosure(&other, &one)) {
+                return Some((path, ENCLOSING));
+            }
         }
         let mut sites = Vec::new();
         for (side, members) in self.sides.iter().enumerate() {
@@ -166,14 +190,14 @@ fn border(one: Point, other: Point, sites: &[(usize, Point)], far: f64) -> Optio
     }))
 }
 
-fn sides(cluster: &Cluster) -> Vec<Vec<ProcessId>> {
+fn sides<P: Protocol>(cluster: &Cluster<P>, ids: &[ProcessId]) -> Vec<Vec<ProcessId>> {
     // Where one direction still works, messages come through, and there is no wall.
     let is_open = |a, b| !(cluster.is_cut(a, b) && cluster.is_cut(b, a));
     // A client forwards nothing, so it joins no sides. One that reaches every server is on neither.
     let is_client = |id| cluster.roles(id).client;
     let joined = |a, b| is_open(a, b) && (!is_client(a) || is_client(b));
-    let ids = cluster.processes().map(|(id, _)| id);
-    let (clients, mut left): (Vec<ProcessId>, Vec<ProcessId>) = ids.partition(|&id| is_client(id));
+    let (clients, mut left): (Vec<ProcessId>, Vec<ProcessId>) =
+        ids.iter().partition(|&&id| is_client(id));
     let is_split =
         !clients.is_empty() && left.iter().any(|&a| left.iter().any(|&b| !is_open(a, b)));
     let has_side =
@@ -292,7 +316,7 @@ mod tests {
             let scenario = built_in(id).unwrap();
             let mut cluster = scenario.cluster().unwrap();
             cluster.run_until(Millis(1), &mut Vec::new());
-            let sides = sides(&cluster);
+            let sides = sides(&cluster, &Vec::from_iter(scenario.setup.ids()));
             assert_eq!(sides.len(), 2, "{id}");
             for size in STAGES {
                 let (processes, places) = (&scenario.setup.processes, &arranged(&scenario));

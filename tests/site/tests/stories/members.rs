@@ -25,7 +25,7 @@ fn every_original_server_is_replaced_by_mouse() {
             })
             .await;
             let is_over = format!(
-                "document.querySelector('[data-process={old}][data-role=removed]')
+                "!document.querySelector('[data-process={old}]')
                 && document.querySelectorAll('.configurations td').length === 1"
             );
             until(&page, "the new configuration has filled the log", &is_over).await;

@@ -17,7 +17,7 @@ use crate::view::log_table::{Column, LogTable, Row, State};
 use crate::view::server::{Role, shortfall};
 
 /// The width of a slot, and of the names and stores beside the slots, in pixels.
-const SLOT: f64 = 84.0;
+const SLOT: f64 = 60.0;
 const MARGIN: f64 = 104.0;
 /// The height of a row with ballots, and of everything but the rows.
 const ROW: f64 = 42.0;
@@ -210,10 +210,18 @@ fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Loo
             look.names.ballot_text(vote.ballot),
         )
     });
+    // The number that tells equal commands apart has no room.
+    let is_number = |at: &usize| command[at + 2..].bytes().all(|it| it.is_ascii_digit());
+    let (words, number) = command.split_at(
+        command
+            .rfind(" #")
+            .filter(is_number)
+            .unwrap_or(command.len()),
+    );
     html! {
         <td data-slot={column.slot.to_string()}>
             <div {class} title={cell.vote.map(|_| format!("{command}, {} in {ballot}", cell.state.name()))}>
-                <span class="says">{ if is_change { abbreviated(&command) } else { command.clone() } }</span>
+                <span class="says">{ if is_change { abbreviated(words) } else { words.to_owned() } }<span class="unseen">{ number }</span></span>
                 <span class="ballot">{ ballot }</span>
                 <i role="img" aria-label={cell.state.name()}>{ cell.state.sign() }</i>
             </div>

@@ -16,10 +16,13 @@ pub fn process_states(page: &Page) -> Html {
     let look = Look::new(setup, cluster);
     let before = run.before_last_step();
     let row = |(id, process): (_, &crate::simulation::Process)| {
-        let lines = look.condition(process);
+        let lines = look.condition(id, process);
         let old = before.as_ref().and_then(|before| before.process(id));
         let old: Vec<String> = old.map_or_else(Vec::new, |old| {
-            look.condition(old).iter().map(Phrase::to_string).collect()
+            look.condition(id, old)
+                .iter()
+                .map(Phrase::to_string)
+                .collect()
         });
         let texts: Vec<String> = lines.iter().map(Phrase::to_string).collect();
         let line = |(line, text): (&Phrase, &String)| {

@@ -1,14 +1,12 @@
 //! Sets what moves with every frame directly on the nodes: positions of messages, and the time.
 
 use std::cell::{Cell, RefCell};
-use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::protocol::Kind;
-use crate::simulation::{Envelope, MessageId, Millis, Network, Phrase};
+use crate::simulation::{MessageId, Millis, Network};
 
 use super::swarm::Swarm;
 use crate::app::browser::dom::{prefers_reduced_motion, root};
@@ -16,6 +14,9 @@ use crate::app::browser::keyed::{Child, Keyed, Templates};
 use crate::view::area::Area;
 use crate::view::flights;
 use crate::view::geometry::{Point, Way, length, px, within};
+use crate::view::scene::Timer;
+use crate::view::scene::message::Appearance;
+use crate::view::style::Style;
 use crate::view::time_scale::TimeScale;
 use crate::view::traffic::{Label, choose};
 
@@ -23,61 +24,25 @@ use crate::view::traffic::{Label, choose};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
     /// The message.
-    pub flies: flights::Flight,
-    /// Whether its node has a label at all. In a crowd only one of each broadcast has.
-    pub has_label: bool,
+    pub flies: flights::Flight<Style>,
+    /// What its node shows: as long as this stays, the node does. In a crowd only one of each broadcast has a label.
+    pub appearance: Appearance,
     /// Its accessible name and its description, while it can be focused.
     pub says: Option<[String; 2]>,
-    /// The class of its ballot.
-    pub hue: &'static str,
-    /// Whether it is held, while others go on.
-    pub held: bool,
-    /// Whether its card is open.
-    pub selected: bool,
     /// Whether the note that is read speaks of others.
     pub dim: bool,
-}
-
-/// All that the node of a message shows but its number.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Signature {
-    /// Its kind.
-    pub kind: Kind,
-    /// Whether it is a copy.
-    pub copy: bool,
-    /// Whether it is drawn small.
-    pub quiet: bool,
-    /// Whether it is held.
-    pub held: bool,
-    /// Whether its card is open.
-    pub selected: bool,
-    /// What is written on it, if there is room for that.
-    pub label: Option<Rc<Phrase>>,
-    /// Half of its width and of its height.
-    pub half: (f64, f64),
-    /// The class of its ballot.
-    pub hue: &'static str,
 }
 
 impl Flight {
     /// Whether nothing but its kind, color and direction is shown.
     pub fn is_plain_marker(&self) -> bool {
-        !(self.has_label || self.held || self.selected || self.dim || self.flies.envelope.held)
-    }
-
-    /// What its node shows: as long as this stays, the node does.
-    pub fn signature(&self) -> Signature {
-        let Envelope { message, copy, .. } = &self.flies.envelope;
-        Signature {
-            kind: message.kind(),
-            copy: *copy,
-            quiet: flights::is_quiet(&self.flies.envelope),
-            held: self.held,
-            selected: self.selected,
-            label: self.has_label.then(|| self.flies.label.clone()),
-            half: self.flies.half,
-            hue: self.hue,
-        }
+        let Appearance {
+            label,
+            is_held,
+            is_selected,
+            ..
+        } = &self.appearance;
+        !(label.is_some() || *is_held || *is_selected || self.dim || self.flies.envelope.held)
     }
 }
 
@@ -94,8 +59,10 @@ pub struct Surroundings {
     pub taken: Vec<Area>,
     /// The size of the stage.
     pub size: (f64, f64),
-    /// When each timer or lease runs out and, if it is a ring, the time that a full one stands for.
-    pub dues: Vec<(f64, Option<f64>)>,
+    /// The rings that run down.
+    pub rings: Vec<Timer>,
+    /// When each retry timer fires that is written as text.
+    pub retries: Vec<f64>,
 }
 
 /// Knows the nodes that move.
@@ -124,9 +91,9 @@ pub struct Painter {
     /// Where times are there.
     pub scale: Cell<Option<TimeScale>>,
     /// The nodes of the messages.
-    pub nodes: Keyed<(Signature, Way)>,
+    pub nodes: Keyed<(Appearance, Way)>,
     /// What they are made after.
-    pub templates: Templates<Signature>,
+    pub templates: Templates<Appearance>,
     /// Says how time is counted.
     pub network: Cell<Network>,
     /// The group that holds the paths of `swarm`.
@@ -166,14 +133,16 @@ impl Painter {
 
     /// Decides which messages show their labels where they are now.
     fn label(&self, flights: &[Flight], still: bool) {
-        let is_loud = |flight: &Flight| !flights::is_quiet(&flight.flies.envelope);
+        let is_loud = |flight: &Flight| !flight.appearance.style.is_quiet;
         let is_candidate = |index: usize, flight: &Flight| {
             // Later messages are drawn on top, and would cover its label.
             let covers = |later: &Flight| later.flies.travels_with(&flight.flies) && is_loud(later);
             if still {
                 flight.flies.labelled
             } else {
-                flight.has_label && is_loud(flight) && !flights[index + 1..].iter().any(covers)
+                flight.appearance.label.is_some()
+                    && is_loud(flight)
+                    && !flights[index + 1..].iter().any(covers)
             }
         };
         let placed = |index: usize, child: &Child| {
@@ -284,27 +253,21 @@ impl Painter {
         if let Some(slider) = self.scrubber.cast::<HtmlInputElement>() {
             slider.set_value(&whole);
         }
-        let mut timer = self
-            .timers
-            .cast::<Element>()
-            .and_then(|timers| timers.first_element_child());
+        let timers = self.timers.cast::<Element>();
+        let first = timers.and_then(|timers| timers.first_element_child());
+        let mut nodes = std::iter::successors(first, Element::next_element_sibling);
         let around = self.around.borrow();
-        for &(due, full) in &around.dues {
-            let Some(node) = timer else { break };
-            let left = (due - instant).max(0.0);
-            if let Some(full) = full {
-                set(
-                    &node,
-                    "stroke-dasharray",
-                    &format!("{} 100", px(left * 100.0 / full)),
-                );
-            } else {
-                let says = format!("retry in {} ms", (left as u64).next_multiple_of(10));
-                if node.text_content().as_ref() != Some(&says) {
-                    node.set_text_content(Some(&says));
-                }
+        for (ring, node) in around.rings.iter().zip(&mut nodes) {
+            set(&node, "stroke-dasharray", &ring.dashes(instant, 0.01));
+        }
+        for (due, node) in around.retries.iter().zip(nodes) {
+            let says = format!(
+                "retry in {} ms",
+                ((due - instant) as u64).next_multiple_of(10)
+            );
+            if node.text_content().as_ref() != Some(&says) {
+                node.set_text_content(Some(&says));
             }
-            timer = node.next_element_sibling();
         }
         self.point(instant);
     }
@@ -325,7 +288,7 @@ impl Painter {
         let flight = flights
             .iter()
             .find(|flight| flight.flies.envelope.id == id)?;
-        flight.flies.envelope.message.slot()
+        flight.flies.envelope.message.slot
     }
 
     /// Highlights a slot's column in the table together with its messages on the stage.
@@ -337,7 +300,7 @@ impl Painter {
         self.nodes.each(|index, child| {
             let its = flights
                 .get(index)
-                .and_then(|it| it.flies.envelope.message.slot());
+                .and_then(|it| it.flies.envelope.message.slot);
             let _ = child
                 .node
                 .toggle_attribute_with_force("data-lit", slot.is_some() && its == slot);
@@ -372,7 +335,7 @@ impl Painter {
 }
 
 /// Puts a message where it rests. When time passes again, it flies on from there.
-fn rest(child: &Child, flight: &flights::Flight, instant: f64) {
+fn rest(child: &Child, flight: &flights::Flight<Style>, instant: f64) {
     child.from.set(Some((instant, flight.pose.at)));
     child.put(flight.pose.at);
 }

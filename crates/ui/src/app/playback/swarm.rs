@@ -7,11 +7,12 @@ use std::fmt::Write;
 
 use web_sys::Element;
 
-use crate::protocol::Kind;
 use crate::simulation::MessageId;
 use crate::view::flights::Flight;
 use crate::view::geometry::{Point, length};
-use crate::view::marker::{Heading, heading, outline};
+use crate::view::hues::CLASSES;
+use crate::view::marker::{Heading, heading, marker};
+use crate::view::style::{Outline, Style};
 
 use crate::app::browser::keyed::drawn;
 
@@ -19,11 +20,11 @@ use crate::app::browser::keyed::drawn;
 #[derive(Default)]
 pub struct Swarm {
     /// Each message, with its indexes into `paths` and `outlines`.
-    markers: Vec<(Flight, usize, usize)>,
+    markers: Vec<(Flight<Style>, usize, usize)>,
     /// Each path's kind and color class, its element, and whether it has data.
-    paths: Vec<((Kind, &'static str), Option<Element>, bool)>,
+    paths: Vec<((&'static str, usize), Option<Element>, bool)>,
     /// Path data by kind and heading, of which there are a few hundred at most.
-    outlines: Vec<((Kind, Heading), String)>,
+    outlines: Vec<((Outline, Heading), String)>,
     instant: f64,
     /// How many frames have passed since the markers were drawn.
     age: u8,
@@ -32,8 +33,8 @@ pub struct Swarm {
 }
 
 impl Swarm {
-    /// Replaces the messages. Each comes with its color class.
-    pub fn set(&mut self, layer: &Element, flights: Vec<(Flight, &'static str)>) {
+    /// Replaces the messages.
+    pub fn set(&mut self, layer: &Element, flights: Vec<Flight<Style>>) {
         // A new stage has none of the old paths.
         if layer.first_child().is_none() {
             self.paths.clear();
@@ -44,18 +45,17 @@ impl Swarm {
             self.age = u8::MAX;
         }
         self.markers.clear();
-        for (flight, hue) in flights {
-            let kind = flight.envelope.message.kind();
+        for flight in flights {
+            let style @ Style { kind, hue, .. } = flight.envelope.message;
             let known = self.paths.iter().position(|path| path.0 == (kind, hue));
             let path = known.unwrap_or_else(|| {
-                self.paths
-                    .push(((kind, hue), path(layer, kind, hue), false));
+                self.paths.push(((kind, hue), path(layer, style), false));
                 self.paths.len() - 1
             });
-            let look = (kind, heading(flight.way));
+            let look = (style.outline, heading(flight.way));
             let known = self.outlines.iter().position(|outline| outline.0 == look);
             let outline = known.unwrap_or_else(|| {
-                self.outlines.push((look, outline(kind, look.1)));
+                self.outlines.push((look, marker(look.0, look.1)));
                 self.outlines.len() - 1
             });
             self.markers.push((flight, path, outline));
@@ -87,7 +87,7 @@ impl Swarm {
 
     /// Returns the message whose marker is nearest to a point.
     pub fn nearest(&self, to: Point) -> Option<MessageId> {
-        let distance = |flight: &&Flight| {
+        let distance = |flight: &&Flight<Style>| {
             let at = flight.at(self.instant, None);
             length(at.x - to.x, at.y - to.y) as u32
         };
@@ -97,9 +97,10 @@ impl Swarm {
 }
 
 /// Adds an empty path that looks like the body of a message of this kind.
-fn path(layer: &Element, kind: Kind, hue: &str) -> Option<Element> {
+fn path(layer: &Element, style: Style) -> Option<Element> {
     let document = layer.owner_document()?;
-    let class = format!("flight {} {hue}", kind.name());
+    let fill = if style.is_filled { "filled" } else { "" };
+    let class = format!("flight {} {} {fill}", style.kind, CLASSES[style.hue]);
     let group = drawn(&document, "g", &[("class", &class)])?;
     let path = drawn(&document, "path", &[("class", "body")])?;
     group.append_child(&path).ok()?;

@@ -11,9 +11,9 @@ use super::propose::propose_form;
 use super::see_as::see_as_button;
 use crate::app::look::Look;
 use crate::app::shell::buttons::{button, command_button, press};
-use crate::app::stage::links;
 use crate::app::state::has_tools;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
+use crate::view::barriers::talk;
 use crate::view::server::{Status, lease_lines};
 
 /// No more links than this are listed.
@@ -99,7 +99,7 @@ fn membership_actions(cluster: &Cluster, dispatch: &Dispatch, id: ProcessId, nam
 
 /// What a process holds, in a list.
 fn condition(look: &Look, cluster: &Cluster, id: ProcessId, process: &Process) -> Html {
-    let (mut lines, status) = (look.condition(process), Status::of(cluster, id, None));
+    let (mut lines, status) = (look.condition(id, process), Status::of(cluster, id, None));
     lines.extend(lease_lines(cluster, &look.names, id));
     lines.splice(
         ..0,
@@ -118,7 +118,7 @@ fn peers(setup: &Setup, cluster: &Cluster, id: ProcessId) -> Vec<ProcessId> {
     let roles = |id| setup.spec(id).roles;
     let peers = setup
         .ids()
-        .filter(|&other| other != id && links::talk(roles(id), roles(other)))
+        .filter(|&other| other != id && talk(roles(id), roles(other)))
         .filter(|&other| cluster.process(other).is_some());
     peers.take(PEERS).collect()
 }

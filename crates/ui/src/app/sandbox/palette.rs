@@ -12,7 +12,6 @@ use crate::simulation::Roles;
 use crate::app::browser::focus::focus_soon;
 use crate::app::stage::Standing;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
-use crate::view::arrange::arranged;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, length};
 
@@ -197,7 +196,7 @@ fn over(svg: &Element, page: &Page, roles: Roles, (x, y): (f64, f64)) -> Option<
             x: x - area.left(),
             y: y - area.top(),
         };
-        let standing = Standing::of(page, arranged(&page.scenario()).into());
+        let standing = Standing::of(page, page.places().into());
         standing.landing(frame, (at, frame.shape(roles)), None)
     })
 }

@@ -1,31 +1,23 @@
 //! The stage: the processes where they stand, their links, and what flies between them.
 
-mod card;
 mod drag;
-mod drawings;
+mod draw;
 pub(super) mod flights;
-mod floor;
-mod ghosts;
 mod ground;
 mod leaving;
-pub(crate) mod links;
 mod overlays;
 pub(crate) mod plans;
-mod process;
-mod quorums;
-mod server;
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use crate::base::ProcessId;
 use crate::history::Run;
-use crate::protocol::single::Proposer;
-use crate::scenario::{About, Place};
-use crate::simulation::{Cluster, Fact, MessageId, Process, Setup};
+use crate::scenario::About;
+use crate::simulation::{Cluster, Fact, MessageId, Names, Process, Setup};
 
-use super::look::Look;
 use super::state::{Action, ClusterAction, Dispatch, Mode, Page, Thing, Tool, ViewAction};
 use crate::app::browser::dom::{prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};
@@ -36,29 +28,20 @@ use crate::app::playback::painter::{Flight, Painter, Surroundings};
 use crate::app::sandbox::popover::popover;
 use crate::app::sandbox::process_keys::act;
 use crate::view::area::Area;
-use crate::view::arrange::arranged;
-use crate::view::captions;
+use crate::view::description::{Moment, Placement};
 use crate::view::flights::CROWD;
-use crate::view::floor::Floor;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, px};
 use crate::view::lecture::magnification;
-use crate::view::partial_quorums::PartialQuorum;
-use crate::view::wall::Split;
+use crate::view::scene::{self, Focus, Layer, Scene, figures, has_too_many_links};
 
-use drag::{Dragging, use_drag};
+use drag::use_drag;
 pub use drag::{Standing, on_stage};
-use drawings::Drawings;
+use draw::{layer, markup};
 use ground::use_ground;
-use process::Figure;
-use server::Servers;
 
 /// How far an arrow key moves a process, in pixels.
 const NUDGE: f64 = 16.0;
-/// Without cards, at most this many processes are marked as being in both quorums.
-const MARKED: usize = 4;
-/// Where a process stands that has not joined.
-const NOWHERE: Point = Point { x: -1e6, y: -1e6 };
 
 /// What the stage needs.
 #[derive(Clone, Properties, PartialEq)]
@@ -83,7 +66,6 @@ pub fn Stage(props: &StageProps) -> Html {
         svg,
     } = props;
     let scenario = page.scenario();
-    let places = Rc::new(arranged(&scenario));
     let size = use_size(svg);
     // Laid out for a smaller stage, and shown larger.
     let layout = page.teaching.presents.then(|| in_hall(size));
@@ -98,66 +80,57 @@ pub fn Stage(props: &StageProps) -> Html {
         &run.scenario().setup,
         known.as_ref().unwrap_or(run.cluster()),
     );
-    let look = Look::new(setup, cluster).shortened(frame.shown());
-
-    let figures = figures(run, &places, frame, &drag);
-    let figure = |id: ProcessId| figures[usize::from(id.0)];
+    let moment = Moment {
+        setup,
+        cluster,
+        names: Names::new(setup, cluster).shortened(frame.shown()),
+        viewer: seen_as,
+    };
+    let places = Rc::new(page.places());
+    let dragged = setup.ids().zip(places.iter());
+    let dragged = dragged.map(|(id, &place)| drag.place_of(id, run.id()).unwrap_or(place));
+    let figures = figures(run.cluster(), frame, &Vec::from_iter(dragged));
+    let placement = Placement {
+        frame,
+        figures: &figures,
+        subject: page.subject_of_caption(run),
+    };
     let standing = Standing::of(page, places);
     let ground = use_ground(svg, frame, page, &standing, &painter.0, dispatch);
-    let links = use_links(run, cluster, page.selected, frame, &figures);
+    let stage = use_memo(ByScenario(scenario.clone()), |_| {
+        RefCell::new(scene::Stage::default())
+    });
+    let mut scene = stage
+        .borrow_mut()
+        .scene(&moment, placement, focus(page, page.spotlight(run)));
     // From here on each part keeps off what those before it have taken.
-    let subject = page.subject_of_caption(run);
-    let floor = Floor::focused(cluster, &look.names, frame, &figures, subject);
-    let mut written = floor.written.clone();
-    let timers = match frame.is_log() {
-        true => overlays::election_timers(cluster, &figures),
-        false => overlays::timers(page, cluster, frame, &figures, &written),
-    };
-    written.extend(timers.iter().map(|(area, _)| area));
-    let plans = plans::plans(page, run, frame, &figures, &written);
-    written.extend(plans.iter().map(|plan| plan.area));
-    let scene = flights::scene(page, cluster, frame, &figures, &written);
-    let anchor = anchor(page.selected, &figures, &scene.flights);
-    let many = (scene.flights.len() > CROWD).then_some("many");
-    let is_offered = scene.flights.iter().any(|flight| flight.says.is_some());
-    let leases = overlays::leases(cluster, &figures, seen_as);
-    // The first timeout is at most twice `retry.timeout`.
-    let full = frame.is_log().then_some(2.0 * setup.retry.timeout.0 as f64);
-    let dues = timers.iter().map(|&(_, due)| (due, full));
-    let dues = dues
-        .chain(leases.iter().map(|(_, ring)| (ring.due, Some(ring.full))))
-        .collect();
-    use_painting(
-        painter,
+    let retries = overlays::timers(page, cluster, frame, &figures, &scene.written);
+    scene.written.extend(retries.iter().map(|(area, _)| area));
+    let plans = plans::plans(page, run, frame, &figures, &scene.written);
+    scene.written.extend(plans.iter().map(|plan| plan.area));
+    // With reduced motion, messages rest also while time passes.
+    let is_still = page.mode.is_still() || prefers_reduced_motion();
+    let flights = flights::on_page(
         page,
-        run,
-        scene.flights,
-        Surroundings {
-            taken: scene.taken,
-            size: (frame.width, frame.height),
-            dues,
-        },
+        &moment,
+        scene.flights(&moment, placement, MOST, is_still),
     );
-
-    let drawings = use_mut_ref(Drawings::default);
-    let servers = use_mut_ref(Servers::default);
-    let processes = match frame.is_log() {
-        true => servers
-            .borrow_mut()
-            .draw(page, run, cluster, &figures, &look),
-        false => processes(
-            page,
-            run,
-            cluster,
-            frame,
-            &floor,
-            &look,
-            &mut drawings.borrow_mut(),
-        ),
+    let anchor = anchor(page.selected, &figures, &flights);
+    let many = (flights.len() > CROWD).then_some("many");
+    let is_offered = flights.iter().any(|flight| flight.says.is_some());
+    let nodes = figures.iter().map(|&figure| Area::around(figure));
+    let around = Surroundings {
+        taken: nodes.chain(scene.written.iter().copied()).collect(),
+        size: (frame.width, frame.height),
+        rings: scene.timers.clone(),
+        retries: retries.iter().map(|&(_, due)| due).collect(),
     };
+    use_painting(painter, page, run, flights, around);
+
     let gestures = drag.gestures(&standing);
     let held = gestures.clone();
-    let class = looks(page, run, frame, &floor);
+    let class = looks(page, run, frame, &scene);
+    let group = |it: Layer| html! { <g class={it.class()} aria-hidden={(it > Layer::Links).then_some("true")}>{ layer(&scene, it) }</g> };
     html! {
         <>
         // The focus comes here when what had it goes, but not by Tab.
@@ -165,18 +138,17 @@ pub fn Stage(props: &StageProps) -> Html {
             onpointerdown={ground.down.clone()} onpointermove={ground.shift.clone()}
             onpointerup={ground.up.clone()} onpointercancel={ground.cancel.clone()} oncontextmenu={ground.menu.clone()}>
             // What comes later lies on top: messages over processes, and crosses over both.
-            <g class="quorum">{ floor::outlines(&floor, &look) }</g>
-            <g class="islands">{ links.0.clone() }</g>
-            <g class="links">{ links.1.clone() }</g>
-            <g class="processes"
+            { for [Layer::Quorums, Layer::Boundary, Layer::Links, Layer::Threads].map(group) }
+            <g class={Layer::Processes.class()}
                 onpointerdown={gestures.down} onpointermove={gestures.shift}
                 onpointerup={gestures.up} onpointercancel={gestures.cancel}
                 onclick={gestures.click} onkeydown={keys(dispatch, frame, standing)}>
-                { processes }
+                { layer(&scene, Layer::Processes) }
             </g>
-            <g class="tags" aria-hidden="true">{ floor::tags(&floor, &look) }</g>
-            <g class="threads" aria-hidden="true">{ scene.lines }</g>
-            <g class="timers" aria-hidden="true" ref={painter.0.timers.clone()}>{ overlays::draw_timers(&timers, frame.is_log()) }{ overlays::draw_leases(&leases) }</g>
+            { group(Layer::Tags) }
+            <g class="timers" aria-hidden="true" ref={painter.0.timers.clone()}>
+                { for scene.timers.iter().map(|timer| markup(&timer.draw())) }{ overlays::draw_timers(&retries) }
+            </g>
             // Renderings leave these groups empty and alone: the painter keeps the nodes in them.
             <g class={classes!("swarm", many)} aria-hidden="true" ref={painter.0.swarm_layer.clone()}
                 onpointermove={flights::point(&painter.0, true)} onpointerout={flights::point(&painter.0, false)}></g>
@@ -186,7 +158,7 @@ pub fn Stage(props: &StageProps) -> Html {
             <g class="leaving" aria-hidden="true" ref={painter.0.leaving.clone()}></g>
             { plans::draw(plans, setup, dispatch) }
             if seen_as.is_none() {
-                <g class="ghosts" aria-hidden="true">{ ghosts::draw(&look, run, frame, figure) }</g>
+                <g class="ghosts" aria-hidden="true">{ overlays::crosses(run, placement) }</g>
             }
             if let Some((from, to)) = ground.line() {
                 <path class="parting" d={format!("M{from}L{to}")} />
@@ -194,7 +166,7 @@ pub fn Stage(props: &StageProps) -> Html {
             { hints(cluster, setup) }
         </svg>
         <div class="value-fields" onpointerdown={held.down} onpointermove={held.shift} onpointerup={held.up} onpointercancel={held.cancel}
-            oncontextmenu={ground.menu.clone()}>{ overlays::fields(page, run, &look, frame, &figures, dispatch) }</div>
+            oncontextmenu={ground.menu.clone()}>{ overlays::fields(page, run, &moment, placement, dispatch) }</div>
         { popover(page, dispatch, anchor) }
         </>
     }
@@ -211,7 +183,10 @@ fn anchor(selected: Option<Thing>, figures: &[(Point, Shape)], flights: &[Flight
             Some(Area { at, w: 8.0, h: 8.0 })
         }
         Thing::Message(_) => {
-            let flight = &flights.iter().find(|flight| flight.selected)?.flies;
+            let flight = &flights
+                .iter()
+                .find(|flight| flight.appearance.is_selected)?
+                .flies;
             Some(flight.label_area(flight.pose.at))
         }
     }
@@ -224,14 +199,14 @@ fn in_hall(size: Frame) -> Frame {
 }
 
 /// What the whole of it looks like.
-fn looks(page: &Page, run: &Run, frame: Frame, floor: &Floor) -> Classes {
+fn looks(page: &Page, run: &Run, frame: Frame, scene: &Scene) -> Classes {
     classes!(
         "stage",
         tool_class(page),
         page.mode.is_still().then_some("still"),
         (!page.spotlight(run).is_empty()).then_some("lit"),
         (page.view.scale > 1.0).then_some("close"),
-        floor.crack.is_some().then_some("split"),
+        scene.is_split.then_some("split"),
         page.seen_as(run).map(|_| "known"),
         run.cluster().is_in_hand().then_some("by-hand"),
         (!frame.has_captions()).then_some("crowd"),
@@ -239,51 +214,19 @@ fn looks(page: &Page, run: &Run, frame: Frame, floor: &Floor) -> Classes {
     )
 }
 
-/// Where each process is drawn, and in which shape.
-fn figures(run: &Run, places: &[Place], frame: Frame, drag: &Dragging) -> Vec<(Point, Shape)> {
-    let (setup, cluster) = (&run.scenario().setup, run.cluster());
-    let figure = |(id, &place): (ProcessId, &Place)| {
-        let place = drag.place_of(id, run.id()).unwrap_or(place);
-        let shape = frame.shape(setup.spec(id).roles);
-        let at = match cluster.process(id) {
-            Some(_) => frame.kept_inside(frame.point(place), shape),
-            // Whoever has not joined is not seen, and in nobody's way.
-            None => NOWHERE,
-        };
-        (at, shape)
+/// What the user has singled out.
+fn focus<'a>(page: &'a Page, spotlight: &'a [About]) -> Focus<'a> {
+    let mut focus = Focus {
+        picked: &page.picked,
+        spotlight,
+        ..Focus::default()
     };
-    setup.ids().zip(places).map(figure).collect()
-}
-
-/// The sides of a split network, and the links. A crowd has a thousand of them, which hardly ever change.
-#[hook]
-fn use_links(
-    run: &Run,
-    cluster: &Cluster,
-    selected: Option<Thing>,
-    frame: Frame,
-    figures: &[(Point, Shape)],
-) -> Rc<(Html, Html)> {
-    let scenario = run.scenario();
-    let many = links::are_many(&scenario.setup);
-    // Only what the links look different for may be part of `about`: else every click would draw a
-    // thousand of them anew.
-    let picked =
-        selected.filter(|thing| matches!(thing, Thing::Link(..)) || many || frame.is_log());
-    let cuts = cluster.cuts().to_vec();
-    let about = (
-        figures.to_vec(),
-        cuts,
-        picked,
-        ByScenario(scenario.clone()),
-        frame,
-    );
-    use_memo(about, |(figures, ..)| {
-        let figure = |id: ProcessId| figures[usize::from(id.0)];
-        let split = Split::of(cluster, figure, frame);
-        let links = links::links(picked, &scenario.setup, cluster, &split, figure);
-        (links::draw_split(&split, &figure, frame), links)
-    })
+    match page.selected {
+        Some(Thing::Process(id)) => focus.inspected = Some(id),
+        Some(Thing::Link(one, other)) => focus.link = Some((one, other)),
+        Some(Thing::Message(_)) | None => {}
+    }
+    focus
 }
 
 /// Hands what flies to the painter, which also sets the positions after every rendering: they are its own.
@@ -308,7 +251,7 @@ fn use_painting(
         let (mut nodes, mut markers) = (Vec::new(), Vec::new());
         for flight in flights {
             match swarms && flight.is_plain_marker() {
-                true => markers.push((flight.flies, flight.hue)),
+                true => markers.push(flight.flies),
                 false => nodes.push(flight),
             }
         }
@@ -340,62 +283,9 @@ fn arrived_by_hand(run: &Run) -> Vec<MessageId> {
     arrived.collect()
 }
 
-/// Every process that is there.
-fn processes(
-    page: &Page,
-    run: &Run,
-    cluster: &Cluster,
-    frame: Frame,
-    floor: &Floor,
-    look: &Look,
-    drawings: &mut Drawings,
-) -> Html {
-    drawings.keep_for(run, frame);
-    let setup = &run.scenario().setup;
-    let seen_as = page.seen_as(run);
-    let choosers = choosers(&floor.partial_quorums);
-    let about = page.spotlight(run);
-    let draw = |id: ProcessId| {
-        let process = cluster.process(id)?;
-        let (point, shape) = floor.figures[usize::from(id.0)];
-        // Among captions, marking most of a large cluster would only add clutter.
-        let in_both = floor.in_both.contains(&id)
-            && (frame.cards().is_some() || floor.in_both.len() <= MARKED);
-        // Where there are no captions, nobody asks what room they have: that compares each process
-        // with all others.
-        let (room, reach) = match frame.has_captions() {
-            true => (
-                captions::lines(floor.figures, (point, shape), in_both)
-                    .min(captions::lines_above(frame.height, (point, shape))),
-                captions::reach(floor.figures, (point, shape)),
-            ),
-            false => Default::default(),
-        };
-        let figure = Figure {
-            id,
-            spec: setup.spec(id),
-            process,
-            quorums: cluster.quorums(),
-            point,
-            shape,
-            selected: page.selected == Some(Thing::Process(id)) || page.picked.contains(&id),
-            frame,
-            planned: plans::planned(cluster, id).filter(|_| frame.cards().is_some()),
-            chooser: choosers.contains(&id),
-            in_both,
-            stranger: seen_as.is_some_and(|by| by != id),
-            dim: !about.is_empty() && !about.contains(&About::Process(id)),
-            room,
-            reach,
-        };
-        Some(drawings.draw(&figure, look))
-    };
-    setup.ids().filter_map(draw).collect()
-}
-
 /// What is to be done, or is left out of the picture.
 fn hints(cluster: &Cluster, setup: &Setup) -> Html {
-    let left_out = if links::are_many(setup) {
+    let left_out = if has_too_many_links(setup) {
         Some("Too many links to draw. Select a process to see its links.")
     } else if cluster.count_under_way() > MOST {
         Some("Too many messages to draw. Showing the next ones to arrive.")
@@ -452,7 +342,8 @@ fn keys(dispatch: &Dispatch, frame: Frame, standing: Standing) -> Callback<Keybo
             "Escape" => Action::View(ViewAction::Select(None)),
             key => {
                 let is = |what: fn(&Process) -> bool| standing.is(id, what);
-                let Some(action) = act(key, id, is(|process| process.up), is(may_retry)) else {
+                let Some(action) = act(key, id, is(|process| process.up), is(Process::may_retry))
+                else {
                     return;
                 };
                 if matches!(action, Action::Cluster(ClusterAction::Remove(_))) {
@@ -468,17 +359,6 @@ fn keys(dispatch: &Dispatch, frame: Frame, standing: Standing) -> Callback<Keybo
         event.stop_propagation();
         dispatch.dispatch(action);
     })
-}
-
-fn may_retry(process: &Process) -> bool {
-    let waits = |proposer: &Proposer| proposer.unfinished().is_some();
-    process.up && (process.node.multi().is_some() || process.node.proposer().is_some_and(waits))
-}
-
-/// Whose votes made the value chosen first.
-fn choosers(partial_quorums: &[PartialQuorum]) -> &[ProcessId] {
-    let chosen = partial_quorums.iter().find(|quorum| quorum.chosen);
-    chosen.map_or(&[], |quorum| &quorum.members)
 }
 
 fn tool_class(page: &Page) -> &'static str {

@@ -1,29 +1,34 @@
-//! What the stage adds to a process: the field for its value, and its timer.
+//! What the page adds to a scene: value fields, retry timers and the crosses of lost messages.
 
 use yew::prelude::*;
 
-use crate::app::look::Look;
 use crate::app::sandbox::propose::ValueField;
 use crate::app::state::{Dispatch, Page};
 use crate::base::ProcessId;
 use crate::history::Run;
-use crate::simulation::{Cluster, Process};
+use crate::protocol::Any;
+use crate::simulation::{Cluster, Fact, Process};
 use crate::view::area::Area;
-use crate::view::face::{Tint, face};
+use crate::view::description::{Described, Moment, Placement};
+use crate::view::face::{Tint, card};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, px};
-use crate::view::server::{LeaseRing, TIMER_GAP, lease_ring};
+use crate::view::scene::{cross, way_until_lost};
+
+use super::draw::markup;
 
 /// Half the width and height of a timer's text.
 const TIMER: (f64, f64) = (54.0, 8.0);
+/// How long a cross stays, in virtual milliseconds, and how many are drawn at most.
+const CROSS_STAYS: u64 = 60;
+const CROSSES: usize = 40;
 
 /// A field over the value slot of each proposer's card.
 pub(super) fn fields(
     page: &Page,
     run: &Run,
-    look: &Look,
-    frame: Frame,
-    figures: &[(Point, Shape)],
+    moment: &Moment<Any>,
+    Placement { frame, figures, .. }: Placement,
     dispatch: &Dispatch,
 ) -> Html {
     let Some(cards) = frame.cards().filter(|_| page.is_sandbox()) else {
@@ -32,7 +37,7 @@ pub(super) fn fields(
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let field = |(id, process): (ProcessId, &Process)| {
         let spec = Some(setup.spec(id)).filter(|spec| spec.roles.proposer && process.up)?;
-        let slots = face(&cards, &look.names, cluster.quorums(), spec, process, None).slots;
+        let slots = card(&cards, spec, &Any::describe_node(moment, id, process)).slots;
         // Only a learner's slot comes after it.
         let slot = slots.iter().nth_back(usize::from(spec.roles.learner))?;
         let center = figures[usize::from(id.0)].0;
@@ -46,7 +51,7 @@ pub(super) fn fields(
         };
         area.is_inside((frame.width, frame.height)).then_some(())?;
         area.at.y -= frame.height;
-        let is_idle = slot.tint == Tint::Nobody && super::plans::planned(cluster, id).is_none();
+        let is_idle = slot.tint == Tint::Nobody && cluster.planned_value(id).is_none();
         Some(html! {
             <ValueField key={&*spec.name} {id} owner={spec.name.to_string()} name={spec.shown()} {area} text={page.draft(id).to_owned()}
                 is_valid={page.proposal(id).is_ok()} {is_idle} dispatch={dispatch.clone()} />
@@ -63,7 +68,7 @@ pub(super) fn timers(
     figures: &[(Point, Shape)],
     written: &[Area],
 ) -> Vec<(Area, f64)> {
-    if !page.is_sandbox() || !frame.has_captions() {
+    if !page.is_sandbox() || !frame.has_captions() || frame.is_log() {
         return Vec::new();
     }
     let timer = |(id, process): (ProcessId, &Process)| {
@@ -90,46 +95,30 @@ pub(super) fn timers(
     cluster.processes().filter_map(timer).collect()
 }
 
-/// The ring around each Multi-Paxos server whose timeout is running, and when that fires.
-pub(super) fn election_timers(cluster: &Cluster, figures: &[(Point, Shape)]) -> Vec<(Area, f64)> {
-    let timer = |(id, process): (ProcessId, &Process)| {
-        let due = process.retries_at().filter(|_| !cluster.roles(id).client)?;
-        let ring = Area::around(figures[usize::from(id.0)]).grown(TIMER_GAP);
-        Some((ring, due.0 as f64))
-    };
-    cluster.processes().filter_map(timer).collect()
-}
-
-/// An empty text or a ring for each timer. The painter counts them down.
-pub(super) fn draw_timers(timers: &[(Area, f64)], as_rings: bool) -> Html {
-    let draw = |(area, _): &(Area, f64)| match as_rings {
-        true => {
-            html! { <circle r={px(area.w)} pathLength="100" transform={format!("translate({}) rotate(-90)", area.at)} /> }
-        }
-        false => html! { <text x={px(area.at.x)} y={px(area.at.y + 4.0)}></text> },
-    };
+/// An empty text for each retry timer. The painter counts them down.
+pub(super) fn draw_timers(timers: &[(Area, f64)]) -> Html {
+    let draw =
+        |(area, _): &(Area, f64)| html! { <text x={px(area.at.x)} y={px(area.at.y + 4.0)}></text> };
     timers.iter().map(draw).collect()
 }
 
-/// The ring inside each server that holds or grants a lease. A viewer knows only its own.
-pub(super) fn leases(
-    cluster: &Cluster,
-    figures: &[(Point, Shape)],
-    viewer: Option<ProcessId>,
-) -> Vec<(Area, LeaseRing)> {
-    let ring = |id: ProcessId| {
-        let ring = lease_ring(cluster, id).filter(|_| viewer.is_none_or(|viewer| viewer == id))?;
-        let area = Area::around(figures[usize::from(id.0)]);
-        Some((area.grown(-0.24 * area.w), ring))
+/// A cross for each message that was just lost.
+pub(super) fn crosses(run: &Run, Placement { frame, figures, .. }: Placement) -> Html {
+    let (cluster, events) = (run.cluster(), run.events());
+    let recent = events.iter().rev();
+    let recent = recent.take_while(|event| cluster.now().since(event.at).0 < CROSS_STAYS);
+    let lost = recent.filter_map(|event| match &event.fact {
+        Fact::Lost { envelope, why } => Some((envelope, (event.at, *why))),
+        _ => None,
+    });
+    let lost =
+        lost.filter(|(it, _)| !Any::has_left(cluster, it.from) && !Any::has_left(cluster, it.to));
+    let size = if frame.has_captions() { 9 } else { 5 };
+    let draw = |(envelope, loss)| {
+        markup(&cross(
+            way_until_lost(cluster, (frame, figures), envelope, loss).end,
+            size,
+        ))
     };
-    cluster.processes().filter_map(|(id, _)| ring(id)).collect()
-}
-
-/// Those rings. The painter counts them down like the timers.
-pub(super) fn draw_leases(leases: &[(Area, LeaseRing)]) -> Html {
-    let draw = |(area, ring): &(Area, LeaseRing)| {
-        let class = if ring.is_held { "lease" } else { "grant" };
-        html! { <circle {class} r={px(area.w)} pathLength="100" transform={format!("translate({}) rotate(-90)", area.at)} /> }
-    };
-    leases.iter().map(draw).collect()
+    lost.take(CROSSES).map(draw).collect()
 }

@@ -1,7 +1,5 @@
 //! What the script is still going to do: at the process that it is done to, and as a list.
 
-use std::sync::Arc;
-
 use yew::prelude::*;
 
 use crate::app::browser::focus::focus_stage;
@@ -10,7 +8,7 @@ use crate::app::shell::buttons::{button, press};
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::base::{ProcessId, ProcessSet};
 use crate::history::Run;
-use crate::simulation::{Cluster, Command, Millis, Setup};
+use crate::simulation::{Command, Millis, Setup};
 use crate::view::area::Area;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, px, within};
@@ -185,12 +183,4 @@ pub fn plan_list(page: &Page, dispatch: &Dispatch) -> Html {
             <div class="actions">{ button(dispatch, drops(None), None, "Remove all scripted actions".into(), None) }</div>
         </section>
     }
-}
-
-/// The value that the script is going to have a process propose next.
-pub(super) fn planned(cluster: &Cluster, id: ProcessId) -> Option<Arc<str>> {
-    cluster.planned().find_map(|(_, _, command)| match command {
-        Command::Propose { process, value } if *process == id => Some(value.clone()),
-        _ => None,
-    })
 }

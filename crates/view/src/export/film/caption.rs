@@ -6,8 +6,9 @@ use crate::base::hundredths;
 use crate::base::visible;
 use crate::export::svg::escape;
 use crate::protocol::Milestone;
-use crate::scenario::{Played, Story};
-use crate::simulation::{Cluster, Event, Fact, Names};
+use crate::scenario::{Scenario, Story};
+use crate::simulation::{Cluster, Event, Fact};
+use crate::view::description::Described;
 use crate::view::letters::{bold_width, width};
 
 /// How long it takes to read a word, and the least that anything is shown for, in milliseconds.
@@ -57,11 +58,11 @@ impl Caption {
         let mut line = y;
         if !self.title.is_empty() {
             let title = lines(&self.title, room, 1, |text| bold_width(text, TITLE));
-            write(" class=\"who\"", TITLE, line, &title.concat());
+            write(" class=\"who prose\"", TITLE, line, &title.concat());
             line += LINE;
         }
         for says in lines(&self.text, room, LINES, |text| width(text, LETTERS)) {
-            write("", LETTERS, line, &says);
+            write(" class=\"prose\"", LETTERS, line, &says);
             line += LINE;
         }
         svg
@@ -96,7 +97,8 @@ fn lines(text: &str, room: f64, most: usize, width: impl Fn(&str) -> f64) -> Vec
 
 /// Says what there is to read at each step.
 pub struct Captions<'a> {
-    played: &'a Played,
+    scenario: &'a Scenario,
+    title: &'a str,
     story: Story,
     /// How many of its beats were told.
     told: usize,
@@ -104,10 +106,11 @@ pub struct Captions<'a> {
 
 impl<'a> Captions<'a> {
     /// Those of this run.
-    pub fn of(played: &'a Played) -> Self {
+    pub fn of(scenario: &'a Scenario, title: &'a str) -> Self {
         Self {
-            played,
-            story: played.scenario().story(),
+            scenario,
+            title,
+            story: scenario.story(),
             told: 0,
         }
     }
@@ -115,14 +118,14 @@ impl<'a> Captions<'a> {
     /// What there is to read once the cluster has made so many steps, of which the last brought these events;
     /// `over` if it was the last of all.
     #[inline(never)]
-    pub fn at(
+    pub fn at<P: Described>(
         &mut self,
         steps: u64,
-        cluster: &Cluster,
-        events: &[Event],
+        cluster: &Cluster<P>,
+        events: &[Event<P>],
         over: bool,
     ) -> Vec<Caption> {
-        let scenario = self.played.scenario();
+        let scenario = self.scenario;
         let rest = &self.story.beats[self.told..];
         let now = rest.iter().take_while(|beat| beat.steps <= steps);
         let now: Vec<_> = now.collect();
@@ -143,7 +146,7 @@ impl<'a> Captions<'a> {
             .collect();
         if steps == 0 && captions.is_empty() {
             captions.push(Caption::new(
-                visible(self.played.title()),
+                visible(self.title),
                 visible(&scenario.summary),
             ));
         }
@@ -155,13 +158,13 @@ impl<'a> Captions<'a> {
 
     /// What matters most of what has happened, as a sentence.
     #[inline(never)]
-    fn happens(&self, cluster: &Cluster, events: &[Event]) -> Option<Caption> {
+    fn happens<P: Described>(&self, cluster: &Cluster<P>, events: &[Event<P>]) -> Option<Caption> {
         let weighed = events.iter().map(|event| (weight(&event.fact), event));
         // Of what matters as much, the first.
         let most = weighed.reduce(|best, next| if next.0 > best.0 { next } else { best });
         let (_, event) = most.filter(|(weight, _)| *weight > 0)?;
-        let setup = &self.played.scenario().setup;
-        let names = Names::new(setup, cluster);
+        let setup = &self.scenario.setup;
+        let names = P::names(setup, cluster);
         let mut says = names.fact(&event.fact).to_string();
         // In the log a sentence has a row to itself, and no full stop.
         if !says.ends_with('.') {
@@ -172,12 +175,12 @@ impl<'a> Captions<'a> {
 }
 
 /// How much a fact matters to whoever watches; 0 for what the picture says alone.
-fn weight(fact: &Fact) -> u8 {
+fn weight<P: Described>(fact: &Fact<P>) -> u8 {
     match fact {
         Fact::Violated { .. } => 8,
         Fact::Chosen { before: None, .. } => 7,
         Fact::Step { step, .. } => {
-            let summary = step.summary();
+            let summary = P::summary(step);
             match summary.milestone {
                 Some(Milestone::Contradicted) => 6,
                 Some(Milestone::Adopted) => 4,
@@ -185,6 +188,7 @@ fn weight(fact: &Fact) -> u8 {
                 _ if summary.slot.is_some() => 0,
                 Some(Milestone::Learned) => 5,
                 _ if summary.quorum.is_some() => 3,
+                _ if summary.name == "narrated" => 1,
                 // What a proposer begins.
                 _ if summary.role == "proposer" && summary.counted.is_none() => {
                     u8::from(matches!(summary.name, "ballot-started" | "suggested"))

@@ -4,8 +4,7 @@
 //! both are made of the same [`Piece`]s.
 
 mod caption;
-mod draw;
-mod log;
+mod markup;
 mod piece;
 mod shooting;
 mod stage;
@@ -14,8 +13,10 @@ mod style;
 use std::fmt::Write as _;
 
 use crate::base::hundredths;
+use crate::history::{Position, Run};
 use crate::scenario::{Limit, Played};
 use crate::simulation::visible;
+use crate::view::description::Described;
 use crate::view::geometry::px;
 
 use super::format::ExportError;
@@ -34,6 +35,10 @@ const HEIGHT: u32 = 540;
 const STAGE: f64 = 424.0;
 /// Room beside what is written below.
 const MARGIN: f64 = 24.0;
+/// The size of the stage, and where captions begin and how wide they are.
+const SIZE: (f64, f64) = (WIDTH as f64, STAGE);
+const BELOW: ((f64, f64), f64) = ((MARGIN, STAGE + 32.0), WIDTH as f64 - 2.0 * MARGIN);
+const DESCRIPTION: &str = "An animation of the run's processes and their messages.";
 /// More events than this make a film that nobody sees to its end, and that browsers show badly.
 const EVENTS: usize = 1_500;
 
@@ -54,16 +59,9 @@ impl Film {
     /// If they are too many.
     pub fn of(format: &'static str, played: &Played, events: usize) -> Result<Self, ExportError> {
         let events = events.min(played.events().len());
-        if events > EVENTS {
-            return Err(ExportError::TooLong {
-                format,
-                limit: EVENTS,
-                unit: "events",
-            });
-        }
+        check_length(format, events)?;
         let scenario = played.scenario();
-        let below = ((MARGIN, STAGE + 32.0), f64::from(WIDTH) - 2.0 * MARGIN);
-        let mut shooting = Shooting::new(played, (f64::from(WIDTH), STAGE), below);
+        let mut shooting = Shooting::new(scenario, played.title(), SIZE, BELOW);
         let mut seen = 0;
         // It was played before, and so it can be played again.
         if let Ok(cluster) = scenario.cluster() {
@@ -76,14 +74,40 @@ impl Film {
                 }
             });
         }
-        let mut description =
-            String::from("An animation of the run's processes and their messages.");
+        let mut description = String::from(DESCRIPTION);
         for (_, says) in told(played, events) {
             let _ = write!(description, " {says}");
         }
         Ok(Self {
             title: visible(played.title()),
             description,
+            shot: shooting.end(),
+        })
+    }
+
+    /// Of everything that is recorded on the shown branch of a run, which may be of an
+    /// [`Actors`](crate::protocol::actor::Actors) protocol.
+    ///
+    /// # Errors
+    /// If it has too many events.
+    pub fn of_run<P: Described>(run: &Run<P>) -> Result<Self, ExportError> {
+        check_length("svg-animated", run.recorded().len())?;
+        let (scenario, end) = (run.scenario(), run.end().steps);
+        let mut shooting = Shooting::new(scenario, &scenario.title, SIZE, BELOW);
+        let mut replay = run.clone();
+        replay.seek_to(Position::default());
+        shooting.see(replay.cluster(), &[], end == 0);
+        while replay.cursor().steps < end && replay.step() {
+            let events = replay.events().range(replay.last_step()..usize::MAX);
+            shooting.see(
+                replay.cluster(),
+                &events.to_vec(),
+                replay.cursor().steps == end,
+            );
+        }
+        Ok(Self {
+            title: visible(&scenario.title),
+            description: DESCRIPTION.into(),
             shot: shooting.end(),
         })
     }
@@ -175,6 +199,17 @@ impl Film {
              <path class=\"time\" d=\"M0 {stage}h{WIDTH}v3H0z\"/><path class=\"past\" d=\"M0 {stage}h{past}v3H0z\"/>\n\
              </svg>\n"
         )
+    }
+}
+
+fn check_length(format: &'static str, events: usize) -> Result<(), ExportError> {
+    match events > EVENTS {
+        true => Err(ExportError::TooLong {
+            format,
+            limit: EVENTS,
+            unit: "events",
+        }),
+        false => Ok(()),
     }
 }
 

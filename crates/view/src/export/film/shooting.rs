@@ -3,19 +3,22 @@
 //! The order of events decides, not their milliseconds: a message that takes a minute flies as long as one that takes
 //! none, nobody waits where nothing happens, and a run whose every act is one tick is told like any other.
 
+use std::collections::BTreeMap;
+
 use crate::base::hundredths;
 use crate::export::svg::escape;
-use crate::protocol::Invariant;
-use crate::scenario::Played;
-use crate::simulation::{Cluster, Event, Fact, LossReason, MessageId, shorten_value};
-use crate::view::flights::{Flight, is_quiet};
+use crate::scenario::Scenario;
+use crate::simulation::{Cluster, Event, Fact, LossReason, MessageId};
+use crate::view::description::Described;
+use crate::view::flights::Flight;
 use crate::view::geometry::{Point, Way};
-use crate::view::log_status::chosen_slots;
-use crate::view::log_table::slots_in_use;
+use crate::view::scene::{Layer, cross};
+use crate::view::style::Style;
 
 use super::caption::Captions;
+use super::markup::markup;
 use super::piece::{FADE, Piece, Track};
-use super::stage::{Scene, Stage};
+use super::stage::{Part, Stage, message};
 
 /// How long a message flies at least, in milliseconds of the film.
 pub const SHORTEST: u32 = 1_200;
@@ -107,49 +110,42 @@ pub struct Shot {
 }
 
 /// A run while it is followed.
-pub struct Shooting<'a> {
-    stage: Stage<'a>,
+pub struct Shooting<'a, P: Described> {
+    scenario: &'a Scenario,
+    stage: Stage<'a, P>,
     captions: Captions<'a>,
     /// Where captions begin, and how wide they are.
     below: ((f64, f64), f64),
     /// When the next thing can happen.
     now: u32,
     steps: u64,
-    links: Track,
-    outlines: Track,
-    processes: Vec<Track>,
-    words: Track,
+    parts: BTreeMap<Part, Track>,
     told: Track,
     state: Track,
     aloft: Vec<Aloft>,
     landed: Vec<Piece>,
 }
 
-impl<'a> Shooting<'a> {
+impl<'a, P: Described> Shooting<'a, P> {
     /// Before the run, on a stage of this size, with captions at this place.
-    pub fn new(played: &'a Played, size: (f64, f64), below: ((f64, f64), f64)) -> Self {
-        let scenario = played.scenario();
-        let card = || Track {
-            lasts: FADE,
-            ..Track::default()
-        };
+    pub fn new(
+        scenario: &'a Scenario,
+        title: &'a str,
+        size: (f64, f64),
+        below: ((f64, f64), f64),
+    ) -> Self {
         let text = || Track {
             waits: FADE,
             ..Track::default()
         };
         Self {
+            scenario,
             stage: Stage::new(scenario, size),
-            captions: Captions::of(played),
+            captions: Captions::of(scenario, title),
             below,
             now: 0,
             steps: 0,
-            links: Track::default(),
-            outlines: Track::default(),
-            // Enough for a table with a head, and a row for each of them.
-            processes: (0..=2 * scenario.setup.processes.len())
-                .map(|_| card())
-                .collect(),
-            words: Track::default(),
+            parts: BTreeMap::new(),
             told: text(),
             state: text(),
             aloft: Vec::new(),
@@ -160,28 +156,24 @@ impl<'a> Shooting<'a> {
     /// Sees the cluster after a step that has brought these events, before the first one without any; `over` if it was
     /// the last.
     #[inline(never)]
-    pub fn see(&mut self, cluster: &Cluster, events: &[Event], over: bool) {
+    pub fn see(&mut self, cluster: &Cluster<P>, events: &[Event<P>], over: bool) {
         let at = self.time_of(events);
         self.now = at;
         self.end_flights(cluster, events, at);
-        let scene = self.stage.scene(cluster);
         let captions = self.captions.at(self.steps, cluster, events, over);
         self.steps += 1;
         let is_new = events
             .iter()
             .any(|event| matches!(event.fact, Fact::Sent(_) | Fact::Duplicated { .. }));
-        // To find places for messages takes the longest of all.
-        if is_new || !captions.is_empty() {
-            let flights = self.stage.flights(cluster, &scene);
-            self.begin_flights(&flights, at);
-            for caption in &captions {
-                self.told
-                    .show(self.now, caption.draw(self.below.0, self.below.1));
-                self.hold(&flights, caption.reading);
-            }
+        let (parts, flights) = self.stage.see(cluster, is_new || !captions.is_empty());
+        self.begin_flights(&flights, at);
+        for caption in &captions {
+            self.told
+                .show(self.now, caption.draw(self.below.0, self.below.1));
+            self.hold(&flights, caption.reading);
         }
         self.state.show(at, self.state_of(cluster));
-        self.show(at, scene);
+        self.show(at, parts);
     }
 
     /// The film, once all was seen.
@@ -200,8 +192,7 @@ impl<'a> Shooting<'a> {
             };
             self.land(piece);
         }
-        let floor = [self.links, self.outlines].into_iter();
-        let tracks = floor.chain(self.processes).chain([self.words]);
+        let tracks = self.parts.into_values();
         let mut pieces: Vec<Piece> = tracks.flat_map(|track| track.pieces).collect();
         pieces.append(&mut self.landed);
         pieces.append(&mut self.told.pieces);
@@ -212,17 +203,25 @@ impl<'a> Shooting<'a> {
         }
     }
 
-    fn show(&mut self, at: u32, scene: Scene) {
-        self.links.show(at, scene.links);
-        self.outlines.show(at, scene.outlines);
-        self.words.show(at, scene.words);
-        for (track, markup) in self.processes.iter_mut().zip(scene.processes) {
-            track.show(at, markup);
+    fn show(&mut self, at: u32, parts: Vec<(Part, String)>) {
+        for (part, track) in &mut self.parts {
+            if parts.iter().all(|(shown, _)| shown != part) {
+                track.show(at, String::new());
+            }
+        }
+        for (part, markup) in parts {
+            // A card covers its predecessor, which can stay while it appears.
+            let covers = matches!(part, Part::Item(Layer::Processes, _) | Part::Panel(_));
+            let new = || Track {
+                lasts: if covers { FADE } else { 0 },
+                ..Track::default()
+            };
+            self.parts.entry(part).or_insert_with(new).show(at, markup);
         }
     }
 
     /// When a step happens: after the one before, and when the messages that it ends have flown long enough.
-    fn time_of(&self, events: &[Event]) -> u32 {
+    fn time_of(&self, events: &[Event<P>]) -> u32 {
         let ends = events.iter().filter_map(|event| match &event.fact {
             Fact::Delivered(envelope) | Fact::Lost { envelope, .. } => Some(envelope.id),
             _ => None,
@@ -231,14 +230,18 @@ impl<'a> Shooting<'a> {
         let next = match events.first().map(|event| &event.fact) {
             None => self.now,
             // There are too many of these to give each its moment.
-            Some(Fact::Delivered(envelope)) if is_quiet(envelope) => self.now + SIBLING,
+            Some(Fact::Delivered(envelope))
+                if P::style(&self.scenario.setup, envelope).is_quiet =>
+            {
+                self.now + SIBLING
+            }
             Some(_) => self.now + NEXT,
         };
         flights.map(Aloft::arrives).fold(next, u32::max)
     }
 
     #[inline(never)]
-    fn end_flights(&mut self, cluster: &Cluster, events: &[Event], at: u32) {
+    fn end_flights(&mut self, cluster: &Cluster<P>, events: &[Event<P>], at: u32) {
         for event in events {
             let (envelope, lost) = match &event.fact {
                 Fact::Delivered(envelope) => (envelope, None),
@@ -260,8 +263,10 @@ impl<'a> Shooting<'a> {
                     end
                 }
                 // Lost as soon as it was sent: nobody could have read it.
-                (None, Some(why)) if !envelope.is_own() => {
-                    let (markup, way) = self.stage.lost(cluster, envelope, why);
+                (None, Some(why)) => {
+                    let Some((markup, way)) = self.stage.lost(cluster, envelope, why) else {
+                        continue;
+                    };
                     self.land(Piece {
                         markup,
                         from: at,
@@ -291,7 +296,7 @@ impl<'a> Shooting<'a> {
     /// A cross where a message was lost.
     fn cross(&mut self, at: u32, place: Point) {
         self.land(Piece {
-            markup: format!("<path class=\"bar\" d=\"M{place}m-9-9l18 18m0-18l-18 18\"/>"),
+            markup: markup(&cross(place, 9)),
             from: at,
             to: at + CROSS,
             way: Vec::new(),
@@ -300,8 +305,8 @@ impl<'a> Shooting<'a> {
 
     /// Lets those fly that were not seen before.
     #[inline(never)]
-    fn begin_flights(&mut self, flights: &[Flight], at: u32) {
-        let is_new = |flight: &&Flight| {
+    fn begin_flights(&mut self, flights: &[Flight<Style>], at: u32) {
+        let is_new = |flight: &&Flight<Style>| {
             let id = flight.envelope.id;
             !self.aloft.iter().any(|aloft| aloft.id == id)
         };
@@ -311,7 +316,7 @@ impl<'a> Shooting<'a> {
             .zip(0..)
             .map(|(flight, index)| Aloft {
                 id: flight.envelope.id,
-                markup: self.stage.message(flight),
+                markup: message(flight),
                 way: flight.way,
                 pose: flight.pose.at,
                 // However many there are, the last is not left behind.
@@ -324,7 +329,7 @@ impl<'a> Shooting<'a> {
 
     /// The picture stands still, with all messages where they can be read, until a text is read.
     #[inline(never)]
-    fn hold(&mut self, flights: &[Flight], reading: u32) {
+    fn hold(&mut self, flights: &[Flight<Style>], reading: u32) {
         // Whoever has just left needs more time to get there.
         let just_left = self.aloft.iter().filter(|aloft| aloft.stops.is_empty());
         let lead = just_left.map(|aloft| aloft.since + HALF).max();
@@ -347,24 +352,15 @@ impl<'a> Shooting<'a> {
 
     /// What is true of the whole cluster, whoever knows it.
     #[inline(never)]
-    fn state_of(&self, cluster: &Cluster) -> String {
-        let is_split = cluster.failure(Invariant::Agreement).is_some();
-        let (class, says) = match cluster.chosen() {
-            // What else is broken a note tells, or a sentence.
-            _ if is_split => ("bad", "Two values are chosen".to_owned()),
-            Some(_) if slots_in_use(cluster) > 0 => {
-                ("gold", format!("◆ {}", chosen_slots(cluster)))
-            }
-            Some(vote) => {
-                let text = shorten_value(cluster.text(vote.value));
-                ("gold", format!("◆ “{text}” is chosen"))
-            }
-            None => return String::new(),
+    fn state_of(&self, cluster: &Cluster<P>) -> String {
+        let Some((says, is_violation)) = P::outcome(cluster) else {
+            return String::new();
         };
+        let class = if is_violation { "bad" } else { "gives-way" };
         let ((x, y), room) = self.below;
         let (x, y, says) = (hundredths(x + room), hundredths(y), escape(&says));
         format!(
-            "<text class=\"c who end {class}\" x=\"{x}\" y=\"{y}\" font-size=\"15\">{says}</text>"
+            "<text class=\"outcome {class}\" x=\"{x}\" y=\"{y}\" font-size=\"15\">{says}</text>"
         )
     }
 }

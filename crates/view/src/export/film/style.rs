@@ -2,36 +2,43 @@
 //!
 //! Without variables, which drawing programs do not know: a colour is said once, as `color`, and taken from there.
 
-/// The colours of the page, and a line pattern for each proposer's ballots.
+/// The colours of the page for the scene's classes, and a line pattern for each proposer's ballots.
 pub const STYLE: &str = "\
-svg{font-family:system-ui,'Segoe UI',Roboto,'DejaVu Sans',sans-serif}
-text{fill:#1d2330}.m{font-family:ui-monospace,Menlo,Consolas,'DejaVu Sans Mono',monospace;font-size:.94em}.b,.who{font-weight:650}
-.mid{text-anchor:middle}.end{text-anchor:end}.c{fill:currentColor}
-.h0{color:#0b62a8}.h1{color:#b0430a;stroke-dasharray:8 4}.h2{color:#6f3aa5;stroke-dasharray:2 4}
-.h3{color:#086a5d;stroke-dasharray:10 3 2 3}.h4{color:#9c2260;stroke-dasharray:14 5}.h5{color:#5c5a00;stroke-dasharray:5 3}
-.soft,.doing,.label,.old,.caption{fill:#565e6d}.old{text-decoration:line-through}
-.paper{fill:#fbfaf7}.card{fill:#fff;stroke:#e2dfd6}.own{fill:#fff;stroke:currentColor;stroke-width:2}
-.link{fill:none;stroke:#e2dfd6;stroke-width:1.5}.cut{stroke:#a4262c;stroke-dasharray:3 7}.bar{fill:none;stroke:#a4262c;stroke-width:3;stroke-linecap:round}
-.wall{fill:none;stroke:#dbd2c1}
-.ring{fill:#fff;stroke:currentColor;stroke-width:4.5}.disc,.slot{fill:currentColor;fill-opacity:.12}.disc{stroke:currentColor}
-.none{color:#8d8f95}.ring.none{stroke-width:1.5}.disc.none,.slot.none{fill:none;stroke:#e2dfd6}.slot.none{stroke-dasharray:3 3}
-.known{color:#1b6e4b}.gold{color:#855c00}.bad{color:#a4262c}.lone{fill:#fff;stroke:currentColor;stroke-width:2}
-.know{fill:#e3f4ea;stroke:#1b6e4b;stroke-width:3}.track{opacity:.22}
-.down .card,.down .own,.down .ring{fill:#3b4250}.down text,.down tspan{fill:#f0f1f4}.down .slot,.down .disc{opacity:.4}
-.forming{fill:currentColor;fill-opacity:.1;stroke:currentColor;stroke-width:2;stroke-dasharray:2 5;stroke-linecap:round}
-.chosen{fill:#fff3cf;stroke:#d9a520;stroke-width:2}.rival{fill:currentColor;fill-opacity:.1;stroke:currentColor;stroke-width:3}
-.tag{fill:#fbfaf7;stroke:currentColor}.both{fill:none;stroke:#d9a520;stroke-width:3}
-.thread{fill:none;stroke:#d9a520;stroke-width:3}.words{fill:#fff3cf;stroke:#d9a520;stroke-width:2}
-.ask{fill:#fff;stroke:currentColor;stroke-width:2}.answer{fill:currentColor}.inlay{fill:none;stroke:#fff}.answer~text{fill:#fff}
+svg{font-family:system-ui,'Segoe UI',Roboto,'DejaVu Sans',sans-serif;text-anchor:middle}
+text{fill:#1d2330}.prose{text-anchor:start}.outcome{text-anchor:end;fill:currentColor}.value,.who,.outcome{font-weight:650}
+.ballot{font-family:ui-monospace,Menlo,Consolas,'DejaVu Sans Mono',monospace;font-size:.94em;fill:currentColor}
+.hue-0{color:#0b62a8}.hue-1{color:#b0430a;stroke-dasharray:8 4}.hue-2{color:#6f3aa5;stroke-dasharray:2 4}
+.hue-3{color:#086a5d;stroke-dasharray:10 3 2 3}.hue-4{color:#9c2260;stroke-dasharray:14 5}.hue-5{color:#5c5a00;stroke-dasharray:5 3}
+.none,.nack,.request,.reply,.ask,.tell{color:#6b7280;stroke-dasharray:none}.known,.grant{color:#1b6e4b}.gives-way{color:#855c00}.bad{color:#a4262c}
+.doing,text.label,.old,.caption{fill:#565e6d}.old{text-decoration:line-through}.old .value{font-weight:400}
+.process .doing,.process .caption{font-size:12.5px}.small .who{font-size:12px}.paper,.plate{fill:#fbfaf7}
+.outline{fill:#fff;stroke:#8d8f95;stroke-width:2}.detailed .outline{stroke:#d5d1c6;stroke-width:1}
+.process .lone{stroke:#8d8f95;stroke-width:2}.process .owner{stroke:currentColor;stroke-width:2}
+.ring{fill:#fff;stroke:currentColor;stroke-width:4.5}.ring.none{stroke-width:1.5}.vote,.slot{fill:currentColor;fill-opacity:.12}
+.vote,.framed{stroke:currentColor;stroke-dasharray:none}.vote.none,.slot.none{fill:none;stroke:#e2dfd6}.slot.none{stroke-dasharray:3 3}
+.learned .lone,.learned .outline.ring{fill:#e3f4ea;stroke:#1b6e4b;stroke-width:3}.meter{fill:currentColor}.track{opacity:.22}
+.mark{fill:none;stroke:#855c00;stroke-width:3}.halo{fill:none;stroke:#d9a520;stroke-width:3}
+.server .vote,.heartbeat .heading,.grant .heading{display:none}.leader .ring{fill:currentColor}.leader .who{fill:#fff}.crown{fill:#d9a520}.stale .crown{fill:#8d8f95}
+.process.down .outline,.process.down .ring{fill:#3b4250}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#f0f1f4}.down .slot,.down .vote{opacity:.4}
+.timeout,circle.grant,.lease{fill:none;stroke:#8d8f95;stroke-width:3}circle.grant{stroke:#1b6e4b}.lease{stroke:#fff}
+.links,.wall,.ghost-of,.crack,.threads path{fill:none}.whole{stroke:#dedcd2;stroke-width:1.5}.severed{stroke:#a4262c;stroke-dasharray:3 7}
+.bars,.ghost-of,.crack{stroke:#a4262c;stroke-width:3;stroke-linecap:round}.wall{stroke:#b3a68c}.stones{stroke:#e4dbc8;stroke-dasharray:22 2}
+.forming,.rival{fill:currentColor;fill-opacity:.1;stroke:currentColor;stroke-width:2;stroke-dasharray:2 5;stroke-linecap:round}.rival{stroke-width:3;stroke-dasharray:none}
+.chosen,.threads rect{fill:#fff3cf;stroke:#d9a520;stroke-width:2;stroke-dasharray:none}.tag .plate{stroke:currentColor}.tag text{font-size:12px}
+.line{stroke:#d9a520;stroke-width:3}.end{fill:#d9a520}
+.body{fill:#fff;stroke:currentColor;stroke-width:2}.heading,.filled .body,.heartbeat .body{fill:currentColor}.filled .body{stroke-dasharray:none}
+.inlay{fill:none;stroke:#fff}.flight text{font-size:13px}.flight .ballot{fill:inherit}.filled text{fill:#fff}.quiet{opacity:.6}
 .time{fill:#e2dfd6}.past{fill:#855c00}
 ";
 
 /// What of it is otherwise in the dark.
 pub const DARK: &str = "\
-text{fill:#e8e6df}.h0{color:#6db3f2}.h1{color:#f2935c}.h2{color:#c39bf0}.h3{color:#5fcfbd}.h4{color:#f28ab8}.h5{color:#d3cf6b}
-.soft,.doing,.label,.old,.caption{fill:#a2aab8}.paper,.tag{fill:#14171d}.card,.own,.ring,.lone,.ask{fill:#1b1f27}
-.card,.link,.disc.none,.slot.none{stroke:#2a2f39}.cut,.bar{stroke:#ff9a94}.wall{stroke:#4a4f5a}
-.none{color:#6b7280}.known{color:#6fd0a3}.gold{color:#f0c04a}.bad{color:#ff9a94}.know{fill:#14301f;stroke:#6fd0a3}
-.down .card,.down .own,.down .ring{fill:#090b0e}.down text,.down tspan{fill:#a2aab8}.chosen,.words{fill:#3a2e10}
-.inlay{stroke:#1b1f27}.answer~text{fill:#1b1f27}.time{fill:#2a2f39}.past{fill:#f0c04a}
+text{fill:#e8e6df}.hue-0{color:#6db3f2}.hue-1{color:#f2935c}.hue-2{color:#c39bf0}.hue-3{color:#5fcfbd}.hue-4{color:#f28ab8}.hue-5{color:#d3cf6b}
+.none,.nack,.request,.reply,.ask,.tell{color:#a2aab8}.known,.grant{color:#6fd0a3}.gives-way{color:#f0c04a}.bad{color:#ff9a94}
+.doing,text.label,.old,.caption{fill:#a2aab8}.paper,.plate{fill:#14171d}.outline,.ring,.body,.leader .who,.filled text{fill:#262c37}
+.detailed .outline,.vote.none,.slot.none,.whole{stroke:#4b5363}.process .lone{stroke:#8d8f95}.process .owner{stroke:currentColor}
+.learned .lone,.learned .outline.ring{fill:#14301f;stroke:#6fd0a3}circle.grant{stroke:#6fd0a3}.lease,.inlay{stroke:#262c37}.mark{stroke:#f0c04a}
+.process.down .outline,.process.down .ring{fill:#090b0e}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#a2aab8}
+.severed,.bars,.ghost-of,.crack{stroke:#ff9a94}.wall{stroke:#626a7a}.stones{stroke:#363c48}.chosen,.threads rect{fill:#3a2e10}
+.time{fill:#2a2f39}.past{fill:#f0c04a}
 ";

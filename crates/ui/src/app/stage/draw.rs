@@ -1,0 +1,80 @@
+//! The page's back ends for a scene: Yew for what stands still, and plain DOM nodes for messages.
+
+use std::rc::Rc;
+
+use web_sys::{Document, Node};
+use yew::prelude::*;
+use yew::virtual_dom::VTag;
+
+use crate::app::browser::identity::ByAddress;
+use crate::app::browser::keyed::drawn;
+use crate::view::element::Element;
+use crate::view::scene::{Layer, Scene};
+
+/// An element as markup.
+pub fn markup(element: &Element) -> Html {
+    let mut nodes = Vec::new();
+    flatten(element, &mut nodes);
+    nodes.into_iter().collect()
+}
+
+fn flatten(element: &Element, nodes: &mut Vec<Html>) {
+    if !element.tag.is_empty() {
+        let mut tag = VTag::new(element.tag);
+        for (name, value) in &element.attributes {
+            tag.add_attribute(name, value.clone());
+        }
+        let mut children = Vec::new();
+        element
+            .children
+            .iter()
+            .for_each(|child| flatten(child, &mut children));
+        tag.add_children(children);
+        return nodes.push(tag.into());
+    }
+    nodes.extend((!element.text.is_empty()).then(|| Html::from(element.text.clone())));
+    element
+        .children
+        .iter()
+        .for_each(|child| flatten(child, nodes));
+}
+
+/// The items of a layer. An item whose drawing has kept its address is not rendered again.
+pub fn layer(scene: &Scene, layer: Layer) -> Html {
+    let items = scene.items.iter().filter(|item| item.layer == layer);
+    items
+        .map(|item| html! { <Drawn key={item.index} element={ByAddress(Rc::clone(&item.drawing))} /> })
+        .collect()
+}
+
+#[derive(Properties, PartialEq)]
+struct DrawnProps {
+    element: ByAddress<Element>,
+}
+
+#[component]
+fn Drawn(props: &DrawnProps) -> Html {
+    markup(&props.element.0)
+}
+
+/// Appends an element to a DOM node.
+pub fn append(document: &Document, parent: &Node, element: &Element) -> Option<()> {
+    let mut node = parent.clone();
+    if !element.tag.is_empty() {
+        let attributes = element
+            .attributes
+            .iter()
+            .map(|(name, value)| (*name, &**value));
+        node = parent
+            .append_child(&drawn(document, element.tag, &Vec::from_iter(attributes))?.into())
+            .ok()?;
+    } else if !element.text.is_empty() {
+        parent
+            .append_child(&document.create_text_node(&element.text))
+            .ok()?;
+    }
+    element
+        .children
+        .iter()
+        .try_for_each(|child| append(document, &node, child))
+}

@@ -1,0 +1,371 @@
+//! Lays out a described node on a card.
+
+use crate::base::{Phrase, Roles, Token, phrase, shorten, shorten_name};
+use crate::simulation::ProcessSpec;
+use crate::view::area::Area;
+use crate::view::cards::{Cards, Form};
+use crate::view::geometry::Point;
+use crate::view::letters::{bold_width, phrase_width, width};
+use crate::view::node::{Field, Node};
+
+use super::parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
+
+/// The least gap between a slot's label and its content.
+const BETWEEN: f64 = 3.0;
+/// The size of a label's letters.
+const LABEL: f64 = 12.0;
+/// The width of the arrow from a displaced value to the current one.
+const ARROW: f64 = 15.0;
+/// A slot that is narrower than this has two lines.
+const STACKED: f64 = 70.0;
+
+/// Where the parts of an acceptor's card are: the sign's centre and radius from the left edge and the
+/// top, the first slot with its size, and how far the next one is.
+struct Plan {
+    badge: (f64, f64, f64),
+    slot: (f64, f64, f64, f64),
+    next: (f64, f64),
+    letters: f64,
+}
+
+impl Form {
+    fn plan(self) -> Plan {
+        let plan = |badge, slot, next, letters| Plan {
+            badge,
+            slot,
+            next,
+            letters,
+        };
+        match self {
+            Form::Wide => plan(
+                (41.0, 40.0, 25.0),
+                (78.0, 11.0, 134.0, 27.0),
+                (0.0, 31.0),
+                13.0,
+            ),
+            Form::Compact => plan(
+                (35.0, 36.0, 22.0),
+                (65.0, 8.0, 102.0, 26.0),
+                (0.0, 30.0),
+                13.0,
+            ),
+            Form::Small => plan(
+                (59.0, 13.0, 10.0),
+                (4.0, 25.0, 110.0, 21.0),
+                (0.0, 23.0),
+                12.0,
+            ),
+            Form::Flat => plan(
+                (18.0, 16.0, 13.0),
+                (33.0, 4.0, 103.0, 24.0),
+                (105.0, 0.0),
+                12.0,
+            ),
+            Form::Tall => plan(
+                (33.0, 13.0, 10.0),
+                (2.0, 25.0, 62.0, 30.0),
+                (0.0, 32.0),
+                12.0,
+            ),
+        }
+    }
+}
+
+/// The card of one process while it is written.
+struct Writer {
+    form: Form,
+    letters: f64,
+    face: Face,
+}
+
+/// Lays out the card of an acceptor or a proposer.
+pub fn card(cards: &Cards, spec: &ProcessSpec, node: &Node) -> Face {
+    let plan = cards.form.plan();
+    let mut writer = Writer {
+        form: cards.form,
+        letters: plan.letters,
+        face: Face::default(),
+    };
+    let (w, h) = cards.natural(spec.roles);
+    let corner = Point { x: -w, y: -h };
+    let slots = match spec.roles.acceptor {
+        true => writer.emblem(&plan, corner, spec, node),
+        false => writer.heading(corner, spec, node),
+    };
+    for (index, (field, area)) in node.fields.iter().zip(slots).enumerate() {
+        // The two fields of an acceptor look alike, so their values give way to their names.
+        writer.field(area, field, spec.roles.acceptor && index < 2);
+    }
+    // The last slot of an acceptor's card ends close to its lower edge.
+    let (thick, edge) = if spec.roles.acceptor {
+        (1.5, 3.5)
+    } else {
+        (2.5, 9.0)
+    };
+    let area = Area {
+        at: Point {
+            x: 0.0,
+            y: h - edge,
+        },
+        w: w - 12.0,
+        h: thick,
+    };
+    writer.face.meter = node.meter.map(|(have, need)| Meter { area, have, need });
+    writer.face
+}
+
+/// Lays out the diamond of a learner, and a line below it that reaches so far to either side.
+pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Face {
+    let mut writer = Writer {
+        form: cards.form,
+        letters: 12.5,
+        face: Face::default(),
+    };
+    let (half, _) = cards.natural(spec.roles);
+    // Enlarged with the card, this is never less than 12 pixels, which can still be read.
+    let size = (half * 0.42).max(12.0 / cards.scale);
+    let name = writer.name(&spec.name, size, half * 1.1);
+    let middle = |y| Point { x: 0.0, y };
+    writer.text(
+        middle(size * 0.36),
+        Anchor::Middle,
+        size,
+        "who",
+        phrase![name],
+    );
+    let filled = node
+        .fields
+        .iter()
+        .find_map(|its| Some((its.name, its.texts.last()?)));
+    let says = match filled {
+        Some((name, text)) => {
+            let name = format!("{name} ");
+            let room = 2.0 * reach / cards.scale - width(&name, writer.letters);
+            phrase![name, Token::Value(writer.fitting(&text.to_string(), room))]
+        }
+        None => node.activity.first().cloned().unwrap_or(phrase!["learner"]),
+    };
+    writer.text(middle(half + 15.0), Anchor::Middle, 12.5, "caption", says);
+    writer.face
+}
+
+/// So many slots below each other.
+fn column(first: Area, count: usize, step: f64) -> impl Iterator<Item = Area> {
+    (0..count).map(move |row| Area {
+        at: Point {
+            y: first.at.y + step * row as f64,
+            ..first.at
+        },
+        ..first
+    })
+}
+
+/// The rows that a card has for being a proposer and a learner.
+fn rows(roles: Roles) -> usize {
+    usize::from(roles.proposer) + usize::from(roles.learner)
+}
+
+impl Writer {
+    fn text(&mut self, at: Point, anchor: Anchor, size: f64, kind: &'static str, says: Phrase) {
+        self.face.texts.push(Text {
+            at,
+            anchor,
+            size,
+            kind,
+            says,
+        });
+    }
+
+    /// Writes the name inside its ring, and returns the slots.
+    fn emblem(&mut self, plan: &Plan, corner: Point, spec: &ProcessSpec, node: &Node) -> Vec<Area> {
+        let (x, y, radius) = plan.badge;
+        let at = Point {
+            x: corner.x + x,
+            y: corner.y + y,
+        };
+        let (promise, vote) = node.emblem.unwrap_or((Tint::Nobody, Tint::Nobody));
+        self.face.badge = Some(Badge {
+            at,
+            radius,
+            promise,
+            vote,
+        });
+        let size = (radius * 0.68).max(12.0);
+        // A name that does not fit inside its ring is written across it, in small letters.
+        let (size, room) = match bold_width(&spec.name, size) <= radius * 1.5 {
+            true => (size, radius * 1.5),
+            false => (12.0, 2.0 * x - 2.0),
+        };
+        let name = self.name(&spec.name, size, room);
+        let line = Point {
+            y: at.y + size * 0.36,
+            ..at
+        };
+        self.text(line, Anchor::Middle, size, "who", phrase![name]);
+
+        let (x, y, wide, high) = plan.slot;
+        let slot = |across: f64, down: f64, wide: f64| Area {
+            at: Point {
+                x: corner.x + x + across + wide / 2.0,
+                y: corner.y + y + down + high / 2.0,
+            },
+            w: wide / 2.0,
+            h: high / 2.0,
+        };
+        let (first, more) = (slot(0.0, 0.0, wide), rows(spec.roles));
+        match plan.next {
+            (0.0, step) => column(first, 2 + more, step).collect(),
+            // The first two slots share a line, and each further one has its own.
+            (step, _) => [first, slot(step, 0.0, wide - 10.0)]
+                .into_iter()
+                .chain(column(slot(0.0, 26.0, wide + step - 10.0), more, 26.0))
+                .collect(),
+        }
+    }
+
+    /// Writes the name and the activity in one line, and returns the slots below it.
+    fn heading(&mut self, corner: Point, spec: &ProcessSpec, node: &Node) -> Vec<Area> {
+        let (top, size, slot, high) = match self.form {
+            Form::Wide => (28.0, 18.0, 42.0, 27.0),
+            Form::Compact | Form::Flat => (25.0, 17.0, 36.0, 26.0),
+            Form::Small | Form::Tall => (19.0, 15.0, 26.0, 23.0),
+        };
+        let w = -corner.x;
+        let room = 2.0 * w - 32.0;
+        let idle = node.activity.is_empty().then(|| phrase!["proposer"]);
+        // The activity leaves room for two or three letters of the name.
+        let mut texts = node.activity.iter().cloned().chain(idle);
+        let doing = texts.find(|doing| phrase_width(doing, 12.5) < room - 2.0 * size);
+        let doing = doing.unwrap_or_default();
+        let name = self.name(&spec.name, size, room - phrase_width(&doing, 12.5));
+        let line = |x, by: f64| Point {
+            x,
+            y: corner.y + top - by,
+        };
+        self.text(
+            line(14.0 - w, 0.0),
+            Anchor::Start,
+            size,
+            "who",
+            phrase![name],
+        );
+        if !doing.0.is_empty() {
+            self.text(line(w - 13.0, 1.0), Anchor::End, 12.5, "doing", doing);
+        }
+        let first = Area {
+            at: Point {
+                x: 0.0,
+                y: corner.y + slot + high / 2.0,
+            },
+            w: w - if w < 60.0 { 5.0 } else { 10.0 },
+            h: high / 2.0,
+        };
+        column(first, rows(spec.roles), 31.0_f64.min(high + 4.0)).collect()
+    }
+
+    /// Writes a field into a slot. Its name is left out if it has no room, unless it is required.
+    fn field(&mut self, area: Area, field: &Field, requires_name: bool) {
+        let tint = field.tint;
+        self.face.slots.push(Slot { area, tint });
+        let size = self.letters;
+        let line = |x: f64, by: f64| Point {
+            x: area.at.x + x,
+            y: area.at.y + size * 0.36 + by,
+        };
+        let current = field.texts.last().map(ToString::to_string);
+        let changed = field.displaced.as_ref().zip(current);
+        if 2.0 * area.w < STACKED {
+            let room = 2.0 * area.w - 4.0;
+            let (kind, above, below) = match changed {
+                Some((old, new)) => {
+                    let new = Token::Value(self.fitting(&new, room - ARROW));
+                    (
+                        "old",
+                        phrase![Token::Value(self.fitting(old, room))],
+                        phrase!["→", new],
+                    )
+                }
+                None => ("label", phrase![field.name], self.value(field, room)),
+            };
+            self.text(line(0.0, -7.0), Anchor::Middle, LABEL, kind, above);
+            return self.text(line(0.0, 7.0), Anchor::Middle, size, "says", below);
+        }
+        let reach = area.w - if area.w < 60.0 { 4.0 } else { 7.0 };
+        if let Some((old, new)) = changed {
+            // Each value has half of the room, and what the other one leaves of its half.
+            let room = 2.0 * reach - ARROW;
+            let wide = |text: &str| bold_width(text, size);
+            let new = self.fitting(&new, (room / 2.0).max(room - wide(old)));
+            let old = self.fitting(old, room - wide(&new));
+            let middle = line((wide(&old) - wide(&new)) / 2.0, 0.0);
+            self.text(
+                line(-reach, 0.0),
+                Anchor::Start,
+                size,
+                "old",
+                phrase![Token::Value(old)],
+            );
+            self.text(middle, Anchor::Middle, size, "label", phrase!["→"]);
+            return self.text(
+                line(reach, 0.0),
+                Anchor::End,
+                size,
+                "says",
+                phrase![Token::Value(new)],
+            );
+        }
+        let label = width(field.name, LABEL) + BETWEEN;
+        let says = self.value(field, 2.0 * reach - if requires_name { label } else { 0.0 });
+        if requires_name || label + phrase_width(&says, size) <= 2.0 * reach {
+            self.text(
+                line(-reach, 0.0),
+                Anchor::Start,
+                LABEL,
+                "label",
+                phrase![field.name],
+            );
+        }
+        self.text(line(reach, 0.0), Anchor::End, size, "says", says);
+    }
+
+    /// The first text of a field that fits, or else the beginning of the last.
+    fn value(&self, field: &Field, room: f64) -> Phrase {
+        let Some(shortest) = field.texts.last() else {
+            return phrase!["–"];
+        };
+        let mut texts = field.texts.iter();
+        let fits = texts.find(|text| phrase_width(text, self.letters) <= room);
+        fits.cloned()
+            .unwrap_or_else(|| phrase![Token::Value(self.fitting(&shortest.to_string(), room))])
+    }
+
+    /// As much of a text as has room.
+    fn fitting(&self, text: &str, room: f64) -> String {
+        let count = text.chars().count();
+        let short = |length: usize| shorten(text, length);
+        let fits = (2..=count).rev().map(short);
+        let mut fits = fits.filter(|text| bold_width(text, self.letters) <= room);
+        fits.next().unwrap_or_else(|| short(1))
+    }
+
+    /// As much of a name as has room.
+    fn name(&self, name: &str, size: f64, room: f64) -> String {
+        let count = name.chars().count();
+        let short = (count.min(4)..=count)
+            .rev()
+            .map(|length| shorten_name(name, length));
+        // Where there is hardly any room, the end of a name like node-1a tells it apart. The end of a word does not.
+        let is_word = name.chars().all(char::is_alphabetic) || shorten_name(name, count) != name;
+        let last = [3, 2].into_iter().map(|length| match is_word {
+            true => shorten(name, length),
+            false => ['…']
+                .into_iter()
+                .chain(name.chars().skip((count + 1).saturating_sub(length)))
+                .collect(),
+        });
+        let mut fits = short
+            .chain(last)
+            .filter(|name: &String| bold_width(name, size) <= room);
+        fits.next().unwrap_or_else(|| shorten_name(name, 1))
+    }
+}

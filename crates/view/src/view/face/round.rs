@@ -1,0 +1,100 @@
+//! Lays out a described node in a ring: the name inside a small outline, and its status below.
+
+use crate::base::{Phrase, phrase, shorten_name};
+use crate::view::area::Area;
+use crate::view::geometry::{Point, Shape};
+use crate::view::letters::{bold_width, phrase_width};
+use crate::view::node::{self, Node};
+
+use super::parts::{Anchor, Badge, Face, Text};
+
+/// The leader's crown, as a path whose base is centered on the origin.
+pub const CROWN: &str = "M-10 0l-2-12l7 5l5-8l5 8l7-5l-2 12z";
+/// The distance from a server's outline to its election timer.
+pub const TIMER_GAP: f64 = 6.0;
+/// The size of a caption's letters, and the height of its lines.
+const LETTERS: f64 = 12.5;
+const LINE: f64 = 15.0;
+
+/// Lays out the name inside an outline of this shape, and as much of the activity and the first field as has room.
+pub fn round(node: &Node, name: &str, shape: Shape) -> Face {
+    let (w, h) = (shape.half_width(), shape.half_height());
+    let origin = Point { x: 0.0, y: 0.0 };
+    let mut face = Face::default();
+    if let (Shape::Circle(radius), Some((promise, vote))) = (shape, node.emblem) {
+        face.badge = Some(Badge {
+            at: origin,
+            radius,
+            promise,
+            vote,
+        });
+    }
+    let mut write = |y: f64, size: f64, kind, says: Phrase| {
+        face.texts.push(Text {
+            at: Point { x: 0.0, y },
+            anchor: Anchor::Middle,
+            size,
+            kind,
+            says,
+        });
+    };
+    let size = if bold_width(name, 16.0) <= 1.2 * w {
+        16.0
+    } else {
+        12.0
+    };
+    let mut short = (1..=12).rev().map(|length| shorten_name(name, length));
+    let short = short.find(|name| bold_width(name, size) <= 2.0 * w);
+    if let Some(name) = short.filter(|_| h >= 9.0) {
+        write(size * 0.36, size, "who", phrase![name]);
+    }
+    let area = caption_area(&(origin, shape));
+    let fitting = |texts: &[Phrase]| {
+        let fits = |says: &&Phrase| phrase_width(says, LETTERS) <= 2.0 * area.w + 8.0;
+        texts.iter().find(fits).cloned()
+    };
+    let field = node.fields.first();
+    let detail = field.and_then(|field| fitting(&field.texts));
+    // A client's command says more than its role. So does a fault, if there is room for only one line.
+    let room = (2.0 * area.h / LINE) as usize;
+    let yields = matches!(shape, Shape::Box(..)) && field.is_some()
+        || node.has(node::Badge::Fault) && room < 2 && detail.is_some();
+    let lines = fitting(&node.activity)
+        .filter(|_| !yields)
+        .into_iter()
+        .chain(detail);
+    for (line, says) in (1..).zip(lines.take(room)) {
+        let y = area.at.y - area.h + LINE * f64::from(line) - 3.0;
+        write(y, LETTERS, "caption", says);
+    }
+    face
+}
+
+/// Returns what the crown of a leader covers.
+pub fn crown_area(&(at, shape): &(Point, Shape)) -> Area {
+    let y = at.y - shape.half_height() - TIMER_GAP - 8.0;
+    Area {
+        at: Point { y, ..at },
+        w: 12.0,
+        h: 8.0,
+    }
+}
+
+/// Returns the room for the captions below a process. It shrinks with the process, down to nothing.
+pub fn caption_area(&(at, shape): &(Point, Shape)) -> Area {
+    let (w, lines, gap) = match shape {
+        Shape::Circle(radius) => (
+            (2.0 * radius).min(54.0),
+            (radius - 7.0) / 6.0,
+            TIMER_GAP + 2.0,
+        ),
+        _ => (1.4 * shape.half_width(), shape.half_width() / 26.0, 2.0),
+    };
+    let h = f64::from((lines as u8).min(2)) * LINE / 2.0;
+    let y = at.y + shape.half_height() + gap + h;
+    Area {
+        at: Point { y, ..at },
+        w,
+        h,
+    }
+}

@@ -1,0 +1,79 @@
+//! A process as its protocol describes it: a role, named fields and badges.
+
+use crate::base::Phrase;
+
+use super::face::parts::Tint;
+
+/// A process. Where there are several texts for one thing, the layout takes the first that fits.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Node {
+    /// Its current role, such as `leader`, if roles change during a run.
+    pub role: Option<&'static str>,
+    /// What it is doing, such as "prepare 1.P".
+    pub activity: Vec<Phrase>,
+    /// The colors of the ring around its name and of the disc inside that.
+    pub emblem: Option<(Tint, Tint)>,
+    /// What it holds.
+    pub fields: Vec<Field>,
+    /// How many answers it has, and how many it needs.
+    pub meter: Option<(u16, u16)>,
+    /// Conditions that change its look.
+    pub badges: Vec<Badge>,
+}
+
+impl Node {
+    /// Whether it has this badge.
+    pub fn has(&self, badge: Badge) -> bool {
+        self.badges.contains(&badge)
+    }
+}
+
+/// A named part of a process's state.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Field {
+    /// Its name, such as "promised".
+    pub name: &'static str,
+    /// Its color.
+    pub tint: Tint,
+    /// Its value. There is no text if the field is empty.
+    pub texts: Vec<Phrase>,
+    /// The value that the current one has displaced, which is shown struck out.
+    pub displaced: Option<String>,
+}
+
+impl Field {
+    /// A field that holds something in this color, or else is empty.
+    pub fn new(name: &'static str, content: Option<(Tint, Vec<Phrase>)>) -> Self {
+        let (tint, texts) = content.unwrap_or((Tint::Nobody, Vec::new()));
+        Self {
+            name,
+            tint,
+            texts,
+            displaced: None,
+        }
+    }
+}
+
+/// A condition of a process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Badge {
+    /// It knows the outcome.
+    Learned,
+    /// It leads, and wears a crown.
+    Crown,
+    /// It cannot do what its role needs.
+    Stale,
+    /// Its first field names a fault, which matters more than its activity.
+    Fault,
+}
+
+/// A deadline that is drawn as a ring that runs down.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Countdown {
+    /// Its CSS class: `timeout`, `lease` or `grant`.
+    pub kind: &'static str,
+    /// When it expires, in the run's time.
+    pub due: f64,
+    /// The time that a full ring stands for.
+    pub full: f64,
+}

@@ -1,0 +1,60 @@
+//! Describes any protocol that is written as an [`Actor`].
+
+use crate::base::{Phrase, ProcessId, Token, phrase, shorten};
+use crate::protocol::actor::{Actor, Actors};
+use crate::simulation::{Envelope, Names, Process, Setup};
+use crate::view::description::{Described, Moment};
+use crate::view::face::parts::Tint;
+use crate::view::hues::Hues;
+use crate::view::node::{Field, Node};
+use crate::view::style::{Outline, Style};
+
+/// The most characters of a field or a label, in full and in brief.
+const LONG: usize = 40;
+const BRIEF: usize = 12;
+
+impl<A: Actor> Described for Actors<A> {
+    fn describe_node(moment: &Moment<Self>, _: ProcessId, process: &Process<Self>) -> Node {
+        let field = |(name, text): (_, Option<String>)| {
+            let texts = text.map(|text| vec![phrase![Token::Value(shorten(&text, LONG))]]);
+            Field::new(name, texts.map(|texts| (Tint::Own, texts)))
+        };
+        let fields = process.node.1.fields(&moment.names);
+        Node {
+            fields: fields.into_iter().map(field).collect(),
+            ..Node::default()
+        }
+    }
+
+    fn lines(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Vec<Phrase> {
+        let fields = Self::describe_node(moment, id, process).fields.into_iter();
+        let lines = fields.filter_map(|mut its| Some(phrase![its.name, " "].and(its.texts.pop()?)));
+        let down = (!process.up).then(|| phrase!["down"]);
+        down.into_iter().chain(lines).collect()
+    }
+
+    /// What a proposer sends is hollow, and everything else is filled.
+    fn style(setup: &Setup, envelope: &Envelope<Self::Message>) -> Style {
+        let is_answer = !setup.spec(envelope.from).roles.proposer;
+        Style {
+            kind: "message",
+            outline: Outline::Round,
+            hue: Hues(setup).of(if is_answer {
+                envelope.to
+            } else {
+                envelope.from
+            }),
+            is_filled: is_answer,
+            is_answer,
+            is_quiet: false,
+            slot: None,
+        }
+    }
+
+    fn label(names: &Names<Self>, message: &Self::Message, is_brief: bool) -> Phrase {
+        phrase![shorten(
+            &A::label(&message.0, names),
+            if is_brief { BRIEF } else { LONG }
+        )]
+    }
+}

@@ -1,0 +1,113 @@
+//! Forwards each question to the description of the built-in protocol that a run has.
+
+use crate::base::{Phrase, ProcessId, phrase};
+use crate::protocol::{Any, AnyMessage, Invariant, Kind};
+use crate::scenario::About;
+use crate::simulation::{Cluster, Envelope, Names, Process, Setup, shorten_value};
+use crate::view::area::Area;
+use crate::view::description::{Described, Moment, Placement};
+use crate::view::element::Element;
+use crate::view::floor::Floor;
+use crate::view::frame::Frame;
+use crate::view::hues::Hues;
+use crate::view::log_status::chosen_slots;
+use crate::view::log_table::slots_in_use;
+use crate::view::node::{Countdown, Node};
+use crate::view::style::{Outline, Style};
+use crate::view::thread::{GivesWay, Thread, gives_way, threads};
+
+use super::{multi, single};
+
+impl Described for Any {
+    fn names<'a>(setup: &'a Setup, cluster: &'a Cluster) -> Names<'a> {
+        Names::new(setup, cluster)
+    }
+
+    fn describe_node(moment: &Moment<Self>, id: ProcessId, process: &Process) -> Node {
+        let Moment { cluster, names, .. } = moment;
+        multi::node(names, cluster, id, moment.viewer).unwrap_or_else(|| {
+            let (roles, planned) = (cluster.roles(id), cluster.planned_value(id));
+            let planned = planned.map(|text| &**text);
+            let mut node = single::node(names, cluster.quorums(), roles, process, planned);
+            node.meter.take_if(|_| moment.is_remote(id));
+            node
+        })
+    }
+
+    fn lines(moment: &Moment<Self>, id: ProcessId, process: &Process) -> Vec<Phrase> {
+        let (names, quorums) = (&moment.names, moment.cluster.quorums());
+        let mut lines = Vec::from_iter((!process.up).then(|| phrase!["down"]));
+        lines.extend(single::lines(names, quorums, process, moment.is_remote(id)));
+        lines.extend(
+            process
+                .node
+                .multi()
+                .into_iter()
+                .flat_map(|it| multi::lines(names, it)),
+        );
+        lines
+    }
+
+    fn style(setup: &Setup, Envelope { message, to, .. }: &Envelope) -> Style {
+        let kind = message.kind();
+        Style {
+            kind: kind.name(),
+            outline: Outline::of(kind),
+            hue: Hues(setup).of_message(message),
+            is_filled: kind.is_answer() && !matches!(kind, Kind::Nack | Kind::Grant),
+            is_answer: kind.is_answer(),
+            is_quiet: matches!(message, AnyMessage::Multi(it) if multi::is_quiet(it, *to)),
+            slot: message.slot(),
+        }
+    }
+
+    fn label(names: &Names, message: &AnyMessage, is_brief: bool) -> Phrase {
+        match message {
+            AnyMessage::Single(message) => single::label(names, message, is_brief),
+            AnyMessage::Naive(message) => single::first_vote_label(names, message),
+            AnyMessage::Multi(message) => multi::label(names, message, is_brief),
+        }
+    }
+
+    fn has_left(cluster: &Cluster, id: ProcessId) -> bool {
+        cluster.is_retired(id)
+    }
+
+    fn countdown(moment: &Moment<Self>, id: ProcessId) -> Option<Countdown> {
+        multi::countdown(moment.cluster, id).filter(|_| !moment.is_remote(id))
+    }
+
+    fn floor<'a>(moment: &Moment<Self>, it: Placement<'a>) -> Floor<'a> {
+        Floor::focused(
+            moment.cluster,
+            &moment.names,
+            it.frame,
+            it.figures,
+            it.subject,
+        )
+    }
+
+    fn threads(moment: &Moment<Self>, it: Placement, taken: &[Area]) -> Vec<Thread> {
+        let is_subject = |its: &GivesWay| it.subject.contains(&About::Process(its.proposer));
+        match it.subject.is_empty() || gives_way(moment.cluster).iter().any(is_subject) {
+            true => threads(&moment.names, moment.cluster, it.frame, it.figures, taken),
+            false => Vec::new(),
+        }
+    }
+
+    fn panel(moment: &Moment<Self>, frame: Frame) -> Vec<Element> {
+        multi::table(moment.setup, &moment.names, moment.cluster, frame)
+    }
+
+    fn outcome(cluster: &Cluster) -> Option<(String, bool)> {
+        if cluster.failure(Invariant::Agreement).is_some() {
+            return Some(("Two values are chosen".into(), true));
+        }
+        let first = shorten_value(cluster.text(cluster.chosen()?.value));
+        let text = match slots_in_use(cluster) {
+            0 => format!("◆ “{first}” is chosen"),
+            _ => format!("◆ {}", chosen_slots(cluster)),
+        };
+        Some((text, false))
+    }
+}

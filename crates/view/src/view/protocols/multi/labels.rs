@@ -1,0 +1,59 @@
+//! The text on a message.
+
+use crate::base::{Phrase, ProcessId, Token, phrase};
+use crate::protocol::{HasKind as _, multi};
+use crate::simulation::Names;
+
+/// Heartbeats never stop, and most votes go from one follower to another.
+pub fn is_quiet(message: &multi::Message, to: ProcessId) -> bool {
+    use multi::Message as M;
+    match message {
+        M::Heartbeat { .. } | M::Renewal { .. } | M::Grant { .. } => true,
+        M::Accepted { ballot, .. } => to != ballot.proposer,
+        _ => false,
+    }
+}
+
+/// A brief label has only the kind and the slot.
+pub fn label(names: &Names, message: &multi::Message, brief: bool) -> Phrase {
+    if let Some(slot) = message.slot().filter(|_| brief) {
+        return phrase![format!("{} {slot}", message.kind().title())];
+    }
+    use multi::Message as M;
+    let ballot = |ballot| names.ballot(ballot);
+    let value = |value| Token::Words(names.value_text(value).into());
+    match *message {
+        M::Prepare { ballot: of, .. } => phrase!["Prepare ", ballot(of)],
+        M::Promise {
+            ballot: of,
+            ref votes,
+        } => match votes.len() {
+            0 => phrase!["Promise ", ballot(of)],
+            1 => phrase!["Promise ", ballot(of), format!(", slot {}", votes[0].slot)],
+            more => phrase!["Promise ", ballot(of), format!(", {more} slots")],
+        },
+        M::Accept {
+            slot, value: what, ..
+        } => phrase![format!("Accept slot {slot}, "), value(what)],
+        M::Accepted {
+            slot, value: what, ..
+        } => phrase![format!("Accepted slot {slot}, "), value(what)],
+        M::Nack {
+            ballot: of,
+            promised,
+        } => phrase!["Nack ", ballot(of), ", ", ballot(promised)],
+        M::Ask { from, .. } => phrase![format!("Ask from slot {from}")],
+        M::Tell { slot, vote, .. } => phrase![format!("Tell slot {slot}, "), value(vote.value)],
+        M::Request { command, .. } => phrase!["Request ", value(command)],
+        M::Reply { command, after, .. } => {
+            match crate::base::Vocabulary::result_text(names, None, command, after) {
+                Some(result) => phrase!["Reply ", value(command), format!(" → {result}")],
+                None => phrase!["Reply ", value(command)],
+            }
+        }
+        M::Heartbeat { ballot: of, .. } | M::Renewal { ballot: of, .. } => {
+            phrase!["Heartbeat ", ballot(of)]
+        }
+        M::Grant { ballot: of, .. } => phrase!["Grant ", ballot(of)],
+    }
+}

@@ -1,0 +1,9 @@
+//! Describes Multi-Paxos.
+
+mod labels;
+mod nodes;
+mod table;
+
+pub(crate) use labels::{is_quiet, label};
+pub(crate) use nodes::{countdown, lines, node, of_status};
+pub(crate) use table::{WIDTH, table};

@@ -1,0 +1,85 @@
+//! Servers and clients.
+
+use crate::base::{Phrase, ProcessId, Token, phrase};
+use crate::protocol::multi::{self, Phase};
+use crate::simulation::{Cluster, Names};
+use crate::view::face::parts::Tint;
+use crate::view::node::{Badge, Countdown, Field, Node};
+use crate::view::server::{Role, Status, lease_ring};
+
+/// Describes a process, as `viewer` knows it if there is one. `None` unless it runs Multi-Paxos.
+pub fn node(
+    names: &Names,
+    cluster: &Cluster,
+    id: ProcessId,
+    viewer: Option<ProcessId>,
+) -> Option<Node> {
+    let status = Status::of(cluster, id, viewer)?;
+    let mut node = of_status(names, &status);
+    let leader = cluster.process(id)?.node.multi()?.leader.as_ref();
+    if let Some(Phase::Preparing { promised_by, .. }) = leader.map(|its| its.phase())
+        && status.role == Role::Candidate
+        && !status.has_fault()
+        && let Some(field) = node.fields.first_mut()
+    {
+        let mut promisers = Vec::new();
+        for id in promised_by.iter() {
+            promisers.extend([Token::from(" "), names.process(id)]);
+        }
+        if !promisers.is_empty() {
+            let texts = ["promised:", "✓"].map(|lead| phrase![lead].and(Phrase(promisers.clone())));
+            field.texts.splice(..0, texts);
+        }
+    }
+    Some(node)
+}
+
+pub fn of_status(names: &Names, status: &Status) -> Node {
+    let leads = status.role == Role::Leader;
+    let tint = status.ballot.map_or(Tint::Nobody, Tint::Ballot);
+    let badges = [
+        leads.then_some(Badge::Crown),
+        status.is_stale().then_some(Badge::Stale),
+        status.has_fault().then_some(Badge::Fault),
+    ];
+    let mut node = Node {
+        role: Some(status.role.name()),
+        activity: vec![status.title(names), phrase![status.role.name()]],
+        emblem: Some((tint, if leads { tint } else { Tint::Nobody })),
+        badges: badges.into_iter().flatten().collect(),
+        ..Node::default()
+    };
+    if !status.waits.is_empty() {
+        // "1 of 3 promises" can do without its noun, and a command without its number.
+        let brief = status.waits.rsplit_once(' ');
+        let brief = brief.map(|(brief, _)| brief.trim_end_matches(','));
+        let texts = [&*status.waits].into_iter().chain(brief);
+        let texts = texts.map(|text| phrase![text.to_owned()]).collect();
+        node.fields
+            .push(Field::new("status", Some((Tint::Nobody, texts))));
+    }
+    node
+}
+
+/// What a client waits for, and how far a replica is.
+pub fn lines(names: &Names, node: &multi::Node) -> Vec<Phrase> {
+    let waits = node.client.iter().flat_map(|client| client.wanted());
+    let mut lines: Vec<_> = waits
+        .map(|it| phrase!["waiting for ", names.value(it)])
+        .collect();
+    let executed = node.replica.as_ref().map_or(0, |its| its.executed());
+    if executed > 0 {
+        lines.push(phrase![format!("has executed slots up to {executed}")]);
+    }
+    lines
+}
+
+/// A server's lease, or else its grant.
+pub fn countdown(cluster: &Cluster, id: ProcessId) -> Option<Countdown> {
+    let ring = lease_ring(cluster, id)?;
+    Some(Countdown {
+        kind: if ring.is_held { "lease" } else { "grant" },
+        due: ring.due,
+        full: ring.full,
+    })
+}

@@ -1,0 +1,176 @@
+//! Proposers, acceptors and learners.
+
+use crate::base::{Phrase, Quorums, Roles, Token, Value, Vote, phrase, shorten};
+use crate::protocol::Tally;
+use crate::protocol::single::{Phase, Proposer};
+use crate::simulation::{Names, Process};
+use crate::view::face::parts::Tint;
+use crate::view::node::{Badge, Field, Node};
+
+/// Describes a process. `planned` is the value that the script is going to give it.
+pub fn node(
+    names: &Names,
+    quorums: &Quorums,
+    roles: Roles,
+    process: &Process,
+    planned: Option<&str>,
+) -> Node {
+    let value = |value| Token::Value(names.value_text(value));
+    let mut node = Node::default();
+    if let Some(stored) = process.node.acceptor() {
+        let promise = stored.promised();
+        let promise = promise.map(|it| (Tint::Ballot(it), vec![phrase![names.ballot(it)]]));
+        let vote = stored.vote().map(|vote| {
+            let mut texts = vec![phrase![value(vote.value)]];
+            if !vote.ballot.is_none() {
+                texts.insert(
+                    0,
+                    phrase![value(vote.value), " ", names.ballot(vote.ballot)],
+                );
+            }
+            (Tint::Vote(vote), texts)
+        });
+        let (promised, voted) = (Field::new("promised", promise), Field::new("voted", vote));
+        node.emblem = Some((promised.tint, voted.tint));
+        // First-vote-wins has no promises.
+        node.fields
+            .extend(process.node.naive().is_none().then_some(promised));
+        node.fields.push(voted);
+    }
+    if roles.proposer {
+        node.fields.push(proposal(names, process, planned));
+        let ballot = match phase(process) {
+            Some(Phase::Preparing { ballot, .. }) => Some(("prepare ", ballot)),
+            Some(Phase::Accepting { ballot, .. }) => Some(("accept ", ballot)),
+            Some(Phase::Done { ballot, .. }) => Some(("done ", ballot)),
+            Some(Phase::Idle) | None => None,
+        };
+        if let Some((verb, &ballot)) = ballot {
+            let ballot = names.ballot(ballot);
+            node.activity = vec![phrase![verb, ballot.clone()], phrase![ballot]];
+        }
+        node.meter = answers(quorums, process).map(|(count, _)| count);
+    }
+    if roles.learner {
+        let learned = learned(process).map(|it| (Tint::Learned, vec![phrase![value(it.value)]]));
+        node.badges.extend(learned.as_ref().map(|_| Badge::Learned));
+        node.fields.push(Field::new("learned", learned));
+        if let Some(tally) = latest_tally(process).filter(|_| roles == Roles::LEARNER) {
+            node.activity = vec![phrase![count(
+                quorums.votes().count(&tally.voted_by),
+                "votes"
+            )]];
+        }
+    }
+    node
+}
+
+/// What a proposer wants, or what it proposes instead.
+fn proposal(names: &Names, process: &Process, planned: Option<&str>) -> Field {
+    let own = process.node.proposer().and_then(Proposer::own_value);
+    let own = own.or(process.node.naive().and_then(|node| node.own_value));
+    let proposed = match phase(process) {
+        Some(Phase::Accepting { value, .. } | Phase::Done { value, .. }) => Some(*value),
+        _ => None,
+    };
+    let name = if proposed.is_some() {
+        "proposes"
+    } else {
+        "wants"
+    };
+    let displaced = own.filter(|own| proposed.is_some_and(|value| value != *own));
+    let tint = displaced.map_or(Tint::Own, |_| Tint::GivesWay);
+    let text = |value: Value| names.value_text(value);
+    // A value that the script has yet to give has no color.
+    let content = proposed.or(own).map(|value| (tint, text(value)));
+    let content = content.or(planned.map(|text| (Tint::Nobody, shorten(text, 24))));
+    Field {
+        displaced: displaced.map(text),
+        ..Field::new(
+            name,
+            content.map(|(tint, text)| (tint, vec![phrase![Token::Value(text)]])),
+        )
+    }
+}
+
+/// A line for each thing that a process holds. Another process cannot know how many have answered it.
+pub fn lines(names: &Names, quorums: &Quorums, process: &Process, is_remote: bool) -> Vec<Phrase> {
+    let mut lines = Vec::new();
+    let is_done = matches!(phase(process), Some(Phase::Done { .. }));
+    if let Some((counted, what)) = answers(quorums, process).filter(|_| !is_remote && !is_done) {
+        lines.push(phrase![count(counted, what)]);
+    }
+    let own = process.node.proposer().and_then(Proposer::own_value);
+    let value = match phase(process) {
+        Some(Phase::Preparing { .. }) => own.map(|value| ("wants ", value)),
+        Some(Phase::Accepting { value, .. }) => Some(("sends ", *value)),
+        Some(Phase::Done { value, .. }) => Some(("knows ", *value)),
+        Some(Phase::Idle) => None,
+        None => process
+            .node
+            .naive()
+            .and_then(|node| Some(("proposes ", node.own_value?))),
+    };
+    lines.extend(value.map(|(verb, value)| phrase![verb, names.value(value)]));
+    if let Some(stored) = process.node.acceptor() {
+        lines.extend(
+            stored
+                .promised()
+                .map(|it| phrase!["promised ", names.ballot(it)]),
+        );
+        if let Some(vote) = stored.vote() {
+            let mut line = phrase!["voted ", names.value(vote.value)];
+            // It is usually the promised ballot, which the line before has named.
+            if !vote.ballot.is_none() && stored.promised() != Some(vote.ballot) {
+                line.0.extend([" in ".into(), names.ballot(vote.ballot)]);
+            }
+            lines.push(line);
+        }
+    }
+    if let Some(vote) = learned(process) {
+        lines.push(phrase!["learned ", names.value(vote.value)]);
+    } else if let Some(Tally {
+        vote,
+        voted_by,
+        elsewhere,
+    }) = latest_tally(process)
+    {
+        let votes = count(quorums.votes().count(voted_by), "votes");
+        lines.push(match elsewhere.is_empty() && !vote.ballot.is_none() {
+            true => phrase![votes, " in ", names.ballot(vote.ballot)],
+            false => phrase![votes, " for ", names.value(vote.value)],
+        });
+    }
+    lines
+}
+
+fn phase(process: &Process) -> Option<&Phase> {
+    process.node.proposer().map(Proposer::phase)
+}
+
+/// How many answers a proposer has and needs, and what they are.
+fn answers(quorums: &Quorums, process: &Process) -> Option<((u16, u16), &'static str)> {
+    match phase(process)? {
+        Phase::Idle => None,
+        Phase::Preparing { promised_by, .. } => {
+            Some((quorums.promises().count(promised_by), "promises"))
+        }
+        Phase::Accepting { voted_by, .. } | Phase::Done { voted_by, .. } => {
+            Some((quorums.votes().count(voted_by), "votes"))
+        }
+    }
+}
+
+fn count((have, need): (u16, u16), what: &str) -> String {
+    format!("{have} of {need} {what}")
+}
+
+fn learned(process: &Process) -> Option<Vote> {
+    process.node.learner()?.learned()
+}
+
+/// A learner counts the votes of several ballots at once. The highest one is still in progress.
+fn latest_tally(process: &Process) -> Option<&Tally> {
+    let tallies = process.node.learner()?.tallies();
+    tallies.iter().max_by_key(|tally| tally.vote.ballot)
+}

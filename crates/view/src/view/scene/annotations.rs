@@ -1,0 +1,136 @@
+//! Draws what the stage adds to processes: quorum outlines, threads, timers and the crosses of lost messages.
+
+use crate::view::area::Area;
+use crate::view::element::{Element, ORIGIN};
+use crate::view::floor::Floor;
+use crate::view::geometry::{Point, px};
+use crate::view::hues::{CLASSES, Hues};
+use crate::view::node::Countdown;
+use crate::view::outlines::OutlineKind;
+use crate::view::thread::Thread;
+
+use super::text::{line, spans};
+
+/// A ring that runs down around or inside a process.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Timer {
+    /// The square around the ring.
+    pub area: Area,
+    /// What runs down.
+    pub countdown: Countdown,
+}
+
+impl Timer {
+    /// The ring's `stroke-dasharray` at an instant, rounded up to a multiple of `step` percent.
+    pub fn dashes(&self, instant: f64, step: f64) -> String {
+        let Countdown { due, full, .. } = self.countdown;
+        let percent = (due - instant).max(0.0) * 100.0 / full;
+        format!("{} 100", px((percent / step).ceil() * step))
+    }
+
+    /// The full ring.
+    pub fn draw(&self) -> Element {
+        Element::circle(&[self.countdown.kind], ORIGIN, self.area.w)
+            .set("pathLength", "100")
+            .set(
+                "transform",
+                format!("translate({}) rotate(-90)", self.area.at),
+            )
+    }
+}
+
+/// The cross where a message was lost, with arms of this length.
+pub fn cross(at: Point, size: u8) -> Element {
+    let data = format!("M-{size}-{size}L{size} {size}M{size}-{size}L-{size} {size}");
+    Element::new("g", &["ghost-of"])
+        .placed(at, 1.0)
+        .with(Element::path(&[], &data))
+}
+
+/// The outlines of quorums, hatched where two meet, and the crack between two chosen values.
+#[inline(never)]
+pub fn outlines(hues: Hues, floor: &Floor) -> Element {
+    let quorums = &floor.partial_quorums;
+    let (mut all, mut overlaps) = (Element::default(), Element::default().page_only());
+    for (index, outline) in floor.outlines.iter().enumerate() {
+        let kind = match outline.kind {
+            OutlineKind::Forming => "forming",
+            OutlineKind::Chosen => "chosen",
+            OutlineKind::Rival => "rival",
+        };
+        let quorum = &quorums[outline.quorum];
+        all = all.with(Element::path(
+            &[CLASSES[hues.of_quorum(quorum)], kind],
+            &outline.path,
+        ));
+        let before = floor.outlines[..index].iter().enumerate();
+        for (other, first) in before.filter(|(_, it)| quorums[it.quorum].meets(quorum)) {
+            // The overlap is one outline clipped by the other.
+            let id = format!("meet-{other}-{index}");
+            let meet = Element::path(&["meet"], &outline.path)
+                .set("fill", "url(#hatch)")
+                .set("clip-path", format!("url(#{id})"));
+            let clip = Element::new("clipPath", &[]).set("id", id);
+            overlaps = overlaps
+                .with(clip.with(Element::path(&[], &first.path)))
+                .with(meet);
+        }
+    }
+    if !overlaps.children.is_empty() {
+        let size = |element: Element, width| element.length("width", width).length("height", 14.0);
+        let stripe = |class, x| size(Element::new("rect", &[class]).length("x", x), 7.0);
+        let hatch = size(Element::new("pattern", &[]).set("id", "hatch"), 14.0)
+            .set("patternUnits", "userSpaceOnUse")
+            .set("patternTransform", "rotate(45)")
+            .with_all([stripe("one", 0.0), stripe("other", 7.0)]);
+        all = all.with(overlaps.with(hatch));
+    }
+    all.with_all(
+        floor
+            .crack
+            .as_ref()
+            .map(|data| Element::path(&["crack"], data)),
+    )
+}
+
+/// The labels of the outlines.
+#[inline(never)]
+pub fn tags(hues: Hues, floor: &Floor) -> Element {
+    Element::default().with_all(floor.tags.iter().map(|tag| {
+        let hue = CLASSES[hues.of_quorum(&floor.partial_quorums[tag.quorum])];
+        let at = Point {
+            y: tag.area.at.y + 4.0,
+            ..tag.area.at
+        };
+        Element::new("g", &["tag", hue])
+            .with(Element::rectangle(&["plate"], tag.area, 9.0))
+            .with(line("", at, Element::text(&tag.text)))
+    }))
+}
+
+/// The threads, each with its label.
+#[inline(never)]
+pub fn threads(hues: Hues, threads: &[Thread]) -> Element {
+    Element::default().with_all(threads.iter().map(|thread| {
+        // Its words are as large as those on messages.
+        let scale = thread.area.h / 14.0;
+        let plate = Area {
+            at: ORIGIN,
+            w: thread.area.w / scale,
+            h: 14.0,
+        };
+        let words = Element::new("text", &[])
+            .set("y", "4.5")
+            .set("font-size", "13");
+        let label = Element::new("g", &[])
+            .placed(thread.area.at, scale)
+            .with(Element::rectangle(&[], plate, 14.0))
+            .with(words.with(spans(Some(hues), &thread.says)));
+        Element::default().with_all([
+            Element::path(&["glow"], &thread.path),
+            Element::path(&["line"], &thread.path),
+            Element::circle(&["end"], thread.start, 5.0),
+            label,
+        ])
+    }))
+}

@@ -1,0 +1,307 @@
+//! Draws a process that has no card: a shape, and as many words as there is room for.
+
+use crate::base::{Phrase, ProcessId, Token, shorten, shorten_name};
+use crate::simulation::ProcessSpec;
+use crate::view::area::Area;
+use crate::view::captions::{FIRST, LINE, SIDES};
+use crate::view::element::Element;
+use crate::view::face::parts::{Meter, Tint};
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, Shape};
+use crate::view::hues::Hues;
+use crate::view::node::Node;
+
+use super::text::{line, meter, spans, tint};
+
+/// About the width of a character of a caption, of a name, and of a name in small letters.
+const CHARACTER: f64 = 6.9;
+const LETTER: f64 = 9.2;
+const SMALL: f64 = 7.4;
+/// How much wider than its words the plate of a caption is.
+const PLATE: f64 = 8.0;
+/// A name in small letters has so many in any case.
+const SHORTEST: usize = 3;
+/// That two quorums meet at a process.
+pub const BOTH: &str = "in both quorums";
+
+/// Everything that the drawing of a process depends on, besides its description.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Marks {
+    pub at: Point,
+    pub shape: Shape,
+    pub is_selected: bool,
+    /// Whether its vote is one of those that made the value chosen.
+    pub is_chooser: bool,
+    /// Whether it is where two quorums meet.
+    pub is_in_both: bool,
+    /// Whether it is drawn as another process knows it.
+    pub is_remote: bool,
+    /// Whether the caption is about other processes.
+    pub is_dim: bool,
+    /// How many lines of captions have room below it.
+    pub room: usize,
+    /// How far the first of them reach to either side.
+    pub reach: [f64; SIDES],
+}
+
+/// A described process in its place.
+pub struct Figure<'a> {
+    pub id: ProcessId,
+    pub spec: &'a ProcessSpec,
+    pub hues: Hues<'a>,
+    pub frame: Frame,
+    pub is_up: bool,
+    pub node: Node,
+    pub lines: Vec<Phrase>,
+    pub marks: Marks,
+}
+
+impl Figure<'_> {
+    pub fn draw(&self) -> Element {
+        let parts = [self.outline(), self.inscription(), self.caption()];
+        Element::default().with_all(parts)
+    }
+
+    fn outline(&self) -> Element {
+        let class = |color| tint(self.hues, self.id, color);
+        let (ring, disc) = self.node.emblem.unwrap_or((Tint::Nobody, Tint::Nobody));
+        let classes = match self.spec.roles.proposer {
+            true => ["outline", "owner", class(Tint::Own)],
+            false => ["outline", "ring", class(ring)],
+        };
+        let inner = match (self.marks.shape, self.node.meter) {
+            (Shape::Circle(r), _) => {
+                Element::shape(&["vote", class(disc)], Shape::Circle(r * 0.68))
+            }
+            (Shape::Box(w, h), Some((have, need))) => {
+                let area = Area {
+                    at: Point { x: 0.0, y: h - 6.5 },
+                    w: w - 10.0,
+                    h: 1.5,
+                };
+                meter(class(Tint::Own), Meter { area, have, need }, 0)
+            }
+            _ => Element::default(),
+        };
+        Element::default()
+            .with(Element::shape(&classes, self.marks.shape))
+            .with(inner)
+    }
+
+    fn shown_name(&self) -> String {
+        let fits = match self.marks.shape {
+            Shape::Box(..) if !self.frame.compact() => 11,
+            Shape::Box(..) => 8,
+            _ => 6,
+        };
+        // A crowd has small letters, and short names.
+        let fits = match self.frame.has_captions() {
+            true if self.frame.is_small() => fits.min(self.room_inside(4.0, SMALL).max(SHORTEST)),
+            true => fits.min(self.room_inside(10.0, LETTER).max(SHORTEST)),
+            false => fits,
+        };
+        shorten_name(&self.spec.name, fits)
+    }
+
+    /// How many characters of this width its shape has room for.
+    fn room_inside(&self, margin: f64, character: f64) -> usize {
+        ((2.0 * self.marks.shape.half_width() - margin) / character) as usize
+    }
+
+    /// What it does, or else which roles it has.
+    fn doing(&self) -> Phrase {
+        let activity = self.node.activity.first().cloned();
+        activity.unwrap_or_else(|| Phrase(vec![self.role_names().into()]))
+    }
+
+    /// The same, as far as there is room: without it the ballot alone, and how full the meter is.
+    fn shown_doing(&self) -> Phrase {
+        let doing = self.doing();
+        let fits = doing.to_string().chars().count() <= self.room_inside(4.0, CHARACTER);
+        if fits { doing } else { main_token(&doing) }
+    }
+
+    /// Whether there is room for that, below the name.
+    fn has_doing(&self) -> bool {
+        self.frame.has_captions() && !self.frame.is_small()
+    }
+
+    fn inscription(&self) -> Element {
+        if !self.frame.has_names() {
+            return Element::default();
+        }
+        let at = |y| Point { x: 0.0, y };
+        let name = Element::text(self.shown_name());
+        let (texts, x) = match self.marks.shape {
+            Shape::Box(w, h) if self.has_doing() => {
+                let doing = line(
+                    "doing",
+                    at(h * 0.36),
+                    spans(Some(self.hues), &self.shown_doing()),
+                );
+                (line("who", at(-h * 0.22), name).with(doing), Some(w - 4.0))
+            }
+            Shape::Box(w, _) => (
+                line("who", at(5.0), name),
+                self.frame.has_captions().then_some(w - 4.0),
+            ),
+            Shape::Circle(r) | Shape::Diamond(r) => (line("who", at(5.0), name), Some(r * 0.82)),
+        };
+        let mark =
+            |x| Element::path(&["mark"], "M-6 0l4 5 8-10").placed(Point { x, y: -24.0 }, 1.0);
+        texts.with_all(x.filter(|_| self.marks.is_chooser).map(mark))
+    }
+
+    /// What is seen, in the order in which it is seen, and then what only colour and shape tell, and
+    /// what there was no room for. In a crowd nothing of that is seen, and the card has it.
+    pub fn label(&self) -> String {
+        let mut parts = vec![self.shown_name()];
+        let mut whole = Vec::new();
+        if matches!(self.marks.shape, Shape::Box(..)) {
+            if self.has_doing() {
+                parts.push(self.shown_doing().to_string());
+            }
+            whole.push(self.doing());
+        }
+        parts.extend(self.shown_lines().iter().map(ToString::to_string));
+        if self.frame.has_captions() {
+            whole.extend(self.all_lines());
+            whole.extend(self.marks.is_in_both.then(|| Phrase(vec![BOTH.into()])));
+        }
+        let roles: Vec<&str> = self.spec.roles.names().collect();
+        let roles = roles.join(" and ");
+        let mut label = parts.join(" ");
+        if parts.last() != Some(&roles) {
+            label += &format!(", {roles}");
+        }
+        let whole = whole.iter().map(ToString::to_string);
+        let whole = whole.chain([self.spec.shown()]);
+        for missing in whole.filter(|text| !parts.contains(text)) {
+            label += ", ";
+            label += &missing;
+        }
+        label
+    }
+
+    fn role_names(&self) -> String {
+        let roles: Vec<&str> = self.spec.roles.names().collect();
+        let many = match roles.as_slice() {
+            [one] => return one.to_string(),
+            [_, _, _] => "all three roles".into(),
+            // As they are abbreviated: prop. acc. learn.
+            many => {
+                let short = many.iter().map(|role| match *role {
+                    "proposer" => "prop.",
+                    "acceptor" => "acc.",
+                    _ => "learn.",
+                });
+                short.collect::<Vec<_>>().join(" ")
+            }
+        };
+        if self.frame.compact() || many.len() > self.room_inside(4.0, CHARACTER) {
+            return format!("{} roles", roles.len());
+        }
+        many
+    }
+
+    /// The lines below the shape: what the process holds, or else what it is.
+    fn all_lines(&self) -> Vec<Phrase> {
+        match self.marks.shape {
+            Shape::Circle(_) | Shape::Diamond(_) if self.lines.is_empty() => {
+                vec![Phrase(vec![self.role_names().into()])]
+            }
+            _ => self.lines.clone(),
+        }
+    }
+
+    /// The same, and that two quorums meet here.
+    fn shown_lines(&self) -> Vec<Phrase> {
+        let mut lines = self.all_lines();
+        // What it holds last tells most; the ring and the disc tell the rest.
+        // That it is down is the first line, and is never left out.
+        let first = usize::from(!self.is_up);
+        let room = self
+            .marks
+            .room
+            .saturating_sub(self.marks.is_in_both.into())
+            .max(first);
+        lines.drain(first..first + lines.len().saturating_sub(room));
+        for (line, reach) in lines.iter_mut().zip(self.marks.reach) {
+            let is_wide = |line: &Phrase| width(line) > 2.0 * reach + PLATE;
+            if is_wide(line) {
+                // The ballot of a vote gives way first: its colour is there as well.
+                let end = line.0.iter().position(|part| *part == " in ".into());
+                line.0.truncate(end.unwrap_or(line.0.len()));
+            }
+            if is_wide(line) {
+                // The ring of an acceptor tells a promise from a vote, and nothing else does.
+                let circle = matches!(self.marks.shape, Shape::Circle(_));
+                *line = if circle {
+                    main_token(line)
+                } else {
+                    Phrase::default()
+                };
+            }
+            if let [Token::Value(value)] = &mut line.0[..] {
+                *value = shorten(value, ((2.0 * reach / CHARACTER) as usize).max(2));
+            }
+        }
+        lines.retain(|line| !line.0.is_empty());
+        if self.marks.is_in_both && self.marks.room > 0 {
+            lines.push(Phrase(vec![self.both_in_words().into()]));
+        }
+        lines
+    }
+
+    fn both_in_words(&self) -> &'static str {
+        let reach = self.marks.reach.into_iter().fold(f64::INFINITY, f64::min);
+        if width(&Phrase(vec![BOTH.into()])) > 2.0 * reach + PLATE {
+            "in both"
+        } else {
+            BOTH
+        }
+    }
+
+    fn caption(&self) -> Element {
+        let mut caption = Element::default();
+        if !self.frame.has_captions() {
+            return caption;
+        }
+        let mut y = self.marks.shape.half_height() + FIRST;
+        for words in self.shown_lines() {
+            // The plate keeps links off the words.
+            let plate = Area {
+                at: Point {
+                    x: 0.0,
+                    y: y - 13.0 + LINE / 2.0,
+                },
+                w: width(&words) / 2.0,
+                h: LINE / 2.0,
+            };
+            caption = caption
+                .with(Element::rectangle(&["plate"], plate, 0.0))
+                .with(line(
+                    "caption",
+                    Point { x: 0.0, y },
+                    spans(Some(self.hues), &words),
+                ));
+            y += LINE;
+        }
+        caption
+    }
+}
+
+/// The first thing in a phrase that is more than words: the ballot that is promised, the value that
+/// is voted for.
+fn main_token(phrase: &Phrase) -> Phrase {
+    let is_thing = |part: &&Token| !matches!(part, Token::Words(_));
+    match phrase.0.iter().find(is_thing) {
+        Some(thing) => Phrase(vec![thing.clone()]),
+        None => phrase.clone(),
+    }
+}
+
+/// About how wide a caption is.
+fn width(line: &Phrase) -> f64 {
+    line.to_string().chars().count() as f64 * CHARACTER + PLATE
+}

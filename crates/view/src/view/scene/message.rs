@@ -1,0 +1,148 @@
+//! Draws a message around its own center. A back end moves it.
+
+use std::rc::Rc;
+
+use crate::base::Phrase;
+use crate::view::area::Area;
+use crate::view::element::{Element, ORIGIN, class_if};
+use crate::view::flights::layout::{Flight, HALF_HEIGHT};
+use crate::view::geometry::{Way, length, px};
+use crate::view::hues::CLASSES;
+use crate::view::pose::SIGN;
+use crate::view::style::{Outline, Style};
+
+use super::text::spans;
+
+/// Everything that the drawing of a message shows, except its direction.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Appearance {
+    /// What its protocol says about it.
+    pub style: Style,
+    /// Whether it is a duplicate.
+    pub is_copy: bool,
+    /// Whether it is held while others go on.
+    pub is_held: bool,
+    /// Whether its card is open.
+    pub is_selected: bool,
+    /// Its label, with half of its width and height.
+    pub label: Option<(Rc<Phrase>, (f64, f64))>,
+}
+
+impl Appearance {
+    /// The appearance of a message that is not selected.
+    pub fn of(flight: &Flight<Style>, has_label: bool) -> Self {
+        Self {
+            style: flight.envelope.message,
+            is_copy: flight.envelope.copy,
+            is_held: flight.envelope.held,
+            is_selected: false,
+            label: has_label.then(|| (flight.label.clone(), flight.half)),
+        }
+    }
+
+    /// The group around its parts.
+    pub fn group(&self) -> Element {
+        let classes = [
+            "flight",
+            self.style.kind,
+            CLASSES[self.style.hue],
+            class_if(self.style.is_filled, "filled"),
+            class_if(self.style.is_quiet, "quiet"),
+            class_if(self.is_held, "held"),
+            class_if(self.is_copy, "copy"),
+            class_if(self.is_selected, "selected"),
+        ];
+        Element::new("g", &classes)
+    }
+
+    /// The message as an export shows it: with its label if it has one, and otherwise as a marker.
+    pub fn draw(&self, way: Way) -> Element {
+        let (mut parts, mut headings) = (self.parts(), self.headings(way));
+        let part = parts.pop().zip(headings.pop()).map(|(mut part, heading)| {
+            part.children[0].attributes.push(("transform", heading));
+            part
+        });
+        let scale = if self.style.is_quiet { 0.5 } else { 1.0 };
+        self.group().placed(ORIGIN, scale).with_all(part)
+    }
+
+    /// The marker, and the label if there is one. Each begins with an arrowhead that points right.
+    #[inline(never)]
+    pub fn parts(&self) -> Vec<Element> {
+        let mut parts = vec![self.part("sign", SIGN, SIGN)];
+        if let Some((label, (w, h))) = &self.label {
+            let scale = h / HALF_HEIGHT;
+            let (w, h) = (w / scale, HALF_HEIGHT);
+            // The line inside a filled message carries its ballot's pattern.
+            let inlay = self
+                .style
+                .is_filled
+                .then(|| self.body("inlay", w - 3.5, h - 3.5));
+            let words = Element::new("text", &[])
+                .set("y", "4.5")
+                .with(spans(None, label));
+            parts.push(
+                self.part("label", w, h)
+                    .placed(ORIGIN, scale)
+                    .with_all(inlay)
+                    .with(words),
+            );
+        }
+        parts
+    }
+
+    /// For each part, the transform that puts its arrowhead where the link leaves it.
+    pub fn headings(&self, Way { start, end }: Way) -> Vec<String> {
+        let long = length(end.x - start.x, end.y - start.y).max(1e-9);
+        let (dx, dy) = ((end.x - start.x) / long, (end.y - start.y) / long);
+        let label = self
+            .label
+            .iter()
+            .map(|(_, (w, h))| (w * HALF_HEIGHT / h, HALF_HEIGHT));
+        let heading = |(w, h): (f64, f64)| {
+            // On a wide label it sits at the end, unless the link is steep.
+            let reach = (h + 1.0) / dx.abs().max(dy.abs()).max(0.8);
+            let (x, y) = match w > h && dx.abs() > 0.6 {
+                true => (w.copysign(dx) - 2.0 * dx, h * dy),
+                false => (dx * reach, dy * reach),
+            };
+            let [x, y, dx, dy, back] = [x, y, dx, dy, -dy].map(px);
+            format!("matrix({dx} {dy} {back} {dx} {x} {y})")
+        };
+        [(SIGN, SIGN)]
+            .into_iter()
+            .chain(label)
+            .map(heading)
+            .collect()
+    }
+
+    fn part(&self, class: &str, w: f64, h: f64) -> Element {
+        // A duplicate looks like two sheets, and a held message has the two bars of a pause.
+        let behind = self.is_copy.then(|| {
+            let group = Element::new("g", &[]).set("transform", "translate(4 -4)");
+            group.with(self.body("body", w, h))
+        });
+        let bars = self.is_held.then(|| {
+            let data = format!("M{} -5v10M{} -5v10", px(w + 5.0), px(w + 9.5));
+            Element::path(&["stopped"], &data)
+        });
+        Element::new("g", &[class])
+            .with(Element::path(&["heading"], "M-1 -5.5L7 0L-1 5.5Z"))
+            .with_all(behind)
+            .with_all(bars)
+            .with(self.body("body", w, h))
+    }
+
+    fn body(&self, class: &str, w: f64, h: f64) -> Element {
+        let rectangle = |radius| Element::rectangle(&[class], Area { at: ORIGIN, w, h }, radius);
+        match self.style.outline {
+            Outline::Round => rectangle(h),
+            Outline::Square => rectangle(2.0),
+            Outline::Pointed => {
+                let [w, h, inner] = [w, h, w - h * 0.6].map(px);
+                let data = format!("M-{w} 0L-{inner} {h}H{inner}L{w} 0L{inner}-{h}H-{inner}Z");
+                Element::path(&[class], &data)
+            }
+        }
+    }
+}

@@ -1,0 +1,160 @@
+//! Draws the links between processes, and the boundary of a partition.
+
+use crate::base::{ProcessId, Roles, shorten_name};
+use crate::protocol::Protocol;
+use crate::simulation::{Cluster, Envelope, LossReason, Millis, Setup};
+use crate::view::barriers::{barred, talk};
+use crate::view::element::{Element, class_if};
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, Shape, Way};
+use crate::view::wall::Split;
+
+/// From so many links on they are drawn as one, and are reached through the cards alone.
+const MANY: usize = 80;
+
+/// With more links than this, only those are drawn that are cut or of the selected process: a path
+/// of a million lines keeps a browser busy for a minute.
+const MOST: usize = 5_000;
+
+/// The most clients whose links are drawn during a partition.
+const LINKED_CLIENTS: usize = 4;
+
+/// Whether only some links are drawn.
+pub fn has_too_many_links(setup: &Setup) -> bool {
+    // There are few kinds of processes, however many processes there are.
+    let mut kinds: Vec<(Roles, usize)> = Vec::new();
+    let mut links = 0;
+    for spec in &setup.processes {
+        let others = kinds.iter().filter(|(roles, _)| talk(spec.roles, *roles));
+        links += others.map(|(_, count)| count).sum::<usize>();
+        match kinds.iter_mut().find(|(roles, _)| *roles == spec.roles) {
+            Some((_, count)) => *count += 1,
+            None => kinds.push((spec.roles, 1)),
+        }
+    }
+    links > MOST
+}
+
+/// What the drawing of the network depends on, besides the scenario, the frame and the cuts.
+#[derive(Clone, PartialEq)]
+pub struct Network {
+    pub figures: Vec<(Point, Shape)>,
+    /// The processes on the stage.
+    pub ids: Vec<ProcessId>,
+    /// The process whose links are drawn even if the others' are not.
+    pub inspected: Option<ProcessId>,
+    /// The selected link.
+    pub link: Option<(ProcessId, ProcessId)>,
+}
+
+impl Network {
+    /// The boundary and the links.
+    pub fn draw<P: Protocol>(
+        &self,
+        setup: &Setup,
+        cluster: &Cluster<P>,
+        frame: Frame,
+    ) -> [Element; 2] {
+        let figure = |id: ProcessId| self.figures[usize::from(id.0)];
+        let split = Split::among(cluster, &self.ids, figure, frame);
+        let wall = split.path(&figure, frame).map(|(data, thick)| {
+            let wall = Element::path(&["wall"], &data).length("stroke-width", thick);
+            [
+                wall,
+                Element::path(&["wall", "stones"], &data).length("stroke-width", thick - 2.0),
+            ]
+        });
+        let links = self.links(setup, &|from, to| cluster.is_cut(from, to), &split);
+        [
+            Element::default().with_all(wall.into_iter().flatten()),
+            links,
+        ]
+    }
+
+    /// The links that are drawn, wherever messages can go.
+    fn pairs(
+        &self,
+        setup: &Setup,
+        is_cut: &dyn Fn(ProcessId, ProcessId) -> bool,
+        split: &Split,
+    ) -> Vec<(ProcessId, ProcessId)> {
+        let roles = |id: ProcessId| setup.spec(id).roles;
+        let many = has_too_many_links(setup);
+        // Every client has a link to every server, and those would hide the cluster. In a partition they show its side.
+        let clients = self.ids.iter().filter(|&&id| roles(id).client).count();
+        let shows_clients = split.sides.len() > 1 && clients <= LINKED_CLIENTS;
+        let is_drawn = |from, to| match self.inspected {
+            _ if !many && (shows_clients || !roles(from).client && !roles(to).client) => true,
+            Some(id) if many || roles(id).client => id == from || id == to,
+            _ => self.link == Some((from, to)) || is_cut(from, to) || is_cut(to, from),
+        };
+        let mut pairs = Vec::new();
+        for (index, &from) in self.ids.iter().enumerate() {
+            let others = self.ids[index + 1..].iter();
+            let others = others.filter(|&&to| talk(roles(from), roles(to)) && is_drawn(from, to));
+            // A partition of a crowd cuts more links than can be drawn.
+            pairs.extend(others.map(|&to| (from, to)).take(MOST - pairs.len()));
+        }
+        pairs
+    }
+
+    #[inline(never)]
+    fn links(
+        &self,
+        setup: &Setup,
+        is_cut: &dyn Fn(ProcessId, ProcessId) -> bool,
+        split: &Split,
+    ) -> Element {
+        let pairs = self.pairs(setup, is_cut, split);
+        let figure = |id: ProcessId| self.figures[usize::from(id.0)];
+        let (mut whole, mut severed, mut bars) = (String::new(), String::new(), String::new());
+        let mut targets = Element::default().page_only();
+        for &(from, to) in &pairs {
+            let Way { start, end } = Way::between(figure(from), figure(to), 0.0);
+            let data = format!("M{start}L{end}");
+            match (is_cut(from, to), is_cut(to, from)) {
+                (false, false) => whole += &data,
+                // The boundary says so.
+                _ if split.parts(from, to) => {}
+                (there, back) => {
+                    severed += &data;
+                    bars += &barred((start, end, there, back));
+                }
+            }
+            // A line is too thin to hit, so a broad invisible one takes the pointer.
+            if pairs.len() < MANY {
+                let [one, other] = [from, to].map(|id| shorten_name(&setup.spec(id).name, 20));
+                let title = Element::text(format!("Link between {one} and {other}"));
+                let classes = ["touch", class_if(self.link == Some((from, to)), "selected")];
+                let target =
+                    Element::path(&classes, &data).set("data-link", format!("{} {}", from.0, to.0));
+                targets = targets.with(target.with(Element::new("title", &[]).with(title)));
+            }
+        }
+        let paths = [("whole", whole), ("severed", severed), ("bars", bars)];
+        let paths = paths.map(|(class, data)| Element::path(&[class], &data));
+        Element::default().with_all(paths).with(targets)
+    }
+}
+
+/// The part of its way that a message made before it was lost at this time. It ends clear of the receiver.
+pub fn way_until_lost<P: Protocol>(
+    cluster: &Cluster<P>,
+    (frame, figures): (Frame, &[(Point, Shape)]),
+    envelope: &Envelope<P::Message>,
+    (at, why): (Millis, LossReason),
+) -> Way {
+    let figure = |id: ProcessId| figures[usize::from(id.0)];
+    let way = Way::between(figure(envelope.from), figure(envelope.to), 14.0);
+    let share = match why {
+        // It never left: without a wall to end at, the cross is where its link begins.
+        LossReason::CutWhenSent => Split::of(cluster, figure, frame)
+            .crosses(&way)
+            .unwrap_or(0.12),
+        // Nobody knows where on its way it was lost.
+        LossReason::Chance => 0.5,
+        _ => f64::from(envelope.progress(at)) / 1e6,
+    };
+    let end = way.at(share);
+    Way { end, ..way }
+}

@@ -1,0 +1,139 @@
+//! Draws one process: as a card, in a ring, or as one of a crowd.
+
+use crate::base::{Phrase, shorten_name};
+use crate::view::cards::Cards;
+use crate::view::element::{Element, ORIGIN, class_if};
+use crate::view::face::card::{card, diamond};
+use crate::view::face::parts::Face;
+use crate::view::face::round::{CROWN, TIMER_GAP, round};
+use crate::view::geometry::{Point, Shape};
+use crate::view::hues::CLASSES;
+use crate::view::node::Badge;
+
+use super::crowd::{BOTH, Figure};
+use super::text;
+
+/// The process as a button. The words of a card stand beside it, because its accessible name has them as sentences.
+#[inline(never)]
+pub fn draw(figure: &Figure) -> Element {
+    let Figure {
+        spec, node, marks, ..
+    } = figure;
+    let state = if figure.is_up { "up" } else { "down" };
+    let cards = figure.frame.cards();
+    let is_server = figure.frame.is_log();
+    let conditions = [
+        class_if(is_server, "server"),
+        node.role.unwrap_or(state),
+        class_if(marks.is_selected, "selected"),
+        class_if(marks.is_chooser, "chooser"),
+        class_if(marks.is_in_both, "both"),
+        class_if(marks.is_dim, "dim"),
+        class_if(marks.is_remote, "stranger"),
+        class_if(node.has(Badge::Learned), "learned"),
+        class_if(node.has(Badge::Stale), "stale"),
+        class_if(cards.is_some(), "detailed"),
+    ];
+    let group = |class: &str| Element::new("g", &[&[class], &conditions[..]].concat());
+    let (face, scale) = match cards {
+        Some(cards) => (Some(card_face(figure, cards)), cards.scale),
+        None => (is_server.then(|| round(node, &spec.name, marks.shape)), 1.0),
+    };
+    let mut button = group("process")
+        .set("role", "button")
+        .set("tabindex", "0")
+        .set(
+            "aria-label",
+            face.as_ref()
+                .map_or_else(|| figure.label(), |it| label(figure, it)),
+        )
+        .set("aria-pressed", marks.is_selected.to_string())
+        .set("data-process", &*spec.name)
+        .set(
+            "data-roles",
+            spec.roles.names().collect::<Vec<_>>().join(" "),
+        )
+        .set("data-state", state)
+        .set("transform", format!("translate({})", marks.at))
+        // The name on the card may be shortened.
+        .with(
+            Element::new("title", &[])
+                .with(Element::text(shorten_name(&spec.name, 40)))
+                .page_only(),
+        )
+        .with(halo(figure));
+    button
+        .attributes
+        .extend(node.role.map(|role| ("data-role", role.into())));
+    let Some(face) = face else {
+        return button.with(figure.draw());
+    };
+    let owns = cards.is_some() && spec.roles.proposer && !spec.roles.acceptor;
+    let outline = [
+        "outline",
+        class_if(matches!(marks.shape, Shape::Diamond(_)), "lone"),
+        class_if(owns, "owner"),
+        class_if(owns, CLASSES[figure.hues.of(figure.id)]),
+    ];
+    let [shapes, words] = text::face(figure.hues, figure.id, &face);
+    let crown = node.has(Badge::Crown).then(|| {
+        let y = -marks.shape.half_height() - TIMER_GAP;
+        Element::path(&["crown"], CROWN).placed(Point { x: 0.0, y }, 1.0)
+    });
+    let button = button
+        .with(Element::shape(&outline, marks.shape))
+        .with(
+            Element::new("g", &[])
+                .placed(ORIGIN, scale)
+                .with_all(shapes),
+        )
+        .with_all(crown);
+    let words = group("words")
+        .set("aria-hidden", "true")
+        .placed(marks.at, scale)
+        .with_all(words);
+    Element::default().with(button).with(words)
+}
+
+fn card_face(figure: &Figure, cards: Cards) -> Face {
+    match figure.frame.caption((figure.marks.at, figure.marks.shape)) {
+        Some(line) => diamond(&cards, figure.spec, &figure.node, line.w),
+        None => card(&cards, figure.spec, &figure.node),
+    }
+}
+
+/// The ring that shows focus and selection, and makes small shapes easier to touch.
+fn halo(figure: &Figure) -> Element {
+    let shape = match figure.marks.shape {
+        Shape::Circle(r) if figure.frame.is_log() => Shape::Circle(r + TIMER_GAP + 4.0),
+        Shape::Circle(r) => Shape::Circle(r + 7.0),
+        Shape::Box(w, h) => Shape::Box(w + 7.0, h + 7.0),
+        // Its sides move out as far as those of the others, which takes its corners further.
+        Shape::Diamond(half) => Shape::Diamond(half + 9.8),
+    };
+    let mut halo = Element::shape(&["halo"], shape);
+    halo.is_page_only = !figure.marks.is_in_both;
+    halo
+}
+
+/// The accessible name, which begins with the name as it is seen.
+fn label(figure: &Figure, face: &Face) -> String {
+    let Figure { spec, node, .. } = figure;
+    let name = face.texts.iter().find(|text| text.kind == "who");
+    let mut parts = Vec::from_iter(name.map(|text| text.says.to_string()));
+    let first = |texts: &[Phrase]| texts.first().map(ToString::to_string);
+    if figure.frame.is_log() {
+        parts.push(spec.shown());
+        parts.extend(first(&node.activity));
+        parts.extend(node.fields.iter().filter_map(|field| first(&field.texts)));
+    } else {
+        parts.extend(spec.roles.names().map(str::to_owned));
+        parts.extend(first(&node.activity).filter(|_| spec.roles.proposer));
+        parts.extend(figure.lines.iter().map(ToString::to_string));
+        parts.extend(figure.marks.is_in_both.then(|| BOTH.to_owned()));
+        parts.push(spec.shown());
+    }
+    let is_new = |(index, part): &(usize, &String)| !parts[..*index].contains(part);
+    let new = parts.iter().enumerate().filter(is_new);
+    new.map(|(_, part)| &**part).collect::<Vec<_>>().join(", ")
+}

@@ -1,0 +1,337 @@
+//! Builds the scene of a moment, and keeps the drawings that have not changed since the last one.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use crate::base::{ProcessId, ProcessSet};
+use crate::scenario::{About, Place};
+use crate::simulation::{Cluster, Process};
+use crate::view::area::Area;
+use crate::view::captions;
+use crate::view::description::{Described, Moment, Placement};
+use crate::view::element::Element;
+use crate::view::face::round::TIMER_GAP;
+use crate::view::flights::layout::{Flight, lay_out};
+use crate::view::floor::Floor;
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, Shape};
+use crate::view::hues::Hues;
+use crate::view::node::{Countdown, Node};
+use crate::view::style::Style;
+
+use super::annotations::{self, Timer};
+use super::crowd::{Figure, Marks};
+use super::network::{Network, has_too_many_links};
+use super::process;
+
+/// Without cards, at most this many processes are marked as being in both quorums.
+const MARKED: usize = 4;
+/// Where a process stands that is not on the stage, so that it is in nothing's way.
+const NOWHERE: Point = Point { x: -1e6, y: -1e6 };
+
+/// The layers of a scene, from the bottom up. Timers and messages lie above them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Layer {
+    /// The outlines of quorums.
+    Quorums,
+    /// The boundary of a partition.
+    Boundary,
+    /// The links.
+    Links,
+    /// The threads, which pass behind cards.
+    Threads,
+    /// The processes.
+    Processes,
+    /// The labels of quorums.
+    Tags,
+}
+
+impl Layer {
+    /// The class of the group that holds its items.
+    pub fn class(self) -> &'static str {
+        match self {
+            Layer::Quorums => "quorum",
+            Layer::Boundary => "islands",
+            Layer::Links => "links",
+            Layer::Processes => "processes",
+            Layer::Tags => "tags",
+            Layer::Threads => "threads",
+        }
+    }
+}
+
+/// One thing in a scene. Its layer and index identify it in every scene of a run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Item {
+    /// Its layer.
+    pub layer: Layer,
+    /// The id of a process, and otherwise 0.
+    pub index: u16,
+    /// Its drawing. A process or the network keeps its address while it does not change.
+    pub drawing: Rc<Element>,
+}
+
+/// The stage at one moment.
+pub struct Scene {
+    /// What stands still between events, in painting order.
+    pub items: Vec<Item>,
+    /// The rings that run down.
+    pub timers: Vec<Timer>,
+    /// The areas that have text, which messages keep clear of.
+    pub written: Vec<Area>,
+    /// Whether two values are chosen.
+    pub is_split: bool,
+}
+
+impl Scene {
+    /// Lays out the first `most` messages. While time passes, only held ones get a place to rest.
+    pub fn flights<P: Described>(
+        &self,
+        moment: &Moment<P>,
+        placement: Placement,
+        most: usize,
+        is_still: bool,
+    ) -> Vec<Flight<Style>> {
+        lay_out(moment, most, placement, &self.written, is_still)
+    }
+}
+
+/// What the user has singled out.
+#[derive(Clone, Copy, Default)]
+pub struct Focus<'a> {
+    /// The process whose card is open.
+    pub inspected: Option<ProcessId>,
+    /// Further selected processes.
+    pub picked: &'a [ProcessId],
+    /// The selected link.
+    pub link: Option<(ProcessId, ProcessId)>,
+    /// If it is not empty, all other processes are dimmed.
+    pub spotlight: &'a [About],
+}
+
+/// Where each process is drawn, and in which shape.
+pub fn figures<P: Described>(
+    cluster: &Cluster<P>,
+    frame: Frame,
+    places: &[Place],
+) -> Vec<(Point, Shape)> {
+    let figure = |(id, &place): (ProcessId, &Place)| {
+        let shape = frame.shape(cluster.roles(id));
+        match cluster.process(id).is_some() && !P::has_left(cluster, id) {
+            true => (frame.kept_inside(frame.point(place), shape), shape),
+            false => (NOWHERE, shape),
+        }
+    };
+    (0..).map(ProcessId).zip(places).map(figure).collect()
+}
+
+/// What the drawing of a process was made from.
+enum Source<P: Described> {
+    /// Comparing states is quicker than describing a crowd.
+    State(Process<P>, Option<Arc<str>>),
+    /// The description of a server also depends on the others.
+    Description(Node),
+}
+
+/// A drawing with what it was made from.
+type Cached<Key, Drawing> = Option<(Key, Drawing)>;
+
+/// Builds the scenes of one scenario.
+pub struct Stage<P: Described> {
+    /// The frame and the values that all cached drawings are for.
+    shared: Option<(Frame, Vec<Arc<str>>)>,
+    processes: Vec<Cached<(Source<P>, Marks), Rc<Element>>>,
+    network: Cached<(Network, Vec<Arc<ProcessSet>>), [Rc<Element>; 2]>,
+}
+
+impl<P: Described> Default for Stage<P> {
+    fn default() -> Self {
+        Self {
+            shared: None,
+            processes: Vec::new(),
+            network: None,
+        }
+    }
+}
+
+impl<P: Described> Stage<P> {
+    /// The scene of a moment.
+    pub fn scene(&mut self, moment: &Moment<P>, placement: Placement, focus: Focus) -> Scene {
+        let Placement { frame, figures, .. } = placement;
+        // A description has its values as text, and a replicated log has too many to compare.
+        let values = if frame.is_log() {
+            &[]
+        } else {
+            moment.cluster.values()
+        };
+        if self
+            .shared
+            .as_ref()
+            .is_none_or(|(known, texts)| (*known, &**texts) != (frame, values))
+        {
+            *self = Self::default();
+            self.shared = Some((frame, values.to_vec()));
+        }
+        self.processes.resize_with(figures.len(), || None);
+        let ids = moment.cluster.processes().map(|(id, _)| id);
+        let ids: Vec<_> = ids
+            .filter(|id| figures[usize::from(id.0)].0 != NOWHERE)
+            .collect();
+
+        let floor = P::floor(moment, placement);
+        let nodes = figures.iter().map(|&figure| Area::around(figure));
+        let taken: Vec<Area> = nodes.chain(floor.written.iter().copied()).collect();
+        let threads = P::threads(moment, placement, &taken);
+        let hues = Hues(moment.setup);
+        let item = |layer, drawing| Item {
+            layer,
+            index: 0,
+            drawing,
+        };
+        let [boundary, links] = self.network(moment, placement, focus, &ids);
+        let mut items = vec![
+            item(Layer::Quorums, annotations::outlines(hues, &floor).into()),
+            item(Layer::Boundary, boundary),
+            item(Layer::Links, links),
+            item(Layer::Threads, annotations::threads(hues, &threads).into()),
+        ];
+        items.extend(ids.iter().filter_map(|&id| {
+            let marks = marks(id, moment.is_remote(id), frame, &floor, focus);
+            Some(Item {
+                index: id.0,
+                ..item(Layer::Processes, self.process(moment, frame, id, marks)?)
+            })
+        }));
+        items.push(item(Layer::Tags, annotations::tags(hues, &floor).into()));
+        let mut written = floor.written;
+        written.extend(threads.iter().map(|thread| thread.area));
+        Scene {
+            items,
+            timers: timers(moment, placement, &ids),
+            written,
+            is_split: floor.crack.is_some(),
+        }
+    }
+
+    fn network(
+        &mut self,
+        Moment { setup, cluster, .. }: &Moment<P>,
+        Placement { frame, figures, .. }: Placement,
+        focus: Focus,
+        ids: &[ProcessId],
+    ) -> [Rc<Element>; 2] {
+        let network = Network {
+            figures: figures.to_vec(),
+            ids: ids.to_vec(),
+            // Otherwise every click would draw a thousand links again.
+            inspected: focus
+                .inspected
+                .filter(|&id| setup.spec(id).roles.client || has_too_many_links(setup)),
+            link: focus.link,
+        };
+        let key = (network, cluster.cuts().to_vec());
+        self.network.take_if(|(known, _)| *known != key);
+        let (_, drawings) = self.network.get_or_insert_with(|| {
+            let drawings = key.0.draw(setup, cluster, frame).map(Rc::new);
+            (key, drawings)
+        });
+        drawings.clone()
+    }
+
+    fn process(
+        &mut self,
+        moment: &Moment<P>,
+        frame: Frame,
+        id: ProcessId,
+        marks: Marks,
+    ) -> Option<Rc<Element>> {
+        let process = moment.cluster.process(id)?;
+        let described = frame
+            .is_log()
+            .then(|| P::describe_node(moment, id, process));
+        let planned = frame.cards().and_then(|_| moment.cluster.planned_value(id));
+        let cached = &mut self.processes[usize::from(id.0)];
+        cached.take_if(|((source, known), _)| {
+            *known != marks
+                || match source {
+                    Source::State(state, value) => state != process || value.as_ref() != planned,
+                    Source::Description(node) => Some(&*node) != described.as_ref(),
+                }
+        });
+        let (_, drawing) = cached.get_or_insert_with(|| {
+            let (source, node, lines) = match described {
+                Some(node) => (Source::Description(node.clone()), node, Vec::new()),
+                None => (
+                    Source::State(process.clone(), planned.cloned()),
+                    P::describe_node(moment, id, process),
+                    P::lines(moment, id, process),
+                ),
+            };
+            let figure = Figure {
+                id,
+                spec: moment.setup.spec(id),
+                hues: Hues(moment.setup),
+                frame,
+                is_up: process.up,
+                node,
+                lines,
+                marks,
+            };
+            ((source, marks), process::draw(&figure).into())
+        });
+        Some(drawing.clone())
+    }
+}
+
+fn marks(id: ProcessId, is_remote: bool, frame: Frame, floor: &Floor, focus: Focus) -> Marks {
+    let figure = floor.figures[usize::from(id.0)];
+    // Among captions, marking most of a large cluster would only add clutter.
+    let is_in_both =
+        floor.in_both.contains(&id) && (frame.cards().is_some() || floor.in_both.len() <= MARKED);
+    let chosen = floor.partial_quorums.iter().find(|quorum| quorum.chosen);
+    // Finding the room for captions compares each process with all others.
+    let (room, reach) = match frame.has_captions() && frame.cards().is_none() && !frame.is_log() {
+        true => (
+            captions::lines(floor.figures, figure, is_in_both)
+                .min(captions::lines_above(frame.height, figure)),
+            captions::reach(floor.figures, figure),
+        ),
+        false => Default::default(),
+    };
+    Marks {
+        at: figure.0,
+        shape: figure.1,
+        is_selected: focus.inspected == Some(id) || focus.picked.contains(&id),
+        is_chooser: chosen.is_some_and(|quorum| quorum.members.contains(&id)),
+        is_in_both,
+        is_remote,
+        is_dim: !focus.spotlight.is_empty() && !focus.spotlight.contains(&About::Process(id)),
+        room,
+        reach,
+    }
+}
+
+/// The timeout around each server in a ring, and the protocol's own countdown inside it.
+fn timers<P: Described>(moment: &Moment<P>, placement: Placement, ids: &[ProcessId]) -> Vec<Timer> {
+    let mut timers = Vec::new();
+    for &id in ids.iter().filter(|_| placement.frame.is_log()) {
+        let around = Area::around(placement.figures[usize::from(id.0)]);
+        let due = moment.cluster.process(id).and_then(Process::retries_at);
+        let timeout = due
+            .filter(|_| !moment.cluster.roles(id).client)
+            .map(|due| Countdown {
+                kind: "timeout",
+                due: due.0 as f64,
+                // The first timeout is at most twice `retry.timeout`.
+                full: 2.0 * moment.setup.retry.timeout.0 as f64,
+            });
+        for (countdown, by) in [
+            (timeout, TIMER_GAP),
+            (P::countdown(moment, id), -0.24 * around.w),
+        ] {
+            let area = around.grown(by);
+            timers.extend(countdown.map(|countdown| Timer { area, countdown }));
+        }
+    }
+    timers
+}

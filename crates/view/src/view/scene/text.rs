@@ -1,0 +1,136 @@
+//! Draws text, and the parts of a card.
+
+use crate::base::{Phrase, ProcessId, Token};
+use crate::view::area::Area;
+use crate::view::element::Element;
+use crate::view::face::parts::{Anchor, Face, Meter, Text, Tint};
+use crate::view::geometry::Point;
+use crate::view::hues::{CLASSES, Hues};
+
+/// With more members than this, a quorum's meter is one bar.
+const PIPS: u16 = 7;
+/// The kind of the text that is the name of a process.
+const NAME: &str = "who";
+
+/// The class of a color on the card of a process.
+pub fn tint(hues: Hues, id: ProcessId, tint: Tint) -> &'static str {
+    match tint {
+        Tint::Nobody => "none",
+        Tint::Ballot(ballot) => CLASSES[hues.of(ballot.proposer)],
+        Tint::Vote(vote) => CLASSES[hues.of_vote(vote)],
+        Tint::Own => CLASSES[hues.of(id)],
+        Tint::Learned => "known",
+        Tint::GivesWay => "gives-way",
+    }
+}
+
+/// The content of a `text`. Ballots have their colors if there are hues.
+#[inline(never)]
+pub fn spans(hues: Option<Hues>, phrase: &Phrase) -> Element {
+    let span = |token: &Token| {
+        let (classes, text) = match token {
+            Token::Words(words) => return Element::text(&**words),
+            Token::Process(name) => (["name", ""], &**name),
+            Token::Value(text) => (["value", ""], &**text),
+            Token::Ballot(ballot, text) | Token::Message(Some(ballot), text) => {
+                let hue = hues.map_or("", |hues| CLASSES[hues.of(ballot.proposer)]);
+                (["ballot", hue], &**text)
+            }
+            Token::Message(None, text) => (["ballot", ""], &**text),
+        };
+        Element::new("tspan", &classes).with(Element::text(text))
+    };
+    Element::default().with_all(phrase.0.iter().map(span))
+}
+
+/// A `text` with a space after it, so that words do not run together when the drawing is read as one text.
+#[inline(never)]
+pub fn line(class: &str, at: Point, content: Element) -> Element {
+    let mut text = Element::new("text", &[class]);
+    if at.x != 0.0 {
+        text = text.length("x", at.x);
+    }
+    let text = text.length("y", at.y).with(content);
+    Element::default().with(text).with(Element::text(" "))
+}
+
+/// A text that a layout has placed.
+#[inline(never)]
+pub fn text(hues: Hues, text: &Text) -> Element {
+    let mut drawn = line(text.kind, text.at, spans(Some(hues), &text.says));
+    let attributes = &mut drawn.children[0].attributes;
+    attributes.push(("font-size", crate::view::geometry::px(text.size)));
+    match text.anchor {
+        Anchor::Start => attributes.push(("text-anchor", "start".into())),
+        Anchor::Middle => {}
+        Anchor::End => attributes.push(("text-anchor", "end".into())),
+    }
+    drawn
+}
+
+/// The shapes of a card and its name, and then its other texts.
+#[inline(never)]
+pub fn face(hues: Hues, id: ProcessId, face: &Face) -> [Vec<Element>; 2] {
+    let (mut shapes, mut words) = (Vec::new(), Vec::new());
+    if let Some(it) = face.badge {
+        shapes.extend([
+            Element::circle(&["ring", tint(hues, id, it.promise)], it.at, it.radius),
+            Element::circle(&["vote", tint(hues, id, it.vote)], it.at, it.radius * 0.68),
+        ]);
+    }
+    for slot in &face.slots {
+        shapes.push(Element::rectangle(
+            &["slot", tint(hues, id, slot.tint)],
+            slot.area,
+            7.0,
+        ));
+    }
+    shapes.extend(face.meter.map(|it| meter(CLASSES[hues.of(id)], it, PIPS)));
+    for each in &face.texts {
+        let list = if each.kind == NAME {
+            &mut shapes
+        } else {
+            &mut words
+        };
+        list.push(text(hues, each));
+    }
+    [shapes, words]
+}
+
+/// A bar with a piece for each member that the quorum needs, or one piece if it needs more than `most`.
+#[inline(never)]
+pub fn meter(hue: &str, Meter { area, have, need }: Meter, most: u16) -> Element {
+    const GAP: f64 = 4.0;
+    let pips = if need > most { 1 } else { need.max(1) };
+    let each = (2.0 * area.w + GAP) / f64::from(pips) - GAP;
+    let mut meter = Element::new("g", &["meter", hue]);
+    for index in 0..pips {
+        let left = area.at.x - area.w + (each + GAP) * f64::from(index);
+        let full = match need > most {
+            true => each * f64::from(have.min(need)) / f64::from(need),
+            false => each * f64::from(u8::from(index < have)),
+        };
+        let part = |class, wide: f64| {
+            let at = Point {
+                x: left + wide / 2.0,
+                ..area.at
+            };
+            Element::rectangle(
+                &[class],
+                Area {
+                    at,
+                    w: wide / 2.0,
+                    ..area
+                },
+                area.h,
+            )
+        };
+        meter
+            .children
+            .extend((full < each).then(|| part("track", each)));
+        meter
+            .children
+            .extend((full > 0.0).then(|| part("full", full)));
+    }
+    meter
+}

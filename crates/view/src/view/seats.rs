@@ -1,0 +1,87 @@
+//! The seats of a ring whose membership changes: a replacement takes its predecessor's, so the others stay in place.
+
+use crate::base::ProcessId;
+use crate::scenario::{Place, Scenario, tidy};
+use crate::simulation::{Cluster, ProcessSpec};
+
+use super::arrange::arranged;
+use super::description::Described;
+use super::frame::Frame;
+use super::ring::in_ring;
+
+/// How far toward the middle of the ring a replacement waits, while its predecessor is still there.
+const WAITING: f64 = 0.58;
+
+/// The process whose seat this one has or waits for.
+fn first_holder<P: Described>(cluster: &Cluster<P>, id: ProcessId) -> ProcessId {
+    let replacements = Vec::from_iter(
+        cluster
+            .membership()
+            .into_iter()
+            .flat_map(|all| all.replacements()),
+    );
+    let back = |holder, &(new, old)| if new == holder { old } else { holder };
+    replacements.iter().rev().fold(id, back)
+}
+
+/// The processes that a seat was made for, with their ids.
+fn seats<P: Described>(
+    scenario: &Scenario,
+    cluster: &Cluster<P>,
+) -> (Vec<ProcessId>, Vec<ProcessSpec>) {
+    let ids = cluster.processes().map(|(id, _)| id);
+    let holders = ids.filter(|&id| first_holder(cluster, id) == id);
+    holders
+        .map(|id| (id, scenario.setup.spec(id).clone()))
+        .unzip()
+}
+
+/// Where each process of a cluster is shown. One that the user has moved stays there.
+pub fn places<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<Place> {
+    let mut places = arranged(scenario);
+    if cluster.membership().is_none() {
+        return places;
+    }
+    let (holders, specs) = seats(scenario, cluster);
+    let ring = in_ring(&specs);
+    let servers = || {
+        ring.iter()
+            .zip(&specs)
+            .filter(|(_, spec)| !spec.roles.client)
+    };
+    let middle = |of: fn(&Place) -> f64| {
+        servers().map(|(place, _)| of(place)).sum::<f64>() / servers().count().max(1) as f64
+    };
+    let middle = Place {
+        x: middle(|it| it.x),
+        y: middle(|it| it.y),
+    };
+    let usual = tidy(&scenario.setup.processes);
+    let mut occupants = vec![0.0; holders.len()];
+    for (id, _) in cluster
+        .processes()
+        .filter(|(id, _)| !P::has_left(cluster, *id))
+    {
+        let (index, holder) = (usize::from(id.0), first_holder(cluster, id));
+        let Some(seat) = holders.iter().position(|it| *it == holder) else {
+            continue;
+        };
+        let (Place { x, y }, share) = (ring[seat], WAITING * occupants[seat]);
+        if scenario.places[index] == usual[index] {
+            occupants[seat] += 1.0;
+            places[index] = Place {
+                x: x + (middle.x - x) * share.min(1.0),
+                y: y + (middle.y - y) * share.min(1.0),
+            };
+        }
+    }
+    places
+}
+
+/// The stage of this size for a ring, whose servers are as large as its seats allow.
+pub fn ring_frame<P: Described>(size: Frame, scenario: &Scenario, cluster: &Cluster<P>) -> Frame {
+    match cluster.membership() {
+        Some(_) => size.for_log(&seats(scenario, cluster).1),
+        None => size.for_log(&scenario.setup.processes),
+    }
+}

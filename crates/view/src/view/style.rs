@@ -1,0 +1,44 @@
+//! A message as its protocol describes it, apart from its label.
+
+use crate::protocol::Kind;
+
+/// The outline of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outline {
+    /// A pill.
+    Round,
+    /// A rectangle.
+    Square,
+    /// A hexagon, for a rejection.
+    Pointed,
+}
+
+impl Outline {
+    /// The outline of a built-in kind: round for phase 1 and for heartbeats.
+    pub fn of(kind: Kind) -> Self {
+        match kind {
+            Kind::Prepare | Kind::Promise | Kind::Heartbeat | Kind::Grant => Outline::Round,
+            Kind::Nack => Outline::Pointed,
+            _ => Outline::Square,
+        }
+    }
+}
+
+/// What a message looks like.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Style {
+    /// Its kind in lower case, which is also a CSS class.
+    pub kind: &'static str,
+    /// Its outline.
+    pub outline: Outline,
+    /// Its color, below [`HUES`](super::hues::HUES).
+    pub hue: usize,
+    /// Whether it is filled with that color.
+    pub is_filled: bool,
+    /// Whether it answers another message. Equal answers to one process share a label, as a broadcast does.
+    pub is_answer: bool,
+    /// Whether it is drawn small and without a label.
+    pub is_quiet: bool,
+    /// The slot of a replicated log that it concerns.
+    pub slot: Option<u32>,
+}

@@ -1,0 +1,182 @@
+//! The scene that the page and the exports share.
+
+use std::sync::Arc;
+
+use paxos_playground::base::{ProcessId, Roles};
+use paxos_playground::export::Film;
+use paxos_playground::history::Run;
+use paxos_playground::scenario::{Place, built_in};
+use paxos_playground::simulation::{Command, Millis, Names};
+use paxos_playground::view::description::{Moment, Placement};
+use paxos_playground::view::element::Element;
+use paxos_playground::view::frame::{Frame, View};
+use paxos_playground::view::scene::{Focus, Layer, Scene, Stage, figures};
+use paxos_playground::view::seats::{places, ring_frame};
+
+fn played(id: &str, until: u64) -> Run {
+    let mut run = Run::new(Arc::new(built_in(id).unwrap())).unwrap();
+    run.run_until(Millis(until));
+    run
+}
+
+fn scene(run: &Run, (width, height): (f64, f64)) -> Scene {
+    let (scenario, cluster) = (run.scenario(), run.cluster());
+    let (setup, places, size) = (
+        &scenario.setup,
+        places(scenario, cluster),
+        Frame::new(width, height),
+    );
+    let frame = match setup.protocol.has_log() {
+        true => ring_frame(size, scenario, cluster),
+        false => size.of(&setup.processes, &places),
+    };
+    let frame = frame.showing(View::default(), &places);
+    let moment = Moment {
+        setup,
+        cluster,
+        names: Names::new(setup, cluster).shortened(frame.shown()),
+        viewer: None,
+    };
+    let placement = Placement {
+        frame,
+        figures: &figures(cluster, frame, &places),
+        subject: &[],
+    };
+    Stage::default().scene(&moment, placement, Focus::default())
+}
+
+/// The element and all that exports draw of it.
+fn parts(element: &Element) -> Vec<&Element> {
+    let children = element.children.iter().filter(|it| !it.is_page_only);
+    [element]
+        .into_iter()
+        .chain(children.flat_map(parts))
+        .collect()
+}
+
+fn attribute<'a>(element: &'a Element, name: &str) -> Option<&'a str> {
+    let found = element.attributes.iter().find(|(known, _)| *known == name);
+    found.map(|(_, value)| &**value)
+}
+
+fn drawn(scene: &Scene, layer: Layer) -> Vec<&Element> {
+    let items = scene.items.iter().filter(|item| item.layer == layer);
+    items.flat_map(|item| parts(&item.drawing)).collect()
+}
+
+fn texts(scene: &Scene, class: &str) -> Vec<String> {
+    let all = drawn(scene, Layer::Processes).into_iter();
+    let text = |it| parts(it).iter().map(|part| &*part.text).collect();
+    all.filter(|it| it.tag == "text" && attribute(it, "class") == Some(class))
+        .map(text)
+        .collect()
+}
+
+#[test]
+fn the_last_frame_of_an_export_has_every_part_of_the_scene() {
+    for (id, until, width) in [("late-proposer", 700, 960.0), ("log-lease", 900, 540.0)] {
+        let run = played(id, until);
+        let (scene, film) = (scene(&run, (width, 424.0)), Film::of_run(&run).unwrap());
+        let still = film.still(film.duration());
+        let tree = roxmltree::Document::parse(&still).unwrap();
+        let timers: Vec<Element> = scene.timers.iter().map(|timer| timer.draw()).collect();
+        let items = scene.items.iter().flat_map(|item| parts(&item.drawing));
+        let shapes = items
+            .chain(&timers)
+            .filter(|it| !["", "g"].contains(&it.tag) && attribute(it, "d") != Some(""));
+        let is_in_frame = |shape: &&Element| {
+            tree.descendants().any(|node| {
+                let mut attributes = shape.attributes.iter();
+                node.has_tag_name(shape.tag)
+                    && attributes.all(|(name, value)| node.attribute(*name) == Some(value))
+            })
+        };
+        let (found, missing): (Vec<_>, Vec<_>) = shapes.partition(is_in_frame);
+        assert!(missing.is_empty() && found.len() > 20, "{id}: {missing:?}");
+        assert_eq!(still.contains("class=\"lease\""), id == "log-lease");
+    }
+}
+
+#[test]
+fn small_cards_keep_their_words_and_the_displaced_value() {
+    let run = played("late-proposer", 5_000);
+    for size in [
+        (1040.0, 470.0),
+        (680.0, 340.0),
+        (390.0, 430.0),
+        (340.0, 400.0),
+    ] {
+        let scene = scene(&run, size);
+        let labels = texts(&scene, "label");
+        for word in ["promised", "voted"] {
+            assert_eq!(
+                labels.iter().filter(|it| *it == word).count(),
+                3,
+                "{size:?}: {labels:?}"
+            );
+        }
+        assert_eq!(texts(&scene, "old"), ["World"], "{size:?}");
+    }
+}
+
+#[test]
+fn a_replacement_takes_the_seat_of_its_predecessor_and_the_others_stay() {
+    let seats = |run: &Run| {
+        let scene = scene(run, (690.0, 620.0));
+        let seat = |it| {
+            Some((
+                attribute(it, "data-process")?.to_owned(),
+                attribute(it, "transform")?.to_owned(),
+            ))
+        };
+        drawn(&scene, Layer::Processes)
+            .into_iter()
+            .filter_map(seat)
+            .collect::<std::collections::BTreeMap<_, _>>()
+    };
+    let mut run = played("live-cluster", 2_000);
+    let mut expected = seats(&run);
+    for (old, new) in [("A", "F"), ("B", "G"), ("C", "H"), ("D", "I"), ("F", "J")] {
+        let (id, now) = (run.scenario().setup.id_of(old), run.cursor().time);
+        let roles: Roles = run.cluster().roles(id.unwrap());
+        run.add_server(roles, Place { x: 0.0, y: 0.0 }, id).unwrap();
+        run.tidy();
+        let mut during = seats(&run);
+        let waiting = during.remove(new).unwrap();
+        assert!(during == expected && expected.values().all(|seat| *seat != waiting));
+        run.run_until(now.after(Millis(4_000)));
+        let seat = expected.remove(old).unwrap();
+        expected.insert(new.into(), seat);
+        assert_eq!(seats(&run), expected);
+    }
+}
+
+#[test]
+fn a_server_and_its_client_are_inside_one_boundary() {
+    for server in ["A", "B", "C", "D", "E"] {
+        let mut run = played("live-cluster", 2_000);
+        let setup = run.scenario().setup.clone();
+        let is_inside = |id: &ProcessId| [server, "Ann"].contains(&&*setup.spec(*id).name);
+        let (inside, outside) = setup.ids().partition(is_inside);
+        run.apply(Command::Partition {
+            groups: vec![inside, outside],
+        });
+        for size in [(690.0, 620.0), (490.0, 620.0), (390.0, 300.0)] {
+            let scene = scene(&run, size);
+            let walls = drawn(&scene, Layer::Boundary);
+            let data = walls.into_iter().find_map(|it| attribute(it, "d")).unwrap();
+            assert_eq!(data.matches('M').count(), 1, "{server} on {size:?}");
+        }
+    }
+}
+
+#[test]
+fn a_candidate_shows_who_has_promised() {
+    let mut run = played("live-cluster", 0);
+    let mut seen = Vec::new();
+    while run.cursor().time < Millis(1_000) && run.step() {
+        seen.extend(texts(&scene(&run, (690.0, 620.0)), "caption"));
+    }
+    let promisers = |text: &String| Some(text.strip_prefix("promised: ")?.split(' ').count());
+    assert_eq!(seen.iter().filter_map(promisers).max(), Some(2), "{seen:?}");
+}
