@@ -38,3 +38,53 @@ fn reached<'a>(uses: &'a BTreeMap<String, BTreeSet<String>>, file: &str) -> BTre
     }
     seen
 }
+
+/// The folders of the page. Each may use only those before it.
+const PAGE: [&str; 21] = [
+    "state",
+    "browser",
+    "look",
+    "widgets",
+    "session",
+    "import",
+    "playback",
+    "sandbox",
+    "stage",
+    "toolbar",
+    "log_table",
+    "timeline",
+    "panels",
+    "check",
+    "own_log",
+    "notices",
+    "lessons",
+    "embed",
+    "compare",
+    "present",
+    "shell",
+];
+
+#[test]
+fn the_page_reads_from_the_top_down() {
+    let rank = |file: &str| {
+        let folder = file.strip_prefix("src/app/")?.split(['/', '.']).next()?;
+        let rank = PAGE.iter().position(|known| *known == folder);
+        assert!(
+            rank.is_some() || folder == "mod",
+            "{folder} has no place in the order"
+        );
+        rank
+    };
+    let uses = modules::uses();
+    let all = uses
+        .iter()
+        .flat_map(|(file, used)| used.iter().map(move |used| (file, used)));
+    let within: Vec<_> = all
+        .filter(|(file, used)| rank(file).and(rank(used)).is_some())
+        .collect();
+    let upward: Vec<_> = within
+        .iter()
+        .filter(|(file, used)| rank(file) < rank(used))
+        .collect();
+    assert!(within.len() > 200 && upward.is_empty(), "{upward:#?}");
+}

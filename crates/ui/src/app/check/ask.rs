@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use crate::app::shell::choice::Choice;
+use crate::app::widgets::choice::Choice;
 use crate::checker::{DUEL_ACCEPTORS, Patience};
 use crate::question::{EVENTS, Outline, most_ballots};
 use crate::simulation::shorten_value;

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::shell::choice::Choice;
+use crate::app::widgets::choice::Choice;
 use crate::protocol::ProtocolName;
 use crate::question::{Outline, properties};
 

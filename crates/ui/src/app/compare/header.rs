@@ -3,13 +3,13 @@
 use yew::prelude::*;
 
 use crate::app::session::share::share;
-use crate::app::shell::buttons::button;
-use crate::app::shell::choice::Choice;
-use crate::app::shell::menu::Menu;
 use crate::app::state::{
     Action, Beside, CompareAction, Dispatch, LineRef, Page, Screen, ScreenAction, line_name,
     line_of,
 };
+use crate::app::widgets::buttons::button;
+use crate::app::widgets::choice::Choice;
+use crate::app::widgets::menu::Menu;
 use crate::history::{BranchId, RunId, Session};
 use crate::protocol::AnyMutation;
 

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
-use crate::app::shell::buttons::{press, shape_icon};
 use crate::app::state::{Action, Beside, Dispatch, Mode, Page, TimeAction};
+use crate::app::widgets::buttons::{press, shape_icon};
 use crate::compare::{Comparison, Side};
 use crate::simulation::Millis;
 use crate::view::frame::Frame;

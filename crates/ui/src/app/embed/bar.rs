@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use crate::app::lessons::note::Ring;
-use crate::app::shell::buttons::{button, press, shape_icon};
 use crate::app::state::{Action, Dispatch, Page, StoryAction, TimeAction};
+use crate::app::widgets::buttons::{button, press, shape_icon};
 use crate::history::Run;
 use crate::scenario::built_in;
 use crate::view::acts::is_at_rest;

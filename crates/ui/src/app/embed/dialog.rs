@@ -7,8 +7,8 @@ use js_sys::{JsString, Reflect};
 use web_sys::CustomEvent;
 use yew::prelude::*;
 
-use crate::app::shell::dialog::{coming, dialog, hidden_dialog};
 use crate::app::state::{Dialog, Dispatch, Page};
+use crate::app::widgets::dialog::{coming, dialog, hidden_dialog};
 use crate::history::Run;
 use crate::scenario::{Scenario, built_in};
 

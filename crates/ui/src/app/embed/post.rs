@@ -33,7 +33,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::{find, get, number, object, on_window, root, text};
 use crate::app::browser::focus::focus_stage;
-use crate::app::session::brought;
+use crate::app::import::files;
 use crate::app::session::save_session::watch_other_tabs;
 use crate::app::state::{
     Action, ClusterAction, Dispatch, Mode, NoticeAction, OpenAction, Page, Thing, TimeAction,
@@ -108,7 +108,7 @@ pub fn Around(props: &AroundProps) -> Html {
         if let Some(brought) = page.unread.take()
             && has_tools()
         {
-            brought::open(brought, &host.dispatch);
+            files::open(brought, &host.dispatch);
         }
         // The name of a scenario often says how it ends.
         let title = match page.teaching.asks() {

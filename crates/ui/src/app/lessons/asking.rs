@@ -6,8 +6,8 @@ use yew::prelude::*;
 use crate::simulation::visible;
 
 use crate::app::browser::dom::root;
-use crate::app::shell::buttons::press;
 use crate::app::state::{Action, Asked, Dispatch, Page, Progress, StoryAction, TeachAction};
+use crate::app::widgets::buttons::press;
 
 /// What stands in the place of a note: a title and a text.
 pub fn asked_note(page: &Page) -> Option<(String, String)> {

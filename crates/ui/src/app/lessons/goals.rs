@@ -7,9 +7,9 @@ use crate::simulation::{Command, Event};
 
 use super::story::next_lesson;
 use crate::app::session::storage::{read, write};
-use crate::app::shell::buttons::button;
-use crate::app::shell::dialog::dialog;
 use crate::app::state::{Action, Dialog, DialogAction, Dispatch, GoalAction, Onward, Page};
+use crate::app::widgets::buttons::button;
+use crate::app::widgets::dialog::dialog;
 
 /// Where those that were reached are kept.
 const KEPT: &str = "paxos-goals";

@@ -8,11 +8,11 @@ use crate::scenario::{BUILT_IN, COURSE, GROUPS, Scenario, built_in};
 
 use super::path::Path;
 use crate::app::browser::dom::{find, on_typed};
+use crate::app::import::file_picker::OpenFiles;
 use crate::app::session::file::{of_run, save};
-use crate::app::session::file_picker::OpenFiles;
 use crate::app::session::storage;
-use crate::app::shell::dialog::{self, dialog};
 use crate::app::state::{Action, Dialog, Dispatch, NoticeAction, OpenAction, Page};
+use crate::app::widgets::dialog::{self, dialog};
 
 /// The button, which says what is open, and the library that it opens.
 pub fn library(page: &Page, dispatch: &Dispatch) -> Html {

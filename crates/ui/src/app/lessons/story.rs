@@ -9,11 +9,11 @@ use super::asking::{self, answers};
 use super::note::{Ring, caption};
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::{focus_onward, focus_soon, focus_stage};
-use crate::app::shell::buttons::press;
 use crate::app::state::{
     Action, Dispatch, GoalAction, HistoryAction, Onward, Page, Screen, ScreenAction, StoryAction,
     Tab, TimeAction, ViewAction,
 };
+use crate::app::widgets::buttons::press;
 
 /// The card, if there is a lesson, an experiment with one, or a question.
 pub fn story(page: &Page, dispatch: &Dispatch) -> Html {

@@ -4,11 +4,11 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::app::browser::dom::{find, on_typed};
-use crate::app::session::file_picker::OpenFiles;
-use crate::app::shell::dialog::hidden_dialog;
+use crate::app::import::file_picker::OpenFiles;
 use crate::app::state::{Dialog, Dispatch, Page};
+use crate::app::widgets::dialog::hidden_dialog;
 
-use super::judge::{FLAGS, Source, TYPED, judge, last};
+use crate::app::import::validator::{FLAGS, Source, TYPED, judge, last};
 
 /// A log in which an acceptor hides its vote.
 const SAMPLE: &str = include_str!("../../../../../tests/conform/cases/hides.jsonl");

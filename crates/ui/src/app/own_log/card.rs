@@ -5,17 +5,17 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::find;
 use crate::app::browser::focus::focus_stage;
-use crate::app::shell::buttons::button;
-use crate::app::shell::dialog;
 use crate::app::state::{
     Action, Dialog, Dispatch, HistoryAction, Judged, LogAction, OpenAction, OwnLog, Page,
     StoryAction, Tab, TimeAction, ViewAction,
 };
+use crate::app::widgets::buttons::button;
+use crate::app::widgets::dialog;
 use crate::protocol::ProtocolName;
 use crate::simulation::{Millis, visible};
 use crate::view::pseudocode;
 
-use super::judge::stop;
+use crate::app::import::validator::stop;
 
 fn close(dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();

@@ -2,8 +2,6 @@
 
 mod bring;
 mod card;
-mod judge;
 
 pub use bring::bring;
 pub use card::{log_card, reading};
-pub use judge::{FLAGS, Source, judge};

@@ -7,10 +7,6 @@ use crate::history::LineId;
 use crate::app::browser::identity::ByScenario;
 use crate::app::browser::keyed::Keyed;
 
-/// So many messages are drawn and listed at most, those that arrive next: a page with more nodes
-/// than that hardly moves.
-pub const MOST: usize = 2_000;
-
 /// The entries, by number, with what may change about a message; and of which line and with which
 /// names they are, since elsewhere another message may have the number.
 #[derive(Default)]

@@ -6,11 +6,12 @@ use yew::prelude::*;
 use crate::history::Run;
 use crate::simulation::{Cluster, Envelope, Phrase};
 
-use super::message_entries::{Entries, MOST};
+use super::message_entries::Entries;
 use crate::app::browser::identity::ByScenario;
 use crate::app::browser::keyed::set_all;
 use crate::app::look::Look;
 use crate::app::sandbox::cards::message_actions;
+use crate::app::stage::flights::MOST;
 use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
 
 /// The list, with what can be done to each message.

@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use crate::simulation::{Chance, Cluster, Command, DelayRange, NetworkChange};
 
-use crate::app::shell::buttons::command_button;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
+use crate::app::widgets::buttons::command_button;
 
 /// The longest delay that the sliders offer, in milliseconds.
 const LONGEST: u32 = 400;

@@ -8,8 +8,8 @@ use super::tabs::TABS;
 use crate::app::browser::dom::closest;
 use crate::app::browser::focus::focus_stage;
 use crate::app::session::storage::{read, write};
-use crate::app::shell::menu::opener;
 use crate::app::state::Page;
+use crate::app::widgets::menu::opener;
 
 /// Where the browser remembers what is open in the sandbox, as words such as `Events Diagram Check`.
 const SAVED: &str = "paxos-panels";

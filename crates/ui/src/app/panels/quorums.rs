@@ -7,8 +7,8 @@ use crate::base::{ProcessId, ProcessSet, Quorum, Quorums};
 use crate::simulation::{Cluster, Setup, Uneven, read_quorums, read_shape, write_quorums};
 
 use crate::app::browser::dom::on_typed;
-use crate::app::shell::buttons::button;
 use crate::app::state::{Action, ClusterAction, Dispatch};
+use crate::app::widgets::buttons::button;
 
 /// Sizes with their buttons, whether the quorums meet, and the way to any others.
 pub fn quorums(cluster: &Cluster, setup: &Setup, dispatch: &Dispatch) -> Html {

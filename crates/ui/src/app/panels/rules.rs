@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use crate::app::browser::dom::find;
-use crate::app::shell::buttons::button;
 use crate::app::state::{
     Action, ClusterAction, CompareAction, Dispatch, Page, Tab, TimeAction, ViewAction,
 };
+use crate::app::widgets::buttons::button;
 use crate::history::Run;
 use crate::protocol::{AnyMutation, Invariant};
 use crate::simulation::{Setup, shorten_name};

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::network::network;
 use super::quorums::quorums;
-use crate::app::shell::choice::Choice;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, Timing};
+use crate::app::widgets::choice::Choice;
 use crate::protocol::{Extensions, LeaseTerms};
 use crate::simulation::{Backoff, Millis, Setup};
 

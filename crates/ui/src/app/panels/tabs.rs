@@ -9,9 +9,9 @@ use super::process_states::process_states;
 use super::rules::rules;
 use super::spoken_messages::spoken_messages;
 use crate::app::browser::dom::{find, reveal};
-use crate::app::shell::buttons::press;
 use crate::app::stage::plans::plan_list;
 use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
+use crate::app::widgets::buttons::press;
 
 /// All tabs, with their names.
 pub const TABS: [(Tab, &str); 4] = [

@@ -6,10 +6,12 @@ use crate::base::hundredths;
 
 use super::painter::Painter;
 use super::scrubber::scrubber;
-use crate::app::shell::buttons::{press, shape_icon as icon};
-use crate::app::shell::choice::Choice;
-use crate::app::shell::keys::SPEEDS;
 use crate::app::state::{Action, Dispatch, HistoryAction, Page, TimeAction};
+use crate::app::widgets::buttons::{press, shape_icon as icon};
+use crate::app::widgets::choice::Choice;
+
+/// The playback speeds.
+pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
 
 /// The controls.
 pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {

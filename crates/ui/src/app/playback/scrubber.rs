@@ -9,8 +9,8 @@ use crate::view::title::of_branch;
 use super::painter::Painter;
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::focus_soon;
-use crate::app::shell::buttons::press;
 use crate::app::state::{Action, Dispatch, HistoryAction, Mark, Page, TimeAction};
+use crate::app::widgets::buttons::press;
 
 /// The slider over the whole run, with marks for its key moments. Arrow keys go from event to event.
 pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::app::shell::keys::are_on;
+use crate::app::session::shortcuts::are_on;
 use crate::app::state::Page;
 
 use super::screen::fill;

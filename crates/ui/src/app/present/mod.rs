@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use crate::app::lessons::note::note_aloud;
 use crate::app::lessons::story::story;
+use crate::app::notices::notices;
 use crate::app::sandbox::status::rules_off;
-use crate::app::shell::buttons::press;
-use crate::app::shell::notices::notices;
 use crate::app::state::{Action, Dispatch, Page, TeachAction};
+use crate::app::widgets::buttons::press;
 
 pub use keys::use_clicker;
 pub use screen::use_full_screen;

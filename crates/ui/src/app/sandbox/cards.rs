@@ -11,8 +11,8 @@ use crate::simulation::{
 use crate::view::acts::HeldBack;
 
 use crate::app::look::Look;
-use crate::app::shell::buttons::{button, command_button, press};
 use crate::app::state::{Action, Dispatch, HandAction, Page, ViewAction};
+use crate::app::widgets::buttons::{button, command_button, press};
 
 /// How much later a message arrives when it is slowed down, in milliseconds.
 const LATER: u32 = 50;

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::app::shell::buttons::button;
 use crate::app::state::{Action, ClusterAction, Dispatch, Experiment, Page};
+use crate::app::widgets::buttons::button;
 
 /// A row of buttons above the stage, if the cluster offers experiments.
 pub fn experiments(page: &Page, dispatch: &Dispatch) -> Html {

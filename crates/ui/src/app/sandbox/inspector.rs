@@ -10,9 +10,9 @@ use super::cards::{amnesia_actions, card_name, link_actions, process_actions};
 use super::propose::propose_form;
 use super::see_as::see_as_button;
 use crate::app::look::Look;
-use crate::app::shell::buttons::{button, command_button, press};
 use crate::app::state::has_tools;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
+use crate::app::widgets::buttons::{button, command_button, press};
 use crate::view::barriers::talk;
 use crate::view::server::{Status, lease_lines};
 

@@ -1,15 +1,13 @@
-//! The tools and cards that build and break a cluster.
+//! The cards and fields on and around the stage.
 
 pub mod cards;
 pub mod experiments;
 pub mod inspector;
 pub mod legend;
 pub mod next_acts;
-pub mod palette;
 pub mod partition;
 pub mod popover;
 pub mod process_keys;
 pub mod propose;
 pub mod see_as;
 pub mod status;
-pub mod tools;

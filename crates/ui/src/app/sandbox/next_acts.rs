@@ -11,8 +11,8 @@ use crate::app::browser::dom::find;
 use crate::app::browser::identity::ByAddress;
 use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
-use crate::app::shell::buttons::button;
 use crate::app::state::{Action, ClusterAction, Dispatch, HandAction, NoticeAction, Page};
+use crate::app::widgets::buttons::button;
 
 /// More than these are not listed; the stage and the messages' tab have them all.
 const MOST: usize = 60;

@@ -6,8 +6,8 @@ use crate::base::ProcessId;
 use crate::simulation::{Command, shorten_name};
 
 use crate::app::browser::focus::focus_soon;
-use crate::app::shell::buttons::press;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, Thing, Tool, ViewAction};
+use crate::app::widgets::buttons::press;
 
 /// The bar, while the tool is in use.
 pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {

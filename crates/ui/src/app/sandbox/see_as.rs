@@ -6,8 +6,8 @@ use crate::base::ProcessId;
 use crate::history::Run;
 
 use super::cards::card_name;
-use crate::app::shell::buttons::press;
 use crate::app::state::{Action, Dispatch, Page, ViewAction};
+use crate::app::widgets::buttons::press;
 
 /// The switch on the card of a process.
 pub fn see_as_button(page: &Page, run: &Run, dispatch: &Dispatch, id: ProcessId) -> Html {

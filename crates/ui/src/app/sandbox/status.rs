@@ -10,8 +10,8 @@ use crate::view::log_status::{chosen_slots, leadership, minorities, upcoming_cha
 
 use crate::app::browser::focus::focus_soon;
 use crate::app::look::Look;
-use crate::app::shell::buttons::{button, press};
 use crate::app::state::{Action, Advice, ClusterAction, Dispatch, Mode, Page, Screen, ViewAction};
+use crate::app::widgets::buttons::{button, press};
 
 /// The line has room for more of a value than a card has.
 const SHOWN: usize = 60;

@@ -13,9 +13,9 @@ use crate::simulation::Millis;
 
 use super::compared_address::address as compared;
 use super::file::{address, of_run};
-use crate::app::shell::buttons::button;
-use crate::app::shell::dialog::{coming, dialog, open};
 use crate::app::state::{Dialog, Dispatch, Page};
+use crate::app::widgets::buttons::button;
+use crate::app::widgets::dialog::{coming, dialog, open};
 
 /// Addresses up to this length pass everywhere.
 const COMFORTABLE: usize = 2_000;

@@ -9,11 +9,11 @@ use yew::prelude::*;
 use crate::scenario::COURSE;
 
 use super::demo::Demo;
-use super::dialog::open;
 use crate::app::browser::dom::{find, root};
 use crate::app::browser::focus::focus_onward;
 use crate::app::session::progress::Progress;
 use crate::app::state::{Action, Dialog, Dispatch, OpenAction, StoryAction};
+use crate::app::widgets::dialog::open;
 
 /// Whether it is seen. At first the script in `index.html` decides.
 pub fn is_open() -> bool {

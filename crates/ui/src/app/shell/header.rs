@@ -4,10 +4,7 @@ use yew::prelude::*;
 
 use crate::scenario::{COURSE, Scenario};
 
-use super::buttons::press;
-use super::dialog::open;
 use super::help::help;
-use super::menu::Menu;
 use super::theme::Theme;
 use crate::app::browser::focus::focus_stage;
 use crate::app::embed::author;
@@ -19,10 +16,13 @@ use crate::app::panels::rules::badge;
 use crate::app::panels::tabs::reveal_tabs;
 use crate::app::playback::controls::speed;
 use crate::app::present::presents;
-use crate::app::sandbox::tools::{build_tools, chaos, protocols, take_or_give_back, view_tools};
 use crate::app::session::share::share;
 use crate::app::state::{Action, Dialog, Dispatch, Page, Screen, ScreenAction, Tab, ViewAction};
 use crate::app::timeline::any_rule;
+use crate::app::toolbar::tools::{build_tools, chaos, protocols, take_or_give_back, view_tools};
+use crate::app::widgets::buttons::press;
+use crate::app::widgets::dialog::open;
+use crate::app::widgets::menu::Menu;
 
 /// The header.
 pub fn header(

@@ -4,10 +4,11 @@ use yew::prelude::*;
 
 use crate::protocol::ProtocolName;
 
-use super::dialog::dialog;
-use super::keys::{KEYS, are_on, switch};
+use super::keys::KEYS;
 use super::protocol_help::explanation;
+use crate::app::session::shortcuts::{are_on, switch};
 use crate::app::state::{Dialog, Dispatch, Page};
+use crate::app::widgets::dialog::dialog;
 
 /// The button and the text that it opens.
 pub fn help(page: &Page, dispatch: &Dispatch) -> Html {

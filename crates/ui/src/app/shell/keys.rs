@@ -7,18 +7,19 @@ use yew::prelude::*;
 use crate::history::Run;
 use crate::simulation::{Command, Roles};
 
-use super::dialog;
 use super::first_screen;
 use crate::app::browser::dom::root;
 use crate::app::browser::focus::{focus_soon, focus_stage};
+use crate::app::playback::controls::SPEEDS;
 use crate::app::sandbox::next_acts;
-use crate::app::sandbox::palette::NEW_VALUE_FIELD;
-use crate::app::sandbox::tools::{NEARER, take_or_give_back, zoom};
-use crate::app::session::storage::{read, write};
+use crate::app::session::shortcuts::are_on;
 use crate::app::state::{
     Action, ClusterAction, CompareAction, Dialog, HistoryAction, Mode, Onward, Page, Screen,
     StoryAction, Tab, TeachAction, TimeAction, Tool, ViewAction,
 };
+use crate::app::toolbar::palette::NEW_VALUE_FIELD;
+use crate::app::toolbar::tools::{NEARER, take_or_give_back, zoom};
+use crate::app::widgets::dialog;
 use crate::view::address::Controls;
 
 /// The keys with what they do, for the help.
@@ -55,23 +56,6 @@ pub const KEYS: [(&str, &str); 19] = [
         "crash or restart it, make it retry now, remove it",
     ),
 ];
-
-/// The paces that the keys go through.
-pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
-
-/// Where it is kept that keys without Ctrl are off.
-const KEPT: &str = "paxos-keys";
-
-/// Whether letters and signs do anything by themselves: whoever speaks to the computer, or hits
-/// keys by chance, can switch them off in the help.
-pub fn are_on() -> bool {
-    read(KEPT).as_deref() != Some("off")
-}
-
-/// Switches them on or off.
-pub fn switch(on: bool) {
-    write(KEPT, if on { "on" } else { "off" });
-}
 
 /// Listens to the keys.
 #[hook]

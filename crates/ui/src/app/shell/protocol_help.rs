@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::sandbox::palette::sign;
+use crate::app::toolbar::palette::sign;
 use crate::protocol::ProtocolName;
 use crate::simulation::Roles;
 

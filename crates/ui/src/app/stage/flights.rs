@@ -8,7 +8,6 @@ use yew::prelude::*;
 use crate::app::browser::dom::closest;
 use crate::app::browser::focus::enter_card;
 use crate::app::browser::keyed::Templates;
-use crate::app::panels::message_entries::MOST;
 use crate::app::playback::painter::{Flight, Painter};
 use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
 use crate::protocol::Any;
@@ -23,6 +22,9 @@ use crate::view::style::Style;
 
 use super::draw::append;
 use super::ground::message;
+
+/// At most this many messages are drawn and listed, those that arrive next. A page with more nodes hardly moves.
+pub const MOST: usize = 2_000;
 
 /// Adds what the page knows to the messages of a scene, which are in the order of their numbers.
 pub fn on_page(page: &Page, moment: &Moment<Any>, all: Vec<flights::Flight<Style>>) -> Vec<Flight> {

@@ -23,7 +23,6 @@ use crate::app::browser::dom::{prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
-use crate::app::panels::message_entries::MOST;
 use crate::app::playback::painter::{Flight, Painter, Surroundings};
 use crate::app::sandbox::popover::popover;
 use crate::app::sandbox::process_keys::act;
@@ -38,6 +37,7 @@ use crate::view::scene::{self, Focus, Layer, Scene, figures, has_too_many_links}
 use drag::use_drag;
 pub use drag::{Standing, on_stage};
 use draw::{layer, markup};
+use flights::MOST;
 use ground::use_ground;
 
 /// How far an arrow key moves a process, in pixels.

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use crate::app::browser::focus::focus_stage;
 use crate::app::look::Look;
-use crate::app::shell::buttons::{button, press};
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
+use crate::app::widgets::buttons::{button, press};
 use crate::base::{ProcessId, ProcessSet};
 use crate::history::Run;
 use crate::simulation::{Command, Millis, Setup};

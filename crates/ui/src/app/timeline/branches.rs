@@ -3,9 +3,9 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::app::shell::buttons::{button, press};
-use crate::app::shell::choice::Choice;
 use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction};
+use crate::app::widgets::buttons::{button, press};
+use crate::app::widgets::choice::Choice;
 use crate::history::{Branch, Run, RunId, Session};
 use crate::view::geometry::{Point, px};
 use crate::view::time_scale::TimeScale;

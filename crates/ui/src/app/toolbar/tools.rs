@@ -4,10 +4,10 @@ use yew::prelude::*;
 
 use super::palette::Palette;
 use crate::app::browser::focus::focus_soon;
-use crate::app::shell::buttons::{button, press};
 use crate::app::state::{
     Action, ClusterAction, Dispatch, HandAction, OpenAction, Page, Tool, ViewAction,
 };
+use crate::app::widgets::buttons::{button, press};
 use crate::view::geometry::Point;
 
 /// How much closer one press brings the stage.

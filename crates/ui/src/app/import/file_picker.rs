@@ -3,7 +3,7 @@
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::brought::take;
+use super::files::take;
 use crate::app::state::{Brought, Dispatch};
 
 /// The button's label, and where the files go.

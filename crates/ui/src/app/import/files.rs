@@ -10,7 +10,7 @@ use crate::conform::is_log;
 use crate::scenario::limits;
 
 use crate::app::browser::dom::{find, get};
-use crate::app::own_log::{FLAGS, Source, judge};
+use crate::app::import::validator::{FLAGS, Source, judge};
 use crate::app::state::{Action, Brought, Dispatch, OpenAction, Unread};
 
 /// So many files are opened at once, and no more.

@@ -1,0 +1,5 @@
+//! Reading scenarios and traces that the user picks, drops or pastes.
+
+pub mod file_picker;
+pub mod files;
+pub mod validator;

@@ -1,0 +1,15 @@
+//! Whether single-key shortcuts are on. Speech input and stray key presses can trigger them, so Help has a switch.
+
+use super::storage::{read, write};
+
+const KEY: &str = "paxos-keys";
+
+/// Whether they are on.
+pub fn are_on() -> bool {
+    read(KEY).as_deref() != Some("off")
+}
+
+/// Switches them on or off.
+pub fn switch(on: bool) {
+    write(KEY, if on { "on" } else { "off" });
+}

@@ -1,0 +1,4 @@
+//! The sandbox's toolbar.
+
+pub mod palette;
+pub mod tools;

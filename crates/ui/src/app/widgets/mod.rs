@@ -1,0 +1,6 @@
+//! Controls that every feature uses.
+
+pub mod buttons;
+pub mod choice;
+pub mod dialog;
+pub mod menu;
