@@ -364,3 +364,14 @@ fn a_counterexample_leads_back_and_its_processes_stand_apart() {
     let [p, q] = ["P", "Q"].map(|name| user.page.places()[usize::from(user.id(name).0)]);
     assert!((p.y - q.y).abs() >= 200.0, "{p:?} {q:?}");
 }
+
+#[test]
+fn a_check_uses_the_values_that_are_typed() {
+    use paxos_playground::question::Question;
+
+    let posed = Question::default().pose(Some(&prepared().page.as_played()));
+    assert_eq!(
+        posed.unwrap().names.values[..2],
+        ["cats".into(), "dogs".into()]
+    );
+}

@@ -350,13 +350,16 @@ impl About {
         if !self.added.is_empty() {
             let mut added = Vec::new();
             for one in &proposals.added {
-                let is_alone = one.process.is_none() && proposals.added.len() == 1;
-                let which = if is_alone { ", which" } else { "" };
-                added.push(format!(
-                    "{}{which} proposes {}",
-                    one.proposer,
-                    quoted(&one.value)
-                ));
+                // A rule about one proposer's own ballots gives it every value.
+                let is_shared = matches!(&self.proposers[..], [first, rest @ ..] if !rest.is_empty() && rest.iter().all(|it| it == first));
+                let proposer = if is_shared {
+                    &self.proposers[0]
+                } else {
+                    &*one.proposer
+                };
+                let is_new = one.process.is_none() && proposals.added.len() == 1 && !is_shared;
+                let which = if is_new { ", which" } else { "" };
+                added.push(format!("{proposer}{which} proposes {}", quoted(&one.value)));
             }
             let added = listed("and", added);
             // If all of them were added, the scenario has nobody propose anything.

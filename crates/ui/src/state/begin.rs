@@ -57,6 +57,13 @@ impl Page {
         // Of what the reader did, no more than that matters to a check.
         scenario
             .keep_entries(&mut |_, command| matters_to_check(command) || !given.contains(command));
+        // The values on the stage count even before Play proposes them.
+        let end = scenario.script.last().map_or(Millis(0), |(at, _)| *at);
+        let typed = self
+            .prepared()
+            .into_iter()
+            .filter_map(|id| self.proposal(id).ok());
+        scenario.script.extend(typed.map(|command| (end, command)));
         let session = self.session.borrow();
         scenario.settle(&|name| session.run().has(name));
         scenario

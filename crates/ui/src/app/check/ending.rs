@@ -259,6 +259,9 @@ pub(super) fn result(
     let changed = !known.any(|known| known.is_like(&shown));
     html! {
         <>
+            if changed {
+                <p class="soft">{ "This result is for a different cluster from the one on the stage." }</p>
+            }
             { verdict(ending, ending.contradiction(page)) }
             if !ending.stuck.is_empty() {
                 <p class="verdict bad">
@@ -270,9 +273,6 @@ pub(super) fn result(
             { steps(&ending.trace) }
             { steps(&ending.stuck) }
             { sentences("What was checked:", &ending.says) }
-            if changed {
-                <p class="soft">{ "This result is for a different cluster from the one on the stage." }</p>
-            }
             { figures(&ending.covered) }
         </>
     }
