@@ -136,7 +136,7 @@ fn a_replacement_takes_the_seat_of_its_predecessor_and_the_others_stay() {
     };
     let mut run = played("live-cluster", 2_000);
     let mut expected = seats(&run);
-    for (old, new) in [("A", "F"), ("B", "G"), ("C", "H"), ("D", "I"), ("F", "J")] {
+    for (old, new) in [("A", "F"), ("B", "G"), ("C", "H"), ("D", "J"), ("F", "K")] {
         let (id, now) = (run.scenario().setup.id_of(old), run.cursor().time);
         let roles: Roles = run.cluster().roles(id.unwrap());
         run.add_server(roles, Place { x: 0.0, y: 0.0 }, id).unwrap();

@@ -199,10 +199,9 @@ impl Scenario {
         } else if roles.proposer && !roles.acceptor {
             ["P", "Q", "R", "S"].as_slice()
         } else if roles.acceptor {
-            // The other roles have L to S.
+            // The other roles have L to S, and sentences about an I would read as the first person.
             [
-                "A", "B", "C", "D", "E", "F", "G", "H", "I", "J", "K", "T", "U", "V", "W", "X",
-                "Y", "Z",
+                "A", "B", "C", "D", "E", "F", "G", "H", "J", "K", "T", "U", "V", "W", "X", "Y", "Z",
             ]
             .as_slice()
         } else {

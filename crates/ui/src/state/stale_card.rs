@@ -1,7 +1,9 @@
 //! What the open card is about, so that it never becomes the card of something else.
 
 use crate::history::{LineId, Sent};
+use crate::protocol::Any;
 use crate::simulation::MessageId;
+use crate::view::description::Described as _;
 
 use super::{Page, Thing};
 
@@ -47,8 +49,10 @@ impl Page {
         }
     }
 
-    fn has(&self, id: crate::base::ProcessId) -> bool {
+    /// Whether a process is on the stage.
+    pub fn has(&self, id: crate::base::ProcessId) -> bool {
         let session = self.session.borrow();
-        session.run().cluster().process(id).is_some()
+        let cluster = session.run().cluster();
+        cluster.process(id).is_some() && !Any::has_left(cluster, id)
     }
 }

@@ -112,7 +112,12 @@ impl Way {
 }
 
 /// How much of its way a message has made at a time, from 0 to 1.
-pub fn share<M>(envelope: &Envelope<M>, time: f64) -> f64 {
+pub fn share(envelope: &Envelope, time: f64) -> f64 {
+    share_of(envelope, time)
+}
+
+/// The same for any kind of message.
+pub(crate) fn share_of<M>(envelope: &Envelope<M>, time: f64) -> f64 {
     let moved = f64::from(envelope.moved) / 1e6;
     // What is held does not move, however late it gets.
     if envelope.held {

@@ -2,6 +2,7 @@
 //!
 //! | module | what it decides |
 //! |---|---|
+//! | `description`, `scene` | what a protocol says about itself, and the display list that the page and the exports draw |
 //! | [`frame`], [`cards`], [`face`] | the visible part of the plane; the size of the cards and the text on them |
 //! | [`arrange`], [`free_place`] | where processes go that nobody has placed, or that are dropped on another |
 //! | [`wall`] | the wall of a partition: straight if it fits, and otherwise along Voronoi edges |

@@ -31,7 +31,8 @@ pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
         roles if roles.can_be_asked() => 0,
         _ => 2,
     };
-    let listed = (0..3).flat_map(|wanted| ids().filter(move |&id| column(id) == wanted));
+    let listed =
+        (0..3).flat_map(|wanted| ids().filter(move |&id| column(id) == wanted && page.has(id)));
     let (there, here): (Vec<_>, Vec<_>) = ids().partition(|id| page.picked.contains(id));
     let off =
         (here.is_empty() || there.is_empty()).then_some("pick the processes on one side first");

@@ -13,8 +13,10 @@ use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, Thing, ViewAction};
 use crate::base::ProcessId;
 use crate::history::{RunId, Session};
+use crate::protocol::Any;
 use crate::scenario::Place;
 use crate::simulation::Process;
+use crate::view::description::Described as _;
 use crate::view::frame::Frame;
 use crate::view::free_place::landing;
 use crate::view::geometry::{Point, Shape, length};
@@ -281,7 +283,7 @@ impl Standing {
         )
     }
 
-    /// The processes that have joined, as they are drawn.
+    /// The processes on the stage, as they are drawn.
     pub(super) fn figures(&self, frame: Frame) -> Vec<(ProcessId, (Point, Shape))> {
         let all = (0..).map(ProcessId).zip(self.places.iter());
         let there = all.filter(|&(id, _)| self.is(id, |_| true));
@@ -311,7 +313,8 @@ impl Standing {
     /// Whether this is so of the process.
     pub(super) fn is(&self, id: ProcessId, so: fn(&Process) -> bool) -> bool {
         let session = self.session.borrow();
-        session.run().cluster().process(id).is_some_and(so)
+        let cluster = session.run().cluster();
+        cluster.process(id).is_some_and(so) && !Any::has_left(cluster, id)
     }
 }
 

@@ -9,7 +9,7 @@ use crate::simulation::{Envelope, Millis, Names};
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::frame::Frame;
-use crate::view::geometry::{Point, Shape, Way, share, within};
+use crate::view::geometry::{Point, Shape, Way, share_of, within};
 use crate::view::letters::phrase_width;
 use crate::view::pose::{Pose, Resting, SIGN, poses};
 use crate::view::style::Style;
@@ -72,7 +72,7 @@ impl<M> Flight<M> {
     /// through the place where it was seen at rest, if it was, and when.
     pub fn at(&self, instant: f64, from: Option<(f64, Point)>) -> Point {
         let Some((since, start)) = from else {
-            return self.way.at(share(&self.envelope, instant));
+            return self.way.at(share_of(&self.envelope, instant));
         };
         let part = |begins: f64, ends: f64| {
             let whole = (ends - begins).max(1e-9);

@@ -70,7 +70,7 @@ impl Described for Any {
     }
 
     fn has_left(cluster: &Cluster, id: ProcessId) -> bool {
-        cluster.is_retired(id)
+        multi::has_left(cluster, id)
     }
 
     fn countdown(moment: &Moment<Self>, id: ProcessId) -> Option<Countdown> {

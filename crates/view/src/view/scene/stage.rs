@@ -133,15 +133,16 @@ enum Source<P: Described> {
     Description(Node),
 }
 
-/// A drawing with what it was made from.
-type Cached<Key, Drawing> = Option<(Key, Drawing)>;
+/// The drawing of a process, and those of the boundary and the links, each with what it was made from.
+type CachedProcess<P> = ((Source<P>, Marks), Rc<Element>);
+type CachedNetwork = ((Network, Vec<Arc<ProcessSet>>), [Rc<Element>; 2]);
 
 /// Builds the scenes of one scenario.
 pub struct Stage<P: Described> {
     /// The frame and the values that all cached drawings are for.
     shared: Option<(Frame, Vec<Arc<str>>)>,
-    processes: Vec<Cached<(Source<P>, Marks), Rc<Element>>>,
-    network: Cached<(Network, Vec<Arc<ProcessSet>>), [Rc<Element>; 2]>,
+    processes: Vec<Option<CachedProcess<P>>>,
+    network: Option<CachedNetwork>,
 }
 
 impl<P: Described> Default for Stage<P> {

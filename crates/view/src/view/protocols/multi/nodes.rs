@@ -83,3 +83,11 @@ pub fn countdown(cluster: &Cluster, id: ProcessId) -> Option<Countdown> {
         full: ring.full,
     })
 }
+
+/// Whether a former member plays no part any more. Under a broken rule, or while it believes that it leads, it may.
+pub fn has_left(cluster: &Cluster, id: ProcessId) -> bool {
+    let is_idle = |status: Status| matches!(status.role, Role::Removed | Role::Down);
+    cluster.is_retired(id)
+        && cluster.extensions().broken == Default::default()
+        && Status::of(cluster, id, None).is_some_and(is_idle)
+}
