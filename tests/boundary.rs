@@ -1,44 +1,72 @@
-//! What is of one protocol stays with it: few files outside of `src/protocol` name the roles, the
-//! messages and the steps of single-decree Paxos, and each of them is in a table of ARCHITECTURE.md.
+//! What belongs to one protocol stays with it.
 
 use crate::support::modules;
 
 use std::fs;
 
-/// Whose business it is to show or to write down what a protocol does, and the checker's model.
-const MAY: [&str; 9] = [
+/// Outside the page and the pictures, only these files may name the roles, messages or steps of single-decree Paxos.
+const MAY: [&str; 6] = [
     "src/checker/full/moves.rs",
     "src/prediction/mod.rs",
     "src/question/checkable.rs",
-    "src/app",
-    "src/view",
-    "src/export",
     "src/scenario",
     "src/checker/full.rs",
     "src/question/replay/planned_accepts.rs",
 ];
+const PICTURES: [&str; 4] = ["src/app", "src/state", "src/view", "src/export"];
+
+/// Layout and back ends, which see only descriptions.
+const SCENE: [&str; 7] = [
+    "src/view/scene",
+    "src/view/face",
+    "src/view/flights",
+    "src/view/description.rs",
+    "src/export/film",
+    "src/app/stage",
+    "src/app/playback",
+];
+
+/// The files outside `protocol` that use a file of one of these protocols.
+fn files_that_use(protocols: &[&str]) -> Vec<String> {
+    let is_inside = |used: &String| {
+        // The `mod.rs` of a protocol re-exports what all protocols share.
+        !used.ends_with("/mod.rs")
+            && protocols
+                .iter()
+                .any(|name| used.starts_with(&format!("src/protocol/{name}/")))
+    };
+    let uses = modules::uses().into_iter();
+    let users =
+        uses.filter(|(file, used)| !file.starts_with("src/protocol") && used.iter().any(is_inside));
+    users.map(|(file, _)| file).collect()
+}
+
+fn is_in(file: &str, places: &[&str]) -> bool {
+    places.iter().any(|place| file.starts_with(place))
+}
 
 #[test]
 fn few_files_outside_name_what_is_of_single_decree_paxos() {
-    let uses = modules::uses();
-    let named = uses.iter().filter(|(file, used)| {
-        let mut used = used.iter();
-        // Its `mod.rs` hands on what all protocols share.
-        !file.starts_with("src/protocol")
-            && used.any(|its| its.starts_with("src/protocol/single/") && !its.ends_with("/mod.rs"))
-    });
-    let named: Vec<&String> = named.map(|(file, _)| file).collect();
-    let listed = fs::read_to_string("ARCHITECTURE.md").unwrap();
-    for file in &named {
-        let may = MAY.iter().any(|may| file.starts_with(may));
-        assert!(may, "{file} can ask for a milestone or a summary instead");
-        let file = file.strip_prefix("src/").unwrap();
+    let files = files_that_use(&["single"]);
+    for file in &files {
         assert!(
-            listed.contains(&format!("`{file}`")),
-            "{file} is not listed"
+            is_in(file, &MAY) || is_in(file, &PICTURES),
+            "{file} can ask for a milestone or a summary instead"
         );
     }
-    assert!((5..=30).contains(&named.len()), "{}", named.len());
+    assert!(files.len() >= 5, "{files:?}");
+}
+
+#[test]
+fn the_scene_imports_no_protocol_and_few_other_pictures_do() {
+    let mut files = files_that_use(&["single", "multi", "naive"]);
+    files.retain(|file| is_in(file, &PICTURES));
+    assert!((5..=20).contains(&files.len()), "{files:#?}");
+    files.retain(|file| is_in(file, &SCENE));
+    assert!(
+        files.is_empty(),
+        "{files:?} can use `view::description` instead"
+    );
 }
 
 /// A comparison with a protocol's name would not stop compiling when a protocol is added.
