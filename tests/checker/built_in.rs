@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use paxos_playground::checker::{Limits, ModelError, Outcome, check};
+use paxos_playground::checker::{Limits, ModelError, Outcome, Verdict, check};
 use paxos_playground::protocol::single::Mutation;
 use paxos_playground::question::{LogQuestion, Posed, Question, Report};
 use paxos_playground::scenario::{BUILT_IN, built_in};
 
-use crate::support::seeds::sample;
+use crate::support::seeds::is_long_run;
 
 /// What a search of so many states at most finds, as it is reported.
 fn outcome(posed: &Posed, states: u64) -> Outcome {
@@ -158,11 +158,13 @@ fn logs_break_as_they_promise_or_hold() {
         .iter()
         .map(|(id, _)| *id)
         .filter(|id| built_in(id).unwrap().setup.protocol.has_log());
-    // A search that finds nothing takes seconds, and many scenarios share a model.
-    let (broken, safe): (Vec<_>, Vec<_>) =
-        logs.partition(|id| built_in(id).unwrap().expected_violation().is_some());
-    let mut outcomes = Vec::new();
-    for id in broken.into_iter().chain(sample(safe, 6)) {
+    // A few searches take seconds, and many scenarios share a model.
+    let mut limits = Limits::default();
+    if !is_long_run() {
+        limits.states = 400_000;
+    }
+    let (mut outcomes, mut decided) = (Vec::new(), 0);
+    for id in logs {
         let scenario = built_in(id).unwrap();
         // `extensions::a_scenario_selects_its_model` covers these.
         if scenario.setup.extensions.broken != Default::default() {
@@ -170,15 +172,21 @@ fn logs_break_as_they_promise_or_hold() {
         }
         let posed = LogQuestion::default().pose(Some(&scenario)).unwrap();
         if outcomes.iter().all(|(model, _)| *model != posed.model) {
-            let outcome = check(&posed.model, Limits::default()).unwrap();
+            let outcome = check(&posed.model, limits).unwrap();
             outcomes.push((posed.model.clone(), outcome));
         }
         let known = outcomes.iter().find(|(model, _)| *model == posed.model);
-        let report = Report::of_log(&posed, &known.unwrap().1, 0.0);
+        let outcome = &known.unwrap().1;
+        if matches!(outcome.verdict, Verdict::Incomplete(_)) && !is_long_run() {
+            continue;
+        }
+        decided += 1;
+        let report = Report::of_log(&posed, outcome, 0.0);
         let expected = scenario.expected_violation().map(|its| its.name());
         let broken = report.steps.map(|_| report.property);
         assert_eq!(broken, expected, "{id}");
         let of_one_value = Question::default().pose(Some(&scenario));
         assert_eq!(of_one_value.err(), Some(ModelError::OfALog));
     }
+    assert!(decided >= 8, "{decided}");
 }

@@ -8,6 +8,8 @@ use paxos_playground::question::replay;
 use paxos_playground::scenario::Scenario;
 use paxos_playground::simulation::{Cluster, Command, Millis, PROCESS_LIMIT};
 
+use crate::support::seeds::is_long_run;
+
 /// Checks, and plays what was found; whether something was.
 fn plays(model: &Model) -> bool {
     plays_with(model, &ModelNames::usual(model))
@@ -63,15 +65,16 @@ fn every_rule_switch_leads_the_cluster_astray() {
             };
             check(&alike, Limits::default()).unwrap().verdict != Verdict::Holds
         };
-        let found = (1..=3).any(|ballots| harms(&broken(ballots)) && plays(&broken(ballots)));
         // A learner that counts wrongly harms nobody but itself, and who votes once only never ends.
         let harmless = [
             Mutation::LearnerAddsBallots,
             Mutation::OneVoteLearns,
             Mutation::FirstVoteOnly,
         ];
-        let harms = !mutation.is_variant() && !harmless.contains(&mutation);
-        assert_eq!(found, harms, "{mutation:?}");
+        let is_harmful = !mutation.is_variant() && !harmless.contains(&mutation);
+        let most = if is_harmful || is_long_run() { 3 } else { 2 };
+        let found = (1..=most).any(|ballots| harms(&broken(ballots)) && plays(&broken(ballots)));
+        assert_eq!(found, is_harmful, "{mutation:?}");
     }
 }
 

@@ -23,6 +23,12 @@ pub fn some_seeds(default: u64) -> std::ops::Range<u64> {
 
 /// Every `nth` case of an exhaustive test, or all of them in a long run.
 pub fn sample<T>(cases: impl IntoIterator<Item = T>, nth: usize) -> impl Iterator<Item = T> {
-    let is_long = number("PAXOS_SEEDS").is_some();
-    cases.into_iter().step_by(if is_long { 1 } else { nth })
+    cases
+        .into_iter()
+        .step_by(if is_long_run() { 1 } else { nth })
+}
+
+/// Whether exhaustive tests try everything.
+pub fn is_long_run() -> bool {
+    number("PAXOS_SEEDS").is_some()
 }
