@@ -53,7 +53,7 @@ fn what_stands_on_a_ground_can_be_seen() {
     let mut pair = |top: &str, ground: &str, least| {
         pairs.push((top.to_owned(), ground.to_owned(), least));
     };
-    for ground in ["paper", "card"] {
+    for ground in ["paper", "card", "raised"] {
         for text in ["ink", "soft", "ok", "bad", "gold", "focus"] {
             pair(text, ground, 4.5);
         }

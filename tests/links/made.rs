@@ -297,7 +297,12 @@ pub fn crowd(processes: usize) -> Run {
     scenario.id = "crowd".into();
     let middle = Place { x: 500.0, y: 300.0 };
     while scenario.setup.processes.len() < processes {
-        scenario.add(Roles::ACCEPTOR, middle);
+        let id = scenario.add(Roles::ACCEPTOR, middle);
+        // The stored link has the names of its release.
+        let acceptors = scenario.setup.processes.len() - 2;
+        if acceptors > 8 {
+            scenario.rename(id, &format!("A{acceptors}")).unwrap();
+        }
     }
     let setup = scenario.setup.clone();
     let mut run = open(Scenario::new(setup, scenario.script));

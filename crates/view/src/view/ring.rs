@@ -50,8 +50,7 @@ impl Ring {
             }
             size
         };
-        let server = size(false, SERVER).max(0.25);
-        // On a narrow stage, clients also give way to the captions of the nearest server.
+        // On a narrow stage, clients give way to the captions of the nearest server, and then servers do.
         let across = |clients: bool| {
             let kind = nodes
                 .iter()
@@ -59,6 +58,9 @@ impl Ring {
             kind.map(|(_, at)| at.x)
         };
         let gap = across(false).fold(f64::MAX, f64::min) - across(true).fold(0.0, f64::max);
+        let server = size(false, SERVER)
+            .min((gap - 18.0) / (SERVER.0 / 2.0))
+            .max(0.25);
         let beside = (gap - SERVER.0 / 2.0 * server - 2.0) / 32.0;
         Self {
             server,
