@@ -174,7 +174,7 @@ fn a_log_fits_a_phone() {
         all_is_chosen(&page).await;
         // The last slots are there, and say which they are.
         let slots = "return [...document.querySelectorAll('.log-stage th[data-slot]')].map(head => head.dataset.slot)";
-        assert_eq!(page.ask::<Vec<String>>(slots).await, ["2", "3", "4"]);
+        assert_eq!(page.ask::<Vec<String>>(slots).await, ["1", "2", "3", "4"]);
         let wide = "const stage = document.querySelector('.log-stage');
             return stage.scrollWidth - stage.clientWidth";
         assert_eq!(page.ask::<f64>(wide).await, 0.0);

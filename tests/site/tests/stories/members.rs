@@ -71,3 +71,18 @@ fn an_embed_draws_the_lease_and_marks_a_stale_read() {
         .await;
     });
 }
+
+#[test]
+fn a_boundary_around_a_server_and_its_client_is_a_line() {
+    story(async |page| {
+        page.open("?scenario=live-cluster&speed=8").await;
+        page.press("Partition").await;
+        for name in ["A", "Ann", "Split"] {
+            page.press(name).await;
+        }
+        let is_closed = "document.querySelector('.wall')?.getAttribute('d').endsWith('Z') === true";
+        until(&page, "the boundary is closed", is_closed).await;
+        let fill = "return getComputedStyle(document.querySelector('.wall')).fill";
+        assert_eq!(page.ask::<String>(fill).await, "none");
+    });
+}
