@@ -155,6 +155,8 @@ fn nothing_runs_while_a_note_is_read() {
     story(async |page| {
         page.arrive().await;
         page.press("Play lesson 1 of 14").await;
+        arrives(&page, 0).await;
+        page.press("Next").await;
         arrives(&page, 1).await;
         // What has just flown glides to its place, and one timer waits for the reader.
         let mut before = page.scheduled().await;

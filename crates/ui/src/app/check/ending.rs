@@ -260,7 +260,7 @@ pub(super) fn result(
     html! {
         <>
             if changed {
-                <p class="soft">{ "This result is for a different cluster from the one on the stage." }</p>
+                <p class="outdated">{ "This result is for a different cluster from the one on the stage." }</p>
             }
             { verdict(ending, ending.contradiction(page)) }
             if !ending.stuck.is_empty() {

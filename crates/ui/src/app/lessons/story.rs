@@ -151,6 +151,17 @@ fn resume(dispatch: &Dispatch, class: Option<&'static str>) -> Html {
     html! { <button type="button" {class} {onclick}>{ "Back to the lesson" }</button> }
 }
 
+/// The way back from a counterexample.
+fn to_checked_run(page: &Page, dispatch: &Dispatch, class: &'static str) -> Option<Html> {
+    let (checked, dispatch) = (page.checked_run()?, dispatch.clone());
+    let onclick = Callback::from(move |_| {
+        dispatch.dispatch(Action::History(HistoryAction::ShowRun(checked)));
+        dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Build)));
+        focus_stage();
+    });
+    Some(html! { <button type="button" {class} {onclick}>{ "Back to your cluster" }</button> })
+}
+
 /// The button that opens the next lesson, or the library after the last one.
 pub fn next_lesson(onward: Onward, dispatch: &Dispatch, class: Option<&'static str>) -> Html {
     let onclick = press(dispatch, onward.action(), None).reform(|event| {
@@ -168,14 +179,10 @@ fn onward(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     if is_diverted(page, run) {
         return resume(dispatch, Some("next returns"));
     }
-    if let Some(checked) = page.checked_run().filter(|_| ends(page, run)) {
-        let dispatch = dispatch.clone();
-        let onclick = Callback::from(move |_| {
-            dispatch.dispatch(Action::History(HistoryAction::ShowRun(checked)));
-            dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Build)));
-            focus_stage();
-        });
-        return html! { <button type="button" class="next leads returns" {onclick}>{ "Back to your cluster" }</button> };
+    if let Some(back) =
+        to_checked_run(page, dispatch, "next leads returns").filter(|_| ends(page, run))
+    {
+        return back;
     }
     if ends(page, run) {
         let next = Onward::after(&run.scenario().id).filter(|_| page.embed.is_none());
@@ -213,6 +220,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
                 <p class="suggestion"><b>{ "Your turn: " }</b>{ visible(&suggestion) }</p>
             }
             { sandbox }
+            if !page.is_sandbox() && !ends(page, run) { { to_checked_run(page, dispatch, "") } }
             { challenge }
             if is_diverted {
                 { for lesson.filter(|_| !page.is_sandbox()).map(|next| next_lesson(next, dispatch, None)) }
