@@ -1,12 +1,12 @@
 //! Two-phase commit as an actor. The coordinator crashes at the worst moment, so the participants block until it returns.
 //!
-//! `cargo run --example two_phase_commit > commit.svg` writes the run as an animated SVG.
+//! `cargo run --example two_phase_commit > commit.svg` writes the run as an animated SVG. Built for
+//! `wasm32-unknown-unknown`, it plays the run on the playground's stage instead.
 
 use std::error::Error;
 use std::sync::Arc;
 
 use paxos_playground::base::{Amnesia, ProcessId, Roles, Value, Vocabulary};
-use paxos_playground::export::Film;
 use paxos_playground::history::Run;
 use paxos_playground::protocol::TimerName;
 use paxos_playground::protocol::actor::{Actor, Actors, Step};
@@ -162,6 +162,12 @@ pub fn block(run: &mut Run<Actors<Site>>) {
 fn main() -> Result<(), Box<dyn Error>> {
     let mut run = begin()?;
     block(&mut run);
-    print!("{}", Film::of_run(&run)?.animated());
+    #[cfg(target_arch = "wasm32")]
+    paxos_playground::app::play(run);
+    #[cfg(not(target_arch = "wasm32"))]
+    print!(
+        "{}",
+        paxos_playground::export::Film::of_run(&run)?.animated()
+    );
     Ok(())
 }

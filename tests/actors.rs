@@ -5,7 +5,7 @@
 mod example;
 
 use paxos_playground::base::ProcessId;
-use paxos_playground::export::Film;
+use paxos_playground::export::{Film, space_time_diagram};
 use paxos_playground::history::Run;
 use paxos_playground::protocol::actor::Actors;
 use paxos_playground::simulation::{Command, Fact, Millis, Names};
@@ -84,5 +84,22 @@ fn the_export_has_fields_messages_faults_and_captions() {
         "T sends the decision",
     ] {
         assert!(svg.contains(part), "{part}");
+    }
+}
+
+#[test]
+fn the_space_time_diagram_has_lanes_labels_and_faults() {
+    let mut run = begin().unwrap();
+    block(&mut run);
+    let svg = space_time_diagram(&run);
+    roxmltree::Document::parse(&svg).unwrap();
+    for (part, count) in [
+        (">Prepare order<", 3),
+        (">Abort<", 3),
+        ("receiver was down", 3),
+        ("T crashes", 1),
+        ("Promise", 0),
+    ] {
+        assert_eq!(svg.matches(part).count(), count, "{part}");
     }
 }

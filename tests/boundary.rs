@@ -2,7 +2,10 @@
 
 use crate::support::modules;
 
+use std::collections::BTreeSet;
 use std::fs;
+
+use paxos_playground::protocol::ProtocolName;
 
 /// Outside the page and the pictures, only these files may name the roles, messages or steps of single-decree Paxos.
 const MAY: [&str; 6] = [
@@ -16,7 +19,11 @@ const MAY: [&str; 6] = [
 const PICTURES: [&str; 4] = ["src/app", "src/state", "src/view", "src/export"];
 
 /// Layout and back ends, which see only descriptions.
-const SCENE: [&str; 7] = [
+const SCENE: [&str; 11] = [
+    "src/view/diagram",
+    "src/export/svg",
+    "src/app/timeline",
+    "src/app/compare",
     "src/view/scene",
     "src/view/face",
     "src/view/flights",
@@ -57,16 +64,70 @@ fn few_files_outside_name_what_is_of_single_decree_paxos() {
     assert!(files.len() >= 5, "{files:?}");
 }
 
+/// The files of the page and the pictures whose code, apart from unit tests, has one of these texts.
+fn files_with(texts: &[&str]) -> BTreeSet<String> {
+    let has_text = |file: &String| {
+        let read = |layer| fs::read_to_string(format!("crates/{layer}/{file}")).ok();
+        let code = read("ui").or_else(|| read("view")).unwrap();
+        let code = code.split("#[cfg(test)]\nmod tests {").next().unwrap();
+        let code: String = code.split_whitespace().collect();
+        texts.iter().any(|text| code.contains(text))
+    };
+    let files = modules::uses().into_keys();
+    files
+        .filter(|file| is_in(file, &PICTURES) && has_text(file))
+        .collect()
+}
+
 #[test]
-fn the_scene_imports_no_protocol_and_few_other_pictures_do() {
-    let mut files = files_that_use(&["single", "multi", "naive"]);
+fn at_most_twenty_files_open_a_protocol_and_none_of_the_scene_does() {
+    let folders = fs::read_dir("crates/sim/src/protocol")
+        .unwrap()
+        .map(|entry| entry.unwrap().path());
+    let folders = folders.filter(|path| path.is_dir());
+    let protocols: Vec<String> = folders
+        .map(|path| path.file_name().unwrap().to_str().unwrap().into())
+        .collect();
+    assert!(protocols.len() > ProtocolName::ALL.len(), "{protocols:?}");
+    let mut texts = vec![
+        "has_log(".to_owned(),
+        ".is_log(".into(),
+        "node.proposer(".into(),
+    ];
+    for name in &protocols {
+        let variant = name[..1].to_uppercase() + &name[1..];
+        texts.push(format!("node.{name}()"));
+        texts.push(format!("message.{name}()"));
+        texts.extend(["Node", "Message", "Step"].map(|it| format!("Any{it}::{variant}")));
+    }
+    let mut files = files_with(&Vec::from_iter(texts.iter().map(String::as_str)));
+    files.extend(files_that_use(&Vec::from_iter(
+        protocols.iter().map(String::as_str),
+    )));
     files.retain(|file| is_in(file, &PICTURES));
-    assert!((5..=20).contains(&files.len()), "{files:#?}");
+    assert!(
+        (10..=20).contains(&files.len()),
+        "{}: {files:#?}",
+        files.len()
+    );
     files.retain(|file| is_in(file, &SCENE));
     assert!(
         files.is_empty(),
         "{files:?} can use `view::description` instead"
     );
+}
+
+#[test]
+fn the_page_names_a_protocol_only_to_find_its_profile_or_its_prose() {
+    let names = ProtocolName::ALL.map(|it| format!("ProtocolName::{it:?}"));
+    let files = files_with(&names.each_ref().map(String::as_str));
+    let expected = [
+        "src/app/own_log/card.rs",
+        "src/app/shell/first_screen.rs",
+        "src/app/shell/protocol_help.rs",
+        "src/view/protocols/registry.rs",
+    ];
+    assert_eq!(Vec::from_iter(files), expected);
 }
 
 /// A comparison with a protocol's name would not stop compiling when a protocol is added.

@@ -1,6 +1,7 @@
 //! The core in a real browser: what it does there is, byte for byte, what it does natively.
 #![cfg(target_arch = "wasm32")]
 
+mod stage_in_browser;
 mod support;
 
 use std::sync::Arc;

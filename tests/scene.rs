@@ -5,13 +5,14 @@ use std::sync::Arc;
 use paxos_playground::base::{ProcessId, Roles};
 use paxos_playground::export::Film;
 use paxos_playground::history::Run;
-use paxos_playground::scenario::{Place, built_in};
-use paxos_playground::simulation::{Command, Millis, Names};
-use paxos_playground::view::description::{Moment, Placement};
+use paxos_playground::scenario::{Place, Scenario, built_in};
+use paxos_playground::simulation::{Command, Millis};
+use paxos_playground::view::area::Area;
+use paxos_playground::view::description::Moment;
 use paxos_playground::view::element::Element;
 use paxos_playground::view::frame::{Frame, View};
-use paxos_playground::view::scene::{Focus, Layer, Scene, Stage, figures};
-use paxos_playground::view::seats::{places, ring_frame};
+use paxos_playground::view::geometry::Point;
+use paxos_playground::view::scene::{Extent, Focus, Layer, Layout, Scene, Stage};
 
 fn played(id: &str, until: u64) -> Run {
     let mut run = Run::new(Arc::new(built_in(id).unwrap())).unwrap();
@@ -19,30 +20,17 @@ fn played(id: &str, until: u64) -> Run {
     run
 }
 
-fn scene(run: &Run, (width, height): (f64, f64)) -> Scene {
+fn laid_out(run: &Run, (width, height): (f64, f64)) -> (Layout, Scene) {
     let (scenario, cluster) = (run.scenario(), run.cluster());
-    let (setup, places, size) = (
-        &scenario.setup,
-        places(scenario, cluster),
-        Frame::new(width, height),
-    );
-    let frame = match setup.protocol.has_log() {
-        true => ring_frame(size, scenario, cluster),
-        false => size.of(&setup.processes, &places),
-    };
-    let frame = frame.showing(View::default(), &places);
-    let moment = Moment {
-        setup,
-        cluster,
-        names: Names::new(setup, cluster).shortened(frame.shown()),
-        viewer: None,
-    };
-    let placement = Placement {
-        frame,
-        figures: &figures(cluster, frame, &places),
-        subject: &[],
-    };
-    Stage::default().scene(&moment, placement, Focus::default())
+    let size = Frame::new(width, height);
+    let layout = Layout::of(scenario, cluster, size, Extent::Processes, View::default());
+    let moment = Moment::new(&scenario.setup, cluster, layout.frame);
+    let scene = Stage::default().scene(&moment, layout.placement(&[]), Focus::default());
+    (layout, scene)
+}
+
+fn scene(run: &Run, size: (f64, f64)) -> Scene {
+    laid_out(run, size).1
 }
 
 /// The element and all that exports draw of it.
@@ -179,4 +167,92 @@ fn a_candidate_shows_who_has_promised() {
     }
     let promisers = |text: &String| Some(text.strip_prefix("promised: ")?.split(' ').count());
     assert_eq!(seen.iter().filter_map(promisers).max(), Some(2), "{seen:?}");
+}
+
+/// The points of a path, or the one of a translation.
+fn points(data: &str) -> Vec<Point> {
+    let numbers = data.split(|it: char| !it.is_ascii_digit() && !".-".contains(it));
+    let numbers: Vec<f64> = numbers.filter_map(|it| it.parse().ok()).collect();
+    let point = |pair: &[f64]| Point {
+        x: pair[0],
+        y: pair[1],
+    };
+    numbers.chunks(2).map(point).collect()
+}
+
+#[test]
+fn crosses_and_the_boundary_cover_no_caption_and_stay_on_the_stage() {
+    let mut crosses = 0;
+    for inside in [
+        &["A"][..],
+        &["A", "Ann"],
+        &["C", "Ann"],
+        &["B", "C"],
+        &["E", "Ben"],
+    ] {
+        let mut run = played("live-cluster", 2_000);
+        let setup = run.scenario().setup.clone();
+        let (one, other) = setup
+            .ids()
+            .partition(|id| inside.contains(&&*setup.spec(*id).name));
+        run.apply(Command::Partition {
+            groups: vec![one, other],
+        });
+        for time in (2_050..3_000).step_by(95) {
+            run.run_until(Millis(time));
+            for size in [(690.0, 620.0), (540.0, 424.0), (390.0, 300.0)] {
+                let (layout, scene) = laid_out(&run, size);
+                let is_clear = |at, half| {
+                    let area = Area {
+                        at,
+                        w: half,
+                        h: half,
+                    };
+                    scene.written.iter().all(|text| area.covers(text) == 0.0)
+                };
+                for cross in scene.crosses(layout.placement(&[]), &run).children {
+                    crosses += 1;
+                    let at = points(attribute(&cross, "transform").unwrap())[0];
+                    assert!(
+                        is_clear(
+                            at,
+                            if layout.frame.has_captions() {
+                                9.0
+                            } else {
+                                5.0
+                            }
+                        ),
+                        "{inside:?} at {time} on {size:?}"
+                    );
+                }
+                let walls = drawn(&scene, Layer::Boundary);
+                let data = walls.into_iter().find_map(|it| attribute(it, "d")).unwrap();
+                for at in points(data).into_iter().filter(|_| data.ends_with('Z')) {
+                    assert!(
+                        Area { at, w: 3.0, h: 3.0 }.is_inside(size),
+                        "{inside:?} on {size:?}"
+                    );
+                }
+            }
+        }
+    }
+    assert!(crosses > 100, "{crosses}");
+}
+
+#[test]
+fn five_processes_with_combined_roles_have_cards_on_a_phone() {
+    let text = r#"{"version": 1, "processes": [{"id": "P", "roles": ["proposer", "learner"]},
+        {"id": "A", "roles": ["acceptor"]}, {"id": "B", "roles": ["acceptor"]},
+        {"id": "C", "roles": ["acceptor", "learner"]}, {"id": "D", "roles": ["proposer", "acceptor", "learner"]}]}"#;
+    let scenario = Scenario::parse(text).unwrap();
+    let cluster = scenario.cluster().unwrap();
+    let mut without = Vec::new();
+    for extent in [Extent::Plane, Extent::Processes] {
+        for height in (300..620).step_by(20) {
+            let size = Frame::new(390.0, f64::from(height));
+            let layout = Layout::of(&scenario, &cluster, size, extent, View::default());
+            without.extend(layout.frame.cards().is_none().then_some((extent, height)));
+        }
+    }
+    assert_eq!(without, []);
 }

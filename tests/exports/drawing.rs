@@ -50,7 +50,7 @@ fn read(svg: &str) -> Drawing {
     let texts = tree.descendants().filter(|node| node.has_tag_name("text"));
     let labels = texts
         .clone()
-        .filter(|node| class(node).starts_with("says "));
+        .filter(|node| class(node).starts_with("says hue-"));
     let labels = labels.map(|node| {
         let matrix = numbers(node.attribute("transform").unwrap());
         let text = node.text().unwrap().to_owned();
@@ -64,17 +64,14 @@ fn read(svg: &str) -> Drawing {
     let groups = tree.descendants().filter(|node| node.has_tag_name("g"));
     let messages = groups.filter_map(|group| {
         let title = group.first_element_child()?.text()?.to_owned();
-        let path = group
-            .children()
-            .find(|node| class(node).starts_with("s "))?;
+        title.contains(", sent at ").then_some(())?;
+        let path = group.children().find(|node| node.has_tag_name("path"))?;
         let path = numbers(path.attribute("d")?);
         let lines = path
             .chunks(4)
             .map(|its| [(its[0], its[1]), (its[2], its[3])]);
         let lines = lines.collect();
-        title
-            .contains(", sent at ")
-            .then_some(Message { title, lines })
+        Some(Message { title, lines })
     });
     let said = texts.filter_map(|node| node.text()).find_map(|text| {
         let (count, _) = text
@@ -155,7 +152,7 @@ fn texts_do_not_cover_each_other_and_stand_beside_their_lines() {
                 label.text,
                 covers.unwrap().text
             );
-            let kind = label.text.split('(').next().unwrap();
+            let kind = label.text.split(' ').next().unwrap();
             let own = drawing
                 .messages
                 .iter()
@@ -219,13 +216,13 @@ fn a_message_says_what_it_is_and_less_only_where_there_is_no_room() {
     let drawing = delayed(40, 80);
     let texts: Vec<&str> = drawing.labels.iter().map(|label| &*label.text).collect();
     assert_eq!(
-        texts.iter().filter(|&&text| text == "Prepare(1.P)").count(),
+        texts.iter().filter(|&&text| text == "Prepare 1.P").count(),
         3
     );
     assert_eq!(
         texts
             .iter()
-            .filter(|&&text| text == "Accept(1.P, Hello)")
+            .filter(|&&text| text == "Accept 1.P Hello")
             .count(),
         3
     );
@@ -233,7 +230,7 @@ fn a_message_says_what_it_is_and_less_only_where_there_is_no_room() {
     let reported = later
         .labels
         .iter()
-        .filter(|label| label.text.starts_with("Promise(1.Q, 1.P "));
+        .filter(|label| label.text.starts_with("Promise 1.Q, Hello"));
     assert!(reported.count() >= 2);
 }
 

@@ -121,9 +121,10 @@ fn view(dice: &mut Dice, user: &User) -> ViewAction {
 fn navigation(dice: &mut Dice, user: &User) -> Action {
     let session = user.page.session.borrow();
     match dice.below(16) {
-        14 => Action::Open(OpenAction::Starter {
-            log: dice.below(2) == 0,
-        }),
+        14 => Action::Open(OpenAction::Starter(pick(
+            dice,
+            paxos_playground::view::registry::SANDBOXES,
+        ))),
         15 => Action::Cluster(ClusterAction::SetChaos(dice.below(2) == 0)),
         12 => Action::Open(pick(dice, [OpenAction::Sandbox, OpenAction::Blank])),
         13 => Action::Compare(CompareAction::Telling),

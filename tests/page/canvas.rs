@@ -120,9 +120,9 @@ fn removing_a_process_clears_the_side_picked_for_a_partition() {
     user.act(Action::View(ViewAction::SetTool(Tool::Partition)));
     let side = Thing::Process(user.id("C"));
     user.act(Action::View(ViewAction::Select(Some(side))));
-    assert_eq!(user.page.picked, [user.id("C")]);
+    assert_eq!(user.page.stage.picked, [user.id("C")]);
     user.edit(ClusterAction::Remove(user.id("A")));
-    assert_eq!(user.page.picked, []);
+    assert_eq!(user.page.stage.picked, []);
 }
 
 #[test]
@@ -255,14 +255,17 @@ fn playback_waits_while_a_card_is_open() {
     let select = Action::View(ViewAction::Select(Some(Thing::Process(user.id("A")))));
     user.act(Action::Time(TimeAction::Play));
     user.act(select.clone());
-    assert_eq!(user.page.mode, Mode::Paused);
+    assert_eq!(user.page.time.mode, Mode::Paused);
     user.act(Action::Time(TimeAction::SetSpeed(0.5)));
     user.crash("A");
-    assert_eq!((user.page.mode, user.page.selected), (Mode::Playing, None));
+    assert_eq!(
+        (user.page.time.mode, user.page.stage.selected),
+        (Mode::Playing, None)
+    );
     user.act(select);
     user.step();
     user.act(Action::View(ViewAction::Select(None)));
-    assert_eq!(user.page.mode, Mode::Paused, "the user took over");
+    assert_eq!(user.page.time.mode, Mode::Paused, "the user took over");
 }
 
 #[test]

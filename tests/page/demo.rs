@@ -30,6 +30,6 @@ fn clicks_crash_and_restart_processes_and_a_majority_still_chooses() {
         click(&mut user, "P");
         user.settle();
         assert!(user.sees("P crashes") && user.chosen().is_none());
-        assert_eq!((user.runs(), user.page.selected), (1, None));
+        assert_eq!((user.runs(), user.page.stage.selected), (1, None));
     }
 }

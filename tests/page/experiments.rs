@@ -22,9 +22,9 @@ fn play_for(user: &mut User, millis: u64) {
 /// Clicks the experiment, lets it play out, and checks its result.
 fn try_out(user: &mut User, experiment: Experiment, context: &str) {
     user.edit(ClusterAction::Experiment(experiment));
-    let context = format!("{experiment:?} {context}: {:?}", user.page.notices);
+    let context = format!("{experiment:?} {context}: {:?}", user.page.feedback.notices);
     let watch = user.page.watch().expect(&context).to_owned();
-    assert_eq!(user.page.mode, Mode::Playing, "{context}");
+    assert_eq!(user.page.time.mode, Mode::Playing, "{context}");
     let before = user.events().len();
     play_for(user, 4_000);
     let events = user.events().split_off(before);
@@ -89,7 +89,7 @@ fn fast_clicks_leave_a_working_cluster() {
         assert!(
             user.page.watch().is_some(),
             "{experiment:?}: {:?}",
-            user.page.notices
+            user.page.feedback.notices
         );
     }
 }

@@ -26,7 +26,7 @@ fn a_clicker_leads_through_all_lessons_at_any_rhythm() {
             user.act(action);
             user.wait(pause);
         }
-        assert_eq!(user.page.notices, []);
+        assert_eq!(user.page.feedback.notices, []);
         visited.dedup();
         assert_eq!(
             visited,

@@ -3,6 +3,7 @@
 use paxos_playground::base::ProcessId;
 use paxos_playground::history::Run;
 use paxos_playground::protocol::Mutation;
+use paxos_playground::protocol::ProtocolName;
 use paxos_playground::simulation::{Command, Names, Roles};
 use paxos_ui::state::{
     Action, ClusterAction, CompareAction, HandAction, Mode, OpenAction, Screen, Thing, TimeAction,
@@ -13,7 +14,7 @@ use crate::user::User;
 
 fn live() -> User {
     let mut user = User::open("");
-    user.act(Action::Open(OpenAction::Starter { log: true }));
+    user.act(Action::Open(OpenAction::Starter(ProtocolName::MultiPaxos)));
     user.act(Action::Time(TimeAction::SetSpeed(16.0)));
     user
 }
@@ -22,24 +23,28 @@ fn live() -> User {
 fn the_live_cluster_starts_at_once_and_does_not_end() {
     let mut user = live();
     assert_eq!(
-        (user.page.mode, user.page.screen),
+        (user.page.time.mode, user.page.screen),
         (Mode::Playing, Screen::Build)
     );
     user.wait_until("time is past the scenario's end", |user| {
         user.time() > 3_000
     });
-    assert_eq!(user.page.mode, Mode::Playing);
-    assert_eq!(User::open("scenario=live-cluster").page.mode, Mode::Playing);
+    assert_eq!(user.page.time.mode, Mode::Playing);
+    assert_eq!(
+        User::open("scenario=live-cluster").page.time.mode,
+        Mode::Playing
+    );
     for query in ["autoplay=false", "embed"] {
         assert_eq!(
             User::open(&format!("scenario=live-cluster&{query}"))
                 .page
+                .time
                 .mode,
             Mode::Paused
         );
     }
-    user.act(Action::Open(OpenAction::Starter { log: false }));
-    assert!(!user.page.is_log());
+    user.act(Action::Open(OpenAction::Starter(ProtocolName::Paxos)));
+    assert!(!user.page.scenario().setup.protocol.has_log());
 }
 
 #[test]
@@ -47,7 +52,10 @@ fn a_client_joins_the_live_cluster_without_stopping_it() {
     let mut user = live();
     user.wait_until("a slot is chosen", |user| user.chosen().is_some());
     user.add(Roles::CLIENT);
-    assert_eq!((user.page.mode, user.page.selected), (Mode::Playing, None));
+    assert_eq!(
+        (user.page.time.mode, user.page.stage.selected),
+        (Mode::Playing, None)
+    );
 }
 
 #[test]
@@ -83,13 +91,13 @@ fn chaos_stops_at_a_violation_and_is_refused_where_it_cannot_work() {
         true,
     ));
     user.edit(ClusterAction::SetChaos(true));
-    user.wait_until("it pauses", |user| user.page.mode == Mode::Paused);
+    user.wait_until("it pauses", |user| user.page.time.mode == Mode::Paused);
     assert!(user.is_told("Chaos stopped: ") && !user.page.has_chaos(&user.run()));
     user.edit(ClusterAction::SetChaos(true));
     assert!(user.is_told("already violated"));
     user.act(Action::Open(OpenAction::Blank));
     user.edit(ClusterAction::SetChaos(true));
-    assert!(user.is_told("nothing to break") && user.page.mode == Mode::Paused);
+    assert!(user.is_told("nothing to break") && user.page.time.mode == Mode::Paused);
     let mut user = live();
     user.act(Action::Hand(HandAction::Take));
     user.edit(ClusterAction::SetChaos(true));
@@ -116,7 +124,7 @@ fn a_server_that_is_added_joins_the_running_cluster() {
     user.wait_until("it votes", |user| {
         user.run().cluster().quorums().acceptors().iter().count() == 6
     });
-    assert_eq!((user.page.mode, user.runs()), (Mode::Playing, 1));
+    assert_eq!((user.page.time.mode, user.runs()), (Mode::Playing, 1));
 }
 
 #[test]
@@ -126,7 +134,7 @@ fn without_a_window_adding_a_server_starts_a_new_run_that_keeps_playing() {
     user.wait_until("a slot is chosen", |user| user.chosen().is_some());
     user.add(Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER));
     assert!(user.is_told("Membership changes are off"));
-    assert_eq!((user.page.mode, user.runs()), (Mode::Playing, 2));
+    assert_eq!((user.page.time.mode, user.runs()), (Mode::Playing, 2));
 }
 
 #[test]
@@ -135,9 +143,9 @@ fn switching_back_returns_to_the_run_that_was_left() {
     user.edit(ClusterAction::SetChaos(true));
     user.wait_until("there are faults", |user| user.run().commands().count() > 3);
     let left = user.run().id();
-    user.act(Action::Open(OpenAction::Starter { log: true }));
-    assert!(user.page.is_log());
-    user.act(Action::Open(OpenAction::Starter { log: false }));
+    user.act(Action::Open(OpenAction::Starter(ProtocolName::MultiPaxos)));
+    assert!(user.page.scenario().setup.protocol.has_log());
+    user.act(Action::Open(OpenAction::Starter(ProtocolName::Paxos)));
     assert_eq!(user.run().id(), left);
 }
 
@@ -177,9 +185,9 @@ fn playback_resumes_after_a_server_is_replaced() {
     user.act(Action::View(ViewAction::Select(Some(Thing::Process(
         ProcessId(0),
     )))));
-    assert_eq!(user.page.mode, Mode::Paused);
+    assert_eq!(user.page.time.mode, Mode::Paused);
     user.edit(ClusterAction::Replace(ProcessId(0)));
-    assert_eq!(user.page.mode, Mode::Playing);
+    assert_eq!(user.page.time.mode, Mode::Playing);
 }
 
 #[test]
@@ -242,7 +250,7 @@ fn a_planned_timeout_does_not_claim_that_there_is_a_ballot() {
 #[test]
 fn undo_returns_to_a_saved_run_before_it_changes_that_run() {
     for open in [
-        OpenAction::Starter { log: true },
+        OpenAction::Starter(ProtocolName::MultiPaxos),
         OpenAction::BuiltIn("duel"),
         OpenAction::Blank,
     ] {
@@ -263,7 +271,7 @@ fn undo_returns_to_a_saved_run_before_it_changes_that_run() {
 fn switching_protocols_says_where_an_edited_cluster_went() {
     let mut user = User::open("");
     user.add(Roles::ACCEPTOR);
-    user.act(Action::Open(OpenAction::Starter { log: true }));
+    user.act(Action::Open(OpenAction::Starter(ProtocolName::MultiPaxos)));
     assert!(user.is_told("Run 1 is saved"));
 }
 

@@ -53,7 +53,7 @@ fn a_double_click_on_the_last_step_ends_paused() {
     user.act(Action::Time(TimeAction::Step));
     user.act(Action::Time(TimeAction::Step));
     user.wait(1000);
-    assert_eq!(user.page.mode, Mode::Paused);
+    assert_eq!(user.page.time.mode, Mode::Paused);
 }
 
 #[test]

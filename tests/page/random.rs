@@ -78,7 +78,7 @@ fn explore(seed: u64) {
                 "{} {:?} {:?}: {action:?}",
                 user.run().scenario().id,
                 user.run().cursor(),
-                user.page.mode
+                user.page.time.mode
             );
         }
         match is_edit(&action) && dice.below(2) == 0 {
@@ -189,7 +189,12 @@ fn assert_clock_advances(user: &mut User) {
         let page = &user.page;
         let question = page.teaching.asked.as_ref().map(|asked| asked.progress);
         let compared = page.beside().map(|beside| beside.next);
-        (user.run().cursor().steps, page.note, question, compared)
+        (
+            user.run().cursor().steps,
+            page.notes.shown,
+            question,
+            compared,
+        )
     };
     let before = progress(user);
     user.wait_until("playback advances or pauses", |user| {

@@ -43,9 +43,9 @@ impl User {
     }
 
     pub fn act(&mut self, action: Action) {
-        let before = (self.page.clock(), self.page.note);
+        let before = (self.page.clock(), self.page.notes.shown);
         self.page = self.page.clone().reduce(action);
-        if before != (self.page.clock(), self.page.note) {
+        if before != (self.page.clock(), self.page.notes.shown) {
             self.timer = 0;
         }
     }
@@ -83,7 +83,7 @@ impl User {
 
     #[track_caller]
     pub fn settle(&mut self) {
-        self.wait_until("playback stops", |user| user.page.mode == Mode::Paused);
+        self.wait_until("playback stops", |user| user.page.time.mode == Mode::Paused);
     }
 
     pub fn play(&mut self) {
@@ -149,6 +149,7 @@ impl User {
     pub fn replay(&mut self) {
         let offered = self
             .page
+            .feedback
             .notices
             .iter()
             .find_map(|notice| match notice.offers {
@@ -205,6 +206,7 @@ impl User {
 
     pub fn is_told(&self, words: &str) -> bool {
         self.page
+            .feedback
             .notices
             .iter()
             .any(|notice| notice.text.contains(words))

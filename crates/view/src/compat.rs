@@ -2,12 +2,14 @@
 
 use crate::base::Quorums;
 use crate::export::lamport::State;
-use crate::protocol::{AnyMessage, Mutations};
+use crate::protocol::{Any, AnyMessage, Mutations};
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
 use crate::simulation::{Cluster, Envelope, Event, Names, Process, ProcessSpec};
 use crate::view::area::Area;
 use crate::view::cards::Cards;
-use crate::view::description::{Moment, Placement};
+use crate::view::description::{Described as _, Moment, Placement};
+use crate::view::diagram::strip::{BUDGET, is_in, place_labels, segment};
+use crate::view::diagram::{OrientedBox, Space, Stroke};
 use crate::view::face::card::{card, diamond};
 use crate::view::face::parts::Face;
 use crate::view::face::round::round;
@@ -16,6 +18,7 @@ use crate::view::frame::{Frame, LEAST_AREA, PLANE};
 use crate::view::geometry::{Point, Shape};
 use crate::view::protocols::{multi, single};
 use crate::view::server::Status;
+use crate::view::time_scale::TimeScale;
 
 /// What is on the card of a process; `planned` is the value that the script is going to give it.
 #[deprecated(note = "`export::Film` draws the whole stage")]
@@ -93,6 +96,53 @@ pub fn flights(
 #[deprecated(note = "`export::Film` draws the whole stage")]
 pub fn is_quiet(envelope: &Envelope) -> bool {
     matches!(&envelope.message, AnyMessage::Multi(it) if multi::is_quiet(it, envelope.to))
+}
+
+/// A text along the line of a message.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Line {
+    /// The middle of its foot.
+    pub at: Point,
+    /// How far it is turned, in degrees.
+    pub turn: f64,
+    /// What is written.
+    pub text: String,
+    /// The message.
+    pub stroke: Stroke,
+}
+
+/// The brief label of a message.
+#[deprecated(note = "`export::space_time_diagram` draws the whole diagram")]
+pub fn brief(names: &Names, message: &AnyMessage) -> String {
+    Any::label(names, message, true).to_string()
+}
+
+/// The labels that cover neither each other nor the `taken` points. Equal messages from or to one process share one.
+#[deprecated(note = "`export::space_time_diagram` draws the whole diagram")]
+pub fn lines<'a>(
+    strokes: impl Iterator<Item = &'a Stroke>,
+    scale: &TimeScale,
+    words: impl Fn(&Stroke) -> String,
+    taken: Vec<Point>,
+) -> Vec<Line> {
+    let strokes = Vec::from_iter(strokes.filter(|it| is_in(it, scale)));
+    let lines = strokes.iter().map(|it| segment(it, scale)).collect();
+    let mut space = Space::new(scale, f64::MAX, lines, BUDGET);
+    for at in taken {
+        space.take(OrientedBox::level(at, (6.5, 6.5)));
+    }
+    let texts = |stroke: &Stroke| Vec::from_iter(Some(words(stroke)).filter(|it| !it.is_empty()));
+    let line = |(stroke, place, text): (&Stroke, OrientedBox, String)| Line {
+        at: Point {
+            x: place.center.x + 4.0 * place.across().x,
+            y: place.center.y + 4.0 * place.across().y,
+        },
+        turn: place.along.y.atan2(place.along.x).to_degrees(),
+        text,
+        stroke: stroke.clone(),
+    };
+    let placed = place_labels(&strokes, scale, &texts, &mut space, false);
+    placed.into_iter().map(line).collect()
 }
 
 impl Status {

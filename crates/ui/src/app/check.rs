@@ -180,7 +180,7 @@ fn use_search(
     {
         // A counterexample must not stand beside an unrelated cluster.
         let course = course.clone();
-        use_effect_with(page.visits, move |_| {
+        use_effect_with(page.checks.visits, move |_| {
             if matches!(&*course, Status::Ended(ending) if ending.has_counterexample()) {
                 course.set(Status::Idle);
             }

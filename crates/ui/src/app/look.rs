@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::base::{Ballot, ProcessId, Vote};
+use crate::base::{Ballot, ProcessId};
 use crate::history::Run;
 use crate::protocol::{Any, AnyMessage};
 use crate::simulation::{Cluster, Names, Phrase, Process, Setup, Token};
@@ -52,11 +52,6 @@ impl<'a> Look<'a> {
     /// The class of a proposer.
     pub fn hue_of(&self, proposer: ProcessId) -> &'static str {
         CLASSES[Hues(self.setup).of(proposer)]
-    }
-
-    /// The class of a vote: that of its ballot, or of its value if the protocol has no ballots.
-    pub fn hue_of_vote(&self, vote: Vote) -> &'static str {
-        CLASSES[Hues(self.setup).of_vote(vote)]
     }
 
     /// The class of a message: that of its ballot, or of its value if the protocol has no ballots.

@@ -7,7 +7,7 @@
 //! It is compiled for browsers only; what is pure, and tested natively, is in [`view`](crate::view).
 //!
 //! Markup without state of its own is a plain function, because a Yew component adds about 1 KB to the download. Lists that
-//! can be long keep their DOM nodes (`keyed`) and skip unchanged markup (`unchanged`). When an action removes the focused
+//! can be long keep their DOM nodes (`keyed`) and skip unchanged drawings (`drawing`). When an action removes the focused
 //! element, `focus` says where the focus goes, and `kept_focus` covers all other cases.
 //!
 //! The model checker and the trace validator run in a worker, `www/checker.js`, which loads the JavaScript module. Rarely
@@ -42,3 +42,4 @@ mod timeline;
 mod toolbar;
 mod widgets;
 pub use shell::root::{run, run_embed};
+pub use stage::player::play;

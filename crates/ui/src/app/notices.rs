@@ -33,14 +33,14 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
     };
     html! {
         <>
-            <p class="unseen" role="status">{ &*page.live_region }</p>
+            <p class="unseen" role="status">{ &*page.feedback.live_region }</p>
             <div class="notices">
                 // Not all are told of an element that comes with its words: this one is there before.
                 <div aria-live="polite">
                     { reading(page, dispatch) }
-                    { for page.notices.iter().filter(|it| !it.wrong).map(notice) }
+                    { for page.feedback.notices.iter().filter(|it| !it.wrong).map(notice) }
                 </div>
-                { for page.notices.iter().filter(|it| it.wrong).map(notice) }
+                { for page.feedback.notices.iter().filter(|it| it.wrong).map(notice) }
             </div>
         </>
     }

@@ -6,10 +6,12 @@ use crate::base::ProcessId;
 use crate::goals::Goal;
 use crate::history::{BranchId, RunId};
 use crate::protocol::AnyMutation;
+use crate::protocol::ProtocolName;
 use crate::scenario::{Place, Scenario};
 use crate::simulation::{Command, Millis, Roles, Setup, Uneven};
 use crate::view::acts::HeldBack;
 use crate::view::frame::View;
+use crate::view::profile::Timing;
 
 use super::{Dialog, Experiment, LineRef, LogAction, Screen, Stop, Tab, TeachAction, Thing, Tool};
 
@@ -140,17 +142,6 @@ pub enum ClusterAction {
     Tidy,
 }
 
-/// The timers of a cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Timing {
-    /// The interval between a leader's heartbeats, if it sends any.
-    pub heartbeat: Option<Millis>,
-    /// The election or retry timeout.
-    pub timeout: Millis,
-    /// How long clients wait between commands, unless they are paused.
-    pub workload: Option<Millis>,
-}
-
 /// What can be done with the network in hand.
 #[derive(Clone, Copy, Debug)]
 pub enum HandAction {
@@ -188,11 +179,8 @@ pub enum OpenAction {
     BuiltIn(&'static str),
     /// The sandbox, with the user's own cluster if one is shown, or else with a new one.
     Sandbox,
-    /// The sandbox with its starting cluster: a running Multi-Paxos one, or else a single-decree one.
-    Starter {
-        /// Whether it is Multi-Paxos.
-        log: bool,
-    },
+    /// The sandbox with the starting cluster of a protocol.
+    Starter(ProtocolName),
     /// The sandbox with no processes.
     Blank,
     /// The lesson after the one that has ended: it is performed.

@@ -38,12 +38,16 @@ impl Page {
             return;
         }
         // On the way back nothing happens: the note that it leads to is read.
-        if by_itself && self.latest_mode.get() == Mode::Rewinding {
+        if by_itself && self.time.latest_mode.get() == Mode::Rewinding {
             return;
         }
         // Who went to a note hears what happened on the way; who lets the story be told hears the notes.
-        let arrived = by_itself && self.mode.is_still() && self.note.is_some();
-        let left = self.left_at.take_if(|_| arrived).filter(|_| !self.performs);
+        let arrived = by_itself && self.time.mode.is_still() && self.notes.shown.is_some();
+        let left = self
+            .notes
+            .left_at
+            .take_if(|_| arrived)
+            .filter(|_| !self.notes.performs);
         let before = match left {
             Some(events) => Moment { events, ..before },
             None => before,
@@ -57,7 +61,7 @@ impl Page {
             let run = session.run();
             let names = Names::new(&run.scenario().setup, run.cluster());
             // The mode that led here: at the end of a run time stands still by itself.
-            let plays = matches!(self.latest_mode.get(), Mode::Playing | Mode::Reading);
+            let plays = matches!(self.time.latest_mode.get(), Mode::Playing | Mode::Reading);
             let chatty = !(by_itself && plays) || left.is_some();
             let on = now.branch == before.branch && now.events > before.events;
             let on = on || now.cursor.steps > before.cursor.steps;
@@ -92,7 +96,7 @@ impl Page {
             }
         };
         if !text.trim().is_empty() {
-            self.live_region = text.into();
+            self.feedback.live_region = text.into();
         }
     }
 }

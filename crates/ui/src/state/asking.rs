@@ -63,11 +63,11 @@ impl Page {
             return Some(asked.question.decided);
         }
         // Whoever lets all just pass is not asked.
-        if self.next_stop.is_none() && !run.beats().is_empty() {
+        if self.notes.next_stop.is_none() && !run.beats().is_empty() {
             return None;
         }
         let now = run.cursor().steps;
-        let mut ahead = self.questions(run, self.next_stop).iter();
+        let mut ahead = self.questions(run, self.notes.next_stop).iter();
         // A question after a note is asked by whoever goes on from there.
         let after_note = |question: &Prediction| {
             let at = (question.steps, question.time);
@@ -95,8 +95,8 @@ impl Page {
             self.ask(question, onward);
             return true;
         }
-        self.next_stop = onward;
-        let way = (self.reduced_motion)();
+        self.notes.next_stop = onward;
+        let way = (self.time.reduced_motion)();
         way && self.hurries_to_question()
     }
 
@@ -124,22 +124,22 @@ impl Page {
             said: None,
             onward,
         });
-        self.next_stop = None;
-        self.note = None;
-        self.selected = None;
+        self.notes.next_stop = None;
+        self.notes.shown = None;
+        self.stage.selected = None;
         self.pause();
     }
 
     /// Time has come to a question, or to what decides one.
     pub(super) fn arrive_at_question(&mut self) {
-        let onward = self.next_stop.take();
+        let onward = self.notes.next_stop.take();
         self.pause();
         if let Some(asked) = &mut self.teaching.asked {
             asked.progress = Progress::Decided;
             let why = asked.question.verdict(asked.said).why;
-            self.reading = reading(&[why]).as_millis() as u32;
-            if self.performs {
-                self.mode = Mode::Reading;
+            self.notes.reading = reading(&[why]).as_millis() as u32;
+            if self.notes.performs {
+                self.time.mode = Mode::Reading;
             }
             return;
         }
@@ -163,10 +163,10 @@ impl Page {
         if asked.progress == Progress::Open {
             (asked.progress, asked.said) = (Progress::Awaited, said);
         }
-        self.next_stop = asked.onward;
-        match (self.reduced_motion)() {
+        self.notes.next_stop = asked.onward;
+        match (self.time.reduced_motion)() {
             true => drop(self.hurries_to_question()),
-            false => self.mode = Mode::Playing,
+            false => self.time.mode = Mode::Playing,
         }
     }
 
@@ -178,7 +178,7 @@ impl Page {
             // What decides a question is often what the next note is about.
             Some(note) if has_come(note) => self.arrive_at_note(note),
             Some(note) => self.play_to_note(note),
-            None => self.mode = Mode::Playing,
+            None => self.time.mode = Mode::Playing,
         }
     }
 
@@ -199,17 +199,17 @@ impl Page {
                 is_answer
             }
             // The clock may say twice that a note was read, before it hears of the question after it.
-            Action::Story(StoryAction::GoOn) if self.mode != Mode::Reading => true,
+            Action::Story(StoryAction::GoOn) if self.time.mode != Mode::Reading => true,
             Action::Story(StoryAction::Next | StoryAction::GoOn)
             | Action::Time(TimeAction::Play) => {
                 if matches!(action, Action::Time(_)) {
-                    self.performs = true;
+                    self.notes.performs = true;
                 }
                 match progress {
                     // Whoever has nothing to say, or only a clicker, sees it all the same.
                     Progress::Open => self.answer(None),
-                    Progress::Awaited if self.mode == Mode::Playing => {
-                        self.next_stop = asked.onward;
+                    Progress::Awaited if self.time.mode == Mode::Playing => {
+                        self.notes.next_stop = asked.onward;
                         self.hurries_to_question();
                     }
                     Progress::Awaited => self.answer(None),
@@ -220,7 +220,7 @@ impl Page {
             Action::Story(StoryAction::Back) => {
                 let onward = asked.onward;
                 self.teaching.asked = None;
-                self.performs = false;
+                self.notes.performs = false;
                 let read = self.session.borrow().run().beat();
                 // The note that was read last comes back, in whose place the question stood. The one that comes
                 // next may belong to this moment, too.

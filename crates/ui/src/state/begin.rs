@@ -115,7 +115,7 @@ impl Page {
         if let Some(Change { why, because, .. }) = change.filter(|_| kept && self.embed.is_none()) {
             let new = self.session.borrow().runs().len();
             // A notice is announced by itself.
-            self.live_region = "".into();
+            self.feedback.live_region = "".into();
             self.notify(
                 format!("{why} {because}, so this is run {new}. Run {old} is saved."),
                 false,
@@ -134,7 +134,7 @@ impl Page {
             (session.run().id(), session.run().scenario().clone())
         };
         let anew = before.setup == scenario.setup;
-        let stays_live = self.mode == Mode::Playing
+        let stays_live = self.time.mode == Mode::Playing
             && (scenario.setup.workload.is_some()
                 || edit.is_some() && before.setup.workload.is_some());
         let begun = self.session.borrow_mut().begin(Arc::new(scenario), keep);
@@ -142,7 +142,7 @@ impl Page {
             self.notify(format!("Cannot do that: {error}."), true);
             return false;
         }
-        self.live_region = edit.as_deref().unwrap_or_default().into();
+        self.feedback.live_region = edit.as_deref().unwrap_or_default().into();
         let by = self.session.borrow().run().id();
         match edit {
             Some(what) if keep => self.record_edit(what, Target::Run(was)),
@@ -156,13 +156,13 @@ impl Page {
             None => self.record_switch(OPEN, was),
         }
         // What was wrong with something else is settled.
-        self.notices.clear();
-        self.picked.clear();
-        self.redo_stack.clear();
-        self.past_end = false;
+        self.feedback.notices.clear();
+        self.stage.picked.clear();
+        self.history.redo_stack.clear();
+        self.time.past_end = false;
         self.sync_clock();
         if !stays_live {
-            self.mode = Mode::Paused;
+            self.time.mode = Mode::Paused;
         }
         keep
     }

@@ -27,9 +27,9 @@ impl Page {
             HandAction::GiveBack if self.is_in_hand() => self.give_back(),
             HandAction::Take | HandAction::GiveBack => {}
             HandAction::HoldOnly(its) => {
-                self.held_back = its;
-                self.selected = None;
-                self.mode = match its {
+                self.stage.held_back = its;
+                self.stage.selected = None;
+                self.time.mode = match its {
                     Some(_) => Mode::Playing,
                     None => Mode::Paused,
                 };
@@ -44,7 +44,7 @@ impl Page {
 
     /// Which messages wait while all others arrive.
     pub fn held_back(&self) -> Option<HeldBack> {
-        self.held_back
+        self.stage.held_back
     }
 
     fn take_in_hand(&mut self) {
@@ -79,8 +79,8 @@ impl Page {
                 true
             });
         }
-        self.held_back = None;
-        self.live_region =
+        self.stage.held_back = None;
+        self.feedback.live_region =
             "You are the network now: no message arrives until you deliver it.".into();
     }
 
@@ -113,13 +113,13 @@ impl Page {
         };
         self.begin(scenario, Some(change));
         // Whoever gives it back wants to see it work.
-        self.mode = Mode::Playing;
+        self.time.mode = Mode::Playing;
     }
 
     /// Whether nothing is left to happen unless somebody asks for it.
     pub fn is_at_rest(&self) -> bool {
         let session = self.session.borrow();
-        is_at_rest(session.run(), self.held_back) && !self.has_chaos(session.run())
+        is_at_rest(session.run(), self.stage.held_back) && !self.has_chaos(session.run())
     }
 
     /// With the network in hand, the next thing is done for the reader. `false` if nothing is left.
@@ -127,7 +127,7 @@ impl Page {
         let acted = !self.is_at_rest() && !self.is_full() && {
             // What was done before is shown again, and not done anew.
             if self.is_idle() {
-                let next = next_act(self.session.borrow().run().cluster(), self.held_back);
+                let next = next_act(self.session.borrow().run().cluster(), self.stage.held_back);
                 next.map(|command| self.run_to_command().apply(command))
                     .is_some()
             } else {

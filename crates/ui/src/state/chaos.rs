@@ -27,16 +27,21 @@ pub(super) fn inject(run: &mut Run, at: Millis) {
 }
 
 impl Page {
+    /// Whether the toolbar has the chaos switch. Beside a long palette it is in the menu, which an embed lacks.
+    pub fn has_chaos_switch_in_view(&self) -> bool {
+        self.profile().palette.len() < 3 || self.embed.is_some()
+    }
+
     /// Whether chaos is on in this run.
     #[inline(always)]
     pub fn has_chaos(&self, run: &Run) -> bool {
-        has_tools() && self.chaos == Some(run.id())
+        has_tools() && self.sandbox.chaos == Some(run.id())
     }
 
     /// Returns when the next fault is due, if nothing else is due before. The recorded past already has its faults.
     pub(super) fn next_fault(&self, run: &Run) -> Option<Millis> {
         let is_live = self.has_chaos(run)
-            && self.mode == Mode::Playing
+            && self.time.mode == Mode::Playing
             && run.cursor().steps == run.end().steps;
         let at = is_live.then(|| run.cluster().next_fault_at())?;
         run.next_due().is_none_or(|due| at < due).then_some(at)
@@ -58,13 +63,13 @@ impl Page {
             )
         };
         let why = match () {
-            () if !on => return self.chaos = None,
+            () if !on => return self.sandbox.chaos = None,
             () if self.is_in_hand() => "in manual delivery you inject every fault yourself",
             () if is_empty => "there is nothing to break yet; add an acceptor or a server first",
             () if is_violated => "an invariant is already violated; rewind or restart first",
             () => {
-                self.chaos = Some(id);
-                self.mode = Mode::Playing;
+                self.sandbox.chaos = Some(id);
+                self.time.mode = Mode::Playing;
                 // Values that are typed start with it, as they do with Play.
                 return self.propose_all(self.prepared());
             }
@@ -80,7 +85,7 @@ impl Page {
                 .then(|| violation(session.run().cluster()))
         };
         if let Some(found) = found.flatten() {
-            self.chaos = None;
+            self.sandbox.chaos = None;
             self.notify(
                 format!("Chaos stopped: {found}. Rewind to see how it happened."),
                 false,

@@ -36,7 +36,7 @@ impl Page {
         match key {
             "PageDown" | "ArrowRight" | "ArrowDown" | " " | "Enter" | "n" => {
                 let is_over = self.teaching.asked.is_none()
-                    && self.next_stop.is_none()
+                    && self.notes.next_stop.is_none()
                     && (run.is_changed() || self.note_after(run).is_none());
                 match is_over {
                     true => Onward::after(&run.scenario().id)?.lesson(),

@@ -30,12 +30,12 @@ impl Page {
     /// Returns the clock that the page needs now.
     pub fn clock(&self) -> Clock {
         // With manual delivery no time passes between events, so there is nothing to animate.
-        let jumps = || (self.reduced_motion)() || self.beside().is_none() && self.is_in_hand();
+        let jumps = || (self.time.reduced_motion)() || self.beside().is_none() && self.is_in_hand();
         match self.clock_mode() {
             Mode::Paused => Clock::Stopped,
             Mode::Reading => Clock::Timer(self.reading_time().unwrap_or_default()),
             Mode::Stepping if jumps() => Clock::Timer(0),
-            Mode::Playing if jumps() => Clock::Timer((STILL_TIME / self.speed) as u32),
+            Mode::Playing if jumps() => Clock::Timer((STILL_TIME / self.time.speed) as u32),
             Mode::Stepping | Mode::Playing | Mode::Rewinding => Clock::Frames,
         }
     }
@@ -43,7 +43,7 @@ impl Page {
     /// Returns the virtual time that the picture shows, in milliseconds.
     pub fn shown_instant(&self) -> f64 {
         self.beside()
-            .map_or(&self.instant, |beside| &beside.instant)
+            .map_or(&self.time.instant, |beside| &beside.instant)
             .get()
     }
 
@@ -60,20 +60,21 @@ impl Page {
 
     fn tick_beside(&self, beside: &Beside, frame: Option<f64>) -> Option<Action> {
         let next = beside.next.min(beside.comparison.end.0 as f64);
-        let glide = |passed| beside.instant.get() + passed * beside.pace * self.speed;
+        let glide = |passed| beside.instant.get() + passed * beside.pace * self.time.speed;
         beside.instant.set(frame.map_or(next, glide));
         (beside.instant.get() >= next).then_some(DUE)
     }
 
     fn jump(&self) -> Action {
-        match self.mode {
+        match self.time.mode {
             Mode::Reading => Action::Story(StoryAction::GoOn),
             Mode::Stepping => FINISH_STEP,
             _ => {
                 let due = self.next_due(self.session.borrow().run());
                 if let Some(due) = due.filter(|_| !self.is_in_hand()) {
-                    self.instant
-                        .set((due.0 as f64).min(self.next_note_at.get()));
+                    self.time
+                        .instant
+                        .set((due.0 as f64).min(self.time.next_note_at.get()));
                 }
                 DUE
             }
@@ -83,12 +84,12 @@ impl Page {
     fn glide(&self, passed: f64) -> Option<Action> {
         let session = self.session.borrow();
         let run = session.run();
-        let (now, shown) = (run.cluster().now().0 as f64, self.instant.get());
-        let note = self.next_note_at.get();
-        match (self.mode, self.next_due(run).map(|due| due.0 as f64)) {
+        let (now, shown) = (run.cluster().now().0 as f64, self.time.instant.get());
+        let note = self.time.next_note_at.get();
+        match (self.time.mode, self.next_due(run).map(|due| due.0 as f64)) {
             (Mode::Rewinding, _) => {
-                let instant = shown + passed * self.pace.get();
-                self.instant.set(instant.max(0.0));
+                let instant = shown + passed * self.time.pace.get();
+                self.time.instant.set(instant.max(0.0));
                 // The run follows at each event that the picture passes, and at the note.
                 (instant <= now.max(note)).then_some(DUE)
             }
@@ -98,16 +99,16 @@ impl Page {
                 if instant >= due {
                     return Some(FINISH_STEP);
                 }
-                self.instant.set(instant);
+                self.time.instant.set(instant);
                 None
             }
             (_, None) => Some(DUE),
             (_, Some(due)) => {
-                let instant = shown + passed * self.pace.get() * self.speed;
-                self.instant.set(instant);
+                let instant = shown + passed * self.time.pace.get() * self.time.speed;
+                self.time.instant.set(instant);
                 let is_crowded = run.cluster().count_under_way() > CROWD;
                 let batch = if is_crowded {
-                    BATCH * self.pace.get() * self.speed
+                    BATCH * self.time.pace.get() * self.time.speed
                 } else {
                     0.0
                 };

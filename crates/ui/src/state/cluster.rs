@@ -39,7 +39,7 @@ impl Page {
             ClusterAction::SetChaos(on) => self.set_chaos(on),
             ClusterAction::Tidy => {
                 self.rearrange("tidy up", &Run::tidy);
-                self.live_region = "Rearranged.".into();
+                self.feedback.live_region = "Rearranged.".into();
             }
         }
     }
@@ -65,10 +65,10 @@ impl Page {
         }
         // The card would cover what follows, and the tool is for one partition.
         if self.has_card() {
-            self.selected = None;
+            self.stage.selected = None;
         }
-        self.tool = Tool::Hand;
-        self.picked.clear();
+        self.stage.tool = Tool::Hand;
+        self.stage.picked.clear();
         // As long as nothing has happened, the first two change the scenario instead of the run.
         let hand = self.is_in_hand();
         if !hand && self.propose_first(&command) || self.cancel_first(&command) || self.is_full() {
@@ -83,7 +83,7 @@ impl Page {
         }
         // Whoever goes step by step is not hurried on.
         if !before && self.has_messages_in_flight() || was_at_rest && !hand && !self.is_at_rest() {
-            self.mode = Mode::Playing;
+            self.time.mode = Mode::Playing;
         }
     }
 

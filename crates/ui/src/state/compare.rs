@@ -73,7 +73,7 @@ impl Page {
     #[inline(always)]
     pub fn beside(&self) -> Option<&Rc<Beside>> {
         match has_tools() && self.screen == Screen::Compare {
-            true => self.compared.as_ref(),
+            true => self.comparing.shown.as_ref(),
             false => None,
         }
     }
@@ -90,7 +90,7 @@ impl Page {
             Action::Dialog(
                 action @ (DialogAction::Close(_) | DialogAction::Open(Dialog::Share)),
             ) => {
-                page.mode = Mode::Paused;
+                page.time.mode = Mode::Paused;
                 page.reduce_dialog(action);
             }
             // Who goes elsewhere is done with it.
@@ -100,7 +100,7 @@ impl Page {
             }
             _ => return self,
         }
-        page.latest_mode.set(page.clock_mode());
+        page.time.latest_mode.set(page.clock_mode());
         page.into()
     }
 
@@ -111,7 +111,7 @@ impl Page {
             CompareAction::Lines(lines) => self.compare_lines(lines),
             CompareAction::Telling => self.compare_telling(),
             CompareAction::Swap => {
-                if let Some(beside) = self.compared.clone() {
+                if let Some(beside) = self.comparing.shown.clone() {
                     let swapped = Comparison::clone(&beside.comparison).swapped();
                     self.put_beside(swapped, Some(beside.instant.get()));
                 }
@@ -167,8 +167,8 @@ impl Page {
         let own = telling(self.session.borrow().run());
         match own {
             Ok(same) if same.parting.is_none() => {
-                let example =
-                    built_in(self.example()).and_then(|scenario| Run::new(scenario.into()).ok());
+                let example = built_in(self.profile().example)
+                    .and_then(|scenario| Run::new(scenario.into()).ok());
                 let Some(example) = example else { return };
                 if let Ok(comparison) = telling(&example) {
                     let text = format!(
@@ -184,27 +184,20 @@ impl Page {
         }
     }
 
-    /// Returns a lesson in which breaking a rule changes the outcome.
-    fn example(&self) -> &'static str {
-        if self.is_log() {
-            "log-asked-twice"
-        } else {
-            "late-proposer"
-        }
-    }
-
     /// Returns the example's run while it is compared in place of the user's.
     pub fn compared_example(&self) -> Option<&Run> {
         let comparison = &self.beside()?.comparison;
         let is_example = |run: &&Run| {
-            run.scenario().id == self.example() && run.scenario().setup.rules().is_empty()
+            run.scenario().id == self.profile().example && run.scenario().setup.rules().is_empty()
         };
         let example = comparison
             .sides
             .iter()
             .map(|side| &side.run)
             .find(is_example);
-        example.filter(|_| comparison.any_rule.is_some() && self.scenario().id != self.example())
+        example.filter(|_| {
+            comparison.any_rule.is_some() && self.scenario().id != self.profile().example
+        })
     }
 
     /// Shows the run as it goes with a rule beside how it goes without it.
@@ -279,7 +272,7 @@ impl Page {
 
     /// What the page around an embedded one asked to be compared, in what it shows now.
     pub(super) fn compare_as_asked(&mut self) {
-        if let Some(rule) = self.asked_rule {
+        if let Some(rule) = self.comparing.asked_rule {
             self.compare_rule(rule);
         }
     }
@@ -287,20 +280,20 @@ impl Page {
     /// Shows a comparison, at this time or at its end, where both outcomes are seen.
     fn put_beside(&mut self, comparison: Comparison, at: Option<f64>) {
         let end = comparison.end.0 as f64;
-        let from = match &self.compared {
+        let from = match &self.comparing.shown {
             Some(before) if self.screen == Screen::Compare => before.from,
             _ => self.screen,
         };
         self.screen = Screen::Compare;
-        self.mode = Mode::Paused;
+        self.time.mode = Mode::Paused;
         self.dialog = None;
-        self.selected = None;
+        self.stage.selected = None;
         let instant = Rc::new(Cell::new(at.unwrap_or(end).min(end)));
         let pages = comparison
             .sides
             .each_ref()
             .map(|side| self.side_page(side.run.clone(), &instant));
-        self.compared = Some(Rc::new(Beside {
+        self.comparing.shown = Some(Rc::new(Beside {
             comparison: Rc::new(comparison),
             pages,
             instant,
@@ -313,33 +306,34 @@ impl Page {
 
     /// The page of one side: it shows its run, and takes no gestures.
     fn side_page(&self, run: Run, instant: &Rc<Cell<f64>>) -> Page {
-        Page {
+        let mut page = Page {
             session: Rc::new(RefCell::new(Session::from_run(run))),
-            instant: instant.clone(),
-            view: View::default(),
             // So it shows no plans and no notes.
             embed: Some(Controls::None),
-            seen_as: None,
             goal: None,
-            note: None,
-            next_stop: None,
-            notices: Vec::new(),
-            compared: None,
             ..self.clone()
-        }
+        };
+        page.time.instant = instant.clone();
+        (page.stage.view, page.stage.seen_as) = (View::default(), None);
+        (page.notes.shown, page.notes.next_stop) = (None, None);
+        page.feedback.notices.clear();
+        page.comparing.shown = None;
+        page
     }
 
     /// Both sides show what has happened at the instant. While time passes they take turns, one in a frame: to draw both
     /// in the same one would take too long.
     fn follow_instant(&mut self) {
-        let Some(before) = &self.compared else { return };
+        let Some(before) = &self.comparing.shown else {
+            return;
+        };
         let instant = before.instant.get();
         let now = Millis(instant as u64);
         let due = |side: usize| {
             let session = before.pages[side].session.borrow();
             next_recorded(session.run()).map_or(u64::MAX, |due| due.0)
         };
-        let plays = self.mode == Mode::Playing;
+        let plays = self.time.mode == Mode::Playing;
         let turn = usize::from(due(1) < due(0));
         // Playing again from the end takes both back at once.
         let is_ahead = before
@@ -368,15 +362,15 @@ impl Page {
             let differs: Option<[Rc<[About]>; 2]> = is_level.then(|| differing(runs).map(Rc::from));
             for (side, page) in pages.iter_mut().enumerate() {
                 let differs = differs.as_ref().map(|sides| sides[side].clone());
-                let differs = differs.filter(|now| page.differing.as_ref() != Some(now));
-                if follows(side) || differs.is_some() || page.mode != self.mode {
+                let differs = differs.filter(|now| page.comparing.differing.as_ref() != Some(now));
+                if follows(side) || differs.is_some() || page.time.mode != self.time.mode {
                     page.revision = self.revision;
                 }
-                page.differing = differs.or(page.differing.take());
-                page.mode = self.mode;
+                page.comparing.differing = differs.or(page.comparing.differing.take());
+                page.time.mode = self.time.mode;
             }
         }
-        self.compared = Some(Rc::new(Beside {
+        self.comparing.shown = Some(Rc::new(Beside {
             comparison: before.comparison.clone(),
             instant: before.instant.clone(),
             pages,
@@ -385,7 +379,7 @@ impl Page {
             from: before.from,
         }));
         if self.embed.is_some() {
-            self.instant.set(instant);
+            self.time.instant.set(instant);
             self.session.borrow_mut().run_mut().seek(now);
         }
     }
@@ -396,7 +390,7 @@ impl Page {
     }
 
     fn reduce_time_beside(&mut self, action: TimeAction) {
-        let Some(beside) = self.compared.clone() else {
+        let Some(beside) = self.comparing.shown.clone() else {
             return;
         };
         let (now, end) = (beside.instant.get(), beside.comparison.end.0 as f64);
@@ -411,14 +405,14 @@ impl Page {
                 mode = Mode::Playing;
             }
             TimeAction::Due => {
-                if now < end && self.mode == Mode::Playing {
+                if now < end && self.time.mode == Mode::Playing {
                     mode = Mode::Playing;
                 }
                 go(now);
             }
             TimeAction::SetSpeed(speed) => {
-                self.speed = speed;
-                mode = self.mode;
+                self.time.speed = speed;
+                mode = self.time.mode;
             }
             TimeAction::Pause => {}
             TimeAction::Step | TimeAction::FinishStep => go(beside.next),
@@ -429,26 +423,31 @@ impl Page {
             TimeAction::Seek(time) | TimeAction::RunTo(time) => go(time.0 as f64),
             TimeAction::SeekEvent(_) => go(end),
         }
-        self.mode = mode;
+        self.time.mode = mode;
         self.follow_instant();
         self.say_how_they_stand();
     }
 
     /// Who does not see the two hears how they stand, whenever time stands still.
     fn say_how_they_stand(&mut self) {
-        let Some(beside) = self.compared.as_ref().filter(|_| self.mode == Mode::Paused) else {
+        let Some(beside) = self
+            .comparing
+            .shown
+            .as_ref()
+            .filter(|_| self.time.mode == Mode::Paused)
+        else {
             return;
         };
         let sides = beside.comparison.sides.iter().zip(beside.standings());
         let says = sides.map(|(side, standing)| format!(" {}: {}", side.name, standing.says));
         let time = Millis(beside.instant.get() as u64);
         let time = beside.comparison.moment(time);
-        self.live_region = format!("{time}.{}", says.collect::<String>()).into();
+        self.feedback.live_region = format!("{time}.{}", says.collect::<String>()).into();
     }
 
     /// Shows one of the two alone, at the same moment. It is where it was, or new in the session.
     fn keep_side(&mut self, side: usize) {
-        let Some(beside) = self.compared.clone() else {
+        let Some(beside) = self.comparing.shown.clone() else {
             return;
         };
         let Some(kept) = beside.comparison.sides.get(side) else {
@@ -477,13 +476,13 @@ impl Page {
     /// Back to where the reader was.
     fn leave_comparison(&mut self) {
         // An embedded page shows what its author chose, and has nothing else.
-        let Some(beside) = self.compared.clone() else {
+        let Some(beside) = self.comparing.shown.clone() else {
             return;
         };
-        self.mode = Mode::Paused;
+        self.time.mode = Mode::Paused;
         self.screen = beside.from;
         self.dialog = None;
-        self.live_region = "".into();
+        self.feedback.live_region = "".into();
         self.sync_clock();
     }
 }

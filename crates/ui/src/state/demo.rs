@@ -25,7 +25,7 @@ impl Page {
         let mut page = Self::new(&wanted, reduced_motion);
         page.screen = Screen::Front;
         page.start_round(crashed);
-        page.latest_mode.set(page.clock_mode());
+        page.time.latest_mode.set(page.clock_mode());
         page.update_clock();
         page
     }
@@ -47,7 +47,7 @@ impl Page {
         let is_undecided = self.session.borrow().run().cluster().chosen().is_none();
         if crashed.contains(&process) {
             crashed.retain(|other| *other != process);
-        } else if self.mode == Mode::Playing && is_undecided {
+        } else if self.time.mode == Mode::Playing && is_undecided {
             return self.run_to_command().apply(crash(process));
         } else {
             crashed.push(process);
@@ -60,6 +60,6 @@ impl Page {
         for process in crashed {
             self.run_to_command().apply(crash(process));
         }
-        self.mode = Mode::Playing;
+        self.time.mode = Mode::Playing;
     }
 }

@@ -167,14 +167,14 @@ fn stale_read_script(scenario: &Scenario, lease: u64) -> Option<Vec<(Millis, Com
 impl Page {
     /// Whether the cluster on the stage offers experiments.
     pub fn offers_experiments(&self) -> bool {
-        let is_live = self.is_log() && self.scenario().setup.heartbeat.is_some();
+        let is_live = self.scenario().setup.heartbeat.is_some();
         let is_free = self.embed.is_none() && self.goal.is_none() && self.lesson().is_none();
         self.is_sandbox() && is_live && is_free && !self.is_in_hand()
     }
 
     /// What to watch, while the latest experiment is part of the shown run.
     pub fn watch(&self) -> Option<&str> {
-        let (id, commands, text) = self.watch.as_ref()?;
+        let (id, commands, text) = self.sandbox.watch.as_ref()?;
         let session = self.session.borrow();
         let run = session.run();
         (run.id() == *id && run.commands_done() == *commands).then_some(text)
@@ -202,16 +202,17 @@ impl Page {
         {
             let session = self.session.borrow();
             let run = session.run();
-            self.watch = Some((run.id(), run.commands_done(), watch.into()));
+            self.sandbox.watch = Some((run.id(), run.commands_done(), watch.into()));
             // Undo takes back all of its commands at once.
             if let Some((first, _)) = run.commands().nth(before) {
-                self.started_together
+                self.history
+                    .started_together
                     .push((run.id(), first.steps..run.cursor().steps));
             }
         }
-        (self.selected, self.past_end) = (None, true);
+        (self.stage.selected, self.time.past_end) = (None, true);
         self.sync_clock();
-        self.mode = Mode::Playing;
+        self.time.mode = Mode::Playing;
     }
 
     /// Repairs what earlier experiments broke, so that a quorum remains, and carries out the next one.
@@ -268,7 +269,7 @@ impl Page {
             scenario,
             Some(Change::terms(why, "They are fixed within a run")),
         );
-        self.notices.clear();
+        self.feedback.notices.clear();
         self.session.borrow_mut().run_mut().run_until(start);
         Ok(format!(
             "In this new run, {0} holds a lease, is cut off, and has a clock that is far too slow. Watch a new leader change x; at {end} ms, {0} answers a read with the old value.",

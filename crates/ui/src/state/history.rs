@@ -62,14 +62,14 @@ impl Page {
 
     /// Another run is shown, and rests where it was left.
     pub(super) fn on_run_switched(&mut self) {
-        self.selected = None;
-        self.picked.clear();
+        self.stage.selected = None;
+        self.stage.picked.clear();
         self.drop_proposed_drafts();
         {
             let session = self.session.borrow();
             let run = session.run();
             // Who had let it go on beyond its end is not stopped there again.
-            self.past_end = run.cursor().time > run.scenario().until;
+            self.time.past_end = run.cursor().time > run.scenario().until;
         }
         self.pause();
     }
@@ -77,19 +77,27 @@ impl Page {
     /// What undo would take back, in words.
     pub fn undoable(&self) -> Option<String> {
         let session = self.session.borrow();
-        describe(&session, self.command_to_undo(&session), &self.undo_stack)
+        describe(
+            &session,
+            self.command_to_undo(&session),
+            &self.history.undo_stack,
+        )
     }
 
     /// What redo would bring back.
     pub fn redoable(&self) -> Option<String> {
         let session = self.session.borrow();
-        describe(&session, self.command_to_redo(&session), &self.redo_stack)
+        describe(
+            &session,
+            self.command_to_redo(&session),
+            &self.history.redo_stack,
+        )
     }
 
     /// The run's last command, even if the user has rewound past it, unless the cluster was edited after it.
     fn command_to_undo<'s>(&self, session: &'s Session) -> Option<&'s Command> {
         let run = session.run();
-        let edit = top(&self.undo_stack, session).filter(|step| step.shown == run.id());
+        let edit = top(&self.history.undo_stack, session).filter(|step| step.shown == run.id());
         let (index, (_, last)) = run.commands().enumerate().last()?;
         edit.is_none_or(|edit| edit.commands <= index)
             .then_some(last)
@@ -98,7 +106,7 @@ impl Page {
     /// The run's last undone command, unless an edit was undone after it.
     fn command_to_redo<'s>(&self, session: &'s Session) -> Option<&'s Command> {
         let run = session.run();
-        let edit = top(&self.redo_stack, session).filter(|step| step.shown == run.id());
+        let edit = top(&self.history.redo_stack, session).filter(|step| step.shown == run.id());
         run.redoable()
             .filter(|_| edit.is_none_or(|edit| edit.commands > run.commands().count()))
     }
@@ -106,8 +114,8 @@ impl Page {
     /// Makes the edit that was just made the next thing to undo.
     pub(super) fn record_edit(&mut self, what: String, target: Target) {
         let step = UndoStep::new(what, target, self.session.borrow().run());
-        self.undo_stack.push(step);
-        self.redo_stack.clear();
+        self.history.undo_stack.push(step);
+        self.history.redo_stack.clear();
     }
 
     /// Makes leaving a saved run the next thing to undo. Otherwise Undo would change that run out of sight.
@@ -125,14 +133,16 @@ impl Page {
     pub(super) fn run_to_command(&mut self) -> RefMut<'_, Run> {
         let run = RefMut::map(self.session.borrow_mut(), Session::run_mut);
         for step in self
+            .history
             .undo_stack
             .iter_mut()
             .filter(|step| step.shown == run.id())
         {
             step.commands = step.commands.min(run.commands_done());
         }
-        self.redo_stack.clear();
-        self.started_together
+        self.history.redo_stack.clear();
+        self.history
+            .started_together
             .retain(|(id, steps)| *id != run.id() || steps.end <= run.cursor().steps);
         run
     }
@@ -146,7 +156,7 @@ impl Page {
             let is_inside = |(id, steps): &(RunId, Range<u64>)| {
                 *id == run.id() && steps.start < done && done < steps.end
             };
-            if !self.started_together.iter().any(is_inside) {
+            if !self.history.started_together.iter().any(is_inside) {
                 break;
             }
         }
@@ -163,16 +173,16 @@ impl Page {
             });
             // A proposal that is taken back returns to its field.
             for (id, value) in before.into_iter().skip(self.proposals().len()) {
-                if !self.is_log() && self.draft(id).is_empty() {
+                if !self.profile().input.is_sequence && self.draft(id).is_empty() {
                     self.set_draft(id, value.to_string());
                 }
             }
             return;
         }
-        let step = last_possible(&mut self.undo_stack, &self.session.borrow());
+        let step = last_possible(&mut self.history.undo_stack, &self.session.borrow());
         if let Some(step) = step {
             let back = self.restore(step);
-            self.redo_stack.extend(back);
+            self.history.redo_stack.extend(back);
         }
     }
 
@@ -181,7 +191,7 @@ impl Page {
             self.repeat_within_group(Run::redo);
             return self.drop_proposed_drafts();
         }
-        let step = last_possible(&mut self.redo_stack, &self.session.borrow());
+        let step = last_possible(&mut self.history.redo_stack, &self.session.borrow());
         if let Some(step) = step {
             // Redoing a change of the cluster carries the values over, as the change itself did.
             let next = match &step.target {
@@ -198,7 +208,7 @@ impl Page {
                 self.draft_proposals(&next);
             }
             let back = self.restore(step);
-            self.undo_stack.extend(back);
+            self.history.undo_stack.extend(back);
         }
     }
 
@@ -251,7 +261,11 @@ impl Page {
     /// taken back. Returns which it is.
     pub(super) fn substitute_run(&mut self, gone: RunId) -> RunId {
         let now = self.session.borrow().run().id();
-        let changes = self.undo_stack.iter_mut().chain(&mut self.redo_stack);
+        let changes = self
+            .history
+            .undo_stack
+            .iter_mut()
+            .chain(&mut self.history.redo_stack);
         for step in changes {
             step.target.substitute(gone, now);
             if step.shown == gone {
@@ -290,7 +304,11 @@ impl Page {
         match renamed {
             Ok(()) if *old == *name => None,
             Ok(()) => {
-                let drafts = self.drafts.iter_mut().filter(|(known, _)| *known == old);
+                let drafts = self
+                    .sandbox
+                    .drafts
+                    .iter_mut()
+                    .filter(|(known, _)| *known == old);
                 drafts.for_each(|(known, _)| *known = name.into());
                 Some(old)
             }

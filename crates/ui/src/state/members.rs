@@ -22,10 +22,9 @@ impl Page {
         scenario.places = self.places();
         // A lesson turns retries off to keep its story short. The user's own cluster should not get stuck.
         let is_lesson = !scenario.notes.is_empty() && built_in(&scenario.id).is_some();
-        let protocol = scenario.setup.protocol;
         let retry = &mut scenario.setup.retry.backoff;
-        if is_lesson && *retry == Backoff::None && protocol.has_ballots() && !protocol.has_log() {
-            *retry = Backoff::Random;
+        if is_lesson && *retry == Backoff::None {
+            *retry = self.profile().backoff;
         }
         let session = self.session.borrow();
         let (was_tidy, count) = (is_tidy(&scenario), scenario.places.len());
@@ -51,12 +50,12 @@ impl Page {
         let old = self.session.borrow().run().id();
         let done = !self.session.borrow().run().given_commands().is_empty();
         let is_carried = |(_, command): &(_, Command)| {
-            matches!(command, Command::Propose { .. }) && !self.is_log()
+            matches!(command, Command::Propose { .. }) && !self.profile().input.is_sequence
         };
         let planned = !self.scenario().script.iter().all(is_carried);
         self.draft_proposals(&scenario);
         // Before `begin`, which takes the notices away.
-        let offers = self.notices.iter().map(|notice| notice.offers);
+        let offers = self.feedback.notices.iter().map(|notice| notice.offers);
         let is_replay = |offer: &Offer| matches!(offer, Offer::Replay(_));
         let offered = offers.rev().find(is_replay);
         let kept = self.begin(scenario, Some(Change::own(why, because)));
@@ -84,8 +83,8 @@ impl Page {
     }
 
     fn add_or_swap(&mut self, roles: Roles, place: Option<Place>, replaces: Option<ProcessId>) {
-        (self.selected, self.tool) = (None, Tool::Hand);
-        self.picked.clear();
+        (self.stage.selected, self.stage.tool) = (None, Tool::Hand);
+        self.stage.picked.clear();
         let (is_tidy, free) = {
             let session = self.session.borrow();
             let scenario = session.run().scenario();
@@ -107,7 +106,7 @@ impl Page {
         // A new client needs a command next, unless it sends its own.
         let ids = self.process_ids();
         if roles.client && ids.len() > before && self.scenario().setup.workload.is_none() {
-            self.selected = ids.last().copied().map(Thing::Process);
+            self.stage.selected = ids.last().copied().map(Thing::Process);
         }
     }
 
@@ -153,9 +152,9 @@ impl Page {
 
     /// Why a change of the acceptors begins another run.
     fn why_fixed(&self) -> &'static str {
-        match self.is_log() && !self.changes_through_log() {
-            true => "Membership changes are off (see Settings)",
-            false => "Acceptors are fixed within a run",
+        match self.changes_through_log() {
+            true => "Acceptors are fixed within a run",
+            false => self.profile().why_fixed,
         }
     }
 
@@ -193,7 +192,7 @@ impl Page {
         if let Err(error) = joined {
             self.notify(format!("Cannot do that: {error}."), true);
         } else if roles.acceptor && was_at_rest && !self.is_in_hand() {
-            self.mode = Mode::Playing;
+            self.time.mode = Mode::Playing;
         }
     }
 
@@ -214,14 +213,15 @@ impl Page {
             false => "Processes never leave a run",
         };
         let is_tidy = is_tidy(&self.scenario());
-        self.drafts
+        self.sandbox
+            .drafts
             .retain(|(known, _)| *known != scenario.setup.spec(id).name);
         scenario.remove(id);
         // Where everybody was in their place, the others close the gap.
         if is_tidy {
             scenario.places = tidy(&scenario.setup.processes);
         }
-        self.selected = None;
+        self.stage.selected = None;
         self.begin_own(scenario, format!("{name} is removed."), because);
     }
 
@@ -238,7 +238,7 @@ impl Page {
         };
         scenario.set_roles(id, roles);
         self.begin_own(scenario, format!("{name} changes roles."), because);
-        self.selected = Some(Thing::Process(id));
+        self.stage.selected = Some(Thing::Process(id));
     }
 
     fn name_of(&self, id: ProcessId) -> Option<String> {

@@ -3,7 +3,7 @@
 //! A component draws a [`Page`] and sends an [`Action`]; each group of actions has a reducer of its own.
 //! Nothing here needs a browser, so `tests/page` drives it natively.
 //!
-//! `Page::instant` is the time on screen. Every change increments `Page::revision`, which is all that components compare.
+//! `features` groups the state of a `Page`. Every change increments `Page::revision`, which is all that components compare.
 //! Time stands still behind a dialog, so a shared link holds the moment that the user saw. In a lesson, playback stops at
 //! each note (`story`), and in quiz mode before each prediction (`asking`). Compare (`compare`) makes a `Page` for each
 //! side, and allows only actions that do not change a cluster.
@@ -23,6 +23,7 @@ mod compare;
 mod demo;
 mod edition;
 mod experiments;
+mod features;
 mod full;
 mod history;
 mod judged;
@@ -45,9 +46,10 @@ mod teaching;
 mod time;
 mod undo_step;
 
+pub use crate::view::profile::Timing;
 pub use action::{
     Action, Brought, ClusterAction, CompareAction, DialogAction, GoalAction, HandAction,
-    HistoryAction, NoticeAction, OpenAction, ScreenAction, StoryAction, TimeAction, Timing, Unread,
+    HistoryAction, NoticeAction, OpenAction, ScreenAction, StoryAction, TimeAction, Unread,
     ViewAction,
 };
 pub use choices::{Dialog, Experiment, LineRef, Mode, Screen, Stop, Tab, Thing, Tool};

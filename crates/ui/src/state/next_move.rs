@@ -104,8 +104,8 @@ impl Page {
             return advice;
         }
         if cluster.chosen().is_some() || setup.workload.is_some() {
-            // A replicated log is never finished.
-            if self.is_log() {
+            // A sequence of commands is never finished.
+            if self.profile().input.is_sequence {
                 if let Some(id) = stranded(cluster) {
                     let add = Command::change_server(Some(id), None);
                     advice.offer(cluster, format!("Add {}", name(id)), add);
@@ -120,19 +120,19 @@ impl Page {
                 Action::Cluster(ClusterAction::Add(roles, None)),
             )
         };
-        let can_add = self.is_sandbox() && !self.is_log();
+        let can_add = |roles| self.is_sandbox() && self.profile().offers(roles);
         match obstacle {
-            Some(Obstacle::NoAcceptor) if can_add => {
+            Some(Obstacle::NoAcceptor) if can_add(Roles::ACCEPTOR) => {
                 advice.moves.push(add("an acceptor", Roles::ACCEPTOR))
             }
-            Some(Obstacle::NoProposer) if can_add => {
+            Some(Obstacle::NoProposer) if can_add(Roles::PROPOSER) => {
                 advice.moves.push(add("a proposer", Roles::PROPOSER))
             }
             Some(Obstacle::SplitVote { .. }) => advice
                 .moves
                 .push(("Start over".into(), Action::Time(TimeAction::Restart))),
             None if !self.is_at_rest() => {
-                advice.why = match (self.resumes, advice.moves.is_empty()) {
+                advice.why = match (self.time.resumes, advice.moves.is_empty()) {
                     (true, _) => "Paused while you choose; playback resumes afterward.",
                     (_, true) => "",
                     _ if reaches_quorum(cluster) => "Some links are cut.",
@@ -181,10 +181,7 @@ impl Page {
             return format!("{who} did not hear from a quorum and has no retry timer.");
         }
         let Some(value) = cluster.values().last() else {
-            return match self.is_log() {
-                true => "Select a server or a client, and type a command.".into(),
-                false => "Select a proposer and type a value.".into(),
-            };
+            return self.profile().input.prompt.into();
         };
         let can_propose = |&process: &ProcessId| {
             let value = value.clone();

@@ -45,7 +45,7 @@ impl Page {
         }
         let opened = wanted.link.as_ref().map(|link| {
             // What is wrong beside the link stays.
-            let mut wrong = page.notices.clone();
+            let mut wrong = page.feedback.notices.clone();
             wrong.retain(|notice| notice.wrong);
             let opened = page.open_link(link);
             if opened {
@@ -56,7 +56,7 @@ impl Page {
                 if has_tools() {
                     page.goal = wanted.goal.map(|goal| Rc::new(StartedGoal::begin(goal).0));
                 }
-                page.notices.splice(..0, wrong);
+                page.feedback.notices.splice(..0, wrong);
             }
             opened
         });
@@ -73,12 +73,12 @@ impl Page {
             match page.tells() || page.has_story() && wanted.link.is_none() {
                 _ if page.beside().is_some() => page.play_beside(),
                 true => page.reduce_story(StoryAction::Begin, None),
-                false if page.has_story() => page.mode = Mode::Playing,
+                false if page.has_story() => page.time.mode = Mode::Playing,
                 false => page.perform(),
             }
         }
         page.find_lesson();
-        page.latest_mode.set(page.clock_mode());
+        page.time.latest_mode.set(page.clock_mode());
         page.update_clock();
         page
     }
@@ -155,9 +155,9 @@ impl Page {
                 self.open_link(&link);
             }
             OpenAction::Sent(scenario) => {
-                self.selected = None;
+                self.stage.selected = None;
                 self.unavailable = None;
-                self.notices.clear();
+                self.feedback.notices.clear();
                 self.begin_and_keep(Scenario::clone(&scenario), None, false);
                 if has_tools() {
                     self.compare_as_asked();
@@ -165,14 +165,14 @@ impl Page {
             }
             OpenAction::Nothing(why) => {
                 self.unavailable = Some(why.into());
-                self.mode = Mode::Paused;
+                self.time.mode = Mode::Paused;
             }
             _ if !has_tools() => {}
             OpenAction::BuiltIn(id) => {
                 self.dialog = None;
                 self.goal = None;
                 if let Some(scenario) = built_in(id) {
-                    self.selected = None;
+                    self.stage.selected = None;
                     let own = self.is_own();
                     self.begin_and_keep(scenario, None, own);
                     if id == LIVE {
@@ -180,7 +180,7 @@ impl Page {
                     }
                 }
             }
-            OpenAction::Starter { log } => self.switch_protocol(log),
+            OpenAction::Starter(protocol) => self.switch_protocol(protocol),
             OpenAction::Sandbox if !self.has_story() => {}
             OpenAction::Sandbox => self.open_sandbox(false),
             OpenAction::Blank => self.open_sandbox(true),
@@ -194,30 +194,30 @@ impl Page {
             OpenAction::Own(scenario) => {
                 self.dialog = None;
                 self.goal = None;
-                self.selected = None;
+                self.stage.selected = None;
                 self.begin_and_keep(Scenario::clone(&scenario), None, true);
                 self.say_what_is_left_out();
             }
             OpenAction::Counterexample(scenario) => {
                 let old = self.session.borrow().number();
                 let checked = self.session.borrow().run().id();
-                self.selected = None;
+                self.stage.selected = None;
                 self.begin_and_keep(Scenario::clone(&scenario), None, true);
-                self.checked = Some((self.session.borrow().run().id(), checked));
+                self.checks.checked = Some((self.session.borrow().run().id(), checked));
                 let text = format!("This is the shortest run that gets there. Run {old} is saved.");
                 self.notify(text, false);
                 self.reduce_story(StoryAction::Begin, None);
             }
             OpenAction::Loop(scenario, round) => {
-                self.selected = None;
+                self.stage.selected = None;
                 self.begin_and_keep(Scenario::clone(&scenario), None, true);
                 let run = self.session.borrow().run().id();
-                self.round = Some((run, round));
-                self.mode = Mode::Playing;
+                self.checks.round = Some((run, round));
+                self.time.mode = Mode::Playing;
             }
             OpenAction::Unread(brought) => {
                 self.dialog = None;
-                self.unread.set(Some(brought));
+                self.imports.unread.set(Some(brought));
             }
             OpenAction::Log(action) => self.reduce_log(action),
             OpenAction::Files { files, left } => self.open_files(files, left),
@@ -236,7 +236,7 @@ impl Page {
 
     /// The run that was checked, while its counterexample is shown.
     pub fn checked_run(&self) -> Option<RunId> {
-        let (session, (counterexample, checked)) = (self.session.borrow(), self.checked?);
+        let (session, (counterexample, checked)) = (self.session.borrow(), self.checks.checked?);
         (session.run().id() == counterexample && session.get(checked).is_some()).then_some(checked)
     }
 
@@ -293,10 +293,10 @@ impl Page {
                 &self.scenario().setup,
             )
         });
-        self.note = None;
-        self.view = View::default();
-        self.drafts.clear();
-        self.notices.clear();
+        self.notes.shown = None;
+        self.stage.view = View::default();
+        self.sandbox.drafts.clear();
+        self.feedback.notices.clear();
         if new != old {
             self.notify(
                 format!("The link opened as run {new}. Run {old} is saved."),
@@ -354,7 +354,7 @@ impl Page {
         let scenario = match Scenario::parse(text) {
             Ok(scenario) => {
                 self.goal = None;
-                self.selected = None;
+                self.stage.selected = None;
                 self.begin_and_keep(scenario, None, true);
                 self.say_what_is_left_out();
                 return Ok(());

@@ -10,8 +10,8 @@ impl Page {
     pub(super) fn reduce_log(&mut self, action: LogAction) {
         match action {
             LogAction::Begin(name) => {
-                (self.dialog, self.trace_error) = (None, None);
-                self.own_log = Some(OwnLog::Read(name));
+                (self.dialog, self.imports.trace_error) = (None, None);
+                self.imports.trace = Some(OwnLog::Read(name));
             }
             LogAction::Judged(judged) => {
                 // The stage must not show an earlier trace beside this verdict, and only the sandbox has room for one.
@@ -25,15 +25,15 @@ impl Page {
                 });
                 // The note of the line is spoken by itself.
                 if !self.has_story() || run.is_none() {
-                    self.live_region = format!("{}: {}.", judged.name, judged.says).into();
+                    self.feedback.live_region = format!("{}: {}.", judged.name, judged.says).into();
                 }
-                self.own_log = Some(OwnLog::Judged(judged, run));
+                self.imports.trace = Some(OwnLog::Judged(judged, run));
             }
             LogAction::Failed(why) => {
-                self.own_log = None;
-                (self.dialog, self.trace_error) = (Some(Dialog::Log), Some(why.into()));
+                self.imports.trace = None;
+                (self.dialog, self.imports.trace_error) = (Some(Dialog::Log), Some(why.into()));
             }
-            LogAction::Close => self.own_log = None,
+            LogAction::Close => self.imports.trace = None,
         }
     }
 
@@ -41,7 +41,7 @@ impl Page {
     fn show_log(&mut self, scenario: Scenario) {
         let until = scenario.until;
         self.goal = None;
-        self.selected = None;
+        self.stage.selected = None;
         self.begin_and_keep(scenario, None, true);
         self.reduce_time(TimeAction::RunTo(until));
         let wrong = wrong_line(self.session.borrow().run()).map(|wrong| wrong.mark.event);
@@ -52,7 +52,7 @@ impl Page {
 
     /// What is said about the log that the run plays which is shown, or about one that none can play.
     pub fn judged(&self) -> Option<&Judged> {
-        match &self.own_log {
+        match &self.imports.trace {
             Some(OwnLog::Judged(judged, run)) => {
                 let shown = self.session.borrow().run().id();
                 run.is_none_or(|run| run == shown).then_some(judged)

@@ -14,7 +14,7 @@ impl Page {
         }
         self.teaching.presents = presents;
         self.teaching.is_blank = false;
-        self.selected = None;
+        self.stage.selected = None;
         self.dialog = None;
         let id = self.scenario().id.clone();
         // Whoever leaves is where the same story is told to one reader.
@@ -29,7 +29,7 @@ impl Page {
     /// Goes to the moment at which a value is chosen, and lets happen what has not happened until then.
     pub(super) fn show_choice(&mut self) {
         self.teaching.asked = None;
-        self.note = None;
+        self.notes.shown = None;
         let found = {
             let mut session = self.session.borrow_mut();
             let room = room(&session);

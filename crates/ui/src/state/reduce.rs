@@ -29,7 +29,7 @@ impl Page {
         let mut page = Page::clone(&self);
         page.revision += 1;
         // Who only looks around while time stands still changes nothing in the session.
-        if !page.mode.is_still() || !matches!(action, Action::View(_)) || page.is_demo() {
+        if !page.time.mode.is_still() || !matches!(action, Action::View(_)) || page.is_demo() {
             page.edits += 1;
         }
         // Before time catches up, since what has passed by itself is to be told too.
@@ -42,7 +42,7 @@ impl Page {
         let had_notes =
             matches!(action, Action::Cluster(_)) && page.is_sandbox() && page.has_story();
         // Catching up may reach the note that Next was to hurry to. It has not been seen yet.
-        let arrived = self.mode == Mode::Playing && page.mode.is_still();
+        let arrived = self.time.mode == Mode::Playing && page.time.mode.is_still();
         let had_quiz = page.has_open_quiz();
         let is_edit = matches!(action, Action::Cluster(_));
         page.update_bookmark();
@@ -62,14 +62,14 @@ impl Page {
             );
         }
         // The events take the place of notes that an edit has made obsolete, so that the canvas keeps its size.
-        page.details |= had_notes && !page.has_story();
+        page.panels.details |= had_notes && !page.has_story();
         // What was done may have taken away what the open card is about.
         page.close_stale_card(subject);
-        if page.selected.is_none() && page.tool == Tool::Hand {
+        if page.stage.selected.is_none() && page.stage.tool == Tool::Hand {
             page.resume();
         }
         page.announce(before, by_clock);
-        page.latest_mode.set(page.clock_mode());
+        page.time.latest_mode.set(page.clock_mode());
         page.update_clock();
         page.into()
     }
@@ -79,15 +79,15 @@ impl Page {
         if !action.leaves_notices() {
             let building = action.goes_on_building();
             // What is wrong stays, and while a cluster is built so does the offer to repeat what was done.
-            self.notices.retain(|notice| {
+            self.feedback.notices.retain(|notice| {
                 notice.wrong || building && matches!(notice.offers, Offer::Replay(_))
             });
         }
         if !action.leaves_note() {
-            self.note = None;
+            self.notes.shown = None;
         }
         // The user who takes control of time, or goes elsewhere, does not expect playback to resume.
-        self.resumes &= matches!(
+        self.time.resumes &= matches!(
             action,
             Action::View(_)
                 | Action::Notice(_)
@@ -105,7 +105,7 @@ impl Page {
         // where that led.
         let next_stop = match action.leaves_time() {
             true => None,
-            false => self.next_stop.take(),
+            false => self.notes.next_stop.take(),
         };
         self.screen = self.screen_for(&action);
         if self.reduce_asked(&action) {
@@ -140,7 +140,7 @@ impl Page {
                 self.dialog = None;
                 self.goal = goal.map(|goal| {
                     let (started, scenario) = StartedGoal::begin(goal);
-                    self.selected = None;
+                    self.stage.selected = None;
                     self.begin_and_keep(scenario, None, true);
                     Rc::new(started)
                 });
@@ -159,66 +159,69 @@ impl Page {
                 self.toggle_process(id)
             }
             ViewAction::Select(_) if self.is_demo() => {}
-            ViewAction::Select(Some(Thing::Process(id))) if self.tool == Tool::Partition => {
+            ViewAction::Select(Some(Thing::Process(id))) if self.stage.tool == Tool::Partition => {
                 self.pick(id)
             }
             ViewAction::Select(thing) => {
                 match thing {
-                    Some(_) if self.mode == Mode::Reading => self.mode = Mode::Paused,
+                    Some(_) if self.time.mode == Mode::Reading => self.time.mode = Mode::Paused,
                     // It would be gone before the user had chosen what to do with it.
                     Some(Thing::Message(_)) => self.hold_playback(),
                     Some(_) if self.is_sandbox() => self.hold_playback(),
                     _ => {}
                 }
-                self.selected = thing;
+                self.stage.selected = thing;
             }
             ViewAction::SetTool(tool) => {
                 if tool == Tool::Partition {
-                    self.selected = None;
+                    self.stage.selected = None;
                     self.hold_playback();
                 }
-                self.picked.clear();
-                self.tool = tool;
+                self.stage.picked.clear();
+                self.stage.tool = tool;
             }
-            ViewAction::ShowTab(tab) => (self.tab, self.details) = (tab, true),
-            ViewAction::ShowDetails(open) => self.details = open,
+            ViewAction::ShowTab(tab) => (self.panels.tab, self.panels.details) = (tab, true),
+            ViewAction::ShowDetails(open) => self.panels.details = open,
             ViewAction::ShowDiagram(open)
                 if self.screen == Screen::Lesson && self.embed.is_none() =>
             {
-                self.lesson_diagram = open
+                self.panels.lesson_diagram = open
             }
-            ViewAction::ShowDiagram(open) => self.diagram = open,
+            ViewAction::ShowDiagram(open) => self.panels.diagram = open,
             ViewAction::Draft(id, text) => self.set_draft(id, text),
-            ViewAction::SetView(view) => self.view = view,
+            ViewAction::SetView(view) => self.stage.view = view,
             ViewAction::SeeAs(id) => {
                 let run = self.session.borrow().run().id();
-                self.seen_as = id.map(|id| (run, id));
-                // The card would cover the log.
-                self.selected = self.selected.filter(|_| !self.is_log());
+                self.stage.seen_as = id.map(|id| (run, id));
+                // The card would cover the panel.
+                self.stage.selected = self
+                    .stage
+                    .selected
+                    .filter(|_| self.profile().panel.is_none());
             }
         }
     }
 
     fn pick(&mut self, id: ProcessId) {
-        match self.picked.contains(&id) {
-            true => self.picked.retain(|&other| other != id),
-            false => self.picked.push(id),
+        match self.stage.picked.contains(&id) {
+            true => self.stage.picked.retain(|&other| other != id),
+            false => self.stage.picked.push(id),
         }
     }
 
     /// Pauses while the user picks an action. In the sandbox, playback resumes afterward.
     fn hold_playback(&mut self) {
-        if self.mode == Mode::Playing {
-            self.resumes =
-                self.is_sandbox() && self.next_stop.take().is_none() && !self.is_in_hand();
+        if self.time.mode == Mode::Playing {
+            self.time.resumes =
+                self.is_sandbox() && self.notes.next_stop.take().is_none() && !self.is_in_hand();
             self.pause();
         }
     }
 
     /// Plays on, if playback was only waiting for the user.
     pub(super) fn resume(&mut self) {
-        if std::mem::take(&mut self.resumes) {
-            self.mode = Mode::Playing;
+        if std::mem::take(&mut self.time.resumes) {
+            self.time.mode = Mode::Playing;
         }
     }
 
@@ -244,29 +247,29 @@ impl Page {
                 self.offer(Offer::OpenOther);
             }
             NoticeAction::Explain(why) => self.notify(format!("Not possible now: {why}."), false),
-            NoticeAction::Announce(text) => self.live_region = text.into(),
-            NoticeAction::Dismiss(id) => self.notices.retain(|notice| notice.id != id),
+            NoticeAction::Announce(text) => self.feedback.live_region = text.into(),
+            NoticeAction::Dismiss(id) => self.feedback.notices.retain(|notice| notice.id != id),
         }
     }
 
     pub(super) fn notify(&mut self, text: String, wrong: bool) {
         // Said once, however often it happens.
-        self.notices.retain(|notice| *notice.text != text);
+        self.feedback.notices.retain(|notice| *notice.text != text);
         // And no more than can be read.
-        let many = (self.notices.len() + 1).saturating_sub(NOTICES);
-        self.notices.drain(..many);
-        self.notices.push(Notice {
-            id: self.next_notice,
+        let many = (self.feedback.notices.len() + 1).saturating_sub(NOTICES);
+        self.feedback.notices.drain(..many);
+        self.feedback.notices.push(Notice {
+            id: self.feedback.next_notice,
             text: text.into(),
             wrong,
             offers: Offer::Nothing,
         });
-        self.next_notice += 1;
+        self.feedback.next_notice += 1;
     }
 
     /// The last notice has a button.
     pub(super) fn offer(&mut self, offer: Offer) {
-        if let Some(notice) = self.notices.last_mut() {
+        if let Some(notice) = self.feedback.notices.last_mut() {
             notice.offers = offer;
         }
     }

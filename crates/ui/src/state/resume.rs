@@ -41,9 +41,13 @@ impl Page {
         let session = self.session.borrow();
         let run = session.run();
         let step = run.beat_before_change().or(self.latest_note(run));
-        let has_ended = self.bookmark.as_ref().is_some_and(|its| its.has_ended)
+        let has_ended = self
+            .notes
+            .bookmark
+            .as_ref()
+            .is_some_and(|its| its.has_ended)
             || step.map(|step| step + 1) == Some(run.beats().len());
-        self.bookmark = (!run.beats().is_empty()).then(|| Bookmark {
+        self.notes.bookmark = (!run.beats().is_empty()).then(|| Bookmark {
             scenario: run.scenario().clone(),
             step: step.unwrap_or_default(),
             has_ended,
@@ -59,7 +63,7 @@ impl Page {
             Departure::Undo => self.lesson().is_none_or(|lesson| lesson.id != shown.id),
         };
         if has_left {
-            self.visits += u32::from(matches!(departure, Departure::Navigation));
+            self.checks.visits += u32::from(matches!(departure, Departure::Navigation));
             self.find_lesson();
         }
     }
@@ -69,7 +73,7 @@ impl Page {
         let shown = self.scenario();
         let lesson =
             built_in(&shown.id).filter(|its| shown.notes.is_empty() && !its.notes.is_empty());
-        self.bookmark = lesson.map(|lesson| Bookmark {
+        self.notes.bookmark = lesson.map(|lesson| Bookmark {
             scenario: lesson.into(),
             step: 0,
             has_ended: false,
@@ -79,7 +83,12 @@ impl Page {
 
     /// The experiment that a finished lesson of the library has suggested.
     pub fn suggestion(&self) -> Option<String> {
-        let lesson = &self.bookmark.as_ref().filter(|its| its.has_ended)?.scenario;
+        let lesson = &self
+            .notes
+            .bookmark
+            .as_ref()
+            .filter(|its| its.has_ended)?
+            .scenario;
         let is_suggestion = |note: &&Note| note.title == "Your turn";
         Some(lesson.filled_in(&lesson.notes.last().filter(is_suggestion)?.text))
     }
@@ -88,14 +97,15 @@ impl Page {
     pub fn is_experiment(&self) -> bool {
         let session = self.session.borrow();
         let run = session.run();
-        self.bookmark
+        self.notes
+            .bookmark
             .as_ref()
             .is_some_and(|its| run.commands().next().is_some() || !its.is_of(run.scenario()))
     }
 
     /// The lesson that is shown, or that the experiment began with.
     pub fn lesson(&self) -> Option<&Scenario> {
-        Some(&self.bookmark.as_ref()?.scenario)
+        Some(&self.notes.bookmark.as_ref()?.scenario)
     }
 
     /// Shows the original lesson at the step that the user left, or at its end once they have seen that. Undo returns to the experiment.
@@ -104,12 +114,12 @@ impl Page {
             scenario,
             step,
             has_ended,
-        }) = self.bookmark.clone()
+        }) = self.notes.bookmark.clone()
         else {
             return;
         };
         let is_changed = self.is_experiment();
-        (self.selected, self.tool, self.performs) = (None, Tool::Hand, false);
+        (self.stage.selected, self.stage.tool, self.notes.performs) = (None, Tool::Hand, false);
         self.begin_and_keep(Scenario::clone(&scenario), None, is_changed);
         let last = self.session.borrow().run().beats().len().saturating_sub(1);
         self.go_to_note(if has_ended { last } else { step });

@@ -4,16 +4,19 @@ use std::sync::Arc;
 
 use crate::base::ProcessId;
 use crate::history::RunId;
-use crate::protocol::multi::Request;
-use crate::scenario::{LIVE, Place, Scenario, first, limits};
+use crate::protocol::ProtocolName;
+use crate::scenario::{Place, Scenario, first, limits};
 use crate::simulation::{Backoff, Command, Refusal, Setup, refusal};
 use crate::view::address::Controls;
 use crate::view::frame::Frame;
-use crate::view::seats::{places, ring_frame};
+use crate::view::profile::Profile;
+use crate::view::registry::profile;
+use crate::view::scene::{Extent, Layout};
+use crate::view::seats::places;
 
 use super::edition::has_tools;
+use super::features::Drafts;
 use super::history::OPEN;
-use super::page::Drafts;
 use super::{OpenAction, Page, Screen, Tab, Thing};
 
 impl Page {
@@ -27,15 +30,17 @@ impl Page {
             }
     }
 
-    /// Whether the cluster runs Multi-Paxos.
-    pub fn is_log(&self) -> bool {
-        self.scenario().setup.protocol.has_log()
+    /// What the protocol of the shown run offers.
+    pub fn profile(&self) -> &'static Profile {
+        profile(self.scenario().setup.protocol)
     }
 
     /// Whether the selection has a card of its own. The list of messages, if open, has their actions instead.
     pub fn has_card(&self) -> bool {
-        let is_listed = self.is_sandbox() && self.details && self.tab == Tab::Messages;
-        self.selected
+        let is_listed =
+            self.is_sandbox() && self.panels.details && self.panels.tab == Tab::Messages;
+        self.stage
+            .selected
             .is_some_and(|thing| !(is_listed && matches!(thing, Thing::Message(_))))
     }
 
@@ -46,17 +51,14 @@ impl Page {
     }
 
     /// Returns the layout of a stage of this size.
-    pub fn frame(&self, size: Frame) -> Frame {
-        let scenario = self.scenario();
+    pub fn layout(&self, size: Frame) -> Layout {
         let session = self.session.borrow();
-        let cluster = session.run().cluster();
-        let (processes, places) = (&scenario.setup.processes, self.places());
-        let frame = match self.is_sandbox() {
-            _ if self.is_log() => ring_frame(size, &scenario, cluster),
-            true => size.canvas(processes),
-            false => size.of(processes, &places),
+        let extent = match self.is_sandbox() {
+            true => Extent::Plane,
+            false => Extent::Processes,
         };
-        frame.showing(self.view, &places)
+        let run = session.run();
+        Layout::of(run.scenario(), run.cluster(), size, extent, self.stage.view)
     }
 
     /// Opens a new cluster: the first lesson's, with a value ready to propose, or one with no processes.
@@ -67,7 +69,7 @@ impl Page {
             first().setup
         };
         setup.retry.backoff = Backoff::Random;
-        (self.dialog, self.goal, self.selected) = (None, None, None);
+        (self.dialog, self.goal, self.stage.selected) = (None, None, None);
         let keep = self.is_own();
         self.begin_and_keep(Scenario::new(setup, Vec::new()), None, keep);
         if !blank {
@@ -76,17 +78,18 @@ impl Page {
     }
 
     /// Switches to a protocol: to the run that the user left there, or else to its starting cluster.
-    pub(super) fn switch_protocol(&mut self, log: bool) {
-        if self.returns_to_protocol(log) {
+    pub(super) fn switch_protocol(&mut self, protocol: ProtocolName) {
+        let profile = profile(protocol);
+        if self.returns_to_sandbox(profile.sandbox) {
             return;
         }
         let (old, is_edited) = (
             self.session.borrow().number(),
-            self.is_own() && !self.undo_stack.is_empty(),
+            self.is_own() && !self.history.undo_stack.is_empty(),
         );
-        match log {
-            true => self.reduce_open(OpenAction::BuiltIn(LIVE)),
-            false => self.open_sandbox(false),
+        match profile.starter {
+            Some(id) => self.reduce_open(OpenAction::BuiltIn(id)),
+            None => self.open_sandbox(false),
         }
         if is_edited && self.embed.is_none() {
             self.notify(
@@ -97,13 +100,13 @@ impl Page {
     }
 
     /// Shows the run that the user left by switching protocols, and returns whether there is one.
-    fn returns_to_protocol(&mut self, log: bool) -> bool {
-        let (shown, is_log) = (self.session.borrow().run().id(), self.is_log());
-        let left = self
-            .left_by_switch
-            .take()
-            .filter(|(_, was_log)| *was_log == log && is_log != log);
-        self.left_by_switch = (is_log != log).then_some((shown, is_log));
+    fn returns_to_sandbox(&mut self, wanted: &str) -> bool {
+        let shown = (self.session.borrow().run().id(), self.profile().sandbox);
+        let left = std::mem::replace(
+            &mut self.sandbox.left_by_switch,
+            Some(shown).filter(|it| it.1 != wanted),
+        );
+        let left = left.filter(|(_, sandbox)| *sandbox == wanted && shown.1 != wanted);
         let returns =
             left.is_some_and(|(run, _)| self.switch_run(OPEN, |session| session.show(run)));
         if returns {
@@ -123,35 +126,45 @@ impl Page {
             .processes
             .get(usize::from(id.0))
             .map(|spec| &spec.name);
-        let draft = self.drafts.iter().find(|(known, _)| Some(known) == name);
+        let draft = self
+            .sandbox
+            .drafts
+            .iter()
+            .find(|(known, _)| Some(known) == name);
         draft.map_or("", |(_, text)| text)
     }
 
     /// Sets what is typed on this process.
     pub fn set_draft(&mut self, id: ProcessId, text: String) {
         if let Some(spec) = self.scenario().setup.processes.get(usize::from(id.0)) {
-            self.drafts.retain(|(known, _)| *known != spec.name);
-            self.drafts.push((spec.name.clone(), text));
+            self.sandbox.drafts.retain(|(known, _)| *known != spec.name);
+            self.sandbox.drafts.push((spec.name.clone(), text));
         }
     }
 
     /// Sets what was typed in the run that Undo would return to, by process name.
     pub fn set_left_drafts(&mut self, drafts: Drafts) {
-        if let Some(step) = self.undo_stack.last() {
-            self.left_drafts.push((step.target.run(), drafts));
+        if let Some(step) = self.history.undo_stack.last() {
+            self.sandbox.left_drafts.push((step.target.run(), drafts));
         }
     }
 
     /// Keeps the typed values with the run that was left, and brings back those of the run that is shown.
     pub(super) fn switch_drafts(&mut self, left: RunId) {
         let session = self.session.borrow();
-        let typed = std::mem::take(&mut self.drafts);
-        self.left_drafts.push((left, typed));
+        let typed = std::mem::take(&mut self.sandbox.drafts);
+        self.sandbox.left_drafts.push((left, typed));
         let shown = session.run().id();
-        if let Some((_, drafts)) = self.left_drafts.iter().rfind(|(run, _)| *run == shown) {
-            self.drafts = drafts.clone();
+        if let Some((_, drafts)) = self
+            .sandbox
+            .left_drafts
+            .iter()
+            .rfind(|(run, _)| *run == shown)
+        {
+            self.sandbox.drafts = drafts.clone();
         }
-        self.left_drafts
+        self.sandbox
+            .left_drafts
             .retain(|(run, _)| *run != shown && session.get(*run).is_some());
     }
 
@@ -173,7 +186,7 @@ impl Page {
         let scenario = self.scenario();
         for (id, value) in self.proposals().into_iter().rev() {
             let stays = next.setup.id_of(&scenario.setup.spec(id).name).is_some();
-            if stays && !self.is_log() && self.draft(id).is_empty() {
+            if stays && !self.profile().input.is_sequence && self.draft(id).is_empty() {
                 self.set_draft(id, value.to_string());
             }
         }
@@ -205,20 +218,14 @@ impl Page {
                 limits::VALUE
             ));
         }
-        let is_log = self.is_log();
-        if is_log
-            && !value.is_empty()
-            && let Err(why) = Request::parse(value)
-        {
-            return Err(format!("This {why}."));
+        let input = self.profile().input;
+        if !value.is_empty() {
+            (input.check)(value)?;
         }
         let propose = |value| Command::Propose { process, value };
         match cluster.check(&propose(value.into())) {
             Ok(()) => Ok(propose(cluster.asked_anew(process, &value.into()))),
-            Err(Refusal::EmptyValue) if is_log => {
-                Err("Type a command: set x 1, get x, add x 1, cas x 1 2.".into())
-            }
-            Err(Refusal::EmptyValue) => Err("Type a value to propose.".into()),
+            Err(Refusal::EmptyValue) => Err(input.missing.into()),
             Err(why) => Err(format!(
                 "{} cannot propose: {}.",
                 setup.spec(process).shown(),
@@ -231,7 +238,7 @@ impl Page {
     pub fn prepared(&self) -> Vec<ProcessId> {
         let scenario = self.scenario();
         let is_ready = |&id: &ProcessId| !self.draft(id).is_empty() && self.proposal(id).is_ok();
-        match self.is_sandbox() && !self.drafts.is_empty() {
+        match self.is_sandbox() && !self.sandbox.drafts.is_empty() {
             true => scenario.setup.ids().filter(is_ready).collect(),
             false => Vec::new(),
         }
@@ -240,11 +247,11 @@ impl Page {
     /// Proposes this process's draft. Values typed on other proposers start with it.
     pub(super) fn propose_draft(&mut self, id: ProcessId) {
         match self.proposal(id) {
-            // A replicated log takes one command after another, so the card stays open for the next.
-            Ok(_) if self.is_log() => {
-                let card = self.selected.filter(|_| self.is_sandbox());
+            // The card stays open for the next command.
+            Ok(_) if self.profile().input.is_sequence => {
+                let card = self.stage.selected.filter(|_| self.is_sandbox());
                 self.propose_all(vec![id]);
-                self.selected = card;
+                self.stage.selected = card;
                 self.resume();
             }
             Ok(_) => self.propose_all(self.prepared()),
@@ -278,10 +285,10 @@ impl Page {
                 group.get_or_insert((run, before.1..steps)).1.end = steps;
             }
         }
-        self.started_together.extend(group);
+        self.history.started_together.extend(group);
         // The next note was written for a run without these proposals.
         if self.session.borrow().run().is_changed() {
-            self.next_stop = None;
+            self.notes.next_stop = None;
         }
     }
 

@@ -16,7 +16,7 @@ impl Page {
             Action::Open(
                 OpenAction::Own(_)
                 | OpenAction::Sandbox
-                | OpenAction::Starter { .. }
+                | OpenAction::Starter(_)
                 | OpenAction::Blank
                 | OpenAction::Link(_)
                 | OpenAction::Files { .. }
@@ -33,10 +33,10 @@ impl Page {
             ScreenAction::Return(stop) => self.return_to(&stop),
         }
         // Its control is on the screen that was left.
-        self.seen_as = None;
+        self.stage.seen_as = None;
         // Nobody would see what happens behind the first screen.
         if self.screen == Screen::Front {
-            self.mode = Mode::Paused;
+            self.time.mode = Mode::Paused;
         }
     }
 
@@ -45,7 +45,7 @@ impl Page {
         self.dialog = None;
         self.screen = match stop.screen {
             // It is not kept when the page is loaded again.
-            Screen::Compare if self.compared.is_none() => Screen::Build,
+            Screen::Compare if self.comparing.shown.is_none() => Screen::Build,
             screen => screen,
         };
         self.restore_goal(stop);
@@ -60,7 +60,7 @@ impl Page {
             // The run is gone, but the library still has its scenario.
             let own = self.is_own();
             self.goal = None;
-            self.selected = None;
+            self.stage.selected = None;
             self.begin_and_keep(scenario, None, own);
         }
     }

@@ -17,7 +17,7 @@ pub(super) struct Subject {
 impl Page {
     /// What the open card is about, if it is a message.
     pub(super) fn subject(&self) -> Option<Subject> {
-        let Some(Thing::Message(id)) = self.selected else {
+        let Some(Thing::Message(id)) = self.stage.selected else {
             return None;
         };
         let session = self.session.borrow();
@@ -32,7 +32,7 @@ impl Page {
     /// On another line the message may be another one: then its card is closed, as is that of a
     /// process that is not there any more.
     pub(super) fn close_stale_card(&mut self, before: Option<Subject>) {
-        let stays = match (self.selected, before) {
+        let stays = match (self.stage.selected, before) {
             (Some(Thing::Message(id)), Some(before)) if before.id == id => {
                 let session = self.session.borrow();
                 let run = session.run();
@@ -45,7 +45,7 @@ impl Page {
             _ => true,
         };
         if !stays {
-            self.selected = None;
+            self.stage.selected = None;
         }
     }
 

@@ -27,7 +27,7 @@ impl Page {
 
     /// The beat whose note is shown: that of the moment, while time stands still.
     pub fn shown_note(&self, run: &Run) -> Option<usize> {
-        let moves = matches!(self.mode, Mode::Playing | Mode::Rewinding);
+        let moves = matches!(self.time.mode, Mode::Playing | Mode::Rewinding);
         let alone = self.screen != Screen::Compare;
         let shown = self.latest_note(run).filter(|_| !moves && alone);
         // A question stands in its place.
@@ -36,19 +36,19 @@ impl Page {
 
     /// The beat that the story is at, or on its way to.
     pub fn place_in_story(&self, run: &Run) -> Option<usize> {
-        self.next_stop.or_else(|| self.latest_note(run))
+        self.notes.next_stop.or_else(|| self.latest_note(run))
     }
 
     /// The beat that is shown, or was shown last.
     pub fn latest_note(&self, run: &Run) -> Option<usize> {
-        self.note.or_else(|| run.beat())
+        self.notes.shown.or_else(|| run.beat())
     }
 
     /// For how long the note that is read stands, in milliseconds, if time passes again then.
     pub fn reading_time(&self) -> Option<u32> {
         // Whoever is in a hurry also reads faster.
-        let time = f64::from(self.reading) / self.speed.max(1.0);
-        (self.mode == Mode::Reading).then_some(time as u32)
+        let time = f64::from(self.notes.reading) / self.time.speed.max(1.0);
+        (self.time.mode == Mode::Reading).then_some(time as u32)
     }
 
     /// Whether the page is there to tell the story: where one builds, time is the reader's, and the notes
@@ -60,7 +60,7 @@ impl Page {
     /// What the note that is read speaks of, or what differs from the run beside it, while all else is
     /// dimmed.
     pub fn spotlight<'r>(&'r self, run: &'r Run) -> &'r [About] {
-        if let Some(differing) = &self.differing {
+        if let Some(differing) = &self.comparing.differing {
             return differing;
         }
         self.subject_of_caption(run)
@@ -105,27 +105,27 @@ impl Page {
     /// `stop`: the beat that the page was on its way to.
     pub(super) fn reduce_story(&mut self, action: StoryAction, stop: Option<usize>) {
         // Who asks again while the page is on its way does not want to wait for it.
-        let hurried = stop.filter(|_| !self.mode.is_still());
+        let hurried = stop.filter(|_| !self.time.mode.is_still());
         match action {
             StoryAction::Begin => {
                 let first = self.session.borrow().run().beat();
                 let first = first.filter(|_| self.embed != Some(Controls::None));
                 match first {
                     Some(note) => {
-                        self.performs = true;
+                        self.notes.performs = true;
                         self.arrive_at_note(note);
                     }
                     None => self.perform(),
                 }
             }
             // The note was read, unless the reader did something meanwhile.
-            StoryAction::GoOn if self.mode == Mode::Reading => self.perform(),
+            StoryAction::GoOn if self.time.mode == Mode::Reading => self.perform(),
             StoryAction::GoOn => {}
-            StoryAction::Next if self.mode == Mode::Reading => self.perform(),
+            StoryAction::Next if self.time.mode == Mode::Reading => self.perform(),
             StoryAction::Next => match hurried {
                 // Whoever cannot wait is there at once.
-                Some(note) if self.mode == Mode::Playing => {
-                    self.next_stop = stop;
+                Some(note) if self.time.mode == Mode::Playing => {
+                    self.notes.next_stop = stop;
                     if !self.hurries_to_question() {
                         self.go_to_note(note);
                     }
@@ -133,7 +133,7 @@ impl Page {
                 _ => {
                     let next = self.note_after(self.session.borrow().run());
                     // Whoever asks for one note decides about the next one as well.
-                    self.performs = false;
+                    self.notes.performs = false;
                     next.into_iter().for_each(|note| self.play_to_note(note));
                 }
             },
@@ -145,7 +145,7 @@ impl Page {
                     let run = session.run();
                     (self.latest_note(run), self.note_after(run))
                 };
-                self.performs = false;
+                self.notes.performs = false;
                 match now {
                     // Further ahead the way would lead past notes that nobody has read, so the page
                     // jumps there.
@@ -159,14 +159,14 @@ impl Page {
 
     fn go_back(&mut self, hurried: Option<usize>) {
         let back = self.note_before(self.session.borrow().run());
-        self.performs = false;
+        self.notes.performs = false;
         match (hurried, back) {
             // To the note that was just left, or further back than the page is already going.
             (Some(note), _) if note > 0 => self.rewind_to_note(note - 1),
-            (Some(note), _) if self.mode == Mode::Rewinding => self.go_to_note(note),
+            (Some(note), _) if self.time.mode == Mode::Rewinding => self.go_to_note(note),
             (_, Some(Back::Note(note))) => self.rewind_to_note(note),
             (_, Some(Back::Beginning)) => {
-                self.note = None;
+                self.notes.shown = None;
                 self.seek_with(|run| run.seek_to(Position::default()));
             }
             (_, None) => {}
@@ -179,8 +179,8 @@ impl Page {
         let next = self.note_after(self.session.borrow().run());
         // Where no notes are seen, nobody reads them.
         let next = next.filter(|_| self.embed != Some(Controls::None));
-        self.performs = true;
-        self.mode = Mode::Playing;
+        self.notes.performs = true;
+        self.time.mode = Mode::Playing;
         match next {
             Some(note) => self.play_to_note(note),
             None => drop(self.stops_to_ask(None)),
@@ -190,21 +190,21 @@ impl Page {
     pub(super) fn play_to_note(&mut self, note: usize) {
         // The user has rewound to before a change of theirs, which comes in place of this note.
         if !self.session.borrow().run().leads_to_beat(note) {
-            self.note = None;
-            self.mode = Mode::Playing;
+            self.notes.shown = None;
+            self.time.mode = Mode::Playing;
             return;
         }
         if self.stops_to_ask(Some(note)) {
             return;
         }
         // Where nothing moves there is no way to be seen.
-        if self.is_idle() || (self.reduced_motion)() {
+        if self.is_idle() || (self.time.reduced_motion)() {
             return self.go_to_note(note);
         }
-        self.note = None;
-        self.left_at = Some(self.session.borrow().run().events().len());
-        self.next_stop = Some(note);
-        self.mode = Mode::Playing;
+        self.notes.shown = None;
+        self.notes.left_at = Some(self.session.borrow().run().events().len());
+        self.notes.next_stop = Some(note);
+        self.time.mode = Mode::Playing;
     }
 
     pub(super) fn rewind_to_note(&mut self, note: usize) {
@@ -212,22 +212,22 @@ impl Page {
             let session = self.session.borrow();
             session.run().beats().get(note).map(|beat| beat.time.0)
         };
-        let way = time.map_or(0.0, |time| self.instant.get() - time as f64);
+        let way = time.map_or(0.0, |time| self.time.instant.get() - time as f64);
         // Several notes may belong to one instant, with no time between them to go back through. A mere
         // rounding error would give a pace too small to move the clock.
-        if way < 1.0 || (self.reduced_motion)() {
+        if way < 1.0 || (self.time.reduced_motion)() {
             return self.go_to_note(note);
         }
-        self.note = None;
-        self.next_stop = Some(note);
-        self.mode = Mode::Rewinding;
-        self.pace.set(-way / REWINDING);
+        self.notes.shown = None;
+        self.notes.next_stop = Some(note);
+        self.time.mode = Mode::Rewinding;
+        self.time.pace.set(-way / REWINDING);
     }
 
     /// The picture has gone back, and the session follows.
     pub(super) fn rewind(&mut self) {
-        let instant = self.instant.get();
-        let Some(note) = self.next_stop else {
+        let instant = self.time.instant.get();
+        let Some(note) = self.notes.next_stop else {
             return self.pause();
         };
         let arrived = {
@@ -261,8 +261,8 @@ impl Page {
 
     /// Time stands still at the moment of a note: while it is read, or until the reader goes on.
     pub(super) fn arrive_at_note(&mut self, note: usize) {
-        self.next_stop = None;
-        self.note = Some(note);
+        self.notes.next_stop = None;
+        self.notes.shown = Some(note);
         let reading = {
             let session = self.session.borrow();
             let beats = session.run().beats();
@@ -270,9 +270,9 @@ impl Page {
             let next = beats.get(note + 1);
             next.and_then(|_| Some(beats.get(note)?.reading.as_millis() as u32))
         };
-        self.reading = reading.unwrap_or_default();
-        self.mode = match reading {
-            Some(_) if self.performs => Mode::Reading,
+        self.notes.reading = reading.unwrap_or_default();
+        self.time.mode = match reading {
+            Some(_) if self.notes.performs => Mode::Reading,
             _ => Mode::Paused,
         };
     }

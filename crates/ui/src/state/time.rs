@@ -50,35 +50,35 @@ impl Page {
             matches!(action, TimeAction::Play | TimeAction::Step) && !self.prepared().is_empty();
         if starts {
             self.propose_all(self.prepared());
-            self.next_stop = None;
+            self.notes.next_stop = None;
         }
         match action {
             // Starting the proposals was the step.
             TimeAction::Step if starts => self.pause(),
             TimeAction::Play if self.tells() => self.perform(),
-            TimeAction::Play => self.mode = Mode::Playing,
-            TimeAction::PlayThrough => self.mode = Mode::Playing,
+            TimeAction::Play => self.time.mode = Mode::Playing,
+            TimeAction::PlayThrough => self.time.mode = Mode::Playing,
             TimeAction::Pause => self.pause(),
             TimeAction::Due => self.pause_if_over(),
             // Each act is seen by itself, and there is no way to it that could be drawn.
             TimeAction::Step if self.is_in_hand() => {
                 self.act();
-                self.mode = Mode::Paused;
+                self.time.mode = Mode::Paused;
             }
             // A second step does not wait for the first one to be drawn to its end.
-            TimeAction::Step if self.mode == Mode::Stepping => {
+            TimeAction::Step if self.time.mode == Mode::Stepping => {
                 self.finish_step();
                 // That has paused time, and the second step is still to be seen.
-                self.mode = Mode::Stepping;
+                self.time.mode = Mode::Stepping;
             }
-            TimeAction::Step if self.is_idle() => self.mode = Mode::Paused,
-            TimeAction::Step => self.mode = Mode::Stepping,
+            TimeAction::Step if self.is_idle() => self.time.mode = Mode::Paused,
+            TimeAction::Step => self.time.mode = Mode::Stepping,
             TimeAction::FinishStep => self.finish_step(),
             TimeAction::StepBack => self.seek_with(|run| {
                 run.step_back();
             }),
             TimeAction::Restart => self.restart(),
-            TimeAction::SetSpeed(speed) => self.speed = speed,
+            TimeAction::SetSpeed(speed) => self.time.speed = speed,
             TimeAction::Seek(time) => self.seek_with(|run| run.seek(time)),
             TimeAction::SeekEvent(index) => self.seek_with(|run| run.seek_event(index)),
             TimeAction::RunTo(time) => {
@@ -100,14 +100,14 @@ impl Page {
 
     /// Time stands still, and the picture shows the session's own.
     pub(super) fn pause(&mut self) {
-        self.mode = Mode::Paused;
+        self.time.mode = Mode::Paused;
         self.sync_clock();
     }
 
     /// The picture shows the session's own time.
     pub(super) fn sync_clock(&mut self) {
         let now = self.session.borrow().run().cluster().now();
-        self.instant.set(now.0 as f64);
+        self.time.instant.set(now.0 as f64);
     }
 
     /// Shows another moment, which is there already.
@@ -119,25 +119,25 @@ impl Page {
     /// The session lets pass what the clock has shown to pass. While time stands still, or is on
     /// its way to the next event, nothing that is due happens by itself.
     pub(super) fn catch_up(&mut self) {
-        if self.mode.is_still() {
+        if self.time.mode.is_still() {
             return;
         }
-        if self.mode == Mode::Rewinding {
+        if self.time.mode == Mode::Rewinding {
             return self.rewind();
         }
         let mut session = self.session.borrow_mut();
         let room = room(&session);
         let run = session.run_mut();
         let time = self.time_to_catch_up_with(run);
-        let note = self.next_stop;
+        let note = self.notes.next_stop;
         let arrived = |run: &Run| note.is_some_and(|note| run.has_come(note));
         let question = self.question_stop(run);
         let asks = |run: &Run| question.is_some_and(|steps| run.cursor().steps >= steps);
         let before = length(run);
         // One event at a time, since each may be the one at which time is to stop.
-        while self.mode == Mode::Playing && self.next_due(run).is_some_and(|due| due <= time) {
+        while self.time.mode == Mode::Playing && self.next_due(run).is_some_and(|due| due <= time) {
             if is_full(run, room) {
-                self.mode = Mode::Paused;
+                self.time.mode = Mode::Paused;
                 break;
             }
             match self.next_fault(run) {
@@ -146,17 +146,17 @@ impl Page {
             }
             let is_found = self.has_chaos(run) && violation(run.cluster()).is_some();
             if arrived(run) || asks(run) || length(run) > before || is_found {
-                self.mode = Mode::Paused;
+                self.time.mode = Mode::Paused;
             }
         }
         // A run ends at its last event: no time passes where nothing is left to happen.
-        if self.mode != Mode::Paused && self.next_due(run).is_some_and(|due| due > time) {
+        if self.time.mode != Mode::Paused && self.next_due(run).is_some_and(|due| due > time) {
             run.run_until(time);
             if arrived(run) {
-                self.mode = Mode::Paused;
+                self.time.mode = Mode::Paused;
             }
         }
-        if self.mode == Mode::Paused {
+        if self.time.mode == Mode::Paused {
             let (arrived, asks) = (arrived(run), asks(run));
             // What follows borrows the session by itself.
             drop(session);
@@ -174,15 +174,15 @@ impl Page {
 
     /// The time that the picture shows, or an earlier one at which it stops by itself.
     fn time_to_catch_up_with(&self, run: &Run) -> Millis {
-        let shown = Millis(self.instant.get() as u64);
+        let shown = Millis(self.time.instant.get() as u64);
         let until = run.scenario().until;
         // On its way to the next event, what is after the end was asked for.
-        let time = match self.mode {
+        let time = match self.time.mode {
             Mode::Playing if self.stops_at_end(run) => shown.min(until),
             _ => shown,
         };
         // Not beyond the note that is next: what comes after it is not to be seen yet.
-        let beat = self.next_stop.and_then(|beat| run.beats().get(beat));
+        let beat = self.notes.next_stop.and_then(|beat| run.beats().get(beat));
         // In a changed run the note never comes.
         let beat = beat.filter(|_| !run.is_changed());
         beat.map_or(time, |beat| time.min(beat.time))
@@ -206,7 +206,7 @@ impl Page {
     /// The clock says that something is due: time stands still if nothing is, or if it is after the end
     /// of the scenario.
     fn pause_if_over(&mut self) {
-        if self.mode != Mode::Playing {
+        if self.time.mode != Mode::Playing {
             return;
         }
         if self.is_in_hand() {
@@ -219,18 +219,18 @@ impl Page {
             // What goes round goes on where its round began: but for higher ballots that is the same.
             if let Some((begin, _)) = self.shown_round() {
                 self.seek_with(|run| run.seek(begin));
-                self.mode = Mode::Playing;
+                self.time.mode = Mode::Playing;
                 return;
             }
         }
         if self.is_idle() {
-            match self.next_stop.take() {
+            match self.notes.next_stop.take() {
                 // No time passes by itself any more.
                 Some(note) => self.go_to_note(note),
                 None => self.pause(),
             }
         } else if self.is_at_end() {
-            self.past_end = true;
+            self.time.past_end = true;
             self.pause();
             let until = self.session.borrow().run().scenario().until;
             let text = format!("The scenario ends here, at {until} ms. Press Play to continue.");
@@ -242,14 +242,14 @@ impl Page {
     fn is_at_end(&self) -> bool {
         let session = self.session.borrow();
         let run = session.run();
-        let now = Millis(self.instant.get() as u64);
+        let now = Millis(self.time.instant.get() as u64);
         let due = run.next_due().filter(|&due| due <= now);
         self.stops_at_end(run) && due.is_some_and(|due| due > run.scenario().until)
     }
 
     /// Whether playback pauses at the scenario's `until`. With a workload or chaos there is always more to see.
     fn stops_at_end(&self, run: &Run) -> bool {
-        !self.past_end && run.scenario().setup.workload.is_none() && !self.has_chaos(run)
+        !self.time.past_end && run.scenario().setup.workload.is_none() && !self.has_chaos(run)
     }
 
     /// Whether nothing is left to happen.
@@ -265,7 +265,7 @@ impl Page {
             let run = session.run_mut();
             run.step();
             // Whoever steps beyond the end need not be told of it.
-            self.past_end |= run.cursor().time > run.scenario().until;
+            self.time.past_end |= run.cursor().time > run.scenario().until;
         }
         self.pause();
     }

@@ -7,10 +7,12 @@ mod film;
 mod format;
 mod itf;
 pub mod lamport;
+mod markup;
 mod mermaid;
 mod names;
 mod shiviz;
 mod specified;
+mod style;
 mod svg;
 mod tla;
 mod told;
@@ -24,6 +26,7 @@ pub use film::Film;
 pub use format::{ExportError, Format};
 pub use names::stem;
 use specified::Specified;
+pub use svg::space_time_diagram;
 
 impl tla::Module {
     fn files(self) -> Vec<ExportFile> {

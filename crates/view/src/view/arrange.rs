@@ -4,6 +4,9 @@
 use crate::scenario::{FIRST, PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario, tidy};
 use crate::simulation::ProcessSpec;
 
+use super::profile::Arrangement;
+use super::registry::profile;
+
 /// More acceptors than this do not stand above each other.
 const MOST: usize = 9;
 /// Where the acceptors of the first scenario stand: its file says so, and links count on it.
@@ -12,9 +15,9 @@ const FIRST_PLACES: [(f64, f64); 3] = [(420.0, 90.0), (600.0, 300.0), (420.0, 51
 /// The places at which the processes of a scenario are shown.
 pub fn arranged(scenario: &Scenario) -> Vec<Place> {
     let processes = &scenario.setup.processes;
-    let shown = match scenario.setup.protocol.has_log() {
-        true => super::ring::in_ring(processes),
-        false => in_bow(processes),
+    let shown = match profile(scenario.setup.protocol).arrangement {
+        Arrangement::Ring => super::ring::in_ring(processes),
+        Arrangement::Columns => in_bow(processes),
     };
     let usual = tidy(processes).into_iter().zip(shown);
     let places = scenario.places.iter().zip(usual);

@@ -1,7 +1,6 @@
 //! What a run has cost: messages, bytes, and how long the longest chain of messages was.
 
 use crate::base::{Value, Vote};
-use crate::protocol::single::Message;
 use crate::protocol::{AnyMessage, Kind, Milestone};
 use crate::simulation::{Cluster, Event, Fact};
 
@@ -89,9 +88,9 @@ fn bytes(cluster: &Cluster, message: &AnyMessage) -> u64 {
     let text = |value: Value| 4 + cluster.text(value).len() as u64;
     let voted = |vote: &Vote| BALLOT + text(vote.value);
     let ballot = message.ballot().map_or(0, |_| BALLOT);
-    let rest = match message.single() {
-        Some(Message::Promise { vote, .. }) => 1 + vote.as_ref().map_or(0, voted),
-        Some(Message::Nack { .. }) => BALLOT,
+    let rest = match message.kind() {
+        Kind::Promise => 1 + message.reported().as_ref().map_or(0, voted),
+        Kind::Nack => BALLOT,
         _ => message.value().map_or(0, text),
     };
     1 + ballot + rest

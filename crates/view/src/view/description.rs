@@ -1,9 +1,9 @@
 //! What a protocol tells the picture about itself. Layout and drawing see only this data.
 
-use crate::base::{Phrase, ProcessId};
+use crate::base::{Amnesia, Ballot, Phrase, ProcessId, Value, shorten_name};
 use crate::protocol::Protocol;
 use crate::scenario::About;
-use crate::simulation::{Cluster, Envelope, Names, Process, Setup};
+use crate::simulation::{Cluster, Command, Envelope, Fact, Names, Process, Setup};
 
 use super::area::Area;
 use super::element::Element;
@@ -11,7 +11,7 @@ use super::floor::Floor;
 use super::frame::Frame;
 use super::geometry::{Point, Shape};
 use super::node::{Countdown, Node};
-use super::style::Style;
+use super::style::{Style, Weight};
 use super::thread::Thread;
 
 /// A cluster at one moment, and from whose point of view it is shown.
@@ -26,7 +26,17 @@ pub struct Moment<'a, P: Protocol> {
     pub viewer: Option<ProcessId>,
 }
 
-impl<P: Protocol> Moment<'_, P> {
+impl<'a, P: Described> Moment<'a, P> {
+    /// The whole cluster, with values cut to what a stage has room for.
+    pub fn new(setup: &'a Setup, cluster: &'a Cluster<P>, frame: Frame) -> Self {
+        Self {
+            setup,
+            cluster,
+            names: P::names(setup, cluster).shortened(frame.shown()),
+            viewer: None,
+        }
+    }
+
     /// Whether a process is shown as another one knows it.
     pub fn is_remote(&self, id: ProcessId) -> bool {
         self.viewer.is_some_and(|viewer| viewer != id)
@@ -44,7 +54,30 @@ pub struct Placement<'a> {
     pub subject: &'a [About],
 }
 
-/// A protocol that describes its nodes and messages. The defaulted methods add optional annotations.
+/// Where a process stands that is not on the stage, so that it is in nothing's way.
+pub(crate) const NOWHERE: Point = Point { x: -1e6, y: -1e6 };
+
+impl Placement<'_> {
+    /// Whether a process has joined and has not left.
+    pub fn is_on_stage(&self, id: ProcessId) -> bool {
+        self.figures[usize::from(id.0)].0 != NOWHERE
+    }
+}
+
+/// The button that crashes a process or restarts it.
+pub(crate) fn power_switch<P: Protocol>(
+    setup: &Setup,
+    cluster: &Cluster<P>,
+    process: ProcessId,
+) -> (String, Command) {
+    let (name, amnesia) = (shorten_name(&setup.spec(process).name, 18), Amnesia::NONE);
+    match cluster.process(process).is_some_and(|it| it.up) {
+        true => (format!("Crash {name}"), Command::Crash { process, amnesia }),
+        false => (format!("Restart {name}"), Command::Restart { process }),
+    }
+}
+
+/// A protocol that describes its nodes, messages and steps. The defaulted methods add optional annotations.
 pub trait Described: Protocol {
     /// The names of a cluster of this protocol.
     fn names<'a>(setup: &'a Setup, cluster: &'a Cluster<Self>) -> Names<'a, Self> {
@@ -58,10 +91,40 @@ pub trait Described: Protocol {
     fn lines(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Vec<Phrase>;
 
     /// What a message looks like.
-    fn style(setup: &Setup, envelope: &Envelope<Self::Message>) -> Style;
+    fn style(setup: &Setup, message: &Self::Message, from: ProcessId, to: ProcessId) -> Style;
+
+    /// The same for a message in flight.
+    fn style_of(setup: &Setup, envelope: &Envelope<Self::Message>) -> Style {
+        Self::style(setup, &envelope.message, envelope.from, envelope.to)
+    }
+
+    /// The CSS class of a message's line in the space-time diagram: `one`, `two`, `nack` or `beside`.
+    fn line_class(_: &Self::Message) -> &'static str {
+        "one"
+    }
+
+    /// The ballot and the value that a message is about.
+    fn subject(_: &Self::Message) -> (Option<Ballot>, Option<Value>) {
+        (None, None)
+    }
 
     /// The text on a message, in full or in brief.
     fn label(names: &Names<Self>, message: &Self::Message, is_brief: bool) -> Phrase;
+
+    /// How prominent a step is in the event list.
+    fn weight(_: &Self::Step) -> Weight {
+        Weight::Notable
+    }
+
+    /// The process that ran pseudocode in an event, and the ids of those lines.
+    fn lines_run(_: &Fact<Self>) -> Option<(ProcessId, &'static [&'static str])> {
+        None
+    }
+
+    /// What the user can do to a process, each with its label.
+    fn actions(setup: &Setup, cluster: &Cluster<Self>, id: ProcessId) -> Vec<(String, Command)> {
+        vec![power_switch(setup, cluster, id)]
+    }
 
     /// Whether a process has left for good, and is no longer drawn.
     fn has_left(_: &Cluster<Self>, _: ProcessId) -> bool {

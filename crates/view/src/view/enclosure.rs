@@ -2,10 +2,13 @@
 
 use super::area::Area;
 use super::face::round::{TIMER_GAP, caption_area};
+use super::frame::Frame;
 use super::geometry::{Point, Shape, Way, length, within};
 
 /// The distance from the boundary to what it encloses, and to everything else.
 const MARGIN: f64 = 7.0;
+/// The least distance from the boundary to the edge of the stage.
+const EDGE: f64 = 4.0;
 /// The side of a grid cell on which the boundary is traced.
 const CELL: f64 = 6.0;
 /// Half the width of the corridor that joins members.
@@ -32,9 +35,18 @@ fn distance_along(Way { start, end }: Way, at: Point) -> f64 {
     length(at.x - nearest.x, at.y - nearest.y)
 }
 
+/// Returns the path around the smaller side, if it has room.
+pub(super) fn enclosure(
+    one: &[(Point, Shape)],
+    other: &[(Point, Shape)],
+    frame: Frame,
+) -> Option<String> {
+    around(one, other, frame).or_else(|| around(other, one, frame))
+}
+
 /// Returns the path around `inside`: each member has a pocket, and corridors join them through the middle of the ring.
 /// `None` if it is the larger side, or if that would touch a process of the other side.
-pub(super) fn enclosure(inside: &[(Point, Shape)], outside: &[(Point, Shape)]) -> Option<String> {
+fn around(inside: &[(Point, Shape)], outside: &[(Point, Shape)], frame: Frame) -> Option<String> {
     let is_server = |(_, shape): &&(Point, Shape)| matches!(shape, Shape::Circle(_));
     let servers = |side: &[(Point, Shape)]| side.iter().filter(is_server).count();
     (servers(inside) <= servers(outside)).then_some(())?;
@@ -57,7 +69,10 @@ pub(super) fn enclosure(inside: &[(Point, Shape)], outside: &[(Point, Shape)]) -
         let corridors = corridors
             .clone()
             .map(|way| distance_along(way, at) - CORRIDOR);
-        pockets.chain(corridors).fold(f64::MAX, f64::min)
+        let depth = pockets.chain(corridors).fold(f64::MAX, f64::min);
+        // The boundary closes along the edge of the stage, instead of running off it.
+        let room = [at.x, at.y, frame.width - at.x, frame.height - at.y];
+        room.into_iter().fold(depth, |all, it| all.max(EDGE - it))
     };
     let is_clear = |&(at, shape): &(Point, Shape)| depth(at) > shape.half_width() + MARGIN;
     outside.iter().all(is_clear).then_some(())?;

@@ -2,31 +2,22 @@
 
 use crate::base::{Phrase, phrase};
 use crate::history::Run;
-use crate::protocol::AnyStep;
-use crate::protocol::multi::{self, LeaderStep};
-use crate::protocol::single::{AcceptorStep, LearnerStep, ProposerStep, Step};
+use crate::protocol::Any;
 use crate::simulation::{Command, Event, Fact, LossReason, MessageId, Millis, Names, Selector};
+
+use super::description::Described as _;
+use super::style::Weight;
 
 /// Whether an event has a row: that a message left or came is told by what it led to, a heartbeat by who hears it, and
 /// that a command of the script waits for its message by what it does to it.
 pub fn has_row(fact: &Fact) -> bool {
-    if let Fact::Step {
-        step: AnyStep::Multi(multi::Step::Lease(step)),
-        ..
-    } = fact
-    {
-        return !step.is_routine();
+    match fact {
+        Fact::Step { step, .. } => Any::weight(step) != Weight::Hidden,
+        _ => !matches!(
+            fact,
+            Fact::Sent(_) | Fact::Delivered(_) | Fact::Waits { .. }
+        ),
     }
-    !matches!(
-        fact,
-        Fact::Sent(_)
-            | Fact::Delivered(_)
-            | Fact::Waits { .. }
-            | Fact::Step {
-                step: AnyStep::Multi(multi::Step::Leader(LeaderStep::Beat { .. })),
-                ..
-            }
-    )
 }
 
 /// The sentence of an event for whoever plays: what the reader did is not said as if the script had
@@ -56,41 +47,7 @@ fn reader_dropped(run: &Run, event: &Event, id: MessageId) -> bool {
 /// Whether a message arrived and nothing came of it: what it says was known, or came too late. The log
 /// folds these.
 pub fn changed_nothing(fact: &Fact) -> bool {
-    let step = match fact {
-        Fact::Step {
-            step: AnyStep::Single(step),
-            ..
-        } => step,
-        Fact::Step {
-            step: AnyStep::Multi(step),
-            ..
-        } => return is_old_news(step),
-        _ => return false,
-    };
-    match step {
-        Step::Acceptor(step) => matches!(
-            step,
-            AcceptorStep::AlreadyPromised { .. } | AcceptorStep::VotedAgain { .. }
-        ),
-        Step::Proposer(step) => matches!(
-            step,
-            ProposerStep::PromiseIgnored { .. } | ProposerStep::VoteIgnored { .. }
-        ),
-        Step::Learner(step) => matches!(
-            step,
-            LearnerStep::Unneeded { .. }
-                | LearnerStep::Confirmed { .. }
-                | LearnerStep::NotAnAcceptor { .. }
-        ),
-    }
-}
-
-/// Whether a server hears once more from the leader that it follows.
-fn is_old_news(step: &multi::Step) -> bool {
-    let multi::Step::Leader(step) = step else {
-        return false;
-    };
-    matches!(step, LeaderStep::Heard { is_new: false, .. })
+    matches!(fact, Fact::Step { step, .. } if Any::weight(step) == Weight::Routine)
 }
 
 #[cfg(test)]

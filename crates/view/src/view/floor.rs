@@ -6,11 +6,12 @@ use crate::simulation::{Cluster, Names};
 
 use super::area::Area;
 use super::captions;
+use super::face::round::caption_area;
 use super::frame::Frame;
 use super::geometry::{Point, Shape};
 use super::outlines::{CAPTIONS, Outline, Tag, crack, outlines};
 use super::partial_quorums::{PartialQuorum, in_both, partial_quorums};
-use super::server::{Role, Status, caption_area, crown_area};
+use super::protocols::multi::crowns;
 
 /// The floor of a stage.
 pub struct Floor<'a> {
@@ -45,7 +46,7 @@ impl<'a> Floor<'a> {
     pub(crate) fn without_quorums(frame: Frame, figures: &'a [(Point, Shape)]) -> Self {
         let caption = |figure: &(Point, Shape)| match frame.cards() {
             Some(_) => frame.caption(*figure),
-            None if frame.is_log() => Some(caption_area(figure)),
+            None if frame.has_ring() => Some(caption_area(figure)),
             None => frame.has_captions().then(|| captions_of(figure)),
         };
         Self {
@@ -69,16 +70,14 @@ impl<'a> Floor<'a> {
         subject: &[About],
     ) -> Self {
         // A log has a quorum in every slot, and its table shows them.
-        let mut partial_quorums = match frame.is_log() {
+        let mut partial_quorums = match frame.has_ring() {
             true => Vec::new(),
             false => partial_quorums(cluster),
         };
         let is_subject = |id: &ProcessId| subject.contains(&About::Process(*id));
         partial_quorums.retain(|its| subject.is_empty() || its.members.iter().all(is_subject));
         let mut written = Self::without_quorums(frame, figures).written;
-        let leads = |id| Status::of(cluster, id, None).is_some_and(|it| it.role == Role::Leader);
-        let leaders = cluster.processes().filter(|&(id, _)| leads(id));
-        written.extend(leaders.map(|(id, _)| crown_area(&figures[usize::from(id.0)])));
+        written.extend(crowns(cluster, figures));
         let nodes = figures.iter().map(|&figure| Area::around(figure));
         let taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
         let (outlines, tags) = outlines(names, &partial_quorums, figures, frame, &taken);

@@ -234,13 +234,19 @@ impl Frame {
 
     /// Whether it was laid out by [`Frame::for_log`].
     pub fn is_log(&self) -> bool {
+        self.has_ring()
+    }
+
+    /// Whether processes stand in a ring, instead of being cards or a crowd.
+    #[doc(hidden)]
+    pub fn has_ring(&self) -> bool {
         self.ring.is_some()
     }
 
     /// The same stage with processes at these places, seen like this.
     pub fn showing(self, view: View, places: &[Place]) -> Self {
         // Cards have their size already; what follows is about a crowd.
-        if self.cards.is_some() || self.is_log() {
+        if self.cards.is_some() || self.has_ring() {
             return Self { view, ..self };
         }
         // As if all were seen: zooming in moves them apart, and `size` multiplies by that.
@@ -276,7 +282,7 @@ impl Frame {
     /// Whether the plane is laid on its side, so that proposers are at the top and learners at the
     /// bottom.
     pub fn upright(&self) -> bool {
-        !self.is_log() && is_upright((self.width, self.height))
+        !self.has_ring() && is_upright((self.width, self.height))
     }
 
     /// How large shapes are, as a part of their full size: so that they keep off each other, also

@@ -2,7 +2,7 @@
 //!
 //! | module | what it decides |
 //! |---|---|
-//! | `description`, `scene` | what a protocol says about itself, and the display list that the page and the exports draw |
+//! | `description`, `profile`, `scene` | what a protocol says about itself, and the display list that the page and the exports draw |
 //! | [`frame`], [`cards`], [`face`] | the visible part of the plane; the size of the cards and the text on them |
 //! | [`arrange`], [`free_place`] | where processes go that nobody has placed, or that are dropped on another |
 //! | [`wall`] | the wall of a partition: straight if it fits, and otherwise along Voronoi edges |
@@ -38,10 +38,7 @@ pub mod free_place;
 pub mod geometry;
 pub mod hues;
 pub mod lecture;
-pub mod ledger;
 pub mod letters;
-pub mod log_status;
-pub mod log_table;
 pub mod marker;
 pub mod narration;
 #[doc(hidden)]
@@ -51,6 +48,8 @@ pub mod outlines;
 pub mod pace;
 pub mod partial_quorums;
 pub mod pose;
+#[doc(hidden)]
+pub mod profile;
 pub(crate) mod protocols;
 pub mod pseudocode;
 pub mod rails;
@@ -59,7 +58,6 @@ pub mod ring;
 pub mod scene;
 #[doc(hidden)]
 pub mod seats;
-pub mod server;
 #[doc(hidden)]
 pub mod style;
 pub mod terms;
@@ -69,3 +67,7 @@ pub mod title;
 pub mod traffic;
 pub mod wall;
 pub mod wrong_line;
+
+pub use protocols::multi::{ledger, log_status, log_table, server};
+#[doc(hidden)]
+pub use protocols::registry;

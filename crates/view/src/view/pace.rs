@@ -2,6 +2,8 @@
 //! where nothing flies.
 
 use crate::history::Run;
+use crate::protocol::Protocol;
+use crate::simulation::Millis;
 
 use super::geometry::within;
 
@@ -23,6 +25,12 @@ const LONGEST_WAIT: f64 = 800.0;
 /// The quickest message in the air decides. What it passes at does not fall with its delay, so a
 /// slower one never flies for less than it would alone.
 pub fn pace(run: &Run) -> f64 {
+    pace_until(run, &|| run.next_beat().or(run.next_due()))
+}
+
+/// The same for any protocol. `next` says when playback has something to show, if no message is in flight.
+#[doc(hidden)]
+pub fn pace_until<P: Protocol>(run: &Run<P>, next: &dyn Fn() -> Option<Millis>) -> f64 {
     let cluster = run.cluster();
     // What a process tells itself arrives at once and is not seen flying.
     let flights = cluster.in_flight().filter(|its| !its.is_own());
@@ -41,8 +49,7 @@ pub fn pace(run: &Run) -> f64 {
             delay / within(delay / USUAL, SHORTEST_FLIGHT, longest)
         }
         None => {
-            let next = run.next_beat().or(run.next_due());
-            let wait = next.map_or(0, |next| next.since(cluster.now()).0);
+            let wait = next().map_or(0, |next| next.since(cluster.now()).0);
             // Election timers are there to be watched.
             let longest = match run.scenario().setup.heartbeat {
                 Some(_) => LONGEST_FLIGHT,

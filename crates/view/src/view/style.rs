@@ -1,4 +1,4 @@
-//! A message as its protocol describes it, apart from its label.
+//! How a protocol wants its messages and steps to look.
 
 use crate::protocol::Kind;
 
@@ -41,4 +41,15 @@ pub struct Style {
     pub is_quiet: bool,
     /// The slot of a replicated log that it concerns.
     pub slot: Option<u32>,
+}
+
+/// How prominent a step is in the event list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Weight {
+    /// It has no row.
+    Hidden,
+    /// It changed nothing, and is folded.
+    Routine,
+    /// It has a row of its own.
+    Notable,
 }

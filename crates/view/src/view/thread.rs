@@ -1,26 +1,15 @@
 //! The thread of the argument: a proposer came to ask for its own value and must ask for another one,
 //! because an acceptor that has promised it something had voted before.
 
-use crate::base::{Phrase, ProcessId, ProcessSet, Token, Vote, phrase};
-use crate::protocol::single::Phase;
+use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::simulation::{Cluster, Names};
 
 use super::area::Area;
 use super::frame::Frame;
 use super::geometry::{Point, Shape, Way};
 use super::letters::phrase_width;
-use super::partial_quorums::is_promise_in_flight;
 
-/// A proposer that gives way, and whose vote made it do so.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct GivesWay {
-    /// The proposer.
-    pub proposer: ProcessId,
-    /// The acceptor.
-    pub acceptor: ProcessId,
-    /// Its vote.
-    pub vote: Vote,
-}
+pub use super::protocols::single::quorums::{GivesWay, gives_way};
 
 /// The size of the letters, half of the height of the words, and room at their ends.
 const LETTERS: f64 = 13.0;
@@ -38,46 +27,6 @@ pub struct Thread {
     pub area: Area,
     /// What they are.
     pub says: Phrase,
-}
-
-/// The proposers that must ask for a value that is not theirs, until somebody votes for it: from then on
-/// the votes tell.
-pub fn gives_way(cluster: &Cluster) -> Vec<GivesWay> {
-    let found = cluster.processes().filter_map(|(proposer, process)| {
-        let role = process.node.proposer()?;
-        let Phase::Accepting { ballot, value, .. } = role.phase() else {
-            return None;
-        };
-        if role.own_value()? == *value {
-            return None;
-        }
-        let votes = cluster.votes_cast().iter();
-        let voters: ProcessSet = votes
-            .filter(|tally| tally.vote.ballot == *ballot)
-            .flat_map(|tally| tally.voted_by.iter())
-            .collect();
-        if !voters.is_empty() {
-            return None;
-        }
-        // Of those that have promised, the vote of the highest ballot decides.
-        let votes = cluster.processes().filter_map(|(acceptor, process)| {
-            let role = process.node.acceptor()?;
-            let vote = role.vote().filter(|vote| vote.value == *value)?;
-            // A promise that is still on its way has told the proposer nothing.
-            let heard = role.promised() == Some(*ballot)
-                && !is_promise_in_flight(cluster, acceptor, proposer);
-            heard.then_some(GivesWay {
-                proposer,
-                acceptor,
-                vote,
-            })
-        });
-        votes.reduce(|best, next| match next.vote.ballot > best.vote.ballot {
-            true => next,
-            false => best,
-        })
-    });
-    found.collect()
 }
 
 /// The nearest place for an area where it is on the stage and covers nothing, or else its own place.

@@ -7,6 +7,7 @@ use crate::simulation::{Cluster, Roles};
 
 use super::area::Area;
 use super::enclosure::enclosure;
+use super::face::round::caption_area;
 use super::frame::Frame;
 use super::geometry::{Point, Shape, Way, length};
 
@@ -58,7 +59,7 @@ impl Split {
         let figures = |side: &Vec<ProcessId>| side.iter().map(|&id| figure(id)).collect::<Vec<_>>();
         let wall = match &sides[..] {
             // Three sides or more cannot be told apart by one straight wall.
-            [one, other] => wall(&figures(one), &figures(other), (frame.width, frame.height)),
+            [one, other] => straight_wall(&figures(one), &figures(other), frame),
             _ => None,
         };
         Self { sides, wall }
@@ -81,11 +82,11 @@ impl Split {
             return Some((format!("M{start}L{end}"), thick));
         }
         if let [one, other] = &self.sides[..]
-            && frame.is_log()
+            && frame.has_ring()
         {
             let [one, other] =
                 [one, other].map(|side| side.iter().map(|&id| figure(id)).collect::<Vec<_>>());
-            if let Some(path) = enclosure(&one, &other).or_else(|| enclosure(&other, &one)) {
+            if let Some(path) = enclosure(&one, &other, frame) {
                 return Some((path, ENCLOSING));
             }
         }
@@ -157,6 +158,24 @@ impl Wall {
             }
         })
     }
+}
+
+/// A straight wall that passes all captions. Only if no enclosure fits either may it cross one.
+fn straight_wall(one: &[(Point, Shape)], other: &[(Point, Shape)], frame: Frame) -> Option<Wall> {
+    let size = (frame.width, frame.height);
+    let with_captions = |side: &[(Point, Shape)]| {
+        let caption = |figure: &(Point, Shape)| match frame.cards() {
+            Some(cards) => cards.caption(*figure),
+            None => frame.has_ring().then(|| caption_area(figure)),
+        };
+        let captions = side.iter().filter_map(caption);
+        let captions = captions.map(|area| (area.at, Shape::Box(area.w, area.h)));
+        Vec::from_iter(side.iter().copied().chain(captions))
+    };
+    wall(&with_captions(one), &with_captions(other), size).or_else(|| {
+        let is_enclosed = frame.has_ring() && enclosure(one, other, frame).is_some();
+        wall(one, other, size).filter(|_| !is_enclosed)
+    })
 }
 
 /// The edge between two cells of the Voronoi diagram of these sites, if they are neighbors, cut off at `far`.

@@ -199,7 +199,7 @@ fn the_end_of_a_lesson_leads_to_the_next() {
         let diagram: String = page
             .ask("return document.querySelector('svg.diagram').textContent")
             .await;
-        assert!(diagram.contains("chosen here") && diagram.contains("chosen again"));
+        assert!(diagram.matches("” is chosen").count() == 2 && diagram.contains("chosen again"));
         // The keyboard leads on as well.
         page.tab_to("Lesson 5 of 14 →").await;
         page.strike(key::SPACE).await;

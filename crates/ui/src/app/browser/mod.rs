@@ -8,6 +8,5 @@ pub mod keyed;
 pub mod layout_effect;
 pub mod size;
 pub mod steady;
-pub mod unchanged;
 pub mod wheel;
 pub mod worker;

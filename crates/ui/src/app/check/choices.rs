@@ -5,6 +5,8 @@ use yew::prelude::*;
 use crate::app::widgets::choice::Choice;
 use crate::protocol::ProtocolName;
 use crate::question::{Outline, properties};
+use crate::view::profile::Bound;
+use crate::view::registry::profile;
 
 use super::worker::Bounds;
 
@@ -37,11 +39,11 @@ pub(super) fn choices(
     };
     html! {
         <>
-            if protocol.has_ballots() {
+            if profile(protocol).bounds.contains(&Bound::Ballots) {
                 <Choice label="Ballots" value={number(bounds.ballots)} options={numbers(5, "automatic")}
                     onchoose={choose(|bounds, chosen| bounds.ballots = chosen.parse().ok())} />
             }
-            if protocol.has_log() {
+            if profile(protocol).bounds.contains(&Bound::Slots) {
                 <Choice label="Slots" value={number(bounds.slots)} options={numbers(4, "automatic")}
                     onchoose={choose(|bounds, chosen| bounds.slots = chosen.parse().ok())} />
             }
@@ -61,8 +63,7 @@ fn offered(protocol: ProtocolName, outline: Option<&Outline>) -> Vec<(&'static s
     let default = outline.map_or("agreement", |outline| outline.property);
     let label = |name| match name {
         "all" => "all invariants",
-        "decides" if protocol.has_log() => "every gap is eventually filled",
-        "decides" => "a value is eventually chosen",
+        "decides" => profile(protocol).liveness,
         name => name,
     };
     let others = properties(protocol)

@@ -12,6 +12,8 @@ use crate::app::browser::worker::Helper;
 use crate::question::{Extension, properties};
 use crate::scenario::Scenario;
 use crate::simulation::Setup;
+use crate::view::profile::Bound;
+use crate::view::registry::profile;
 use crate::view::terms::of_check;
 
 use super::ending::{Covered, Ending, hazards};
@@ -143,8 +145,9 @@ fn request(scenario: &Scenario, bounds: &Bounds) -> JsValue {
     // What is undefined is as usual. What was chosen for another run may say nothing of this one.
     let protocol = scenario.setup.protocol;
     let number = |number: Option<u32>| number.map_or(JsValue::UNDEFINED, JsValue::from);
-    let ballots = bounds.ballots.filter(|_| protocol.has_ballots());
-    let slots = bounds.slots.filter(|_| protocol.has_log());
+    let takes = |bound| profile(protocol).bounds.contains(&bound);
+    let ballots = bounds.ballots.filter(|_| takes(Bound::Ballots));
+    let slots = bounds.slots.filter(|_| takes(Bound::Slots));
     let named = |name: &str| match name {
         "" => JsValue::UNDEFINED,
         name => name.into(),

@@ -57,7 +57,7 @@ impl Scrubber<'_> {
         let [area, svg] = &self.nodes;
         let (needle, alone) = (self.needle, self.alone);
         let height = if alone { TOP } else { rails.height + 8.0 };
-        let plays = self.page.mode == Mode::Playing;
+        let plays = self.page.time.mode == Mode::Playing;
         let gestures = Gestures {
             svg: svg.clone(),
             plays,

@@ -55,7 +55,7 @@ fn from_note_to_note(page: &Page, run: &Run, dispatch: &Dispatch) -> (Html, Html
     let is_first = page.note_before(run).is_none();
     let first = is_first.then_some("this is the beginning");
     let asks = page.teaching.asked.is_some();
-    let is_last = !asks && page.note_after(run).is_none() && page.next_stop.is_none();
+    let is_last = !asks && page.note_after(run).is_none() && page.notes.next_stop.is_none();
     let last = is_last.then_some("this is the last note");
     let back = press(dispatch, Action::Story(StoryAction::Back), first);
     let next = press(dispatch, Action::Story(StoryAction::Next), last);
@@ -97,7 +97,7 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     // At its beginning a run may have nothing to play: whoever made it left that to the reader.
     let dead = over(run).filter(|_| start);
     let send = |action, off| press(dispatch, Action::Time(action), off);
-    let (word, onclick, d) = match page.mode {
+    let (word, onclick, d) = match page.time.mode {
         mode if mode.is_playing() => ("Pause", send(TimeAction::Pause, None), "M6 4v12M14 4v12"),
         _ if over(run).is_some() && !start && page.teaching.asked.is_none() => {
             let dispatch = dispatch.clone();

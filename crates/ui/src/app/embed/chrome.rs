@@ -44,7 +44,7 @@ pub fn embedded(
     let full = has_tools() && kind == Controls::Full;
     let toggle_diagram = press(
         dispatch,
-        Action::View(ViewAction::ShowDiagram(!page.diagram)),
+        Action::View(ViewAction::ShowDiagram(!page.panels.diagram)),
         None,
     );
     let hidden = kind == Controls::None;
@@ -65,9 +65,9 @@ pub fn embedded(
             </div>
             if full {
                 { controls(page, dispatch, painter) }
-                if page.diagram { { timeline.clone() } }
+                if page.panels.diagram { { timeline.clone() } }
                 <div class="onward">
-                    <button type="button" aria-expanded={page.diagram.to_string()} onclick={toggle_diagram}>{ "Diagram" }</button>
+                    <button type="button" aria-expanded={page.panels.diagram.to_string()} onclick={toggle_diagram}>{ "Diagram" }</button>
                     { open(Some(page)) }
                 </div>
             } else if !hidden {

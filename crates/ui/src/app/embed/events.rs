@@ -104,7 +104,7 @@ pub fn standing(page: &Page, resumes: bool) -> JsValue {
     let session = page.session.borrow();
     let run = session.run();
     let (scenario, cluster) = (run.scenario(), run.cluster());
-    let now = Millis(page.instant.get() as u64);
+    let now = Millis(page.time.instant.get() as u64);
     let events = run.events();
     // Where nothing is chosen, nobody has to look for it.
     let seen = if cluster.chosen().is_some() {
@@ -139,7 +139,7 @@ pub fn standing(page: &Page, resumes: bool) -> JsValue {
     ]);
     let violation = state.violations.first().map(|its| its.invariant);
     let more = [
-        ("playing", (page.mode.is_playing() || resumes).into()),
+        ("playing", (page.time.mode.is_playing() || resumes).into()),
         ("over", state.next_due.is_none().into()),
         ("scenario", of),
         ("learned", or_null(learned.as_ref().map(|its| &*its.value))),

@@ -100,12 +100,12 @@ pub fn Around(props: &AroundProps) -> Html {
         let mut host = host.borrow_mut();
         let first = host.is_none();
         let host = host.get_or_insert_with(|| Rc::new(Host::new(&page, dispatch)));
-        let before = host.page.replace(page.clone()).selected;
+        let before = host.page.replace(page.clone()).stage.selected;
         if first {
             host.listen(&wanted);
         }
         // Reading takes a while, and a reducer has to answer at once: it has left them here.
-        if let Some(brought) = page.unread.take()
+        if let Some(brought) = page.imports.unread.take()
             && has_tools()
         {
             files::open(brought, &host.dispatch);
@@ -120,7 +120,7 @@ pub fn Around(props: &AroundProps) -> Html {
         }
         if wanted.embed.is_some() {
             host.report(&wanted.complaints);
-            keep_focus(before, page.selected);
+            keep_focus(before, page.stage.selected);
         }
     });
     Html::default()
@@ -201,7 +201,7 @@ impl Host {
     }
 
     fn time(&self) -> JsValue {
-        self.page.borrow().instant.get().into()
+        self.page.borrow().time.instant.get().into()
     }
 
     fn reply(&self, id: JsValue, answer: Result<(), String>) {
@@ -245,7 +245,7 @@ impl Host {
         }
         self.send_events(&events);
         // Answers follow the events that they are about.
-        let stepping = self.page.borrow().mode == Mode::Stepping;
+        let stepping = self.page.borrow().time.mode == Mode::Stepping;
         let all = self.pending_replies.take();
         // A step is answered once it has happened, and the way to it is drawn first.
         let (wait, done): (Vec<_>, Vec<_>) =
@@ -342,7 +342,7 @@ impl Host {
             return;
         };
         self.hidden.set(!visible);
-        let playing = self.page.borrow().mode.is_playing();
+        let playing = self.page.borrow().time.mode.is_playing();
         if !visible && playing {
             self.resumes.set(true);
             self.dispatch.dispatch(Action::Time(TimeAction::Pause));

@@ -49,7 +49,7 @@ fn current(page: &Page, run: &Run) -> Option<Caption> {
     };
     if is_own {
         let mut text = narrate(run);
-        if page.mode.is_playing() {
+        if page.time.mode.is_playing() {
             text.truncate(text.trim_end_matches(PRESS_PLAY).len());
         }
         return Some(("Your experiment".into(), visible(&text)));
@@ -70,7 +70,7 @@ fn current(page: &Page, run: &Run) -> Option<Caption> {
 pub fn note_aloud(page: &Page) -> Html {
     let session = page.session.borrow();
     // Captions that pass without a pause would interrupt each other.
-    let passes = page.mode == Mode::Playing && page.next_stop.is_none();
+    let passes = page.time.mode == Mode::Playing && page.notes.next_stop.is_none();
     html! {
         <div class="unseen" aria-live={if passes { "off" } else { "polite" }}>
             if let Some((title, text)) = current(page, session.run()) {

@@ -3,12 +3,19 @@
 use yew::prelude::*;
 
 use crate::base::ProcessId;
+use crate::protocol::Any;
 use crate::scenario::{Limit, PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario};
-use crate::simulation::{Process, ProcessSpec};
+use crate::simulation::Process;
 use crate::view::arrange::arranged;
+use crate::view::description::{Described as _, Moment};
+use crate::view::face::Tint;
+use crate::view::frame::Frame;
 use crate::view::geometry::{Point, hull_path, px};
+use crate::view::hues::Hues;
 use crate::view::log_table::LogTable;
+use crate::view::node::Badge;
 use crate::view::partial_quorums::partial_quorums;
+use crate::view::scene::tint;
 
 use crate::app::look::Look;
 
@@ -28,6 +35,7 @@ pub fn picture(scenario: &Scenario) -> Html {
         return Html::default();
     };
     let look = Look::new(&scenario.setup, &cluster);
+    let moment = Moment::new(&scenario.setup, &cluster, Frame::UNMEASURED);
     let places = arranged(scenario);
     let at = |id: ProcessId| point(places[usize::from(id.0)]);
     let chosen = partial_quorums(&cluster).into_iter();
@@ -36,10 +44,9 @@ pub fn picture(scenario: &Scenario) -> Html {
         html! { <path d={hull_path(&members, 14.0)} /> }
     });
     let figures = cluster.processes().map(|(id, process)| {
-        let spec = scenario.setup.spec(id);
         html! {
             <g transform={format!("translate({})", at(id))} class={classes!((!process.up).then_some("down"))}>
-                { figure(&look, id, spec, process) }
+                { figure(&moment, id, process) }
             </g>
         }
     });
@@ -94,22 +101,18 @@ fn point(place: Place) -> Point {
 
 /// A process as on the stage, without words: the ring of an acceptor is its promise, the disc inside
 /// its vote.
-fn figure(look: &Look, id: ProcessId, spec: &ProcessSpec, process: &Process) -> Html {
-    if spec.roles.proposer {
-        let class = classes!("outline", "owner", look.hue_of(id));
+fn figure(moment: &Moment<Any>, id: ProcessId, process: &Process) -> Html {
+    let node = Any::describe_node(moment, id, process);
+    let color = |it| tint(Hues(moment.setup), id, it);
+    if moment.setup.spec(id).roles.proposer {
+        let class = classes!("outline", "owner", color(Tint::Own));
         return html! { <rect {class} x="-10" y="-7" width="20" height="14" rx="4" /> };
     }
-    let Some(acceptor) = process.node.acceptor() else {
-        let knows = process.node.learner().and_then(|l| l.learned()).is_some();
-        let class = classes!(knows.then_some("learned"));
+    let Some((ring, disc)) = node.emblem else {
+        let class = classes!(node.has(Badge::Learned).then_some("learned"));
         return html! { <g {class}><rect class="outline" x="-6" y="-6" width="12" height="12" rx="2" transform="rotate(45)" /></g> };
     };
-    let ring = acceptor
-        .promised()
-        .map_or("none", |ballot| look.hue(ballot));
-    let disc = acceptor
-        .vote()
-        .map_or("none", |vote| look.hue_of_vote(vote));
+    let (ring, disc) = (color(ring), color(disc));
     html! {
         <>
             <circle class={classes!("outline", "ring", ring)} r="8.5" />

@@ -62,7 +62,7 @@ fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let at = at.or(run.beat_before_change());
     let segment = |index: usize| {
         let class = match at {
-            Some(at) if index == at && page.next_stop.is_some() => "coming",
+            Some(at) if index == at && page.notes.next_stop.is_some() => "coming",
             Some(at) if index <= at => "past",
             _ => "ahead",
         };
@@ -70,7 +70,7 @@ fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     };
     let note = at.map(|at| &run.scenario().notes[run.beats()[at].note]);
     // In a quiz, the title of the coming step would give the answer away.
-    let title = note.filter(|_| page.next_stop.is_none());
+    let title = note.filter(|_| page.notes.next_stop.is_none());
     let title = title.map(|note| visible(&run.scenario().filled_in(&note.title)));
     let number = at.unwrap_or_default() + 1;
     let says = format!("{number} of {count}. {}", title.unwrap_or_default());
@@ -94,7 +94,7 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     // The last note may come after the last event, so both have to be over.
     let over = run.next_due().is_none() && page.note_after(run).is_none();
     let over = over && page.teaching.asked.is_none();
-    let (name, d, onclick) = if page.mode.is_playing() {
+    let (name, d, onclick) = if page.time.mode.is_playing() {
         let pause = send(Action::Time(TimeAction::Pause));
         ("Pause", "M6 4v12M14 4v12", pause)
     } else if over {
@@ -135,7 +135,7 @@ fn open_sandbox(run: &Run, dispatch: &Dispatch) -> Option<Html> {
 /// Whether the last note is read.
 fn ends(page: &Page, run: &Run) -> bool {
     let asks = page.teaching.asked.is_some();
-    !asks && page.note_after(run).is_none() && page.next_stop.is_none()
+    !asks && page.note_after(run).is_none() && page.notes.next_stop.is_none()
 }
 
 /// Whether the user's changes have replaced the lesson's steps.

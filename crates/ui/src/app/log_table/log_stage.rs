@@ -30,7 +30,7 @@ pub fn stage_of(
         dispatch: dispatch.clone(),
         svg: svg.clone(),
     };
-    match page.is_log() {
+    match page.profile().panel.is_some() {
         true => html! { <LogStage ..props /> },
         false => html! { <Stage ..props /> },
     }

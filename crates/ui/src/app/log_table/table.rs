@@ -13,7 +13,7 @@ use crate::history::Run;
 use crate::scenario::About;
 use crate::simulation::Cluster;
 use crate::view::ledger::Ledger;
-use crate::view::log_table::{Column, LogTable, Row, State};
+use crate::view::log_table::{Column, LogTable, Row, State, in_cell};
 use crate::view::server::{Role, shortfall};
 
 /// The width of a slot, and of the names and stores beside the slots, in pixels.
@@ -48,7 +48,7 @@ pub(super) fn table(
     };
     let setup = &run.scenario().setup;
     let (look, about) = (Look::new(setup, cluster), page.spotlight(run));
-    let is_selected = |id| page.selected == Some(Thing::Message(id));
+    let is_selected = |id| page.stage.selected == Some(Thing::Message(id));
     let selected = cluster
         .under_way()
         .find(|envelope| is_selected(envelope.id));
@@ -157,19 +157,6 @@ fn head(column: &Column, cluster: &Cluster) -> Html {
     }
 }
 
-/// A membership change in few enough letters for a cell: "A → D", "+ D" or "− A".
-fn abbreviated(change: &str) -> String {
-    let words = [
-        ("replace ", ""),
-        (" with ", " → "),
-        ("add server", "+"),
-        ("remove server", "−"),
-    ];
-    words.iter().fold(change.into(), |text, (long, short)| {
-        text.replacen(long, short, 1)
-    })
-}
-
 fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Look) -> Html {
     let (cell, column) = (&row.cells[place], &table.slots[place]);
     let is_change = cell
@@ -210,18 +197,14 @@ fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Loo
             look.names.ballot_text(vote.ballot),
         )
     });
-    // The number that tells equal commands apart has no room.
-    let is_number = |at: &usize| command[at + 2..].bytes().all(|it| it.is_ascii_digit());
-    let (words, number) = command.split_at(
-        command
-            .rfind(" #")
-            .filter(is_number)
-            .unwrap_or(command.len()),
-    );
+    let (words, number) = match cell.vote {
+        Some(vote) => in_cell(cluster, vote.value),
+        None => (command.clone(), ""),
+    };
     html! {
         <td data-slot={column.slot.to_string()}>
             <div {class} title={cell.vote.map(|_| format!("{command}, {} in {ballot}", cell.state.name()))}>
-                <span class="says">{ if is_change { abbreviated(words) } else { words.to_owned() } }<span class="unseen">{ number }</span></span>
+                <span class="says">{ words }<span class="unseen">{ number }</span></span>
                 <span class="ballot">{ ballot }</span>
                 <i role="img" aria-label={cell.state.name()}>{ cell.state.sign() }</i>
             </div>

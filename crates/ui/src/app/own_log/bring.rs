@@ -58,7 +58,7 @@ fn place(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
         <>
             <p>{ "Paste a trace of your Paxos or Multi-Paxos implementation, or drop its files on the page. It stays in your browser." }</p>
-            if let Some(why) = &page.trace_error {
+            if let Some(why) = &page.imports.trace_error {
                 <p class="wrong" role="alert">{ &**why }</p>
             }
             <textarea aria-label="Trace" rows="9" spellcheck="false" autocomplete="off" wrap="off" {placeholder}

@@ -29,7 +29,7 @@ fn close(dispatch: &Dispatch) -> Callback<MouseEvent> {
 
 /// While a log is read: that it is, how far, and the way to stop that.
 pub fn reading(page: &Page, dispatch: &Dispatch) -> Html {
-    let Some(OwnLog::Read(name)) = &page.own_log else {
+    let Some(OwnLog::Read(name)) = &page.imports.trace else {
         return Html::default();
     };
     html! {
@@ -69,7 +69,7 @@ pub fn log_card(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// While another run is shown, such as the counterexample, a button that leads back to the trace.
 fn way_back(page: &Page, dispatch: &Dispatch) -> Html {
-    match page.own_log {
+    match page.imports.trace {
         Some(OwnLog::Judged(_, Some(run))) if page.session.borrow().get(run).is_some() => {
             let back = Action::History(HistoryAction::ShowRun(run));
             html! { <div class="actions">{ button(dispatch, back, None, "Back to the trace".into(), None) }</div> }

@@ -114,7 +114,7 @@ fn more(
     look: &Look,
 ) -> Html {
     let thing = Thing::Message(envelope.id);
-    let open = page.selected == Some(thing);
+    let open = page.stage.selected == Some(thing);
     let onclick = {
         let dispatch = dispatch.clone();
         let to = (!open).then_some(thing);

@@ -21,9 +21,9 @@ fn was_open(word: &str) -> bool {
 /// Opens the details and the diagram if the user left them open.
 pub fn restore_panels(page: &mut Page) {
     if let Some(&(tab, _)) = TABS.iter().find(|(_, name)| was_open(name)) {
-        (page.tab, page.details) = (tab, true);
+        (page.panels.tab, page.panels.details) = (tab, true);
     }
-    page.diagram = was_open("Diagram");
+    page.panels.diagram = was_open("Diagram");
 }
 
 /// What may be open beside the stage, apart from the card of a thing.
@@ -66,10 +66,10 @@ pub fn use_panel(page: &Page) -> OpenPanel {
     };
     let tab = TABS
         .iter()
-        .find(|(tab, _)| page.details && *tab == page.tab);
+        .find(|(tab, _)| page.panels.details && *tab == page.panels.tab);
     let words = [
         tab.map(|(_, name)| *name),
-        page.diagram.then_some("Diagram"),
+        page.panels.diagram.then_some("Diagram"),
         panel.is(Panel::Check).then_some("Check"),
     ];
     let is_first = use_mut_ref(|| true);

@@ -23,7 +23,7 @@ pub const TABS: [(Tab, &str); 4] = [
 
 /// The tabs and the panel of the one that is shown; `onshow` hears when the reader asks for one.
 pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
-    let shown = TABS.iter().position(|&(tab, _)| tab == page.tab);
+    let shown = TABS.iter().position(|&(tab, _)| tab == page.panels.tab);
     let tab = |index: usize| {
         let (tab, name) = TABS[index];
         let onclick = {
@@ -69,7 +69,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
                 <button type="button" class="icon closes" aria-label="Close the details" onclick={close}>{ "×" }</button>
             }
             <div class="panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{name}")}>
-                { match page.tab {
+                { match page.panels.tab {
                     Tab::Events => html! { <Log playback={page.playback()} dispatch={dispatch.clone()} /> },
                     Tab::Mutations => rules(page, dispatch),
                     Tab::State => process_states(page),
@@ -77,7 +77,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
                 } }
             </div>
             // What flies is not only for those who see it.
-            if page.tab != Tab::Messages {
+            if page.panels.tab != Tab::Messages {
                 { spoken_messages(page) }
             }
         </div>

@@ -30,13 +30,16 @@ pub fn use_clock(
 ) {
     let dispatch = dispatch.clone();
     // Each note gets its whole reading time.
-    let wanted = page.map_or((Clock::Stopped, None), |page| (page.clock(), page.note));
+    let wanted = page.map_or((Clock::Stopped, None), |page| {
+        (page.clock(), page.notes.shown)
+    });
     let rendered = use_mut_ref(|| None);
     rendered.replace(page.map(|page| (Rc::new(page.clone()), wanted)));
     let tick = move |frame: Option<f64>| {
         let page = rendered.borrow().clone();
         // This clock is replaced only after an action, its rendering and its effects. It can tick between any two.
-        let page = page.filter(|(page, now)| *now == wanted && page.latest_mode.get() == page.mode);
+        let page = page
+            .filter(|(page, now)| *now == wanted && page.time.latest_mode.get() == page.time.mode);
         let Some((page, _)) = page else {
             return;
         };
@@ -86,7 +89,7 @@ fn window() -> web_sys::Window {
 }
 
 /// A running loop of animation frames; dropping it ends it.
-struct Frames(Rc<Loop>);
+pub struct Frames(Rc<Loop>);
 
 type Callback = Closure<dyn FnMut(f64)>;
 
@@ -97,7 +100,7 @@ struct Loop {
 
 impl Frames {
     /// Calls back every frame with the real milliseconds since the one before.
-    fn start(callback: impl Fn(f64) + 'static) -> Self {
+    pub fn start(callback: impl Fn(f64) + 'static) -> Self {
         let this = Rc::new(Loop {
             callback: RefCell::new(None),
             pending: Cell::new(0),

@@ -24,7 +24,7 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let fresh = fresh.then_some("nothing has happened yet");
     let start = start.then_some("this is the beginning");
     let over = over.then_some("nothing is left to happen; propose a value, or restart");
-    let playing = page.mode.is_playing();
+    let playing = page.time.mode.is_playing();
     let (undo, redo) = (page.undoable(), page.redoable());
     let history = classes!(
         "history",
@@ -73,12 +73,12 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
     };
     // The address or the page around may have asked for a pace that is not in the list.
     let mut speeds = SPEEDS.to_vec();
-    if !speeds.contains(&page.speed) {
-        let at = speeds.partition_point(|&speed| speed < page.speed);
-        speeds.insert(at, page.speed);
+    if !speeds.contains(&page.time.speed) {
+        let at = speeds.partition_point(|&speed| speed < page.time.speed);
+        speeds.insert(at, page.time.speed);
     }
     html! {
-        <Choice label="Speed" value={hundredths(page.speed).to_string()} onchoose={onspeed}
+        <Choice label="Speed" value={hundredths(page.time.speed).to_string()} onchoose={onspeed}
             options={speeds.iter().map(|speed| (hundredths(*speed).to_string().into(), format!("{}×", hundredths(*speed)).into())).collect::<Vec<_>>()} />
     }
 }

@@ -17,7 +17,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let outlook = page.outlook();
     let session = page.session.borrow();
     let run = session.run();
-    let now = Millis(page.instant.get() as u64);
+    let now = Millis(page.time.instant.get() as u64);
     let played = run.end().time.max(now);
     let end = outlook.end.max(played).max(Millis(1));
     let oninput = {

@@ -2,13 +2,14 @@
 
 use yew::prelude::*;
 
-use crate::base::ProcessId;
-use crate::protocol::single::{Amnesia, Kind};
+use crate::base::{Amnesia, ProcessId};
+use crate::protocol::{Any, Kind};
 use crate::simulation::{
     Cluster, Command, Envelope, Link, MessageId, Names, Phrase, Refusal, Selector, Setup,
     shorten_name,
 };
 use crate::view::acts::HeldBack;
+use crate::view::description::Described as _;
 
 use crate::app::look::Look;
 use crate::app::state::{Action, Dispatch, HandAction, Page, ViewAction};
@@ -16,9 +17,6 @@ use crate::app::widgets::buttons::{button, command_button, press};
 
 /// How much later a message arrives when it is slowed down, in milliseconds.
 const LATER: u32 = 50;
-
-/// The speed of a slowed clock, in percent: slow enough for a lease to outlast an election.
-const SLOW_CLOCK: u8 = 25;
 
 /// How many characters of a process's name are shown on its card.
 const NAME: usize = 18;
@@ -35,37 +33,9 @@ pub fn process_actions(
     dispatch: &Dispatch,
     process: ProcessId,
 ) -> Html {
-    let name = card_name(setup, process);
-    let up = cluster.process(process).is_some_and(|process| process.up);
-    let amnesia = Amnesia::NONE;
-    let (switch, label) = match up {
-        true => (Command::Crash { process, amnesia }, format!("Crash {name}")),
-        false => (Command::Restart { process }, format!("Restart {name}")),
-    };
-    let leader = cluster
-        .process(process)
-        .and_then(|its| its.node.multi()?.leader.as_ref());
-    let timeout = match leader.filter(|leader| leader.has_heartbeats()) {
-        Some(leader) if leader.leads() => "Send heartbeat",
-        Some(_) => "Start election",
-        None => "Retry now",
-    };
-    let (speed, clock) = match cluster.clock_speed(process) {
-        100 => (SLOW_CLOCK, "Slow its clock"),
-        _ => (100, "Fix its clock"),
-    };
-    html! {
-        <>
-            { command_button(cluster, dispatch, switch, label) }
-            // Without ballots nobody tries again.
-            if setup.spec(process).roles.can_be_asked() && setup.protocol.has_ballots() {
-                { command_button(cluster, dispatch, Command::Timeout { process }, timeout) }
-            }
-            if setup.extensions.lease.is_some() && !setup.spec(process).roles.client {
-                { command_button(cluster, dispatch, Command::Clock { process, speed }, clock) }
-            }
-        </>
-    }
+    let button = |(label, command): (String, _)| command_button(cluster, dispatch, command, label);
+    let actions = Any::actions(setup, cluster, process);
+    actions.into_iter().map(button).collect()
 }
 
 /// The buttons that lose what an acceptor has on its disk.

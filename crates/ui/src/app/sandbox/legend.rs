@@ -1,38 +1,35 @@
-//! What the signs on the stage mean, in its corner.
+//! What the symbols on the stage mean, in its corner.
 
 use yew::prelude::*;
 
 use crate::simulation::Setup;
+use crate::view::profile::Symbol;
+use crate::view::registry::profile;
+use crate::view::style::Outline;
 
-/// The legend of the signs of this cluster.
+/// The legend of this cluster, if its protocol has one.
 pub fn legend(setup: &Setup) -> Html {
-    let protocol = setup.protocol;
-    if !protocol.has_ballots() {
-        return Html::default();
-    }
-    let sign = |sign: Html, means: &'static str| {
-        html! { <li><svg viewBox="0 0 18 14" aria-hidden="true">{ sign }</svg>{ means }</li> }
-    };
-    let message = |round: &'static str, class: &'static str| {
-        html! { <><path class="answers" d="M12 3.5L18 7L12 10.5Z" /><rect {class} x="1" y="1" width="12" height="12" rx={round} /></> }
+    let entries = (profile(setup.protocol).legend)(setup);
+    let entry = |&(symbol, means): &(Symbol, &'static str)| {
+        html! { <li><svg viewBox="0 0 18 14" aria-hidden="true">{ draw(symbol) }</svg>{ means }</li> }
     };
     html! {
-        <ul class="legend" aria-label="Legend">
-            if protocol.has_log() {
-                { sign(html! { <path class="asks" d="M11 1.5a5.5 5.5 0 1 1 -5.5 5.5" /> }, "election timer") }
-                { sign(html! { <circle class="answers" cx="12" cy="7" r="3" /> }, "Heartbeat") }
-                if setup.extensions.lease.is_some() {
-                    { sign(html! { <path class="lease" d="M11 2.5a4.5 4.5 0 1 1 -4.5 4.5" /> }, "lease") }
-                    { sign(html! { <circle class="lease" cx="12" cy="7" r="1.5" /> }, "Grant") }
-                }
-            } else {
-                { sign(html! { <circle class="asks" cx="12" cy="7" r="4" /> }, "promised") }
-                { sign(html! { <circle class="answers" cx="12" cy="7" r="4" /> }, "voted") }
-            }
-            { sign(message("6", "asks"), "Prepare") }
-            { sign(message("6", "answers"), "Promise") }
-            { sign(message("2", "asks"), "Accept") }
-            { sign(message("2", "answers"), "Accepted") }
-        </ul>
+        if !entries.is_empty() { <ul class="legend" aria-label="Legend">{ for entries.iter().map(entry) }</ul> }
+    }
+}
+
+fn draw(symbol: Symbol) -> Html {
+    match symbol {
+        Symbol::Countdown(class) => html! { <path {class} d="M11 2a5 5 0 1 1 -5 5" /> },
+        Symbol::Circle(class, radius) => {
+            html! { <circle {class} cx="12" cy="7" r={radius.to_string()} /> }
+        }
+        Symbol::Message(outline, is_filled) => html! {
+            <>
+                <path class="answers" d="M12 3.5L18 7L12 10.5Z" />
+                <rect class={if is_filled { "answers" } else { "asks" }} x="1" y="1" width="12" height="12"
+                    rx={if outline == Outline::Round { "6" } else { "2" }} />
+            </>
+        },
     }
 }

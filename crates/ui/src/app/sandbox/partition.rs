@@ -11,7 +11,7 @@ use crate::app::widgets::buttons::press;
 
 /// The bar, while the tool is in use.
 pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
-    if page.tool != Tool::Partition {
+    if page.stage.tool != Tool::Partition {
         return Html::default();
     }
     let session = page.session.borrow();
@@ -20,7 +20,7 @@ pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
     let side = |id: ProcessId| {
         let pick = Action::View(ViewAction::Select(Some(Thing::Process(id))));
         html! {
-            <button type="button" aria-pressed={page.picked.contains(&id).to_string()} onclick={press(dispatch, pick, None)}>
+            <button type="button" aria-pressed={page.stage.picked.contains(&id).to_string()} onclick={press(dispatch, pick, None)}>
                 { shorten_name(&setup.spec(id).name, 12) }
             </button>
         }
@@ -33,7 +33,7 @@ pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
     };
     let listed =
         (0..3).flat_map(|wanted| ids().filter(move |&id| column(id) == wanted && page.has(id)));
-    let (there, here): (Vec<_>, Vec<_>) = ids().partition(|id| page.picked.contains(id));
+    let (there, here): (Vec<_>, Vec<_>) = ids().partition(|id| page.stage.picked.contains(id));
     let off =
         (here.is_empty() || there.is_empty()).then_some("pick the processes on one side first");
     let groups = vec![here, there];

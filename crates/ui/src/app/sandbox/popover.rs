@@ -23,7 +23,7 @@ const GAP: f64 = 10.0;
 /// The card, if something is selected. `anchor` is where that is on the stage.
 pub fn popover(page: &Page, dispatch: &Dispatch, anchor: Option<Area>) -> Html {
     let is_shown = page.has_card() && !page.teaching.presents && page.embed != Some(Controls::None);
-    let Some(thing) = page.selected.filter(|_| is_shown) else {
+    let Some(thing) = page.stage.selected.filter(|_| is_shown) else {
         return Html::default();
     };
     let card = match thing {

@@ -12,19 +12,16 @@ use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 
 /// The form in the card of a process. A crowd and a Multi-Paxos cluster have no other.
 pub fn propose_form(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
-    let (called, example) = match page.is_log() {
-        true => ("Command", "set x 1"),
-        false => ("Value", "Type a value"),
-    };
+    let input = page.profile().input;
     let obstacle = page.proposal(id).err();
     let onsubmit = match obstacle {
         // The form already says why.
         Some(_) => Callback::from(|event: SubmitEvent| event.prevent_default()),
-        None => submit(dispatch, id, !page.is_log()),
+        None => submit(dispatch, id, !input.is_sequence),
     };
     html! {
         <form class="propose actions" {onsubmit} aria-label="Propose a value">
-            <input type="text" aria-label={called} autocomplete="off" spellcheck="false" enterkeyhint="go" placeholder={example}
+            <input type="text" aria-label={input.label} autocomplete="off" spellcheck="false" enterkeyhint="go" placeholder={input.placeholder}
                 value={page.draft(id).to_owned()} oninput={draft(dispatch, id)} />
             <button type="submit" aria-disabled={obstacle.is_some().to_string()} aria-describedby="propose-why">{ "Propose" }</button>
             <p id="propose-why" class="why" aria-live="polite">{ obstacle }</p>

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::base::{Ballot, ProcessId, Value};
 use crate::history::Run;
-use crate::protocol::single::Tally;
+use crate::protocol::Tally;
 use crate::simulation::{Cluster, Obstacle, Phrase, Token};
 use crate::view::log_status::{chosen_slots, leadership, minorities, upcoming_change};
 
@@ -25,7 +25,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     }
     let cluster = run.cluster();
     let look = Look::new(&run.scenario().setup, cluster).shortened(SHOWN);
-    let is_log = page.is_log();
+    let is_log = run.scenario().setup.protocol.has_log();
     let Advice {
         obstacle,
         why,
@@ -60,7 +60,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
                 !page.tells() && cluster.invariants().any(|(_, failure)| failure.is_some());
             let progress = match run.scenario().setup.workload {
                 _ if obstacle.is_some() || is_violated => String::new(),
-                Some(_) if run.is_fresh() && page.mode == Mode::Paused => {
+                Some(_) if run.is_fresh() && page.time.mode == Mode::Paused => {
                     "Press Play to start the cluster.".into()
                 }
                 Some(_) => format!(
@@ -143,7 +143,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         html! { <button type="button" {onclick}>{ label }</button> }
     };
     // Where its switch is in the menu, nothing else shows that chaos is on.
-    let stop = (page.has_chaos(run) && !is_log && page.embed.is_none()).then(|| {
+    let stop = (page.has_chaos(run) && !page.has_chaos_switch_in_view()).then(|| {
         (
             "Stop chaos".into(),
             Action::Cluster(ClusterAction::SetChaos(false)),

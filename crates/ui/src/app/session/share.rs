@@ -46,7 +46,7 @@ impl Shared {
             return Self::Address(format!("{}{}", here(), compared(page)));
         }
         let mut run = page.session.borrow().run().clone();
-        let instant = Millis(page.instant.get() as u64);
+        let instant = Millis(page.time.instant.get() as u64);
         // The session stands at its last event, and the picture may be further: the copy follows
         // it.
         if run.next_due().is_some_and(|due| due > instant) {

@@ -9,6 +9,8 @@ use yew::prelude::*;
 use crate::scenario::COURSE;
 
 use super::demo::Demo;
+use crate::protocol::ProtocolName;
+
 use crate::app::browser::dom::{find, root};
 use crate::app::browser::focus::focus_onward;
 use crate::app::session::progress::Progress;
@@ -32,7 +34,7 @@ pub fn enter(dispatch: &Dispatch, door: &str) {
         "lessons" => vec![open(Dialog::Scenarios)],
         "goals" => vec![open(Dialog::Goals)],
         "build" => vec![Action::Open(OpenAction::Sandbox)],
-        "live" => vec![Action::Open(OpenAction::Starter { log: true })],
+        "live" => vec![Action::Open(OpenAction::Starter(ProtocolName::MultiPaxos))],
         "empty" => vec![Action::Open(OpenAction::Blank)],
         "trace" => vec![open(Dialog::Log)],
         "help" => vec![open(Dialog::Help)],

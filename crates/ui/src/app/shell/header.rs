@@ -90,8 +90,8 @@ pub fn header(
             </header>
         };
     }
-    let tab = |name: &'static str, tab: Tab| match page.details
-        && page.tab == tab
+    let tab = |name: &'static str, tab: Tab| match page.panels.details
+        && page.panels.tab == tab
         && !panel.is(Panel::Settings)
     {
         true => shows(name, true, ViewAction::ShowDetails(false)),
@@ -128,7 +128,7 @@ pub fn header(
             { share(page, dispatch) }
             <Menu label="More" sign="⋯" class="popup">
                 { protocols(page, dispatch) }
-                if !page.is_log() { { chaos(page, dispatch) } }
+                if !page.has_chaos_switch_in_view() { { chaos(page, dispatch) } }
                 { panels }
                 { tab("Events", Tab::Events) }
                 { diagram }

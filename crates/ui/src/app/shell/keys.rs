@@ -133,7 +133,9 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
             event.prevent_default();
             match key.as_str() {
                 "x" => focus_soon(".sides button"),
-                "o" if page.is_sandbox() && !page.is_log() => focus_soon(NEW_VALUE_FIELD),
+                "o" if page.is_sandbox() && page.profile().offers(Roles::PROPOSER) => {
+                    focus_soon(NEW_VALUE_FIELD)
+                }
                 "o" | "a" | "l" if page.is_sandbox() => focus_soon(".processes > :last-child"),
                 // The Heal button goes away, and Space should play next.
                 "m" if inside(".status") => focus_stage(),
@@ -173,11 +175,11 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
     }
     Some(match key {
         "f" => Action::Teach(TeachAction::Present(true)),
-        " " if page.mode == Mode::Playing => Action::Time(TimeAction::Pause),
-        " " if page.mode == Mode::Reading => Action::Story(StoryAction::Next),
+        " " if page.time.mode == Mode::Playing => Action::Time(TimeAction::Pause),
+        " " if page.time.mode == Mode::Reading => Action::Story(StoryAction::Next),
         // Who goes from note to note by hand goes on so.
         " " if page.screen == Screen::Lesson
-            && !page.performs
+            && !page.notes.performs
             && page.note_after(run).is_some() =>
         {
             Action::Story(StoryAction::Next)
@@ -192,10 +194,10 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         "Home" => Action::Time(TimeAction::Seek(crate::simulation::Millis(0))),
         "End" => Action::Time(TimeAction::SeekEvent(usize::MAX)),
         "<" => Action::Time(TimeAction::SetSpeed(
-            *SPEEDS.iter().rev().find(|&&pace| pace < page.speed)?,
+            *SPEEDS.iter().rev().find(|&&pace| pace < page.time.speed)?,
         )),
         ">" => Action::Time(TimeAction::SetSpeed(
-            *SPEEDS.iter().find(|&&pace| pace > page.speed)?,
+            *SPEEDS.iter().find(|&&pace| pace > page.time.speed)?,
         )),
         "n" => Action::Story(StoryAction::Next),
         "p" => Action::Story(StoryAction::Back),
@@ -212,7 +214,7 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         "o" => add(Roles::PROPOSER),
         "a" => add(Roles::ACCEPTOR),
         "l" => add(Roles::LEARNER),
-        "x" if page.tool == Tool::Partition => Action::View(ViewAction::SetTool(Tool::Hand)),
+        "x" if page.stage.tool == Tool::Partition => Action::View(ViewAction::SetTool(Tool::Hand)),
         "x" => Action::View(ViewAction::SetTool(Tool::Partition)),
         "m" => possible(Command::Heal { link: None })?,
         "h" => take_or_give_back(page),
@@ -226,8 +228,10 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         "4" => Action::View(ViewAction::ShowTab(Tab::State)),
         "?" => dialog::open(Dialog::Help),
         "Escape" if page.beside().is_some() => Action::Compare(CompareAction::Close),
-        "Escape" if page.tool == Tool::Partition => Action::View(ViewAction::SetTool(Tool::Hand)),
-        "Escape" if page.selected.is_some() => Action::View(ViewAction::Select(None)),
+        "Escape" if page.stage.tool == Tool::Partition => {
+            Action::View(ViewAction::SetTool(Tool::Hand))
+        }
+        "Escape" if page.stage.selected.is_some() => Action::View(ViewAction::Select(None)),
         _ => return None,
     })
 }

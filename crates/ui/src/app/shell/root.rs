@@ -315,7 +315,7 @@ fn App(props: &AppProps) -> Html {
                     if builds || !snapshot.has_story() { { controls(&snapshot, &dispatch, &painter.0) } }
                 </div>
                 { side(&snapshot, &dispatch, &panel) }
-                if builds && !snapshot.details { { spoken_messages(&snapshot) } }
+                if builds && !snapshot.panels.details { { spoken_messages(&snapshot) } }
             </main>
             { demo }
             { bring(&snapshot, &dispatch) }
@@ -329,7 +329,7 @@ fn App(props: &AppProps) -> Html {
 fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
     let builds = page.screen == Screen::Build;
     let details = if builds {
-        page.details
+        page.panels.details
     } else {
         panel.is(Panel::Log)
     };
@@ -380,7 +380,7 @@ fn use_root_attributes(page: &Page) {
                 .find_map(|(invariant, failure)| failure.map(|_| invariant.name())),
         )
     };
-    let playing = page.mode != Mode::Paused;
+    let playing = page.time.mode != Mode::Paused;
     let beat = page.shown_note(page.session.borrow().run());
     let all = (chosen, learned, violation, playing, beat);
     use_effect_with(all, |(chosen, learned, violation, playing, beat)| {

@@ -51,7 +51,7 @@ impl Drag {
 }
 
 /// The gestures that processes understand: their group has them.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(super) struct Gestures {
     pub(super) down: Callback<PointerEvent>,
     pub(super) shift: Callback<PointerEvent>,
@@ -107,13 +107,11 @@ fn use_steady_page(svg: &NodeRef, drag: &Rc<RefCell<Option<Drag>>>) {
 }
 
 impl Dragging {
-    /// Where a process of this run is while it is dragged.
-    pub(super) fn place_of(&self, id: ProcessId, run: RunId) -> Option<Place> {
-        self.drag
-            .borrow()
-            .as_ref()
-            .filter(|drag| (drag.id, drag.run) == (id, run))?
-            .place
+    /// The process of this run that is being dragged, and where it is.
+    pub(super) fn dragged(&self, run: RunId) -> Option<(ProcessId, Place)> {
+        let drag = self.drag.borrow();
+        let drag = drag.as_ref().filter(|drag| drag.run == run)?;
+        Some((drag.id, drag.place?))
     }
 
     /// The gestures of all processes.

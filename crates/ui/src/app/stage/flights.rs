@@ -10,6 +10,7 @@ use crate::app::browser::focus::enter_card;
 use crate::app::browser::keyed::Templates;
 use crate::app::playback::painter::{Flight, Painter};
 use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
+use crate::app::widgets::drawing::append;
 use crate::protocol::Any;
 use crate::scenario::About;
 use crate::simulation::{Envelope, MessageId, Names, Phrase};
@@ -20,7 +21,6 @@ use crate::view::flights::{self, CROWD};
 use crate::view::scene::message::Appearance;
 use crate::view::style::Style;
 
-use super::draw::append;
 use super::ground::message;
 
 /// At most this many messages are drawn and listed, those that arrive next. A page with more nodes hardly moves.
@@ -31,7 +31,7 @@ pub fn on_page(page: &Page, moment: &Moment<Any>, all: Vec<flights::Flight<Style
     let session = page.session.borrow();
     let about = page.spotlight(session.run());
     let crowded = all.len() > CROWD;
-    let is_offered = page.mode.is_still()
+    let is_offered = page.time.mode.is_still()
         && !crowded
         && !page.teaching.presents
         && page.embed != Some(Controls::None);
@@ -44,7 +44,7 @@ pub fn on_page(page: &Page, moment: &Moment<Any>, all: Vec<flights::Flight<Style
         let id = flies.envelope.id;
         let envelope = envelopes.find(|its| its.id == id);
         let mut appearance = Appearance::of(&flies, flies.labelled || !crowded);
-        appearance.is_selected = page.selected == Some(Thing::Message(id));
+        appearance.is_selected = page.stage.selected == Some(Thing::Message(id));
         if is_manual {
             appearance.is_held = envelope
                 .zip(page.held_back())

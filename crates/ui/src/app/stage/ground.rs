@@ -95,7 +95,7 @@ pub(super) fn use_ground(
         render,
         svg: svg.clone(),
         frame,
-        tool: page.tool,
+        tool: page.stage.tool,
         hand: page.is_in_hand(),
         standing: standing.clone(),
         painter: painter.clone(),

@@ -1,42 +1,42 @@
 //! The stage: the processes where they stand, their links, and what flies between them.
 
+mod canvas;
 mod drag;
-mod draw;
 pub(super) mod flights;
 mod ground;
 mod leaving;
 mod overlays;
 pub(crate) mod plans;
+pub(super) mod player;
 
 use std::cell::RefCell;
-use std::rc::Rc;
 
 use yew::prelude::*;
 
 use crate::base::ProcessId;
 use crate::history::Run;
 use crate::scenario::About;
-use crate::simulation::{Cluster, Fact, MessageId, Names, Process, Setup};
+use crate::simulation::{Cluster, Fact, MessageId, Process, Setup};
 
 use super::state::{Action, ClusterAction, Dispatch, Mode, Page, Thing, Tool, ViewAction};
 use crate::app::browser::dom::{prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
-use crate::app::playback::painter::{Flight, Painter, Surroundings};
+use crate::app::playback::painter::{Flight, Painter};
 use crate::app::sandbox::popover::popover;
 use crate::app::sandbox::process_keys::act;
+use crate::app::widgets::drawing::markup;
 use crate::view::area::Area;
-use crate::view::description::{Moment, Placement};
-use crate::view::flights::CROWD;
+use crate::view::description::Moment;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, px};
 use crate::view::lecture::magnification;
-use crate::view::scene::{self, Focus, Layer, Scene, figures, has_too_many_links};
+use crate::view::scene::{self, Focus, has_too_many_links};
 
+use canvas::{Listeners, Motion, stage_classes, use_layers};
 use drag::use_drag;
 pub use drag::{Standing, on_stage};
-use draw::{layer, markup};
 use flights::MOST;
 use ground::use_ground;
 
@@ -68,9 +68,10 @@ pub fn Stage(props: &StageProps) -> Html {
     let scenario = page.scenario();
     let size = use_size(svg);
     // Laid out for a smaller stage, and shown larger.
-    let layout = page.teaching.presents.then(|| in_hall(size));
-    let view_box = layout.map(|frame| format!("0 0 {} {}", px(frame.width), px(frame.height)));
-    let frame = page.frame(layout.unwrap_or(size));
+    let reduced = page.teaching.presents.then(|| in_hall(size));
+    let view_box = reduced.map(|frame| format!("0 0 {} {}", px(frame.width), px(frame.height)));
+    let mut layout = page.layout(reduced.unwrap_or(size));
+    let frame = layout.frame;
     let drag = use_drag(svg, frame, dispatch);
     let session = page.session.borrow();
     let run = session.run();
@@ -80,22 +81,14 @@ pub fn Stage(props: &StageProps) -> Html {
         &run.scenario().setup,
         known.as_ref().unwrap_or(run.cluster()),
     );
-    let moment = Moment {
-        setup,
-        cluster,
-        names: Names::new(setup, cluster).shortened(frame.shown()),
-        viewer: seen_as,
-    };
-    let places = Rc::new(page.places());
-    let dragged = setup.ids().zip(places.iter());
-    let dragged = dragged.map(|(id, &place)| drag.place_of(id, run.id()).unwrap_or(place));
-    let figures = figures(run.cluster(), frame, &Vec::from_iter(dragged));
-    let placement = Placement {
-        frame,
-        figures: &figures,
-        subject: page.subject_of_caption(run),
-    };
-    let standing = Standing::of(page, places);
+    let mut moment = Moment::new(setup, cluster, frame);
+    moment.viewer = seen_as;
+    if let Some((id, place)) = drag.dragged(run.id()) {
+        layout.drag(id, place);
+    }
+    let standing = Standing::of(page, std::mem::take(&mut layout.places).into());
+    let placement = layout.placement(page.subject_of_caption(run));
+    let figures = placement.figures;
     let ground = use_ground(svg, frame, page, &standing, &painter.0, dispatch);
     let stage = use_memo(ByScenario(scenario.clone()), |_| {
         RefCell::new(scene::Stage::default())
@@ -104,61 +97,45 @@ pub fn Stage(props: &StageProps) -> Html {
         .borrow_mut()
         .scene(&moment, placement, focus(page, page.spotlight(run)));
     // From here on each part keeps off what those before it have taken.
-    let retries = overlays::timers(page, cluster, frame, &figures, &scene.written);
+    let retries = overlays::timers(page, cluster, frame, figures, &scene.written);
     scene.written.extend(retries.iter().map(|(area, _)| area));
-    let plans = plans::plans(page, run, frame, &figures, &scene.written);
+    let plans = plans::plans(page, run, frame, figures, &scene.written);
     scene.written.extend(plans.iter().map(|plan| plan.area));
     // With reduced motion, messages rest also while time passes.
-    let is_still = page.mode.is_still() || prefers_reduced_motion();
+    let is_still = page.time.mode.is_still() || prefers_reduced_motion();
     let flights = flights::on_page(
         page,
         &moment,
         scene.flights(&moment, placement, MOST, is_still),
     );
-    let anchor = anchor(page.selected, &figures, &flights);
-    let many = (flights.len() > CROWD).then_some("many");
-    let is_offered = flights.iter().any(|flight| flight.says.is_some());
-    let nodes = figures.iter().map(|&figure| Area::around(figure));
-    let around = Surroundings {
-        taken: nodes.chain(scene.written.iter().copied()).collect(),
-        size: (frame.width, frame.height),
-        rings: scene.timers.clone(),
-        retries: retries.iter().map(|&(_, due)| due).collect(),
+    let anchor = anchor(page.stage.selected, figures, &flights);
+    let motion = Motion {
+        flights,
+        retries,
+        instant: page.time.instant.get(),
+        is_still,
+        step: (page.time.mode == Mode::Stepping).then(|| run.next_due().map(|due| due.0 as f64)),
+        delivered: arrived_by_hand(run),
     };
-    use_painting(painter, page, run, flights, around);
-
-    let gestures = drag.gestures(&standing);
-    let held = gestures.clone();
-    let class = looks(page, run, frame, &scene);
-    let group = |it: Layer| html! { <g class={it.class()} aria-hidden={(it > Layer::Links).then_some("true")}>{ layer(&scene, it) }</g> };
+    let held = drag.gestures(&standing);
+    let listeners = Listeners {
+        processes: held.clone(),
+        process_keys: keys(dispatch, frame, standing),
+        message_keys: flights::keys(dispatch),
+    };
+    painter.0.network.set(run.cluster().network());
+    let layers = use_layers(&scene, placement, &painter.0, motion, listeners);
+    let class = classes!(stage_classes(frame, &scene), looks(page, run));
     html! {
         <>
         // The focus comes here when what had it goes, but not by Tab.
         <svg ref={svg.clone()} viewBox={view_box} {class} role="group" aria-label="Cluster" tabindex="-1"
             onpointerdown={ground.down.clone()} onpointermove={ground.shift.clone()}
             onpointerup={ground.up.clone()} onpointercancel={ground.cancel.clone()} oncontextmenu={ground.menu.clone()}>
-            // What comes later lies on top: messages over processes, and crosses over both.
-            { for [Layer::Quorums, Layer::Boundary, Layer::Links, Layer::Threads].map(group) }
-            <g class={Layer::Processes.class()}
-                onpointerdown={gestures.down} onpointermove={gestures.shift}
-                onpointerup={gestures.up} onpointercancel={gestures.cancel}
-                onclick={gestures.click} onkeydown={keys(dispatch, frame, standing)}>
-                { layer(&scene, Layer::Processes) }
-            </g>
-            { group(Layer::Tags) }
-            <g class="timers" aria-hidden="true" ref={painter.0.timers.clone()}>
-                { for scene.timers.iter().map(|timer| markup(&timer.draw())) }{ overlays::draw_timers(&retries) }
-            </g>
-            // Renderings leave these groups empty and alone: the painter keeps the nodes in them.
-            <g class={classes!("swarm", many)} aria-hidden="true" ref={painter.0.swarm_layer.clone()}
-                onpointermove={flights::point(&painter.0, true)} onpointerout={flights::point(&painter.0, false)}></g>
-            <g class={classes!("flights", many)} aria-hidden={(!is_offered).to_string()} ref={painter.0.layer.clone()}
-                onpointermove={flights::point(&painter.0, true)} onpointerout={flights::point(&painter.0, false)} onkeydown={flights::keys(dispatch)}></g>
-            // So does what arrives by hand.
-            <g class="leaving" aria-hidden="true" ref={painter.0.leaving.clone()}></g>
+            { layers }
             { plans::draw(plans, setup, dispatch) }
             if seen_as.is_none() {
-                <g class="ghosts" aria-hidden="true">{ overlays::crosses(run, placement) }</g>
+                <g class="ghosts" aria-hidden="true">{ markup(&scene.crosses(placement, run)) }</g>
             }
             if let Some((from, to)) = ground.line() {
                 <path class="parting" d={format!("M{from}L{to}")} />
@@ -199,75 +176,30 @@ fn in_hall(size: Frame) -> Frame {
 }
 
 /// What the whole of it looks like.
-fn looks(page: &Page, run: &Run, frame: Frame, scene: &Scene) -> Classes {
+fn looks(page: &Page, run: &Run) -> Classes {
     classes!(
-        "stage",
         tool_class(page),
-        page.mode.is_still().then_some("still"),
+        page.time.mode.is_still().then_some("still"),
         (!page.spotlight(run).is_empty()).then_some("lit"),
-        (page.view.scale > 1.0).then_some("close"),
-        scene.is_split.then_some("split"),
+        (page.stage.view.scale > 1.0).then_some("close"),
         page.seen_as(run).map(|_| "known"),
         run.cluster().is_in_hand().then_some("by-hand"),
-        (!frame.has_captions()).then_some("crowd"),
-        frame.is_small().then_some("small"),
     )
 }
 
 /// What the user has singled out.
 fn focus<'a>(page: &'a Page, spotlight: &'a [About]) -> Focus<'a> {
     let mut focus = Focus {
-        picked: &page.picked,
+        picked: &page.stage.picked,
         spotlight,
         ..Focus::default()
     };
-    match page.selected {
+    match page.stage.selected {
         Some(Thing::Process(id)) => focus.inspected = Some(id),
         Some(Thing::Link(one, other)) => focus.link = Some((one, other)),
         Some(Thing::Message(_)) | None => {}
     }
     focus
-}
-
-/// Hands what flies to the painter, which also sets the positions after every rendering: they are its own.
-#[hook]
-fn use_painting(
-    painter: &ByAddress<Painter>,
-    page: &Page,
-    run: &Run,
-    flights: Vec<Flight>,
-    around: Surroundings,
-) {
-    let painter = painter.0.clone();
-    let instant = page.instant.get();
-    let still = page.mode.is_still() || prefers_reduced_motion();
-    let until = (page.mode == Mode::Stepping).then(|| run.next_due());
-    let until = until.flatten().map(|due| due.0 as f64);
-    let swarms = !still && page.mode != Mode::Stepping;
-    let arrived = arrived_by_hand(run);
-    painter.network.set(run.cluster().network());
-    use_effect(move || {
-        leaving::fly(&painter, &arrived);
-        let (mut nodes, mut markers) = (Vec::new(), Vec::new());
-        for flight in flights {
-            match swarms && flight.is_plain_marker() {
-                true => markers.push(flight.flies),
-                false => nodes.push(flight),
-            }
-        }
-        if let Some(layer) = painter.swarm_layer.cast() {
-            painter.swarm.borrow_mut().set(&layer, markers);
-        }
-        flights::draw(&painter, &nodes);
-        *painter.flights.borrow_mut() = nodes;
-        painter.around.replace(around);
-        painter.until.set(until);
-        painter.relight();
-        match still {
-            true => painter.pose(instant),
-            false => painter.animate(instant),
-        }
-    });
 }
 
 /// What arrived with the last act, if the network is in the reader's hand.
@@ -362,7 +294,7 @@ fn keys(dispatch: &Dispatch, frame: Frame, standing: Standing) -> Callback<Keybo
 }
 
 fn tool_class(page: &Page) -> &'static str {
-    match page.tool {
+    match page.stage.tool {
         Tool::Hand => "hand",
         Tool::Partition => "parts",
     }

@@ -1,4 +1,4 @@
-//! What the page adds to a scene: value fields, retry timers and the crosses of lost messages.
+//! What the page adds to a scene: value fields and retry timers.
 
 use yew::prelude::*;
 
@@ -7,21 +7,15 @@ use crate::app::state::{Dispatch, Page};
 use crate::base::ProcessId;
 use crate::history::Run;
 use crate::protocol::Any;
-use crate::simulation::{Cluster, Fact, Process};
+use crate::simulation::{Cluster, Process};
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::face::{Tint, card};
 use crate::view::frame::Frame;
-use crate::view::geometry::{Point, Shape, px};
-use crate::view::scene::{cross, way_until_lost};
-
-use super::draw::markup;
+use crate::view::geometry::{Point, Shape};
 
 /// Half the width and height of a timer's text.
 const TIMER: (f64, f64) = (54.0, 8.0);
-/// How long a cross stays, in virtual milliseconds, and how many are drawn at most.
-const CROSS_STAYS: u64 = 60;
-const CROSSES: usize = 40;
 
 /// A field over the value slot of each proposer's card.
 pub(super) fn fields(
@@ -68,7 +62,7 @@ pub(super) fn timers(
     figures: &[(Point, Shape)],
     written: &[Area],
 ) -> Vec<(Area, f64)> {
-    if !page.is_sandbox() || !frame.has_captions() || frame.is_log() {
+    if !page.is_sandbox() || !frame.has_captions() || frame.has_ring() {
         return Vec::new();
     }
     let timer = |(id, process): (ProcessId, &Process)| {
@@ -93,32 +87,4 @@ pub(super) fn timers(
         Some((places.into_iter().find(is_free)?, due.0 as f64))
     };
     cluster.processes().filter_map(timer).collect()
-}
-
-/// An empty text for each retry timer. The painter counts them down.
-pub(super) fn draw_timers(timers: &[(Area, f64)]) -> Html {
-    let draw =
-        |(area, _): &(Area, f64)| html! { <text x={px(area.at.x)} y={px(area.at.y + 4.0)}></text> };
-    timers.iter().map(draw).collect()
-}
-
-/// A cross for each message that was just lost.
-pub(super) fn crosses(run: &Run, Placement { frame, figures, .. }: Placement) -> Html {
-    let (cluster, events) = (run.cluster(), run.events());
-    let recent = events.iter().rev();
-    let recent = recent.take_while(|event| cluster.now().since(event.at).0 < CROSS_STAYS);
-    let lost = recent.filter_map(|event| match &event.fact {
-        Fact::Lost { envelope, why } => Some((envelope, (event.at, *why))),
-        _ => None,
-    });
-    let lost =
-        lost.filter(|(it, _)| !Any::has_left(cluster, it.from) && !Any::has_left(cluster, it.to));
-    let size = if frame.has_captions() { 9 } else { 5 };
-    let draw = |(envelope, loss)| {
-        markup(&cross(
-            way_until_lost(cluster, (frame, figures), envelope, loss).end,
-            size,
-        ))
-    };
-    lost.take(CROSSES).map(draw).collect()
 }

@@ -4,12 +4,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::app::browser::identity::ByAddress;
 use crate::base::ProcessId;
 use crate::simulation::{Setup, shorten_name};
-use crate::view::diagram;
 use crate::view::diagram::Filter;
-use crate::view::geometry::px;
+use crate::view::diagram::strip::{lane_name, lanes};
+use crate::view::element::Element;
+use crate::view::profile::Bound;
+use crate::view::registry::profile;
+use crate::view::time_scale::TimeScale;
 
 /// Messages of so many processes can be picked out.
 const LISTED: usize = 40;
@@ -35,14 +37,15 @@ pub(super) fn filter(chosen: &str, setup: &Setup) -> Filter {
 
 /// What of the diagram does not change with the time.
 pub(super) struct Margin {
-    pub(super) lines: AttrValue,
-    pub(super) names: ByAddress<Html>,
+    pub(super) lanes: Rc<Element>,
+    pub(super) names: Rc<Element>,
     pub(super) options: Vec<(AttrValue, AttrValue)>,
 }
 
 impl Margin {
-    pub(super) fn new(setup: &Setup, compact: bool, [left, right, top, down]: [f64; 4]) -> Self {
-        let name = |id| shorten_name(&setup.spec(id).name, if compact { 5 } else { 9 });
+    pub(super) fn new(setup: &Setup, compact: bool, scale: &TimeScale) -> Self {
+        let most = if compact { 5 } else { 9 };
+        let name = |id| shorten_name(&setup.spec(id).name, most);
         let option = |kind: &str, id: ProcessId, what: &str| {
             let value = format!("{kind}{}", setup.spec(id).name);
             (value.into(), format!("{what} of {}", name(id)).into())
@@ -56,16 +59,12 @@ impl Margin {
         let messages = setup.ids().take(LISTED);
         let messages = messages.map(|id| option("p", id, "messages"));
         let all = std::iter::once((ALL.into(), "all messages".into()));
-        let slots = (1..=SLOTS).filter(|_| setup.protocol.has_log());
+        let slots = (1..=SLOTS).filter(|_| profile(setup.protocol).bounds.contains(&Bound::Slots));
         let slots = slots.map(|slot| (format!("s{slot}").into(), format!("slot {slot}").into()));
-        let y = |id| top + down * diagram::lane(id);
-        let line = |id| format!("M{} {}H{}", px(left), px(y(id)), px(right));
-        let lane = |id| {
-            html! { <text x={px(left - 10.0)} y={px(y(id) + 4.0)}>{ name(id) }</text> }
-        };
+        let names = setup.ids().map(|id| lane_name(setup, scale, id, most));
         Self {
-            lines: setup.ids().map(line).collect::<String>().into(),
-            names: ByAddress(Rc::new(setup.ids().map(lane).collect())),
+            lanes: lanes(setup, scale).into(),
+            names: Element::default().with_all(names).into(),
             options: all.chain(slots).chain(ballots).chain(messages).collect(),
         }
     }

@@ -7,7 +7,6 @@ mod height;
 mod margin;
 mod panel;
 mod time_window;
-mod writing;
 
 pub use branches::any_rule;
 pub use panel::Timeline;

@@ -8,14 +8,14 @@ use yew::prelude::*;
 use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
 use crate::app::browser::steady::use_steady;
-use crate::app::browser::unchanged::Unchanged;
 use crate::app::browser::wheel::use_wheel;
-use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
 use crate::app::state::{Dispatch, Playback};
 use crate::app::widgets::choice::Choice;
+use crate::app::widgets::drawing::{markup, shared};
 use crate::history::Run;
-use crate::simulation::{MessageId, Millis};
+use crate::simulation::{MessageId, Millis, Names};
+use crate::view::diagram::strip::{HEADER, Labels, Strip, sentence};
 use crate::view::diagram::{Filter, Stroke};
 use crate::view::frame::Frame;
 use crate::view::geometry::{px, within};
@@ -23,12 +23,11 @@ use crate::view::time_scale::TimeScale;
 use crate::view::wrong_line::wrong_line;
 
 use super::branches;
-use super::drawing::{mark, marks, ticks};
+use super::drawing::{find, highlighted, ticks};
 use super::gestures::Gestures;
 use super::height::{Edge, use_height};
 use super::margin::{ALL, Margin, filter};
 use super::time_window::TimeWindow;
-use super::writing::{ROOM, find, highlighted, phases, sentence, words};
 
 /// The minimum height of a lane.
 const LEAST_LANE: f64 = 12.0;
@@ -96,7 +95,7 @@ fn Drawn(props: &TimelineProps) -> Html {
         dispatch: dispatch.clone(),
     };
     use_zoom(&area, &gestures, &render);
-    let margin = use_margin(run, size.compact(), scale.lanes());
+    let margin = use_margin(run, size.compact(), scale);
     let onchoose = {
         let chosen = chosen.setter();
         // The same callback each time: with a new one the list would be rendered anew with every
@@ -161,10 +160,10 @@ fn use_zoom(area: &NodeRef, gestures: &Gestures, render: &UseForceUpdateHandle) 
 
 /// What is beside the lanes, which changes only with the processes and the room.
 #[hook]
-fn use_margin(run: &Run, compact: bool, lanes: [f64; 4]) -> Rc<Margin> {
-    let about = (ByScenario(run.scenario().clone()), compact, lanes);
-    use_memo(about, |(scenario, compact, lanes)| {
-        Margin::new(&scenario.0.setup, *compact, *lanes)
+fn use_margin(run: &Run, compact: bool, scale: TimeScale) -> Rc<Margin> {
+    let about = (ByScenario(run.scenario().clone()), compact, scale.lanes());
+    use_memo(about, |(scenario, compact, _)| {
+        Margin::new(&scenario.0.setup, *compact, &scale)
     })
 }
 
@@ -196,7 +195,7 @@ fn scale(run: &Run, size: Frame, window: &TimeWindow) -> TimeScale {
     let lanes = run.scenario().setup.processes.len();
     let left = if size.compact() { 48.0 } else { 84.0 };
     let rows = branches::rows(run) as f64 * branches::ROW;
-    let top = ROOM + if rows > 0.0 { rows + 8.0 } else { 2.0 };
+    let top = HEADER + if rows > 0.0 { rows + 8.0 } else { 2.0 };
     let room = size.height - top - AXIS;
     let right = size.width - 8.0;
     TimeScale {
@@ -270,16 +269,24 @@ fn picture(
         ..
     } = *gestures;
     let mut window = gestures.window.borrow_mut();
-    let look = Look::new(&run.scenario().setup, run.cluster());
-    let strokes = window.strokes(&look, filter);
+    let (setup, events) = (&run.scenario().setup, run.recorded());
+    let strokes = window.strokes(setup, filter);
     let diagram = &window.diagram;
+    let names = Names::new(setup, run.cluster()).knowing(run.values());
+    let marks = diagram.marks().iter().copied();
+    let marks = marks.chain(wrong_line(run).map(|wrong| wrong.mark));
+    let strip = Strip::new(
+        names,
+        scale,
+        &mut diagram.strokes().iter().filter(|it| filter.shows(it)),
+        &mut marks.map(|mark| (mark, &events[mark.event].fact)),
+    );
     let pointed = gestures.lit.and_then(|id| find(diagram, id));
     // While an arrival is dragged, the line of its message follows.
     let pointed = pointed.map(|stroke| Stroke {
         end: gestures.delayed.map_or(stroke.end, |to| to as u64),
         ..stroke.clone()
     });
-    let wrong = wrong_line(run).filter(|wrong| scale.shows(wrong.mark.at as f64));
     let end = run.end().time;
     let (height, width) = (scale.y(lanes as f64) + AXIS, scale.right + 8.0);
     let axis = scale.y(lanes as f64) + 13.0;
@@ -297,14 +304,14 @@ fn picture(
             aria-valuetext={format!("{} of {}, event {next} of {count}", instant as u64, run.cluster().moment(end))}
             onpointerdown={gestures.down()} onpointermove={gestures.shift()}
             onpointerup={gestures.up()} onpointercancel={gestures.cancel()} onpointerleave={gestures.leave()} onkeydown={gestures.keys()}>
-            { phases(&look, diagram, &scale, filter, lanes) }
-            <path class="lanes" d={margin.lines.clone()} />
+            { markup(&strip.phases()) }
+            <g>{ shared(0, &margin.lanes) }</g>
             <g class="strokes" transform={transform.clone()}>{ strokes }</g>
-            <g class="light" {transform}>{ highlighted(&look, run, diagram, pointed.as_ref(), why) }</g>
-            { words(&look, run, diagram, &scale, filter) }
+            <g class="light" {transform}>{ highlighted(run, diagram, pointed.as_ref(), why) }</g>
+            { markup(&strip.labels(Labels::Distinct).0) }
             { for round.map(|round| again(round, &scale, lanes)) }
-            { marks(diagram, &scale, filter, lanes) }
-            { for wrong.map(|wrong| mark(&wrong.mark, &scale, lanes)) }
+            { markup(&strip.crosses()) }
+            { markup(&strip.marks()) }
             <g ref={painter.cursor.clone()} class="cursor">
                 // Over what lies ahead of this moment.
                 <rect class="veil" x="1" y="0" width={px(width)} height={px(height)} />
@@ -313,10 +320,10 @@ fn picture(
             // Covers the lines that begin before what is seen, so that the names can be read.
             <rect class="margin" x="0" y="0" width={px(scale.left)} height={px(height)} />
             { branches::draw(run, &scale) }
-            <Unchanged shown={margin.names.clone()} />
+            <g>{ shared(0, &margin.names) }</g>
             <g class="ticks">{ ticks(&scale, axis) }</g>
             if let Some(stroke) = pointed {
-                <text class="tale" x={px(scale.right)} y={px(axis)}>{ sentence(&look, &stroke) }</text>
+                <text class="tale" x={px(scale.right)} y={px(axis)}>{ sentence(&names, &stroke, &events[stroke.event].fact) }</text>
             }
             if count == 0 {
                 <text class="hint" x={px((scale.left + scale.right) / 2.0)} y={px(height / 2.0)}>{ match run.next_due() {

@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use crate::app::look::Look;
 use crate::history::{LineId, Run};
+use crate::simulation::Setup;
 use crate::view::diagram::{Diagram, Filter};
 use crate::view::geometry::within;
 
-use super::drawing::Drawn;
+use super::drawing::Chunks;
 
 /// The time that is seen at first of a run without a story, and the least and the most of one with a story, in
 /// milliseconds.
@@ -20,7 +20,7 @@ const SPANS: (f64, f64) = (8.0, 1e7);
 /// What is kept from one rendering to the next.
 pub(super) struct TimeWindow {
     pub(super) diagram: Diagram,
-    drawn: Drawn,
+    drawn: Chunks,
     /// Which line the diagram is of.
     line: Option<LineId>,
     /// The first millisecond that is seen.
@@ -37,7 +37,7 @@ impl Default for TimeWindow {
     fn default() -> Self {
         Self {
             diagram: Diagram::default(),
-            drawn: Drawn::default(),
+            drawn: Chunks::default(),
             line: None,
             start: 0.0,
             span: SPAN,
@@ -59,7 +59,7 @@ impl TimeWindow {
         if self.line != line || recorded.len() < self.diagram.events() {
             self.line = line;
             self.diagram = Diagram::default();
-            self.drawn.forget();
+            self.drawn = Chunks::default();
         }
         for event in recorded.iter().skip(self.diagram.events()) {
             self.diagram.push(event);
@@ -82,8 +82,8 @@ impl TimeWindow {
     }
 
     /// The messages that are seen.
-    pub(super) fn strokes(&mut self, look: &Look, filter: Filter) -> Html {
-        self.drawn.strokes(look, &self.diagram, filter)
+    pub(super) fn strokes(&mut self, setup: &Setup, filter: Filter) -> Html {
+        self.drawn.strokes(setup, &self.diagram, filter)
     }
 
     /// Shows a longer or a shorter time; what is at `about` stays where it is.

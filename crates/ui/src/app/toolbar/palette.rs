@@ -14,6 +14,7 @@ use crate::app::stage::Standing;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, length};
+use crate::view::scene::Layout;
 
 /// Selects the value field of the proposer that was added last.
 pub const NEW_VALUE_FIELD: &str = ".value-fields .vacant:last-child input";
@@ -21,14 +22,6 @@ pub const NEW_VALUE_FIELD: &str = ".value-fields .vacant:last-child input";
 const SLACK: f64 = 6.0;
 /// The size of what is dragged.
 const SIGN: f64 = 64.0;
-
-/// The roles of a Multi-Paxos server.
-const SERVER: Roles = Roles {
-    proposer: true,
-    acceptor: true,
-    learner: true,
-    client: false,
-};
 
 /// What the palette needs.
 #[derive(Clone, Properties, PartialEq)]
@@ -152,14 +145,7 @@ pub fn Palette(props: &PaletteProps) -> Html {
         let (x, y) = (drag.now.0 - SIGN / 2.0, drag.now.1 - SIGN / 2.0);
         html! { <svg class="ghost"><g transform={format!("translate({})", Point { x, y })}>{ sign(drag.roles) }</g></svg> }
     });
-    let offered: &[(Roles, &str)] = match props.page.is_log() {
-        true => &[(SERVER, "server"), (Roles::CLIENT, "client")],
-        false => &[
-            (Roles::PROPOSER, "proposer"),
-            (Roles::ACCEPTOR, "acceptor"),
-            (Roles::LEARNER, "learner"),
-        ],
-    };
+    let offered = props.page.profile().palette;
     html! {
         <div class="palette" role="group" aria-label="Add a process">
             { for offered.iter().map(|&(roles, name)| button(roles, name)) }
@@ -172,7 +158,7 @@ pub fn Palette(props: &PaletteProps) -> Html {
 /// The little picture of a role.
 pub fn sign(roles: Roles) -> Html {
     let shape = match roles {
-        Roles::ACCEPTOR | SERVER => html! { <circle r="6.5" /> },
+        _ if roles.acceptor => html! { <circle r="6.5" /> },
         Roles::LEARNER => {
             html! { <rect x="-5.2" y="-5.2" width="10.4" height="10.4" rx="1.5" transform="rotate(45)" /> }
         }
@@ -191,12 +177,12 @@ fn over(svg: &Element, page: &Page, roles: Roles, (x, y): (f64, f64)) -> Option<
     let inside =
         (area.left()..=area.right()).contains(&x) && (area.top()..=area.bottom()).contains(&y);
     inside.then(|| {
-        let frame = page.frame(Frame::new(area.width(), area.height()));
+        let Layout { frame, places, .. } = page.layout(Frame::new(area.width(), area.height()));
         let at = Point {
             x: x - area.left(),
             y: y - area.top(),
         };
-        let standing = Standing::of(page, page.places().into());
+        let standing = Standing::of(page, places.into());
         standing.landing(frame, (at, frame.shape(roles)), None)
     })
 }

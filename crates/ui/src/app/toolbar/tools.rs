@@ -9,6 +9,7 @@ use crate::app::state::{
 };
 use crate::app::widgets::buttons::{button, press};
 use crate::view::geometry::Point;
+use crate::view::registry::{SANDBOXES, profile};
 
 /// How much closer one press brings the stage.
 pub const NEARER: f64 = 1.4;
@@ -16,7 +17,7 @@ pub const NEARER: f64 = 1.4;
 /// Closer or further by this factor, about the middle.
 pub fn zoom(page: &Page, by: f64) -> Action {
     Action::View(ViewAction::SetView(
-        page.view.zoomed(by, Point { x: 0.5, y: 0.5 }),
+        page.stage.view.zoomed(by, Point { x: 0.5, y: 0.5 }),
     ))
 }
 
@@ -30,7 +31,7 @@ pub fn take_or_give_back(page: &Page) -> Action {
 
 /// The tools that are always in view: the palette and the partition tool.
 pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
-    let parting = page.tool == Tool::Partition;
+    let parting = page.stage.tool == Tool::Partition;
     let toggle = {
         let dispatch = dispatch.clone();
         let other = if parting { Tool::Hand } else { Tool::Partition };
@@ -47,8 +48,7 @@ pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
             <Palette page={page.clone()} dispatch={dispatch.clone()} svg={svg.clone()} />
             <button type="button" aria-pressed={parting.to_string()} onclick={toggle}
                 title="Split the network in two (X)">{ "Partition" }</button>
-            // The single-decree toolbar is full, so its switch is in the menu.
-            if page.is_log() || page.embed.is_some() { { chaos(page, dispatch) } }
+            if page.has_chaos_switch_in_view() { { chaos(page, dispatch) } }
         </div>
     }
 }
@@ -69,20 +69,21 @@ pub fn chaos(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// The switch between the starting clusters of the two protocols.
 pub fn protocols(page: &Page, dispatch: &Dispatch) -> Html {
-    let choice = |log: bool, name: &'static str| {
-        let is = page.is_log() == log;
+    let choice = |protocol| {
+        let name = profile(protocol).sandbox;
+        let is = page.profile().sandbox == name;
         let onclick =
-            (!is).then(|| press(dispatch, Action::Open(OpenAction::Starter { log }), None));
+            (!is).then(|| press(dispatch, Action::Open(OpenAction::Starter(protocol)), None));
         html! { <button type="button" aria-pressed={is.to_string()} {onclick}>{ name }</button> }
     };
     html! {
-        <div class="protocols" role="group" aria-label="Protocol">{ choice(false, "Single-decree") }{ choice(true, "Multi-Paxos") }</div>
+        <div class="protocols" role="group" aria-label="Protocol">{ for SANDBOXES.map(choice) }</div>
     }
 }
 
 /// Tidying up and zooming.
 pub fn view_tools(page: &Page, dispatch: &Dispatch) -> Html {
-    let reached = |scale: f64, why: &'static str| (page.view.scale == scale).then_some(why);
+    let reached = |scale: f64, why: &'static str| (page.stage.view.scale == scale).then_some(why);
     let whole = reached(1.0, "everything is shown");
     let close = reached(crate::view::frame::CLOSEST, "this is the maximum zoom");
     html! {

@@ -3,4 +3,5 @@
 pub mod buttons;
 pub mod choice;
 pub mod dialog;
+pub mod drawing;
 pub mod menu;

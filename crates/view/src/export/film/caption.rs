@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use crate::base::hundredths;
 use crate::base::visible;
-use crate::export::svg::escape;
+use crate::export::markup::escape;
 use crate::protocol::Milestone;
 use crate::scenario::{Scenario, Story};
 use crate::simulation::{Cluster, Event, Fact};

@@ -4,7 +4,6 @@
 //! both are made of the same [`Piece`]s.
 
 mod caption;
-mod markup;
 mod piece;
 mod shooting;
 mod stage;
@@ -20,8 +19,9 @@ use crate::view::description::Described;
 use crate::view::geometry::px;
 
 use super::format::ExportError;
+use super::markup::escape;
 use super::names::put;
-use super::svg::escape;
+use super::style::{BASE, BASE_DARK};
 use super::told::told;
 use piece::{FADE, Piece, TIMING};
 use shooting::{Shooting, Shot};
@@ -156,7 +156,7 @@ impl Film {
             );
         }
         let style = format!(
-            "{STYLE}.paper{{rx:12px}}\n@media (prefers-color-scheme:dark){{\n{DARK}}}\n\
+            "{STYLE}.paper{{rx:12px}}\n@media (prefers-color-scheme:dark){{\n{BASE_DARK}{DARK}}}\n\
              @media (prefers-reduced-motion:no-preference){{\n{rules}}}\n"
         );
         self.drawing(&style, &body, 1.0)
@@ -194,7 +194,7 @@ impl Film {
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{WIDTH}\" height=\"{HEIGHT}\" \
              viewBox=\"0 0 {WIDTH} {HEIGHT}\" role=\"img\" aria-labelledby=\"t d\">\n\
              <title id=\"t\">{title}</title>\n<desc id=\"d\">{description}</desc>\n\
-             <style>\n{style}</style>\n\
+             <style>\n{BASE}{style}</style>\n\
              <rect class=\"paper\" width=\"{WIDTH}\" height=\"{HEIGHT}\"/>\n{body}\
              <path class=\"time\" d=\"M0 {stage}h{WIDTH}v3H0z\"/><path class=\"past\" d=\"M0 {stage}h{past}v3H0z\"/>\n\
              </svg>\n"

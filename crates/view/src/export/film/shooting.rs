@@ -6,17 +6,16 @@
 use std::collections::BTreeMap;
 
 use crate::base::hundredths;
-use crate::export::svg::escape;
+use crate::export::markup::escape;
 use crate::scenario::Scenario;
 use crate::simulation::{Cluster, Event, Fact, LossReason, MessageId};
 use crate::view::description::Described;
 use crate::view::flights::Flight;
 use crate::view::geometry::{Point, Way};
-use crate::view::scene::{Layer, cross};
+use crate::view::scene::Layer;
 use crate::view::style::Style;
 
 use super::caption::Captions;
-use super::markup::markup;
 use super::piece::{FADE, Piece, Track};
 use super::stage::{Part, Stage, message};
 
@@ -231,7 +230,7 @@ impl<'a, P: Described> Shooting<'a, P> {
             None => self.now,
             // There are too many of these to give each its moment.
             Some(Fact::Delivered(envelope))
-                if P::style(&self.scenario.setup, envelope).is_quiet =>
+                if P::style_of(&self.scenario.setup, envelope).is_quiet =>
             {
                 self.now + SIBLING
             }
@@ -249,17 +248,19 @@ impl<'a, P: Described> Shooting<'a, P> {
                 _ => continue,
             };
             let index = self.aloft.iter().position(|aloft| aloft.id == envelope.id);
-            let end = match (index, lost) {
+            let cross = match (index, lost) {
                 (Some(index), _) => {
                     let aloft = self.aloft.remove(index);
                     let end = match lost {
                         // Somebody took it from where it was.
                         Some(LossReason::ByHand) => {
-                            aloft.stops.last().map_or(aloft.pose, |stop| stop.2)
+                            Some(aloft.stops.last().map_or(aloft.pose, |stop| stop.2))
                         }
-                        _ => aloft.way.end,
+                        Some(_) => self.stage.clear_end(aloft.way),
+                        None => None,
                     };
-                    self.land(aloft.land(at, end));
+                    let place = end.unwrap_or(aloft.way.end);
+                    self.land(aloft.land(at, place));
                     end
                 }
                 // Lost as soon as it was sent: nobody could have read it.
@@ -278,7 +279,7 @@ impl<'a, P: Described> Shooting<'a, P> {
                 }
                 _ => continue,
             };
-            if lost.is_some() {
+            if let Some(end) = cross {
                 self.cross(at, end);
             }
         }
@@ -296,7 +297,7 @@ impl<'a, P: Described> Shooting<'a, P> {
     /// A cross where a message was lost.
     fn cross(&mut self, at: u32, place: Point) {
         self.land(Piece {
-            markup: markup(&cross(place, 9)),
+            markup: self.stage.cross(place),
             from: at,
             to: at + CROSS,
             way: Vec::new(),

@@ -1,19 +1,20 @@
 //! The scene of one moment as markup, in parts that change independently.
 
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use crate::export::markup::markup;
 use crate::scenario::Scenario;
 use crate::simulation::{Cluster, Envelope, LossReason};
-use crate::view::description::{Described, Moment, Placement};
+use crate::view::description::{Described, Moment};
 use crate::view::element::Element;
 use crate::view::flights::Flight;
 use crate::view::frame::{Frame, View};
-use crate::view::geometry::{Point, Shape, Way};
-use crate::view::protocols::multi;
+use crate::view::geometry::{Point, Way};
+use crate::view::registry::profile;
 use crate::view::scene::message::Appearance;
-use crate::view::scene::{self, Focus, Layer, figures, way_until_lost};
-use crate::view::seats::{places, ring_frame};
+use crate::view::scene::{self, Extent, Focus, Layer, Layout, Scene, cross};
 use crate::view::style::Style;
-
-use super::markup::markup;
 
 /// A ring runs down in steps of this many percent, because each step is a piece of the film.
 const RING_STEP: f64 = 25.0;
@@ -32,30 +33,25 @@ pub enum Part {
 /// The stage of one scenario.
 pub struct Stage<'a, P: Described> {
     scenario: &'a Scenario,
-    size: (f64, f64),
+    size: Frame,
     scenes: scene::Stage<P>,
+    /// The latest scene.
+    shown: Option<(Layout, Scene)>,
+    /// The markup of each item, with the drawing that it was written from.
+    written: BTreeMap<Part, (Rc<Element>, String)>,
 }
 
 impl<'a, P: Described> Stage<'a, P> {
     /// The stage in this size.
-    pub fn new(scenario: &'a Scenario, size: (f64, f64)) -> Self {
-        let scenes = scene::Stage::default();
+    pub fn new(scenario: &'a Scenario, (width, height): (f64, f64)) -> Self {
+        let panel = profile(scenario.setup.protocol).panel.unwrap_or(0.0);
         Self {
             scenario,
-            size,
-            scenes,
+            size: Frame::new(width - panel, height),
+            scenes: scene::Stage::default(),
+            shown: None,
+            written: BTreeMap::new(),
         }
-    }
-
-    fn layout(&self, cluster: &Cluster<P>) -> (Frame, Vec<(Point, Shape)>) {
-        let (Self { scenario, .. }, (width, height)) = (self, self.size);
-        let places = places(scenario, cluster);
-        let frame = match scenario.setup.protocol.has_log() {
-            true => ring_frame(Frame::new(width - multi::WIDTH, height), scenario, cluster),
-            false => Frame::new(width, height).of(&scenario.setup.processes, &places),
-        };
-        let frame = frame.showing(View::default(), &places);
-        (frame, figures(cluster, frame, &places))
     }
 
     /// What is on the stage now, and its messages at rest if they are wanted: finding their places takes the longest.
@@ -65,28 +61,26 @@ impl<'a, P: Described> Stage<'a, P> {
         cluster: &Cluster<P>,
         wants_flights: bool,
     ) -> (Vec<(Part, String)>, Vec<Flight<Style>>) {
-        let (setup, (frame, figures)) = (&self.scenario.setup, self.layout(cluster));
-        let moment = Moment {
-            setup,
-            cluster,
-            names: P::names(setup, cluster).shortened(frame.shown()),
-            viewer: None,
-        };
-        let placement = Placement {
-            frame,
-            figures: &figures,
-            subject: &[],
-        };
+        let (scenario, view) = (self.scenario, View::default());
+        let layout = Layout::of(scenario, cluster, self.size, Extent::Processes, view);
+        let (frame, placement) = (layout.frame, layout.placement(&[]));
+        let moment = Moment::new(&scenario.setup, cluster, frame);
         let scene = self.scenes.scene(&moment, placement, Focus::default());
-        let grouped = |class, drawing: Element| markup(&Element::new("g", &[class]).with(drawing));
         let mut parts = Vec::new();
         for item in &scene.items {
-            let drawn = match item.layer {
-                Layer::Processes if !frame.is_small() => markup(&item.drawing),
-                Layer::Processes => grouped("small", Element::clone(&item.drawing)),
-                layer => grouped(layer.class(), Element::clone(&item.drawing)),
+            let part = Part::Item(item.layer, item.index);
+            let known = self.written.remove(&part);
+            let known = known.filter(|(drawing, _)| Rc::ptr_eq(drawing, &item.drawing));
+            let grouped =
+                |class| markup(&Element::new("g", &[class]).with((*item.drawing).clone()));
+            let drawn = match (known, item.layer) {
+                (Some((_, drawn)), _) => drawn,
+                (None, Layer::Processes) if !frame.is_small() => markup(&item.drawing),
+                (None, Layer::Processes) => grouped("small"),
+                (None, layer) => grouped(layer.class()),
             };
-            parts.push((Part::Item(item.layer, item.index), drawn));
+            parts.push((part, drawn.clone()));
+            self.written.insert(part, (item.drawing.clone(), drawn));
         }
         for timer in &scene.timers {
             let dashes = timer.dashes(cluster.now().0 as f64, RING_STEP);
@@ -102,7 +96,20 @@ impl<'a, P: Described> Stage<'a, P> {
         let mut flights = scene.flights(&moment, placement, most, true);
         // A message to oneself takes no time, and is not seen flying.
         flights.retain(|flight| !flight.envelope.is_own());
+        self.shown = Some((layout, scene));
         (parts, flights)
+    }
+
+    /// Where a message ends that is lost on arrival, so that its cross covers no text.
+    pub fn clear_end(&self, way: Way) -> Option<Point> {
+        let (layout, scene) = self.shown.as_ref()?;
+        scene.clear_point(layout.placement(&[]), way, 1.0)
+    }
+
+    /// The cross where a message was lost.
+    pub fn cross(&self, at: Point) -> String {
+        let draw = |(layout, _): &(Layout, Scene)| markup(&cross(at, layout.placement(&[])));
+        self.shown.as_ref().map(draw).unwrap_or_default()
     }
 
     /// The marker of a message that was lost as soon as it was sent, and its way. `None` if an end is not on the stage.
@@ -113,12 +120,10 @@ impl<'a, P: Described> Stage<'a, P> {
         envelope: &Envelope<P::Message>,
         why: LossReason,
     ) -> Option<(String, Way)> {
-        let is_seen = |id| !P::has_left(cluster, id);
-        (is_seen(envelope.from) && is_seen(envelope.to) && !envelope.is_own()).then_some(())?;
-        let (frame, figures) = self.layout(cluster);
-        let way = way_until_lost(cluster, (frame, &figures), envelope, (cluster.now(), why));
+        let (layout, scene) = self.shown.as_ref().filter(|_| !envelope.is_own())?;
+        let way = scene.way_until_lost(layout.placement(&[]), envelope, (cluster.now(), why))?;
         let appearance = Appearance {
-            style: P::style(&self.scenario.setup, envelope),
+            style: P::style_of(&self.scenario.setup, envelope),
             is_copy: false,
             is_held: false,
             is_selected: false,

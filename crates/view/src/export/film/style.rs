@@ -4,14 +4,11 @@
 
 /// The colours of the page for the scene's classes, and a line pattern for each proposer's ballots.
 pub const STYLE: &str = "\
-svg{font-family:system-ui,'Segoe UI',Roboto,'DejaVu Sans',sans-serif;text-anchor:middle}
-text{fill:#1d2330}.prose{text-anchor:start}.outcome{text-anchor:end;fill:currentColor}.value,.who,.outcome{font-weight:650}
+.prose{text-anchor:start}.outcome{text-anchor:end;fill:currentColor}.value,.who,.outcome{font-weight:650}
 .ballot{font-family:ui-monospace,Menlo,Consolas,'DejaVu Sans Mono',monospace;font-size:.94em;fill:currentColor}
-.hue-0{color:#0b62a8}.hue-1{color:#b0430a;stroke-dasharray:8 4}.hue-2{color:#6f3aa5;stroke-dasharray:2 4}
-.hue-3{color:#086a5d;stroke-dasharray:10 3 2 3}.hue-4{color:#9c2260;stroke-dasharray:14 5}.hue-5{color:#5c5a00;stroke-dasharray:5 3}
 .none,.nack,.request,.reply,.ask,.tell{color:#6b7280;stroke-dasharray:none}.known,.grant{color:#1b6e4b}.gives-way{color:#855c00}.bad{color:#a4262c}
 .doing,text.label,.old,.caption{fill:#565e6d}.old{text-decoration:line-through}.old .value{font-weight:400}
-.process .doing,.process .caption{font-size:12.5px}.small .who{font-size:12px}.paper,.plate{fill:#fbfaf7}
+.process .doing,.process .caption{font-size:12.5px}.small .who{font-size:12px}.plate{fill:#fbfaf7}
 .outline{fill:#fff;stroke:#8d8f95;stroke-width:2}.detailed .outline{stroke:#d5d1c6;stroke-width:1}
 .process .lone{stroke:#8d8f95;stroke-width:2}.process .owner{stroke:currentColor;stroke-width:2}
 .ring{fill:#fff;stroke:currentColor;stroke-width:4.5}.ring.none{stroke-width:1.5}.vote,.slot{fill:currentColor;fill-opacity:.12}
@@ -33,9 +30,8 @@ text{fill:#1d2330}.prose{text-anchor:start}.outcome{text-anchor:end;fill:current
 
 /// What of it is otherwise in the dark.
 pub const DARK: &str = "\
-text{fill:#e8e6df}.hue-0{color:#6db3f2}.hue-1{color:#f2935c}.hue-2{color:#c39bf0}.hue-3{color:#5fcfbd}.hue-4{color:#f28ab8}.hue-5{color:#d3cf6b}
 .none,.nack,.request,.reply,.ask,.tell{color:#a2aab8}.known,.grant{color:#6fd0a3}.gives-way{color:#f0c04a}.bad{color:#ff9a94}
-.doing,text.label,.old,.caption{fill:#a2aab8}.paper,.plate{fill:#14171d}.outline,.ring,.body,.leader .who,.filled text{fill:#262c37}
+.doing,text.label,.old,.caption{fill:#a2aab8}.plate{fill:#14171d}.outline,.ring,.body,.leader .who,.filled text{fill:#262c37}
 .detailed .outline,.vote.none,.slot.none,.whole{stroke:#4b5363}.process .lone{stroke:#8d8f95}.process .owner{stroke:currentColor}
 .learned .lone,.learned .outline.ring{fill:#14301f;stroke:#6fd0a3}circle.grant{stroke:#6fd0a3}.lease,.inlay{stroke:#262c37}.mark{stroke:#f0c04a}
 .process.down .outline,.process.down .ring{fill:#090b0e}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#a2aab8}

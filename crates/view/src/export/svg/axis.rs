@@ -4,7 +4,7 @@
 //! milliseconds and one of minutes look alike; a stretch in which nothing happens is cut short; and
 //! what is wider than a page goes on in another strip below.
 
-use crate::view::diagram::{Diagram, Fate, Stroke, tick};
+use crate::view::diagram::{Fate, Stroke, tick};
 
 use super::moments::{Moment, Moments};
 
@@ -55,7 +55,13 @@ impl Axis {
     /// The axis for these moments in so many lanes, each as high as `lane`; a strip is so much higher
     /// than its lanes.
     #[inline(never)]
-    pub fn of(diagram: &Diagram, moments: &Moments, lanes: usize, lane: f64, more: f64) -> Self {
+    pub fn of<M>(
+        strokes: &[Stroke<M>],
+        moments: &Moments,
+        lanes: usize,
+        lane: f64,
+        more: f64,
+    ) -> Self {
         // Time begins at 0, also where nothing happens then.
         let mut all = vec![Moment::default()];
         for &(start, end) in &moments.strokes {
@@ -64,7 +70,7 @@ impl Axis {
         all.extend_from_slice(&moments.marks);
         all.sort_unstable();
         all.dedup();
-        let scale = scale(diagram, &all, lanes as f64 * lane);
+        let scale = scale(strokes, &all, lanes as f64 * lane);
         let mut axis = Self {
             places: Vec::with_capacity(all.len()),
             cuts: Vec::new(),
@@ -248,12 +254,12 @@ impl Axis {
 
 /// Pixels for a millisecond: so many that a usual message is as wide as its text, and more if so many
 /// messages are on their way at once that their texts would not fit beside each other.
-fn scale(diagram: &Diagram, all: &[Moment], height: f64) -> f64 {
+fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
     // What was lost took less time, and what is still under way is all there is at the beginning.
-    let is_arrived = |stroke: &Stroke| stroke.fate == Fate::Arrived && stroke.end > stroke.start;
-    let any = !diagram.strokes().iter().any(is_arrived);
+    let is_arrived = |stroke: &Stroke<M>| stroke.fate == Fate::Arrived && stroke.end > stroke.start;
+    let any = !strokes.iter().any(is_arrived);
     let mut taken: Vec<Moment> = Vec::new();
-    for stroke in diagram.strokes() {
+    for stroke in strokes {
         if is_arrived(stroke) || (any && stroke.end > stroke.start) {
             let at = stroke.end - stroke.start;
             taken.push(Moment { at, step: 0 });
@@ -282,6 +288,7 @@ mod tests {
     use crate::scenario::Played;
     use crate::scenario::{Scenario, built_in};
     use crate::simulation::{Command, DelayRange, Millis};
+    use crate::view::diagram::Diagram;
 
     /// The axis of a run with these delays, in which P proposes at these times.
     fn axis(delay: (u32, u32), times: &[u64]) -> Axis {
@@ -302,7 +309,7 @@ mod tests {
         let mut diagram = Diagram::default();
         played.events().iter().for_each(|event| diagram.push(event));
         let moments = Moments::of(played.events(), &diagram, 5);
-        Axis::of(&diagram, &moments, 5, 56.0, 84.0)
+        Axis::of(diagram.strokes(), &moments, 5, 56.0, 84.0)
     }
 
     #[test]
@@ -352,7 +359,7 @@ mod tests {
     fn a_run_that_has_hardly_begun_is_not_cut_short() {
         let mut scenario = built_in("hello").unwrap();
         let crash = scenario.setup.id_of("A").unwrap();
-        let amnesia = crate::protocol::single::Amnesia::NONE;
+        let amnesia = crate::base::Amnesia::NONE;
         for (until, script) in [
             (0, scenario.script.clone()),
             (

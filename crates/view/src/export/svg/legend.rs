@@ -1,9 +1,13 @@
-//! Samples of the lines and marks that are in a drawing, and what they stand for.
+//! Samples of the lines and marks that a diagram has, and what they stand for.
 
-use crate::view::diagram::{Fate, Sign, class};
+use crate::simulation::{Setup, visible};
+use crate::view::description::Described;
+use crate::view::diagram::{Diagram, Fate, Sign};
+use crate::view::element::Element;
+use crate::view::geometry::Point;
+use crate::view::hues::{CLASSES, Hues};
 
-use super::Drawing;
-use super::visible;
+use super::axis::Axis;
 
 const KINDS: [(&str, &str); 3] = [
     ("one", "thin: Prepare and Promise"),
@@ -18,62 +22,62 @@ const SIGNS: [(Sign, &str); 5] = [
     (Sign::Violated, "an invariant is violated"),
 ];
 
-impl Drawing<'_> {
-    /// Samples of lines and marks that are in the drawing, and what they stand for. So many lines
-    /// have no text.
-    #[inline(never)]
-    pub(super) fn legend(&self, silent: usize) -> Vec<(String, String)> {
-        let strokes = self.diagram.strokes();
-        let setup = &self.played.scenario().setup;
-        let mut legend = Vec::new();
-        let mut add = |sample: String, says: &str| legend.push((sample, says.to_owned()));
-        let line = |classes: &str| format!("<path class=\"s {classes}\" d=\"M0 0H48\"/>");
-        let has_ballots = setup.protocol.has_ballots();
-        let what = if has_ballots { "ballots" } else { "proposals" };
-        for id in setup.ids() {
-            if strokes.iter().any(|stroke| stroke.proposer == id) {
-                let name = visible(&setup.spec(id).name);
-                add(line(self.hue(id)), &format!("{what} of {name}"));
-            }
+/// The entries of the legend. `unlabeled` is the number of messages that have no room for a label.
+#[inline(never)]
+pub fn legend<P: Described>(
+    setup: &Setup,
+    diagram: &Diagram<P>,
+    axis: &Axis,
+    unlabeled: usize,
+) -> Vec<(Element, String)> {
+    let strokes = || diagram.strokes().iter();
+    let mut legend = Vec::new();
+    let mut add = |sample, says: &str| legend.push((sample, says.to_owned()));
+    let line =
+        |classes: &[&str]| Element::new("g", &["strokes"]).with(Element::path(classes, "M0 0H48"));
+    let has_ballots = strokes().any(|it| P::subject(&it.message).0.is_some());
+    let what = if has_ballots { "ballots" } else { "proposals" };
+    for id in setup.ids().filter(|&id| setup.spec(id).roles.proposer) {
+        if strokes().any(|it| it.proposer == id) {
+            let name = visible(&setup.spec(id).name);
+            add(
+                line(&[CLASSES[Hues(setup).of(id)]]),
+                &format!("{what} of {name}"),
+            );
         }
-        for (kind, says) in KINDS.into_iter().filter(|_| has_ballots) {
-            if strokes.iter().any(|stroke| class(stroke.kind) == kind) {
-                add(line(&format!("h0 {kind}")), says);
-            }
-        }
-        if strokes.iter().any(|stroke| stroke.fate == Fate::Lost) {
-            let sample = "<path class=\"lost\" d=\"M24 0m-4-4l8 8m0-8l-8 8\"/>";
-            add(sample.to_owned(), "a message is lost");
-        }
-        for (sign, says) in SIGNS {
-            if self.diagram.marks().iter().any(|mark| mark.sign == sign) {
-                let (class, d) = sign.drawn();
-                let sample = format!(
-                    "<path class=\"mark {class}\" transform=\"translate(24 0)\" d=\"{d}\"/>"
-                );
-                add(sample, says);
-            }
-        }
-        if !self.axis.cuts.is_empty() {
-            let sample = "<rect class=\"cut\" x=\"8\" y=\"-9\" width=\"32\" height=\"18\"/>";
-            add(sample.to_owned(), "idle time is skipped");
-        }
-        if !self.axis.instants().is_empty() {
-            let sample = "<path class=\"axis\" d=\"M4-3v6h40v-6\"/>";
-            let says = "one instant: effects are drawn to the right of their causes";
-            add(sample.to_owned(), says);
-        }
-        match silent {
-            0 => {}
-            1 => add(
-                String::new(),
-                "1 line has no room for its label: hover over it to read it",
-            ),
-            _ => {
-                let says = "lines have no room for their labels: hover over one to read it";
-                add(String::new(), &format!("{silent} {says}"));
-            }
-        }
-        legend
     }
+    for (kind, says) in KINDS.into_iter().filter(|_| has_ballots) {
+        if strokes().any(|it| P::line_class(&it.message) == kind) {
+            add(line(&[CLASSES[0], kind]), says);
+        }
+    }
+    if strokes().any(|it| it.fate == Fate::Lost) {
+        add(
+            Element::path(&["crosses"], "M21-3l6 6m0-6l-6 6"),
+            "a message is lost",
+        );
+    }
+    for (sign, says) in SIGNS {
+        if diagram.marks().iter().any(|mark| mark.sign == sign) {
+            let ((class, data), at) = (sign.drawn(), Point { x: 24.0, y: 0.0 });
+            add(Element::path(&["mark", class], data).placed(at, 1.0), says);
+        }
+    }
+    if !axis.cuts.is_empty() {
+        add(
+            Element::path(&["cut"], "M8-9h32v18H8z"),
+            "idle time is skipped",
+        );
+    }
+    if !axis.instants().is_empty() {
+        let says = "one instant: effects are drawn to the right of their causes";
+        add(Element::path(&["axis"], "M4-3v6h40v-6"), says);
+    }
+    let says = match unlabeled {
+        0 => return legend,
+        1 => "line has no room for its label: hover over it to read it",
+        _ => "lines have no room for their labels: hover over one to read it",
+    };
+    add(Element::default(), &format!("{unlabeled} {says}"));
+    legend
 }

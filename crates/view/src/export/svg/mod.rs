@@ -1,360 +1,271 @@
-//! The space-time diagram as a drawing: one file that needs no font, script or style from
-//! elsewhere, in light and dark.
+//! The space-time diagram as a self-contained SVG file, in light and dark.
+//!
+//! [`Strip`] draws it, as in the page. This module adds a time axis that adapts to the run, tooltips and a legend.
 
 mod axis;
-mod boxes;
-mod labels;
 mod legend;
 mod moments;
-mod strokes;
 mod style;
 
 use std::fmt::Write as _;
 
-use crate::base::ProcessId;
-use crate::base::hundredths;
-use crate::simulation::{Fact, shorten};
-use crate::view::diagram::{Diagram, Mark, Sign, lane};
-use crate::view::hues::{HUES, Hues};
-
-use super::names::{one_line, visible};
-use super::told::told;
-use crate::export::svg::axis::{Axis, LEAST, Stretch};
-use crate::export::svg::moments::Moments;
-use crate::export::svg::style::STYLE;
+use crate::history::Run;
 use crate::scenario::Played;
+use crate::simulation::{Event, Millis, Names, visible};
+use crate::view::description::Described;
+use crate::view::diagram::strip::{self, Labels, Strip, is_in, segment, text};
+use crate::view::diagram::{Diagram, Mark, Stroke, lane};
+use crate::view::element::{Element, class_if};
+use crate::view::geometry::{Point, px};
+use crate::view::time_scale::TimeScale;
 
-/// The classes of the colours.
-pub(super) const CLASSES: [&str; HUES] = ["h0", "h1", "h2", "h3", "h4", "h5"];
+use super::markup::{escape, markup};
+use super::style::{BASE, BASE_DARK};
+use super::told::told;
+use axis::{Axis, LEAST, Stretch};
+use legend::legend;
+use moments::Moments;
+use style::{DARK, STYLE};
+
 /// Where time begins, with room for the names before it.
 const LEFT: f64 = 190.0;
-/// Where the lanes of the first strip begin, below the title and what is chosen.
+/// Where the lanes of the first strip begin, below the title.
 const TOP: f64 = 76.0;
-/// How high a lane is, and how high it is where there are many.
+/// The height of a lane, and that of one among more than `MANY`.
 const LANE: f64 = 56.0;
 const NARROW: f64 = 38.0;
 const MANY: usize = 24;
 /// The room after the last event.
 const RIGHT: f64 = 40.0;
-/// How much higher a strip is than its lanes.
+/// The room between the lanes of two strips.
 const MORE: f64 = 84.0;
-/// How wide an entry of the legend is.
+/// The width of an entry of the legend.
 const ENTRY: f64 = 420.0;
-/// Characters of a name beside its lane.
+/// The most characters of a name beside its lane.
 const NAME: usize = 22;
-/// Characters of a value above a strip.
-const VALUE: usize = 24;
+/// A strip has a linear scale, so events are given new times: their positions on the axis, in this many units per pixel.
+const UNITS: f64 = 100.0;
 
 #[inline(never)]
 pub fn write(played: &Played) -> String {
-    let mut diagram = Diagram::default();
-    played.events().iter().for_each(|event| diagram.push(event));
-    Drawing::of(played, &diagram).draw()
+    let mut summary = String::new();
+    for (at, says) in told(played, usize::MAX) {
+        let _ = write!(summary, " {}: {says}", played.moment(at.0));
+    }
+    draw(played.names(), played.events(), played.title(), &summary)
 }
 
-struct Drawing<'a> {
-    played: &'a Played,
-    diagram: &'a Diagram,
-    moments: Moments,
-    axis: Axis,
+/// The space-time diagram of the shown branch of a run, as an SVG file. The run may be of an
+/// [`Actors`](crate::protocol::actor::Actors) protocol.
+pub fn space_time_diagram<P: Described>(run: &Run<P>) -> String {
+    let scenario = run.scenario();
+    let names = P::names(&scenario.setup, run.cluster()).knowing(run.values());
+    draw(names, &run.recorded().to_vec(), &scenario.title, "")
+}
+
+fn draw<P: Described>(names: Names<P>, events: &[Event<P>], title: &str, summary: &str) -> String {
+    let (setup, diagram) = (names.setup(), Diagram::of_events(events));
+    let count = setup.processes.len();
+    let moments = Moments::of(events, &diagram, count);
+    let down = if count > MANY { NARROW } else { LANE };
+    let axis = Axis::of(diagram.strokes(), &moments, count, down, MORE);
+    let sheet = Sheet::new(&axis, count, down);
+    let place = |moment| (axis.place(moment) * UNITS) as u64;
+    let strokes = diagram.strokes().iter().zip(&moments.strokes);
+    let strokes = Vec::from_iter(strokes.map(|(stroke, &(start, end))| Stroke {
+        start: place(start),
+        end: place(end),
+        ..stroke.clone()
+    }));
+    let marks = diagram.marks().iter().zip(&moments.marks);
+    let marks = marks.map(|(&mark, &at)| {
+        (
+            Mark {
+                at: place(at),
+                ..mark
+            },
+            &events[mark.event].fact,
+        )
+    });
+    let strip = |&scale| Strip::new(names, scale, &mut strokes.iter(), &mut marks.clone());
+    let strips = Vec::from_iter(sheet.scales.iter().map(strip));
+
+    // From the back to the front.
+    let mut parts = sheet.cuts();
+    for Strip { scale, .. } in &strips {
+        parts.push(strip::lanes(setup, scale));
+        parts.extend(setup.ids().map(|id| {
+            let roles = Vec::from_iter(setup.spec(id).roles.names()).join(", ");
+            let roles = text("roles", LEFT - 10.0, scale.y(lane(id)) + 19.0, roles);
+            Element::default().with_all([strip::lane_name(setup, scale, id, NAME), roles])
+        }));
+    }
+    parts.extend(strips.iter().map(Strip::phases));
+    parts.extend(sheet.times(&|at| names.moment(Millis(at))));
+    for (stroke, original) in strokes.iter().zip(diagram.strokes()) {
+        let scales = sheet.scales.iter().filter(|scale| is_in(stroke, scale));
+        let mut lines = scales
+            .map(|scale| (stroke, segment(stroke, scale)))
+            .peekable();
+        let drawing = match lines.peek().filter(|_| stroke.from == stroke.to) {
+            // A message to oneself has no length.
+            Some((_, line)) => {
+                Element::circle(&strip::classes::<P>(setup, stroke), line.start, 5.0)
+            }
+            None => strip::strokes::<P>(setup, &mut lines),
+        };
+        let says = strip::sentence(&names, original, &events[stroke.event].fact);
+        parts.push(with_tooltip("strokes", says, drawing));
+    }
+    let mut unlabeled = strokes.iter().filter(|it| it.from != it.to).count();
+    for strip in &strips {
+        let (labels, count) = strip.labels(Labels::All(strips.len()));
+        unlabeled = unlabeled.saturating_sub(count);
+        parts.push(strip.crosses());
+        parts.extend(labels.children);
+        parts.extend(strip.marks.iter().map(|(mark, fact)| {
+            let says = format!(
+                "{}: {}",
+                names.moment(events[mark.event].at),
+                names.fact(fact)
+            );
+            with_tooltip("", says, strip.mark(mark))
+        }));
+    }
+    let (legend, height) = sheet.legend(legend(setup, &diagram, &axis, unlabeled));
+    let body: String = parts
+        .iter()
+        .chain(&legend)
+        .map(|it| markup(it) + "\n")
+        .collect();
+
+    let (title, summary) = (escape(&visible(title)), escape(summary));
+    let (w, h, messages) = (px(sheet.width), px(height), strokes.len());
+    let class = class_if(count > MANY, " class=\"many\"");
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{w}\" height=\"{h}\" \
+         viewBox=\"0 0 {w} {h}\" role=\"img\" aria-labelledby=\"t d\"{class}>\n<title id=\"t\">{title}</title>\n\
+         <desc id=\"d\">A space-time diagram with one lane per process and {messages} messages.{summary}</desc>\n\
+         <style>\n{BASE}{STYLE}@media (prefers-color-scheme: dark) {{\n{BASE_DARK}{DARK}}}\n</style>\n\
+         <rect class=\"paper\" width=\"{w}\" height=\"{h}\"/>\n<text class=\"title\" x=\"20\" y=\"32\">{title}</text>\n\
+         {body}</svg>\n"
+    )
+}
+
+fn with_tooltip(class: &str, says: String, drawing: Element) -> Element {
+    let title = Element::new("title", &[]).with(Element::text(says));
+    Element::new("g", &[class]).with_all([title, drawing])
+}
+
+/// The strips of an axis, one below the other like lines of text.
+struct Sheet<'a> {
+    axis: &'a Axis,
+    scales: Vec<TimeScale>,
     width: f64,
-    /// How high a lane is, and the lanes of a strip.
-    lane: f64,
+    /// The height of the lanes of a strip.
     height: f64,
 }
 
-impl<'a> Drawing<'a> {
-    fn of(played: &'a Played, diagram: &'a Diagram) -> Self {
-        let lanes = played.scenario().setup.processes.len();
-        let moments = Moments::of(played.events(), diagram, lanes);
-        let lane = if lanes > MANY { NARROW } else { LANE };
-        let axis = Axis::of(diagram, &moments, lanes, lane, MORE);
-        let widest = axis.strips.iter().map(|strip| strip.to - strip.from);
+impl<'a> Sheet<'a> {
+    fn new(axis: &'a Axis, lanes: usize, down: f64) -> Self {
+        let height = lanes as f64 * down;
+        let scale = |(index, strip): (usize, &Stretch)| TimeScale {
+            left: LEFT,
+            right: LEFT + strip.to - strip.from,
+            start: strip.from * UNITS,
+            across: 1.0 / UNITS,
+            top: TOP + index as f64 * (height + MORE),
+            down,
+        };
+        let mut scales = Vec::from_iter(axis.strips.iter().enumerate().map(scale));
+        let widest = scales
+            .iter()
+            .map(|it| it.right)
+            .fold(LEFT + LEAST, f64::max);
+        if let Some(last) = scales.last_mut() {
+            last.right += RIGHT / 2.0;
+        }
         Self {
-            played,
-            diagram,
-            moments,
-            width: LEFT + widest.fold(LEAST, f64::max) + RIGHT,
             axis,
-            lane,
-            height: lanes as f64 * lane,
+            scales,
+            width: widest + RIGHT,
+            height,
         }
     }
 
-    /// Where the lanes of a strip begin.
-    fn top(&self, strip: usize) -> f64 {
-        TOP + strip as f64 * (self.height + MORE)
+    /// The strips that a stretch of the axis touches, with its left and right end in each.
+    fn parts(&self, Stretch { from, to }: Stretch) -> impl Iterator<Item = (&TimeScale, f64, f64)> {
+        let parts = self.scales.iter().map(move |scale| {
+            let left = scale.x(from * UNITS).max(scale.left);
+            (scale, left, scale.x(to * UNITS).min(scale.right))
+        });
+        parts.filter(|(_, left, right)| left <= right)
     }
 
-    /// The strip of a place, and its position there.
-    fn x(&self, place: f64) -> (usize, f64) {
-        let strips = &self.axis.strips;
-        // A long run is drawn in several strips below each other, as text is in lines.
-        let strip = strips.partition_point(|strip| strip.to < place);
-        let strip = strip.min(strips.len().saturating_sub(1));
-        (strip, self.left(strip, place))
-    }
-
-    /// The position of a place in a strip that it is in. Where one strip ends another begins.
-    fn left(&self, strip: usize, place: f64) -> f64 {
-        let from = self.axis.strips.get(strip).map_or(0.0, |strip| strip.from);
-        LEFT + place - from
-    }
-
-    /// The strips that a stretch is in, with its part of each.
-    fn parts(&self, stretch: Stretch) -> impl Iterator<Item = (usize, Stretch)> {
-        let first = self.x(stretch.from).0;
-        // The first one always: a stretch that takes no time is somewhere, too.
-        let strips = self.axis.strips.iter().enumerate().skip(first);
-        let strips =
-            strips.take_while(move |(index, strip)| *index == first || strip.from < stretch.to);
-        strips.map(move |(index, strip)| {
-            let from = stretch.from.max(strip.from);
-            let to = stretch.to.min(strip.to);
-            (index, Stretch { from, to })
-        })
-    }
-
-    fn draw(&self) -> String {
-        let mut body = String::new();
-        // From the back to the front: what comes later is painted over what was there.
-        self.cuts(&mut body);
-        for strip in 0..self.axis.strips.len() {
-            self.lanes(&mut body, strip);
-        }
-        self.times(&mut body);
-        let silent = self.strokes(&mut body);
-        self.marks(&mut body);
-        let bottom = self.top(self.axis.strips.len()) - MORE;
-        let legend = self.legend(silent);
-        // As many entries beside each other as the drawing is wide, so that it does not get wider for
-        // its legend.
-        let beside = ((self.width - 20.0) / ENTRY).max(1.0) as usize;
-        for (index, (sample, says)) in legend.iter().enumerate() {
-            let x = 20.0 + ENTRY * (index % beside) as f64;
-            let y = bottom + 54.0 + 24.0 * (index / beside) as f64;
-            let _ = writeln!(
-                body,
-                "<g transform=\"translate({} {})\">{sample}<text class=\"soft\" x=\"64\" y=\"4\">{}</text></g>",
-                hundredths(x),
-                hundredths(y),
-                escape(says)
-            );
-        }
-        let height = bottom + 46.0 + 24.0 * legend.len().div_ceil(beside) as f64;
-        let (w, h) = (hundredths(self.width), hundredths(height));
-        let many = if self.lane < LANE {
-            " class=\"many\""
-        } else {
-            ""
-        };
-        let mut svg = format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{w}\" height=\"{h}\" \
-             viewBox=\"0 0 {w} {h}\" role=\"img\" aria-labelledby=\"t d\"{many}>\n"
-        );
-        let title = escape(&visible(self.played.title()));
-        let _ = writeln!(svg, "<title id=\"t\">{title}</title>");
-        let _ = writeln!(svg, "<desc id=\"d\">{}</desc>", escape(&self.description()));
-        let _ = write!(svg, "<style>\n{STYLE}</style>\n");
-        let _ = writeln!(svg, "<rect class=\"paper\" width=\"{w}\" height=\"{h}\"/>");
-        let _ = writeln!(
-            svg,
-            "<text class=\"title\" x=\"20\" y=\"32\">{title}</text>"
-        );
-        svg + &body + "</svg>\n"
-    }
-
-    /// What the drawing shows, for those who do not see it.
-    #[inline(never)]
-    fn description(&self) -> String {
-        let count = self.diagram.strokes().len();
-        let mut text =
-            format!("A space-time diagram with one lane per process and {count} messages.");
-        for (at, says) in told(self.played, usize::MAX) {
-            let _ = write!(text, " {}: {says}", self.played.moment(at.0));
-        }
-        text
-    }
-
-    #[inline(never)]
-    fn lanes(&self, svg: &mut String, strip: usize) {
-        let setup = &self.played.scenario().setup;
-        let stretch = self.axis.strips[strip];
-        let left = hundredths(LEFT);
-        let right = hundredths(LEFT + stretch.to - stretch.from + RIGHT / 2.0);
-        for id in setup.ids() {
-            let (spec, y) = (setup.spec(id), self.top(strip) + lane(id) * self.lane);
-            let roles = spec.roles.names().collect::<Vec<_>>().join(", ");
-            let name = shorten(&spec.name, NAME);
-            let _ = writeln!(
-                svg,
-                "<path class=\"lanes\" d=\"M{left} {}H{right}\"/>\
-                 <text x=\"20\" y=\"{}\">{}</text><text class=\"soft\" x=\"20\" y=\"{}\">{roles}</text>",
-                hundredths(y),
-                hundredths(y - 2.0),
-                escape(&name),
-                hundredths(y + 15.0)
-            );
-        }
-    }
-
-    /// The stretches in which nothing happens, with the time that they take.
-    #[inline(never)]
-    fn cuts(&self, svg: &mut String) {
+    /// The idle periods, which are shortened.
+    fn cuts(&self) -> Vec<Element> {
+        let mut all = Vec::new();
         for cut in &self.axis.cuts {
-            for (strip, part) in self.parts(cut.stretch) {
-                let (top, x) = (self.top(strip), self.left(strip, part.from));
-                let _ = writeln!(
-                    svg,
-                    "<g><title>nothing happens for {} ms</title>\
-                     <rect class=\"cut\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"/></g>",
-                    cut.time,
-                    hundredths(x),
-                    hundredths(top),
-                    hundredths(part.to - part.from),
-                    hundredths(self.height)
+            all.extend(self.parts(cut.stretch).map(|(scale, left, right)| {
+                let [left, top, right, high] = [left, scale.top, right, self.height].map(px);
+                let area =
+                    Element::path(&["cut"], &format!("M{left} {top}H{right}v{high}H{left}z"));
+                with_tooltip("", format!("nothing happens for {} ms", cut.time), area)
+            }));
+        }
+        all
+    }
+
+    /// The times below the lanes: those of wide instants first, then as many round ones as have room.
+    fn times(&self, moment: &dyn Fn(u64) -> String) -> Vec<Element> {
+        let ticks = self.axis.ticks().into_iter();
+        let ticks = ticks.map(|(at, time)| (Stretch { from: at, to: at }, time));
+        let (mut all, mut taken) = (Vec::new(), Vec::<Stretch>::new());
+        for (stretch, time) in self.axis.instants().into_iter().chain(ticks) {
+            for (scale, left, right) in self.parts(stretch) {
+                let (says, x) = (moment(time), (left + right) / 2.0);
+                let (place, half) = (
+                    scale.time(x) / UNITS,
+                    3.6 * says.chars().count() as f64 + 4.0,
                 );
-            }
-        }
-    }
-
-    /// The times below the lanes: of wide instants and of cuts first, then as many round ones as there
-    /// is room for.
-    #[inline(never)]
-    fn times(&self, svg: &mut String) {
-        let mut taken: Vec<Stretch> = Vec::new();
-        let mut write = |svg: &mut String, place: f64, says: &str, mark: &str| {
-            // In a strip all that is beside each other differs by its place.
-            let half = 3.6 * says.chars().count() as f64 + 4.0;
-            let (strip, x) = self.x(place);
-            let after = taken.partition_point(|other| other.to < place - half);
-            if taken
-                .get(after)
-                .is_some_and(|other| other.from < place + half)
-            {
-                return;
-            }
-            taken.insert(
-                after,
-                Stretch {
-                    from: place - half,
-                    to: place + half,
-                },
-            );
-            let y = self.top(strip) + self.height;
-            let (x, y, below) = (hundredths(x), hundredths(y), hundredths(y + 20.0));
-            let _ = writeln!(
-                svg,
-                "<path class=\"axis\" d=\"M{x} {y}{mark}\"/>\
-                 <text class=\"soft\" text-anchor=\"middle\" x=\"{x}\" y=\"{below}\">{says}</text>"
-            );
-        };
-        for (stretch, at) in self.axis.instants() {
-            for (_, Stretch { from, to }) in self.parts(stretch) {
-                let half = hundredths((to - from) / 2.0);
-                let mark = format!("m-{half} 0v6h{}v-6", hundredths(to - from));
-                write(svg, (from + to) / 2.0, &self.played.moment(at), &mark);
-            }
-        }
-        for (place, time) in self.axis.ticks() {
-            write(svg, place, &self.played.moment(time), "v6");
-        }
-    }
-
-    #[inline(never)]
-    fn marks(&self, svg: &mut String) {
-        // Up to where something is written above the lanes, in which strip.
-        let mut written = (0, 0.0);
-        let marks = self.diagram.marks().iter().zip(&self.moments.marks);
-        for (mark, &moment) in marks {
-            let (strip, x) = self.x(self.axis.place(moment));
-            self.mark(svg, mark, strip, x);
-            let says = self.above(mark);
-            let half = labels::width(&says) / 2.0;
-            // A text at the edge is moved inwards until all of it can be read.
-            let middle = x.min(self.width - 8.0 - half).max(LEFT + half);
-            let is_free = written.0 != strip || written.1 < middle - half;
-            if !says.is_empty() && is_free {
-                written = (strip, middle + half + 8.0);
-                let _ = writeln!(
-                    svg,
-                    "<text class=\"soft\" text-anchor=\"middle\" x=\"{}\" y=\"{}\">{}</text>",
-                    hundredths(middle),
-                    hundredths(self.top(strip) - 12.0),
-                    escape(&says)
-                );
-            }
-        }
-    }
-
-    /// What is written above the lanes where something becomes so for good.
-    #[inline(never)]
-    fn above(&self, mark: &Mark) -> String {
-        match &self.played.events()[mark.event].fact {
-            Fact::Chosen { vote, .. } => {
-                let names = self.played.names().shortened(VALUE);
-                let mut says = format!("“{}” is chosen", names.value_text(vote.value));
-                if !vote.ballot.is_none() {
-                    says += " in ";
-                    says += &names.ballot_text(vote.ballot);
+                let (from, to) = (place - half, place + half);
+                let next = taken.partition_point(|other| other.to < from);
+                if taken.get(next).is_none_or(|other| other.from >= to) {
+                    taken.insert(next, Stretch { from, to });
+                    let y = scale.top + self.height;
+                    let bracket = format!("M{} {}v6H{}v-6", px(left), px(y), px(right));
+                    all.extend([
+                        Element::path(&["axis"], &bracket),
+                        text("soft", x, y + 20.0, says),
+                    ]);
                 }
-                says
             }
-            Fact::Violated { invariant } => format!("{} is violated", invariant.name()),
-            _ => String::new(),
         }
+        all
     }
 
-    #[inline(never)]
-    fn mark(&self, svg: &mut String, mark: &Mark, strip: usize, x: f64) {
-        let event = &self.played.events()[mark.event];
-        let says = self.played.describe(&event.fact);
-        let says = escape(&format!("{}: {says}", self.played.moment(mark.at)));
-        let top = self.top(strip);
-        let x = hundredths(x);
-        let y = hundredths(top + mark.process.map_or(0.0, lane) * self.lane);
-        let (class, d) = mark.sign.drawn();
-        let _ = write!(svg, "<g><title>{says}</title>");
-        // These are true of the whole cluster, so their line goes through all lanes.
-        if matches!(mark.sign, Sign::Chosen | Sign::Violated) {
-            let (top, bottom) = (hundredths(top), hundredths(top + self.height));
-            let _ = write!(
-                svg,
-                "<path class=\"moment {class}\" d=\"M{x} {top}V{bottom}\"/>"
-            );
-        }
-        let _ = writeln!(
-            svg,
-            "<path class=\"mark {class}\" transform=\"translate({x} {y})\" d=\"{d}\"/></g>"
-        );
+    /// Lays out the legend below the strips, in as many columns as fit. Also returns the height of the whole drawing.
+    fn legend(&self, entries: Vec<(Element, String)>) -> (Vec<Element>, f64) {
+        let bottom = self.scales.last().map_or(TOP, |it| it.top) + self.height;
+        let columns = ((self.width - 20.0) / ENTRY).max(1.0) as usize;
+        let height = bottom + 46.0 + 24.0 * entries.len().div_ceil(columns) as f64;
+        let entry = |(index, (sample, says))| {
+            let at = Point {
+                x: 20.0 + ENTRY * (index % columns) as f64,
+                y: bottom + 54.0 + 24.0 * (index / columns) as f64,
+            };
+            let entry = Element::new("g", &["legend"]).placed(at, 1.0);
+            entry.with_all([sample, text("soft", 64.0, 4.0, says)])
+        };
+        (entries.into_iter().enumerate().map(entry).collect(), height)
     }
-
-    /// The colour and the pattern of a proposer, as on the page.
-    fn hue(&self, proposer: ProcessId) -> &'static str {
-        CLASSES[Hues(&self.played.scenario().setup).of(proposer)]
-    }
-}
-
-/// Text of XML, without the characters that it cannot have.
-pub(super) fn escape(text: &str) -> String {
-    let mut safe = String::new();
-    for c in one_line(text).chars() {
-        match c {
-            '<' => safe.push_str("&lt;"),
-            '>' => safe.push_str("&gt;"),
-            '&' => safe.push_str("&amp;"),
-            '"' => safe.push_str("&quot;"),
-            _ => safe.push(c),
-        }
-    }
-    safe
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::scenario::built_in;
-    use crate::simulation::{Command, Millis};
+    use crate::simulation::Command;
 
     #[test]
     fn a_description_has_values_as_they_are() {
@@ -364,10 +275,5 @@ mod tests {
         scenario.script = vec![(Millis(0), Command::Propose { process, value })];
         let svg = write(&Played::of(scenario).unwrap());
         assert!(svg.contains("“wait... what..?” is chosen"), "{svg}");
-    }
-
-    #[test]
-    fn nothing_in_a_text_is_markup() {
-        assert_eq!(escape("<b a=\"1\">&'"), "&lt;b a=&quot;1&quot;&gt;&amp;'");
     }
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::base::ProcessId;
 use crate::simulation::{Envelope, Event, Fact, MessageId};
+use crate::view::description::Described;
 use crate::view::diagram::Diagram;
 
 /// A time, and a place among what happens then: each message that takes no time leads from one step
@@ -27,7 +28,7 @@ pub struct Moments {
 
 impl Moments {
     #[inline(never)]
-    pub fn of(events: &[Event], diagram: &Diagram, processes: usize) -> Self {
+    pub fn of<P: Described>(events: &[Event<P>], diagram: &Diagram<P>, processes: usize) -> Self {
         let mut moments = Self::default();
         let mut open: BTreeMap<MessageId, usize> = BTreeMap::new();
         let mut steps = Steps {
@@ -84,7 +85,7 @@ impl Moments {
 }
 
 /// The end of a message that nobody gets.
-fn unfollowed(start: Moment, end: u64, envelope: &Envelope) -> Moment {
+fn unfollowed<M>(start: Moment, end: u64, envelope: &Envelope<M>) -> Moment {
     let step = match end == start.at {
         true => start.step + u32::from(envelope.from != envelope.to),
         false => 0,
@@ -113,7 +114,7 @@ impl Steps {
     }
 
     /// A message that left at `start` arrives.
-    fn arrive(&mut self, start: Moment, at: u64, envelope: &Envelope) -> Moment {
+    fn arrive<M>(&mut self, start: Moment, at: u64, envelope: &Envelope<M>) -> Moment {
         let now = self.now(at, envelope.to);
         let after = match start.at == at && envelope.from != envelope.to {
             true => Moment {

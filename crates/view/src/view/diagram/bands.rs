@@ -1,7 +1,8 @@
 //! The two phases of each ballot, as stretches of time.
 
 use crate::base::Ballot;
-use crate::protocol::Kind;
+use crate::protocol::Any;
+use crate::view::description::Described;
 
 use super::{Stroke, class};
 
@@ -20,11 +21,20 @@ pub struct Band {
 
 /// Returns the phases of all ballots that these messages are about, in the order in which they began; `None` if there
 /// are more than `most`.
-pub fn bands<'a>(strokes: impl Iterator<Item = &'a Stroke>, most: usize) -> Option<Vec<Band>> {
+pub fn bands<'a>(mut strokes: impl Iterator<Item = &'a Stroke>, most: usize) -> Option<Vec<Band>> {
+    phases::<Any>(&mut strokes, most)
+}
+
+/// The same for any protocol.
+pub(super) fn phases<'a, P: Described<Message: 'a>>(
+    strokes: &mut dyn Iterator<Item = &'a Stroke<P::Message>>,
+    most: usize,
+) -> Option<Vec<Band>> {
     let mut bands: Vec<Band> = Vec::new();
     // A Nack has the ballot that it refuses, but may answer either of the two phases.
-    for stroke in strokes.filter(|stroke| stroke.kind != Kind::Nack) {
-        let Some(ballot) = stroke.message.ballot() else {
+    // Heartbeats belong to neither.
+    for stroke in strokes.filter(|stroke| matches!(class(stroke.kind), "one" | "two")) {
+        let (Some(ballot), _) = P::subject(&stroke.message) else {
             continue;
         };
         let votes = class(stroke.kind) == "two";

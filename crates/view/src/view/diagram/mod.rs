@@ -2,20 +2,28 @@
 //! what else happened. It grows with the events and is never made anew for one more of them.
 
 mod bands;
+mod boxes;
 mod lines;
 mod past;
+mod space;
+#[doc(hidden)]
+pub mod strip;
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use crate::base::ProcessId;
 use crate::base::hundredths;
-use crate::protocol::{AnyMessage, Kind, Milestone};
+use crate::protocol::{Any, AnyMessage, HasKind as _, Kind, Milestone, Protocol};
 use crate::simulation::{Event, Fact, LossReason, MessageId};
+use crate::view::description::Described;
 
+#[allow(deprecated)]
+pub use crate::compat::{Line, brief, lines};
 pub use bands::{Band, bands};
-pub use lines::{Line, brief, lines, nearest};
+pub use lines::nearest;
 pub use past::past;
+pub(crate) use {boxes::OrientedBox, space::Space};
 
 /// So many messages share their paths: a new one changes only the last.
 const CHUNK: usize = 400;
@@ -35,11 +43,11 @@ pub enum Fate {
 
 /// A message.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Stroke {
+pub struct Stroke<M = AnyMessage> {
     /// Its number.
     pub id: MessageId,
     /// What it says.
-    pub message: AnyMessage,
+    pub message: M,
     /// When it left, in milliseconds.
     pub start: u64,
     /// When it arrived or was lost, or when it should arrive.
@@ -141,9 +149,8 @@ impl Filter {
 }
 
 /// The diagram of one line of a run.
-#[derive(Default)]
-pub struct Diagram {
-    strokes: Vec<Stroke>,
+pub struct Diagram<P: Protocol = Any> {
+    strokes: Vec<Stroke<P::Message>>,
     marks: Vec<Mark>,
     /// Where the strokes of messages that have not ended are.
     open: BTreeMap<MessageId, usize>,
@@ -154,14 +161,38 @@ pub struct Diagram {
     events: usize,
 }
 
-impl Diagram {
+impl Default for Diagram {
+    fn default() -> Self {
+        Self::of_events([])
+    }
+}
+
+impl<P: Described> Diagram<P> {
+    /// The diagram of these events.
+    #[doc(hidden)]
+    pub fn of_events<'a>(events: impl IntoIterator<Item = &'a Event<P>>) -> Self
+    where
+        P: 'a,
+    {
+        let mut diagram = Self {
+            strokes: Vec::new(),
+            marks: Vec::new(),
+            open: BTreeMap::new(),
+            voter: None,
+            askers: Vec::new(),
+            events: 0,
+        };
+        events.into_iter().for_each(|event| diagram.push(event));
+        diagram
+    }
+
     /// How many events are in it.
     pub fn events(&self) -> usize {
         self.events
     }
 
     /// All messages, in the order in which they were sent.
-    pub fn strokes(&self) -> &[Stroke] {
+    pub fn strokes(&self) -> &[Stroke<P::Message>] {
         &self.strokes
     }
 
@@ -171,14 +202,14 @@ impl Diagram {
     }
 
     /// One more event.
-    pub fn push(&mut self, event: &Event) {
+    pub fn push(&mut self, event: &Event<P>) {
         let index = self.events;
         self.events += 1;
         let at = event.at.0;
         // That a value is chosen is an event of no process: its mark goes to the lane of the last
         // voter.
         if let Fact::Step { process, step } = &event.fact
-            && step.milestone() == Some(Milestone::Voted)
+            && P::summary(step).milestone == Some(Milestone::Voted)
         {
             self.voter = Some(*process);
         }
@@ -196,7 +227,7 @@ impl Diagram {
                 self.open.insert(envelope.id, self.strokes.len());
                 // A filter shows all that belongs to one proposer, also the answers that others
                 // send.
-                let proposer = match (envelope.message.ballot(), envelope.message.value()) {
+                let proposer = match P::subject(&envelope.message) {
                     (Some(ballot), _) => ballot.proposer,
                     (None, Some(value)) => {
                         let place = value.0 as usize;
@@ -245,7 +276,9 @@ impl Diagram {
             Fact::Restarted { process, .. } => mark(Some(*process), Sign::Restart),
             // The vote that made the quorum is the last one so far.
             Fact::Chosen { .. } => mark(voter, Sign::Chosen),
-            Fact::Step { process, step } if step.milestone() == Some(Milestone::Learned) => {
+            Fact::Step { process, step }
+                if P::summary(step).milestone == Some(Milestone::Learned) =>
+            {
                 mark(Some(*process), Sign::Learned);
             }
             Fact::Violated { .. } => mark(None, Sign::Violated),
@@ -271,7 +304,9 @@ impl Diagram {
             stroke.event = event;
         }
     }
+}
 
+impl Diagram {
     /// How many chunks of paths there are.
     pub fn chunks(&self) -> usize {
         self.strokes.len().div_ceil(CHUNK)
@@ -340,7 +375,7 @@ pub fn path<'a>(strokes: impl Iterator<Item = &'a Stroke>) -> String {
 }
 
 /// Where a message ends, in milliseconds and lanes: what is lost or held does not reach its lane.
-pub fn end_of(stroke: &Stroke) -> (f64, f64) {
+pub fn end_of<M>(stroke: &Stroke<M>) -> (f64, f64) {
     let (from, to) = (lane(stroke.from), lane(stroke.to));
     let share = match stroke.fate {
         Fate::Lost | Fate::Held => 0.6,

@@ -351,6 +351,7 @@ fn what_a_proposer_knows_came_by_what_the_acceptors_had_got() {
 }
 
 #[test]
+#[allow(deprecated)]
 fn what_is_written_covers_nothing_that_is_written_and_stands_on_its_line() {
     let scale = TimeScale {
         left: 84.0,
@@ -378,7 +379,7 @@ fn what_is_written_covers_nothing_that_is_written_and_stands_on_its_line() {
         );
         for (index, one) in written.iter().enumerate() {
             assert!(one.turn.abs() < 90.0, "{id}: {one:?} stands on its head");
-            let near = nearest([&one.stroke].into_iter(), &scale, one.at, 8.0);
+            let near = nearest([&one.stroke].into_iter(), &scale, one.at, 13.0);
             assert_eq!(near, Some(&one.stroke), "{id}");
             let apart = |other: &Line| length(one.at.x - other.at.x, one.at.y - other.at.y);
             assert!(

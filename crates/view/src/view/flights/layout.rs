@@ -99,21 +99,21 @@ impl<M> Flight<M> {
 pub(crate) fn lay_out<P: Described>(
     moment: &Moment<P>,
     most: usize,
-    Placement { frame, figures, .. }: Placement,
+    placement: Placement,
     written: &[Area],
     still: bool,
 ) -> Vec<Flight<Style>> {
-    let Moment { cluster, names, .. } = moment;
+    let (Moment { cluster, names, .. }, Placement { frame, figures, .. }) = (moment, placement);
     let figure = |id: ProcessId| figures[usize::from(id.0)];
     let mut envelopes = cluster.by_number(most);
-    envelopes.retain(|its| !P::has_left(cluster, its.from) && !P::has_left(cluster, its.to));
+    envelopes.retain(|its| placement.is_on_stage(its.from) && placement.is_on_stage(its.to));
     let crowded = envelopes.len() > CROWD;
     // What is said, and by whom or to whom: a question goes to many, and answers come to one.
     let mut known: Vec<(ProcessId, &P::Message, Rc<Phrase>)> = Vec::new();
     let mut alike = Vec::with_capacity(envelopes.len());
     let mut flights = Vec::with_capacity(envelopes.len());
     for &envelope in &envelopes {
-        let style = P::style(moment.setup, envelope);
+        let style = P::style_of(moment.setup, envelope);
         let one = match style.is_answer {
             true => envelope.to,
             false => envelope.from,

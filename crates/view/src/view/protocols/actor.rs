@@ -2,7 +2,7 @@
 
 use crate::base::{Phrase, ProcessId, Token, phrase, shorten};
 use crate::protocol::actor::{Actor, Actors};
-use crate::simulation::{Envelope, Names, Process, Setup};
+use crate::simulation::{Names, Process, Setup};
 use crate::view::description::{Described, Moment};
 use crate::view::face::parts::Tint;
 use crate::view::hues::Hues;
@@ -34,16 +34,12 @@ impl<A: Actor> Described for Actors<A> {
     }
 
     /// What a proposer sends is hollow, and everything else is filled.
-    fn style(setup: &Setup, envelope: &Envelope<Self::Message>) -> Style {
-        let is_answer = !setup.spec(envelope.from).roles.proposer;
+    fn style(setup: &Setup, _: &Self::Message, from: ProcessId, to: ProcessId) -> Style {
+        let is_answer = !setup.spec(from).roles.proposer;
         Style {
             kind: "message",
             outline: Outline::Round,
-            hue: Hues(setup).of(if is_answer {
-                envelope.to
-            } else {
-                envelope.from
-            }),
+            hue: Hues(setup).of(if is_answer { to } else { from }),
             is_filled: is_answer,
             is_answer,
             is_quiet: false,

@@ -1,11 +1,12 @@
 //! Forwards each question to the description of the built-in protocol that a run has.
 
-use crate::base::{Phrase, ProcessId, phrase};
-use crate::protocol::{Any, AnyMessage, Invariant, Kind};
+use crate::base::{Ballot, Phrase, ProcessId, Value, phrase};
+use crate::protocol::{Any, AnyMessage, AnyStep, Invariant, Kind, Unfinished};
 use crate::scenario::About;
-use crate::simulation::{Cluster, Envelope, Names, Process, Setup, shorten_value};
+use crate::simulation::{Cluster, Command, Fact, Names, Process, Setup, shorten_value};
 use crate::view::area::Area;
-use crate::view::description::{Described, Moment, Placement};
+use crate::view::description::{Described, Moment, Placement, power_switch};
+use crate::view::diagram::class;
 use crate::view::element::Element;
 use crate::view::floor::Floor;
 use crate::view::frame::Frame;
@@ -13,10 +14,13 @@ use crate::view::hues::Hues;
 use crate::view::log_status::chosen_slots;
 use crate::view::log_table::slots_in_use;
 use crate::view::node::{Countdown, Node};
-use crate::view::style::{Outline, Style};
+use crate::view::style::{Outline, Style, Weight};
 use crate::view::thread::{GivesWay, Thread, gives_way, threads};
 
 use super::{multi, single};
+
+/// The speed of a slowed clock, in percent: slow enough for a lease to outlast an election.
+const SLOW_CLOCK: u8 = 25;
 
 impl Described for Any {
     fn names<'a>(setup: &'a Setup, cluster: &'a Cluster) -> Names<'a> {
@@ -48,7 +52,7 @@ impl Described for Any {
         lines
     }
 
-    fn style(setup: &Setup, Envelope { message, to, .. }: &Envelope) -> Style {
+    fn style(setup: &Setup, message: &AnyMessage, _: ProcessId, to: ProcessId) -> Style {
         let kind = message.kind();
         Style {
             kind: kind.name(),
@@ -56,7 +60,7 @@ impl Described for Any {
             hue: Hues(setup).of_message(message),
             is_filled: kind.is_answer() && !matches!(kind, Kind::Nack | Kind::Grant),
             is_answer: kind.is_answer(),
-            is_quiet: matches!(message, AnyMessage::Multi(it) if multi::is_quiet(it, *to)),
+            is_quiet: matches!(message, AnyMessage::Multi(it) if multi::is_quiet(it, to)),
             slot: message.slot(),
         }
     }
@@ -69,6 +73,59 @@ impl Described for Any {
         }
     }
 
+    fn line_class(message: &AnyMessage) -> &'static str {
+        class(message.kind())
+    }
+
+    fn subject(message: &AnyMessage) -> (Option<Ballot>, Option<Value>) {
+        (message.ballot(), message.value())
+    }
+
+    fn weight(step: &AnyStep) -> Weight {
+        match step {
+            AnyStep::Single(step) => single::weight(step),
+            AnyStep::Naive(_) => Weight::Notable,
+            AnyStep::Multi(step) => multi::weight(step),
+        }
+    }
+
+    fn lines_run(fact: &Fact) -> Option<(ProcessId, &'static [&'static str])> {
+        Some(match fact {
+            Fact::Step { process, step } => match step {
+                AnyStep::Single(step) => (*process, single::ran(step)),
+                AnyStep::Naive(step) => (*process, single::first_vote_ran(step)),
+                AnyStep::Multi(step) => (*process, multi::ran(step)),
+            },
+            Fact::TimedOut {
+                process,
+                left: Unfinished::Leader,
+                ..
+            } => (*process, &["P12"]),
+            Fact::TimedOut { process, .. } | Fact::BacksOff { process, .. } => (*process, &["P9"]),
+            // Only a crash shows whether the state was on disk.
+            Fact::Crashed { process, .. } => (*process, &["A1"]),
+            _ => return None,
+        })
+    }
+
+    fn actions(setup: &Setup, cluster: &Cluster, process: ProcessId) -> Vec<(String, Command)> {
+        let roles = setup.spec(process).roles;
+        let mut actions = vec![power_switch(setup, cluster, process)];
+        if roles.can_be_asked() && setup.protocol.has_ballots() {
+            let server = cluster.process(process).and_then(|it| it.node.multi());
+            let label = server.and_then(multi::timeout_label).unwrap_or("Retry now");
+            actions.push((label.into(), Command::Timeout { process }));
+        }
+        if setup.extensions.lease.is_some() && !roles.client {
+            let (speed, label) = match cluster.clock_speed(process) {
+                100 => (SLOW_CLOCK, "Slow its clock"),
+                _ => (100, "Fix its clock"),
+            };
+            actions.push((label.into(), Command::Clock { process, speed }));
+        }
+        actions
+    }
+
     fn has_left(cluster: &Cluster, id: ProcessId) -> bool {
         multi::has_left(cluster, id)
     }
@@ -78,13 +135,8 @@ impl Described for Any {
     }
 
     fn floor<'a>(moment: &Moment<Self>, it: Placement<'a>) -> Floor<'a> {
-        Floor::focused(
-            moment.cluster,
-            &moment.names,
-            it.frame,
-            it.figures,
-            it.subject,
-        )
+        let Moment { cluster, names, .. } = moment;
+        Floor::focused(cluster, names, it.frame, it.figures, it.subject)
     }
 
     fn threads(moment: &Moment<Self>, it: Placement, taken: &[Area]) -> Vec<Thread> {

@@ -1,6 +1,7 @@
-//! The description of each protocol. Nothing else that draws the stage opens a protocol's types.
+//! The description of each protocol, in a folder of its own.
 
 mod actor;
 mod any;
 pub(crate) mod multi;
+pub mod registry;
 pub(crate) mod single;

@@ -1,4 +1,4 @@
-//! Draws what the stage adds to processes: quorum outlines, threads, timers and the crosses of lost messages.
+//! Draws what the stage adds to processes: quorum outlines, threads and timers.
 
 use crate::view::area::Area;
 use crate::view::element::{Element, ORIGIN};
@@ -37,14 +37,6 @@ impl Timer {
                 format!("translate({}) rotate(-90)", self.area.at),
             )
     }
-}
-
-/// The cross where a message was lost, with arms of this length.
-pub fn cross(at: Point, size: u8) -> Element {
-    let data = format!("M-{size}-{size}L{size} {size}M{size}-{size}L-{size} {size}");
-    Element::new("g", &["ghost-of"])
-        .placed(at, 1.0)
-        .with(Element::path(&[], &data))
 }
 
 /// The outlines of quorums, hatched where two meet, and the crack between two chosen values.

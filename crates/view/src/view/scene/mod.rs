@@ -5,12 +5,17 @@
 
 mod annotations;
 mod crowd;
+mod layout;
+mod losses;
 pub mod message;
 mod network;
 mod process;
 mod stage;
 pub(crate) mod text;
 
-pub use annotations::{Timer, cross};
-pub use network::{has_too_many_links, way_until_lost};
-pub use stage::{Focus, Item, Layer, Scene, Stage, figures};
+pub use annotations::Timer;
+pub use layout::{Extent, Layout};
+pub use losses::cross;
+pub use network::has_too_many_links;
+pub use stage::{Focus, Item, Layer, Scene, Stage};
+pub use text::tint;

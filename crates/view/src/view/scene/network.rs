@@ -2,12 +2,12 @@
 
 use crate::base::{ProcessId, Roles, shorten_name};
 use crate::protocol::Protocol;
-use crate::simulation::{Cluster, Envelope, LossReason, Millis, Setup};
+use crate::simulation::{Cluster, Setup};
 use crate::view::barriers::{barred, talk};
 use crate::view::element::{Element, class_if};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way};
-use crate::view::wall::Split;
+use crate::view::wall::{Split, Wall};
 
 /// From so many links on they are drawn as one, and are reached through the cards alone.
 const MANY: usize = 80;
@@ -48,13 +48,13 @@ pub struct Network {
 }
 
 impl Network {
-    /// The boundary and the links.
+    /// The boundary and the links, and the wall if the boundary is straight.
     pub fn draw<P: Protocol>(
         &self,
         setup: &Setup,
         cluster: &Cluster<P>,
         frame: Frame,
-    ) -> [Element; 2] {
+    ) -> ([Element; 2], Option<Wall>) {
         let figure = |id: ProcessId| self.figures[usize::from(id.0)];
         let split = Split::among(cluster, &self.ids, figure, frame);
         let wall = split.path(&figure, frame).map(|(data, thick)| {
@@ -65,10 +65,8 @@ impl Network {
             ]
         });
         let links = self.links(setup, &|from, to| cluster.is_cut(from, to), &split);
-        [
-            Element::default().with_all(wall.into_iter().flatten()),
-            links,
-        ]
+        let boundary = Element::default().with_all(wall.into_iter().flatten());
+        ([boundary, links], split.wall)
     }
 
     /// The links that are drawn, wherever messages can go.
@@ -135,26 +133,4 @@ impl Network {
         let paths = paths.map(|(class, data)| Element::path(&[class], &data));
         Element::default().with_all(paths).with(targets)
     }
-}
-
-/// The part of its way that a message made before it was lost at this time. It ends clear of the receiver.
-pub fn way_until_lost<P: Protocol>(
-    cluster: &Cluster<P>,
-    (frame, figures): (Frame, &[(Point, Shape)]),
-    envelope: &Envelope<P::Message>,
-    (at, why): (Millis, LossReason),
-) -> Way {
-    let figure = |id: ProcessId| figures[usize::from(id.0)];
-    let way = Way::between(figure(envelope.from), figure(envelope.to), 14.0);
-    let share = match why {
-        // It never left: without a wall to end at, the cross is where its link begins.
-        LossReason::CutWhenSent => Split::of(cluster, figure, frame)
-            .crosses(&way)
-            .unwrap_or(0.12),
-        // Nobody knows where on its way it was lost.
-        LossReason::Chance => 0.5,
-        _ => f64::from(envelope.progress(at)) / 1e6,
-    };
-    let end = way.at(share);
-    Way { end, ..way }
 }

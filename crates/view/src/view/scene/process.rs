@@ -21,7 +21,7 @@ pub fn draw(figure: &Figure) -> Element {
     } = figure;
     let state = if figure.is_up { "up" } else { "down" };
     let cards = figure.frame.cards();
-    let is_server = figure.frame.is_log();
+    let is_server = figure.frame.has_ring();
     let conditions = [
         class_if(is_server, "server"),
         node.role.unwrap_or(state),
@@ -105,7 +105,7 @@ fn card_face(figure: &Figure, cards: Cards) -> Face {
 /// The ring that shows focus and selection, and makes small shapes easier to touch.
 fn halo(figure: &Figure) -> Element {
     let shape = match figure.marks.shape {
-        Shape::Circle(r) if figure.frame.is_log() => Shape::Circle(r + TIMER_GAP + 4.0),
+        Shape::Circle(r) if figure.frame.has_ring() => Shape::Circle(r + TIMER_GAP + 4.0),
         Shape::Circle(r) => Shape::Circle(r + 7.0),
         Shape::Box(w, h) => Shape::Box(w + 7.0, h + 7.0),
         // Its sides move out as far as those of the others, which takes its corners further.
@@ -122,7 +122,7 @@ fn label(figure: &Figure, face: &Face) -> String {
     let name = face.texts.iter().find(|text| text.kind == "who");
     let mut parts = Vec::from_iter(name.map(|text| text.says.to_string()));
     let first = |texts: &[Phrase]| texts.first().map(ToString::to_string);
-    if figure.frame.is_log() {
+    if figure.frame.has_ring() {
         parts.push(spec.shown());
         parts.extend(first(&node.activity));
         parts.extend(node.fields.iter().filter_map(|field| first(&field.texts)));

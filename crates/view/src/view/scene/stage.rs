@@ -4,8 +4,8 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::base::{ProcessId, ProcessSet};
-use crate::scenario::{About, Place};
-use crate::simulation::{Cluster, Process};
+use crate::scenario::About;
+use crate::simulation::Process;
 use crate::view::area::Area;
 use crate::view::captions;
 use crate::view::description::{Described, Moment, Placement};
@@ -14,10 +14,10 @@ use crate::view::face::round::TIMER_GAP;
 use crate::view::flights::layout::{Flight, lay_out};
 use crate::view::floor::Floor;
 use crate::view::frame::Frame;
-use crate::view::geometry::{Point, Shape};
 use crate::view::hues::Hues;
 use crate::view::node::{Countdown, Node};
 use crate::view::style::Style;
+use crate::view::wall::Wall;
 
 use super::annotations::{self, Timer};
 use super::crowd::{Figure, Marks};
@@ -26,8 +26,6 @@ use super::process;
 
 /// Without cards, at most this many processes are marked as being in both quorums.
 const MARKED: usize = 4;
-/// Where a process stands that is not on the stage, so that it is in nothing's way.
-const NOWHERE: Point = Point { x: -1e6, y: -1e6 };
 
 /// The layers of a scene, from the bottom up. Timers and messages lie above them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -81,6 +79,7 @@ pub struct Scene {
     pub written: Vec<Area>,
     /// Whether two values are chosen.
     pub is_split: bool,
+    pub(super) wall: Option<Wall>,
 }
 
 impl Scene {
@@ -109,22 +108,6 @@ pub struct Focus<'a> {
     pub spotlight: &'a [About],
 }
 
-/// Where each process is drawn, and in which shape.
-pub fn figures<P: Described>(
-    cluster: &Cluster<P>,
-    frame: Frame,
-    places: &[Place],
-) -> Vec<(Point, Shape)> {
-    let figure = |(id, &place): (ProcessId, &Place)| {
-        let shape = frame.shape(cluster.roles(id));
-        match cluster.process(id).is_some() && !P::has_left(cluster, id) {
-            true => (frame.kept_inside(frame.point(place), shape), shape),
-            false => (NOWHERE, shape),
-        }
-    };
-    (0..).map(ProcessId).zip(places).map(figure).collect()
-}
-
 /// What the drawing of a process was made from.
 enum Source<P: Described> {
     /// Comparing states is quicker than describing a crowd.
@@ -135,7 +118,8 @@ enum Source<P: Described> {
 
 /// The drawing of a process, and those of the boundary and the links, each with what it was made from.
 type CachedProcess<P> = ((Source<P>, Marks), Rc<Element>);
-type CachedNetwork = ((Network, Vec<Arc<ProcessSet>>), [Rc<Element>; 2]);
+type CachedNetwork = ((Network, Vec<Arc<ProcessSet>>), DrawnNetwork);
+type DrawnNetwork = ([Rc<Element>; 2], Option<Wall>);
 
 /// Builds the scenes of one scenario.
 pub struct Stage<P: Described> {
@@ -160,7 +144,7 @@ impl<P: Described> Stage<P> {
     pub fn scene(&mut self, moment: &Moment<P>, placement: Placement, focus: Focus) -> Scene {
         let Placement { frame, figures, .. } = placement;
         // A description has its values as text, and a replicated log has too many to compare.
-        let values = if frame.is_log() {
+        let values = if frame.has_ring() {
             &[]
         } else {
             moment.cluster.values()
@@ -175,9 +159,7 @@ impl<P: Described> Stage<P> {
         }
         self.processes.resize_with(figures.len(), || None);
         let ids = moment.cluster.processes().map(|(id, _)| id);
-        let ids: Vec<_> = ids
-            .filter(|id| figures[usize::from(id.0)].0 != NOWHERE)
-            .collect();
+        let ids: Vec<_> = ids.filter(|id| placement.is_on_stage(*id)).collect();
 
         let floor = P::floor(moment, placement);
         let nodes = figures.iter().map(|&figure| Area::around(figure));
@@ -189,7 +171,7 @@ impl<P: Described> Stage<P> {
             index: 0,
             drawing,
         };
-        let [boundary, links] = self.network(moment, placement, focus, &ids);
+        let ([boundary, links], wall) = self.network(moment, placement, focus, &ids);
         let mut items = vec![
             item(Layer::Quorums, annotations::outlines(hues, &floor).into()),
             item(Layer::Boundary, boundary),
@@ -211,6 +193,7 @@ impl<P: Described> Stage<P> {
             timers: timers(moment, placement, &ids),
             written,
             is_split: floor.crack.is_some(),
+            wall,
         }
     }
 
@@ -220,7 +203,7 @@ impl<P: Described> Stage<P> {
         Placement { frame, figures, .. }: Placement,
         focus: Focus,
         ids: &[ProcessId],
-    ) -> [Rc<Element>; 2] {
+    ) -> DrawnNetwork {
         let network = Network {
             figures: figures.to_vec(),
             ids: ids.to_vec(),
@@ -233,8 +216,8 @@ impl<P: Described> Stage<P> {
         let key = (network, cluster.cuts().to_vec());
         self.network.take_if(|(known, _)| *known != key);
         let (_, drawings) = self.network.get_or_insert_with(|| {
-            let drawings = key.0.draw(setup, cluster, frame).map(Rc::new);
-            (key, drawings)
+            let (drawings, wall) = key.0.draw(setup, cluster, frame);
+            (key, (drawings.map(Rc::new), wall))
         });
         drawings.clone()
     }
@@ -248,7 +231,7 @@ impl<P: Described> Stage<P> {
     ) -> Option<Rc<Element>> {
         let process = moment.cluster.process(id)?;
         let described = frame
-            .is_log()
+            .has_ring()
             .then(|| P::describe_node(moment, id, process));
         let planned = frame.cards().and_then(|_| moment.cluster.planned_value(id));
         let cached = &mut self.processes[usize::from(id.0)];
@@ -291,7 +274,7 @@ fn marks(id: ProcessId, is_remote: bool, frame: Frame, floor: &Floor, focus: Foc
         floor.in_both.contains(&id) && (frame.cards().is_some() || floor.in_both.len() <= MARKED);
     let chosen = floor.partial_quorums.iter().find(|quorum| quorum.chosen);
     // Finding the room for captions compares each process with all others.
-    let (room, reach) = match frame.has_captions() && frame.cards().is_none() && !frame.is_log() {
+    let (room, reach) = match frame.has_captions() && frame.cards().is_none() && !frame.has_ring() {
         true => (
             captions::lines(floor.figures, figure, is_in_both)
                 .min(captions::lines_above(frame.height, figure)),
@@ -315,7 +298,7 @@ fn marks(id: ProcessId, is_remote: bool, frame: Frame, floor: &Floor, focus: Foc
 /// The timeout around each server in a ring, and the protocol's own countdown inside it.
 fn timers<P: Described>(moment: &Moment<P>, placement: Placement, ids: &[ProcessId]) -> Vec<Timer> {
     let mut timers = Vec::new();
-    for &id in ids.iter().filter(|_| placement.frame.is_log()) {
+    for &id in ids.iter().filter(|_| placement.frame.has_ring()) {
         let around = Area::around(placement.figures[usize::from(id.0)]);
         let due = moment.cluster.process(id).and_then(Process::retries_at);
         let timeout = due

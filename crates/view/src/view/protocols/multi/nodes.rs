@@ -3,7 +3,10 @@
 use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::protocol::multi::{self, Phase};
 use crate::simulation::{Cluster, Names};
+use crate::view::area::Area;
 use crate::view::face::parts::Tint;
+use crate::view::face::round::crown_area;
+use crate::view::geometry::{Point, Shape};
 use crate::view::node::{Badge, Countdown, Field, Node};
 use crate::view::server::{Role, Status, lease_ring};
 
@@ -90,4 +93,22 @@ pub fn has_left(cluster: &Cluster, id: ProcessId) -> bool {
     cluster.is_retired(id)
         && cluster.extensions().broken == Default::default()
         && Status::of(cluster, id, None).is_some_and(is_idle)
+}
+
+/// The areas of the leaders' crowns.
+pub fn crowns(cluster: &Cluster, figures: &[(Point, Shape)]) -> Vec<Area> {
+    let leads = |id| Status::of(cluster, id, None).is_some_and(|it| it.role == Role::Leader);
+    let leaders = cluster.processes().filter(|&(id, _)| leads(id));
+    leaders
+        .map(|(id, _)| crown_area(&figures[usize::from(id.0)]))
+        .collect()
+}
+
+/// What a timeout makes a server do, if leaders send heartbeats.
+pub fn timeout_label(node: &multi::Node) -> Option<&'static str> {
+    let leader = node.leader.as_ref().filter(|it| it.has_heartbeats())?;
+    Some(match leader.leads() {
+        true => "Send heartbeat",
+        false => "Start election",
+    })
 }

@@ -8,17 +8,15 @@ use crate::view::face::parts::{Anchor, Text};
 use crate::view::frame::Frame;
 use crate::view::geometry::Point;
 use crate::view::hues::{CLASSES, Hues};
-use crate::view::log_table::{LogTable, Row, State};
+use crate::view::log_table::{LogTable, Row, State, in_cell};
 use crate::view::scene::text::text;
 
-/// The width of the table.
-pub const WIDTH: f64 = 420.0;
 /// How many slots and servers it shows.
-const SLOTS: usize = 4;
+const SLOTS: usize = 6;
 const ROWS: usize = 15;
 /// The width of a slot, and of the servers' names before the first one.
-const SLOT: f64 = 88.0;
-const NAMES: f64 = 56.0;
+const SLOT: f64 = 62.0;
+const NAMES: f64 = 44.0;
 
 /// Draws the head and each row of the table, to the right of the stage. Empty if the cluster has no log.
 pub fn table(setup: &Setup, names: &Names, cluster: &Cluster, stage: Frame) -> Vec<Element> {
@@ -37,7 +35,7 @@ pub fn table(setup: &Setup, names: &Names, cluster: &Cluster, stage: Frame) -> V
         let words = Text {
             at: Point { x, y: y + by + 4.0 },
             anchor: Anchor::Middle,
-            size: 12.0,
+            size: 11.5,
             kind,
             says,
         };
@@ -56,11 +54,11 @@ pub fn table(setup: &Setup, names: &Names, cluster: &Cluster, stage: Frame) -> V
             x: stage.width + NAMES / 2.0,
             ..center(line, 0)
         };
-        let name = phrase![shorten_name(&setup.spec(row.id).name, 6)];
+        let name = phrase![shorten_name(&setup.spec(row.id).name, 5)];
         let mut parts = vec![write(at, 0.0, "who", name)];
         for (index, cell) in row.cells.iter().enumerate() {
             let at = center(line, index);
-            let (w, h) = (SLOT / 2.0 - 3.0, high / 2.0 - 3.0);
+            let (w, h) = (SLOT / 2.0 - 1.5, high / 2.0 - 3.0);
             let hue = cell.vote.map_or("none", |vote| CLASSES[hues.of_vote(vote)]);
             let classes = match cell.state {
                 _ if table.is_wrong(row, index, cluster) => ["slot", "bad", "framed"],
@@ -69,7 +67,7 @@ pub fn table(setup: &Setup, names: &Names, cluster: &Cluster, stage: Frame) -> V
             };
             parts.push(Element::rectangle(&classes, Area { at, w, h }, 7.0));
             let Some(vote) = cell.vote else { continue };
-            let command = phrase![shorten(cluster.text(vote.value), 11)];
+            let command = phrase![shorten(&in_cell(cluster, vote.value).0, 8)];
             if h < 16.0 {
                 parts.push(write(at, 0.0, "says", command));
             } else {

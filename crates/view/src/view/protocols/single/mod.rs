@@ -2,6 +2,11 @@
 
 mod labels;
 mod nodes;
+mod profile;
+pub(crate) mod quorums;
+mod steps;
 
 pub(crate) use labels::{first_vote_label, label};
 pub(crate) use nodes::{lines, node};
+pub(crate) use profile::{FIRST_VOTE, MESSAGES, PAXOS};
+pub(crate) use steps::{first_vote_ran, ran, weight};

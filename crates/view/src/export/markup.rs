@@ -1,7 +1,6 @@
 //! The back end that writes elements of a scene as SVG text.
 
-use crate::export::names::put;
-use crate::export::svg::escape;
+use crate::export::names::{one_line, put};
 use crate::view::element::Element;
 
 /// The markup of an element, without what only the page needs.
@@ -39,5 +38,30 @@ fn write(svg: &mut String, element: &Element) {
     match content.is_empty() {
         true => svg.push_str("/>"),
         false => put(svg, &[">", &content, "</", element.tag, ">"]),
+    }
+}
+
+/// Escapes a text for XML, and replaces the characters that XML forbids.
+pub fn escape(text: &str) -> String {
+    let mut safe = String::new();
+    for c in one_line(text).chars() {
+        match c {
+            '<' => safe.push_str("&lt;"),
+            '>' => safe.push_str("&gt;"),
+            '&' => safe.push_str("&amp;"),
+            '"' => safe.push_str("&quot;"),
+            _ => safe.push(c),
+        }
+    }
+    safe
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nothing_in_a_text_is_markup() {
+        assert_eq!(escape("<b a=\"1\">&'"), "&lt;b a=&quot;1&quot;&gt;&amp;'");
     }
 }

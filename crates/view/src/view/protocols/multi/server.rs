@@ -4,7 +4,7 @@ use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, phrase};
 use crate::protocol::multi::{Node, Phase, Slot};
 use crate::simulation::{Cluster, Names};
 
-pub use super::face::round::{CROWN, TIMER_GAP, caption_area, crown_area};
+pub use crate::view::face::round::{CROWN, TIMER_GAP, caption_area, crown_area};
 
 /// The caption of a leader that cannot reach a quorum. It is never shortened to its first word.
 const NO_QUORUM: &str = "no\u{a0}quorum";

@@ -126,6 +126,26 @@ pub struct Chip {
     pub to: Vec<ProcessId>,
 }
 
+/// A command as a cell shows it, and the number that tells equal commands apart, which has no room there.
+/// A membership change is abbreviated: "A → D", "+ D" or "− A".
+#[doc(hidden)]
+pub fn in_cell(cluster: &Cluster, value: Value) -> (String, &str) {
+    const SHORT: [(&str, &str); 4] = [
+        ("replace ", ""),
+        (" with ", " → "),
+        ("add server", "+"),
+        ("remove server", "−"),
+    ];
+    let command = &**cluster.text(value);
+    let is_number = |at: &usize| command[at + 2..].bytes().all(|it| it.is_ascii_digit());
+    let end = command.rfind(" #").filter(is_number);
+    let (words, number) = command.split_at(end.unwrap_or(command.len()));
+    let is_change = cluster.membership().is_some_and(|all| all.is_change(value));
+    let short = SHORT.iter().filter(|_| is_change);
+    let abbreviate = |text: String, (long, short): &(&str, &str)| text.replacen(long, short, 1);
+    (short.fold(words.into(), abbreviate), number)
+}
+
 impl LogTable {
     /// The table with so many columns at most; nothing if the cluster has no log.
     pub fn of(cluster: &Cluster, most: usize) -> Option<Self> {

@@ -1,14 +1,13 @@
-//! What the roles of Multi-Paxos do.
+//! The pseudocode of Multi-Paxos, and what each step means for it and for the event list.
 
 use crate::protocol::multi::{
     AcceptorStep, ClientStep, LeaderStep, LeaseStep, MemberStep, ReplicaStep, Source, Step,
 };
-
-/// A line as it is written here: its name, how deep it stands, and what it says.
-type Written = (&'static str, u8, &'static str);
+use crate::view::profile::CodeLine;
+use crate::view::style::Weight;
 
 /// What a leader does.
-pub(super) const LEADER: [Written; 12] = [
+pub(super) const LEADER: [CodeLine; 12] = [
     ("P1", 0, "On a command, if leader: put it in the next slot"),
     ("P2", 1, "otherwise, n ← own ballot, higher than any seen"),
     (
@@ -48,7 +47,7 @@ pub(super) const LEADER: [Written; 12] = [
 ];
 
 /// What a client does.
-pub(super) const CLIENT: [Written; 3] = [
+pub(super) const CLIENT: [CodeLine; 3] = [
     (
         "C1",
         0,
@@ -67,7 +66,7 @@ pub(super) const CLIENT: [Written; 3] = [
 ];
 
 /// What an acceptor does.
-pub(super) const ACCEPTOR: [Written; 7] = [
+pub(super) const ACCEPTOR: [CodeLine; 7] = [
     (
         "A1",
         0,
@@ -90,7 +89,7 @@ pub(super) const ACCEPTOR: [Written; 7] = [
 ];
 
 /// What a replica does.
-pub(super) const REPLICA: [Written; 4] = [
+pub(super) const REPLICA: [CodeLine; 4] = [
     (
         "L1",
         0,
@@ -110,7 +109,7 @@ pub(super) const REPLICA: [Written; 4] = [
 ];
 
 /// What changes when the membership can change.
-pub(super) const MEMBERSHIP: [Written; 4] = [
+pub(super) const MEMBERSHIP: [CodeLine; 4] = [
     (
         "M1",
         0,
@@ -134,7 +133,7 @@ pub(super) const MEMBERSHIP: [Written; 4] = [
 ];
 
 /// What changes with leases.
-pub(super) const LEASE: [Written; 5] = [
+pub(super) const LEASE: [CodeLine; 5] = [
     (
         "R1",
         0,
@@ -163,7 +162,7 @@ pub(super) const LEASE: [Written; 5] = [
 ];
 
 /// The lines that a step ran.
-pub(super) fn ran(step: &Step) -> &'static [&'static str] {
+pub fn ran(step: &Step) -> &'static [&'static str] {
     match step {
         Step::Leader(step) => match step {
             LeaderStep::Began {
@@ -224,5 +223,15 @@ pub(super) fn ran(step: &Step) -> &'static [&'static str] {
             ClientStep::Asked { .. } | ClientStep::Queued { .. } => &["C1"],
             ClientStep::Told { .. } | ClientStep::Ignored { .. } => &["C2"],
         },
+    }
+}
+
+/// A heartbeat is reported by those who hear it, and is routine from the second one on.
+pub fn weight(step: &Step) -> Weight {
+    match step {
+        Step::Lease(step) if step.is_routine() => Weight::Hidden,
+        Step::Leader(LeaderStep::Beat { .. }) => Weight::Hidden,
+        Step::Leader(LeaderStep::Heard { is_new: false, .. }) => Weight::Routine,
+        _ => Weight::Notable,
     }
 }

@@ -1,4 +1,4 @@
-//! The page's back ends for a scene: Yew for what stands still, and plain DOM nodes for messages.
+//! The page's back ends for a display list: Yew for what stands still, and plain DOM nodes for messages.
 
 use std::rc::Rc;
 
@@ -9,7 +9,6 @@ use yew::virtual_dom::VTag;
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::keyed::drawn;
 use crate::view::element::Element;
-use crate::view::scene::{Layer, Scene};
 
 /// An element as markup.
 pub fn markup(element: &Element) -> Html {
@@ -39,12 +38,9 @@ fn flatten(element: &Element, nodes: &mut Vec<Html>) {
         .for_each(|child| flatten(child, nodes));
 }
 
-/// The items of a layer. An item whose drawing has kept its address is not rendered again.
-pub fn layer(scene: &Scene, layer: Layer) -> Html {
-    let items = scene.items.iter().filter(|item| item.layer == layer);
-    items
-        .map(|item| html! { <Drawn key={item.index} element={ByAddress(Rc::clone(&item.drawing))} /> })
-        .collect()
+/// The same for an element that is shared. It is not rendered again while it keeps its address.
+pub fn shared(key: usize, element: &Rc<Element>) -> Html {
+    html! { <Drawn {key} element={ByAddress(Rc::clone(element))} /> }
 }
 
 #[derive(Properties, PartialEq)]

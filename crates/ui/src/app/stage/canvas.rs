@@ -1,0 +1,130 @@
+//! The part of the stage that works for any described protocol: a scene's layers, and its messages in the painter.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::app::playback::painter::{Flight, Painter, Surroundings};
+use crate::app::widgets::drawing::{markup, shared};
+use crate::simulation::MessageId;
+use crate::view::area::Area;
+use crate::view::description::Placement;
+use crate::view::flights::CROWD;
+use crate::view::frame::Frame;
+use crate::view::geometry::px;
+use crate::view::scene::{Layer, Scene};
+
+use super::drag::Gestures;
+use super::{flights, leaving};
+
+/// What processes and messages respond to.
+#[derive(Default)]
+pub struct Listeners {
+    pub processes: Gestures,
+    pub process_keys: Callback<KeyboardEvent>,
+    pub message_keys: Callback<KeyboardEvent>,
+}
+
+/// What moves between renderings, and how.
+#[derive(Default)]
+pub struct Motion {
+    /// The messages.
+    pub flights: Vec<Flight>,
+    /// Where each retry timer is written, and when it fires.
+    pub retries: Vec<(Area, f64)>,
+    /// The virtual time on screen.
+    pub instant: f64,
+    /// Whether messages rest.
+    pub is_still: bool,
+    /// Whether one step is being animated, and when it happens.
+    pub step: Option<Option<f64>>,
+    /// The messages that manual delivery has just delivered.
+    pub delivered: Vec<MessageId>,
+}
+
+/// The classes that the style sheet needs on the stage.
+pub fn stage_classes(frame: Frame, scene: &Scene) -> Classes {
+    classes!(
+        "stage",
+        scene.is_split.then_some("split"),
+        (!frame.has_captions()).then_some("crowd"),
+        frame.is_small().then_some("small"),
+    )
+}
+
+/// The layers of a scene, from the bottom up. The painter fills those for messages after each rendering.
+#[hook]
+pub fn use_layers(
+    scene: &Scene,
+    placement: Placement<'_>,
+    painter: &Rc<Painter>,
+    motion: Motion,
+    listeners: Listeners,
+) -> Html {
+    let many = (motion.flights.len() > CROWD).then_some("many");
+    let is_offered = motion.flights.iter().any(|flight| flight.says.is_some());
+    let items = |layer: Layer| -> Html {
+        let items = scene.items.iter().filter(|item| item.layer == layer);
+        items
+            .map(|item| shared(item.index.into(), &item.drawing))
+            .collect()
+    };
+    let group = |it: Layer| html! { <g class={it.class()} aria-hidden={(it > Layer::Links).then_some("true")}>{ items(it) }</g> };
+    let retry =
+        |(area, _): &(Area, f64)| html! { <text x={px(area.at.x)} y={px(area.at.y + 4.0)}></text> };
+    let (gestures, point) = (listeners.processes, |on| flights::point(painter, on));
+    let layers = html! {
+        <>
+            { for [Layer::Quorums, Layer::Boundary, Layer::Links, Layer::Threads].map(group) }
+            <g class={Layer::Processes.class()}
+                onpointerdown={gestures.down} onpointermove={gestures.shift}
+                onpointerup={gestures.up} onpointercancel={gestures.cancel}
+                onclick={gestures.click} onkeydown={listeners.process_keys}>
+                { items(Layer::Processes) }
+            </g>
+            { group(Layer::Tags) }
+            <g class="timers" aria-hidden="true" ref={painter.timers.clone()}>
+                { for scene.timers.iter().map(|timer| markup(&timer.draw())) }{ for motion.retries.iter().map(retry) }
+            </g>
+            <g class={classes!("swarm", many)} aria-hidden="true" ref={painter.swarm_layer.clone()}
+                onpointermove={point(true)} onpointerout={point(false)}></g>
+            <g class={classes!("flights", many)} aria-hidden={(!is_offered).to_string()} ref={painter.layer.clone()}
+                onpointermove={point(true)} onpointerout={point(false)} onkeydown={listeners.message_keys}></g>
+            <g class="leaving" aria-hidden="true" ref={painter.leaving.clone()}></g>
+        </>
+    };
+    let nodes = placement.figures.iter().map(|&figure| Area::around(figure));
+    let around = Surroundings {
+        taken: nodes.chain(scene.written.iter().copied()).collect(),
+        size: (placement.frame.width, placement.frame.height),
+        rings: scene.timers.clone(),
+        retries: motion.retries.iter().map(|&(_, due)| due).collect(),
+    };
+    let painter = painter.clone();
+    use_effect(move || paint(&painter, motion, around));
+    layers
+}
+
+fn paint(painter: &Painter, motion: Motion, around: Surroundings) {
+    leaving::fly(painter, &motion.delivered);
+    let swarms = !motion.is_still && motion.step.is_none();
+    let (mut nodes, mut markers) = (Vec::new(), Vec::new());
+    for flight in motion.flights {
+        match swarms && flight.is_plain_marker() {
+            true => markers.push(flight.flies),
+            false => nodes.push(flight),
+        }
+    }
+    if let Some(layer) = painter.swarm_layer.cast() {
+        painter.swarm.borrow_mut().set(&layer, markers);
+    }
+    flights::draw(painter, &nodes);
+    *painter.flights.borrow_mut() = nodes;
+    painter.around.replace(around);
+    painter.until.set(motion.step.flatten());
+    painter.relight();
+    match motion.is_still {
+        true => painter.pose(motion.instant),
+        false => painter.animate(motion.instant),
+    }
+}

@@ -1,0 +1,14 @@
+//! The font and the colors that all exported pictures share. They avoid CSS variables, which drawing programs lack.
+
+/// The light theme, with a color and a dash pattern for each proposer.
+pub const BASE: &str = "\
+svg{font-family:system-ui,'Segoe UI',Roboto,'DejaVu Sans',sans-serif;text-anchor:middle}text{fill:#1d2330}.paper{fill:#fbfaf7}
+.hue-0{color:#0b62a8}.hue-1{color:#b0430a;stroke-dasharray:8 4}.hue-2{color:#6f3aa5;stroke-dasharray:2 4}
+.hue-3{color:#086a5d;stroke-dasharray:10 3 2 3}.hue-4{color:#9c2260;stroke-dasharray:14 5}.hue-5{color:#5c5a00;stroke-dasharray:5 3}
+";
+
+/// What the dark theme changes.
+pub const BASE_DARK: &str = "\
+text{fill:#e8e6df}.paper{fill:#14171d}
+.hue-0{color:#6db3f2}.hue-1{color:#f2935c}.hue-2{color:#c39bf0}.hue-3{color:#5fcfbd}.hue-4{color:#f28ab8}.hue-5{color:#d3cf6b}
+";

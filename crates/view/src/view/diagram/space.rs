@@ -1,0 +1,187 @@
+//! Finds a place for each label of the diagram: beside its own line, on no other label or mark, and on few lines.
+
+use crate::view::geometry::{Point, Way, length};
+use crate::view::time_scale::TimeScale;
+
+use super::boxes::{OrientedBox, difference};
+
+/// The distance from a line to the center of its label, and half the height of a label.
+const BESIDE: f64 = 8.5;
+pub const HALF: f64 = 6.5;
+/// The width of a column of the spatial index.
+const COLUMN: f64 = 64.0;
+/// How many other lines may pass behind a label.
+const BEHIND: usize = 2;
+/// The positions along a line, best first.
+const SHARES: [f64; 9] = [0.5, 0.58, 0.42, 0.66, 0.34, 0.74, 0.26, 0.82, 0.18];
+/// The positions for a level label, best first: the share of the line, the side (1 is right), the vertical offset
+/// (-1 is toward the sender), and whether only a steep line may use it.
+const LEVEL: [(f64, f64, f64, bool); 11] = [
+    (0.5, 1.0, 0.0, true),
+    (0.5, -1.0, 0.0, true),
+    (0.65, 1.0, 0.0, true),
+    (0.65, -1.0, 0.0, true),
+    (0.35, 1.0, 0.0, true),
+    (0.35, -1.0, 0.0, true),
+    (0.5, 1.0, -1.0, false),
+    (0.5, -1.0, 1.0, false),
+    (1.0, -1.0, -1.0, true),
+    (1.0, 1.0, -1.0, false),
+    (1.0, 1.0, 1.0, false),
+];
+
+#[derive(Clone, Default)]
+struct Column {
+    /// Indices of lines.
+    lines: Vec<usize>,
+    taken: Vec<OrientedBox>,
+}
+
+/// The free space of a strip.
+pub struct Space {
+    /// The top left and bottom right corners.
+    corners: [Point; 2],
+    lines: Vec<Way>,
+    columns: Vec<Column>,
+    /// How many more comparisons may be made. After that, labels are omitted.
+    budget: usize,
+}
+
+impl Space {
+    /// The space of this many lanes, with these lines in it.
+    pub fn new(scale: &TimeScale, lanes: f64, lines: Vec<Way>, budget: usize) -> Self {
+        let corner = |x, y| Point { x, y };
+        let mut space = Self {
+            corners: [
+                corner(scale.left, scale.top - 2.0),
+                corner(scale.right + 8.0, scale.y(lanes) + 2.0),
+            ],
+            lines: Vec::new(),
+            columns: vec![Column::default(); (scale.right / COLUMN) as usize + 2],
+            budget,
+        };
+        for (index, Way { start, end }) in lines.iter().enumerate() {
+            for column in space.columns(start.x.min(end.x), start.x.max(end.x)) {
+                space.columns[column].lines.push(index);
+            }
+        }
+        Self { lines, ..space }
+    }
+
+    fn columns(&self, left: f64, right: f64) -> std::ops::Range<usize> {
+        let column = |x: f64| ((x / COLUMN) as usize).min(self.columns.len() - 1);
+        column(left)..column(right) + 1
+    }
+
+    /// Keeps labels off a box.
+    pub fn take(&mut self, taken: OrientedBox) {
+        let (x, [wide, _]) = (taken.center.x, taken.extent());
+        for column in self.columns(x - wide, x + wide) {
+            self.columns[column].taken.push(taken);
+        }
+    }
+
+    /// Takes the best place for a label of this width along a line, or level beside it.
+    pub fn beside_line(&mut self, line: usize, width: f64, is_level: bool) -> Option<OrientedBox> {
+        let places = places(self.lines.get(line)?, width / 2.0, is_level);
+        self.best(&places, Some(line))
+    }
+
+    /// Takes the best place for a label of this width beside a mark. Lines may pass behind it.
+    pub fn beside_mark(&mut self, at: Point, width: f64) -> Option<OrientedBox> {
+        let sides = [
+            (1.0, -1.0),
+            (-1.0, -1.0),
+            (1.0, 1.0),
+            (-1.0, 1.0),
+            (1.0, 0.0),
+            (-1.0, 0.0),
+        ];
+        let places = sides.map(|(right, down)| {
+            let (x, y) = (at.x + right * (width / 2.0 + 11.0), at.y + down * BESIDE);
+            OrientedBox::level(Point { x, y }, (width / 2.0, HALF))
+        });
+        self.best(&places, None)
+    }
+
+    #[inline(never)]
+    fn best(&mut self, places: &[OrientedBox], own: Option<usize>) -> Option<OrientedBox> {
+        let mut best: Option<(usize, OrientedBox)> = None;
+        for place in places {
+            let behind = self.behind(place, own);
+            if let Some(behind) = behind.filter(|&it| best.is_none_or(|(least, _)| it < least)) {
+                best = Some((behind, *place));
+            }
+            if behind == Some(0) {
+                break;
+            }
+        }
+        let (_, place) = best?;
+        self.take(place);
+        Some(place)
+    }
+
+    /// How many other lines would pass behind a label. `None` if the place is not available.
+    fn behind(&mut self, place: &OrientedBox, own: Option<usize>) -> Option<usize> {
+        let (Point { x, y }, [wide, high], [low, far]) =
+            (place.center, place.extent(), self.corners);
+        let is_inside =
+            x - wide >= low.x && x + wide <= far.x && y - high >= low.y && y + high <= far.y;
+        is_inside.then_some(())?;
+        // A line may be in several columns.
+        let mut behind = Vec::new();
+        for column in self.columns(x - wide, x + wide) {
+            let near = &self.columns[column];
+            self.budget = self
+                .budget
+                .saturating_sub(near.taken.len() + near.lines.len());
+            if self.budget == 0 || near.taken.iter().any(|taken| taken.overlaps(place)) {
+                return None;
+            }
+            for &line in &near.lines {
+                if place.is_crossed(&self.lines[line]) && !behind.contains(&line) {
+                    behind.push(line);
+                    if own.is_some_and(|own| line == own || behind.len() > BEHIND) {
+                        return None;
+                    }
+                }
+            }
+        }
+        Some(behind.len())
+    }
+}
+
+/// Where a label of this half width may stand beside a line, best first. A steep or short line has no place
+/// along it.
+fn places(line: &Way, half: f64, is_level: bool) -> Vec<OrientedBox> {
+    let run = difference(line.end, line.start);
+    let long = length(run.x, run.y).max(1e-9);
+    let along = Point {
+        x: run.x / long,
+        y: run.y / long,
+    };
+    let is_steep = along.y.abs() > 0.95;
+    let mut places = Vec::new();
+    let fits = |share: &f64| !is_level && !is_steep && long * share.min(1.0 - share) >= half;
+    for Point { x, y } in SHARES.into_iter().filter(fits).map(|share| line.at(share)) {
+        places.extend([-BESIDE, BESIDE].map(|side| OrientedBox {
+            center: Point {
+                x: x - side * along.y,
+                y: y + side * along.x,
+            },
+            along,
+            half: (half, HALF),
+        }));
+    }
+    for (share, right, below, only_steep) in LEVEL {
+        if is_level && (is_steep || !only_steep) {
+            let Point { x, y } = line.at(share);
+            let center = Point {
+                x: x + right * (half + 6.0),
+                y: y + along.y.signum() * below * (HALF + 3.0),
+            };
+            places.push(OrientedBox::level(center, (half, HALF)));
+        }
+    }
+    places
+}

@@ -1,0 +1,361 @@
+//! Draws the space-time diagram as a display list. The page, Compare and the SVG export differ only in how they map
+//! times to positions: each cuts its diagram into strips with a linear time scale.
+
+use std::collections::BTreeSet;
+
+use crate::base::{Phrase, ProcessId, shorten_name};
+use crate::simulation::{Fact, LossReason, Millis, Names, Setup};
+use crate::view::description::Described;
+use crate::view::element::{Element, class_if};
+use crate::view::geometry::{Point, Way, px, within};
+use crate::view::hues::{CLASSES, Hues};
+use crate::view::letters::{bold_width, width};
+use crate::view::time_scale::TimeScale;
+
+use super::bands::phases;
+use super::boxes::OrientedBox;
+use super::space::Space;
+use super::{Fate, Mark, Sign, Stroke, end_of, lane};
+
+/// The room above the lanes for the names of the phases.
+pub const HEADER: f64 = 16.0;
+/// More phases than this are no help.
+const PHASES: usize = 16;
+/// The font size of labels.
+const LETTERS: f64 = 11.5;
+/// The most characters of a value in a label.
+const SHOWN: usize = 16;
+/// With more messages than this in view, the page labels none.
+const LEGIBLE: usize = 160;
+/// How many comparisons the labels of a whole diagram may take.
+pub(crate) const BUDGET: usize = 40_000_000;
+
+/// Which messages get a label.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Labels {
+    /// None.
+    None,
+    /// One of each broadcast, and one of the equal answers to a process.
+    Distinct,
+    /// All that have room, in each of this many strips.
+    All(usize),
+}
+
+/// A part of a diagram in which time is linear.
+pub struct Strip<'a, P: Described> {
+    /// The names of processes, ballots and values.
+    pub names: Names<'a, P>,
+    /// Where its times and lanes are.
+    pub scale: TimeScale,
+    /// The messages that are at least partly in it.
+    pub strokes: Vec<&'a Stroke<P::Message>>,
+    /// Its marks, each with what happened.
+    pub marks: Vec<(Mark, &'a Fact<P>)>,
+}
+
+impl<'a, P: Described> Strip<'a, P> {
+    /// The strip with those of these messages and marks that its scale shows.
+    pub fn new(
+        names: Names<'a, P>,
+        scale: TimeScale,
+        strokes: &mut dyn Iterator<Item = &'a Stroke<P::Message>>,
+        marks: &mut dyn Iterator<Item = (Mark, &'a Fact<P>)>,
+    ) -> Self {
+        Self {
+            names: names.shortened(SHOWN),
+            scale,
+            strokes: strokes.filter(|it| is_in(it, &scale)).collect(),
+            marks: marks.filter(|(it, _)| scale.shows(it.at as f64)).collect(),
+        }
+    }
+
+    fn lanes(&self) -> f64 {
+        self.names.setup().processes.len() as f64
+    }
+
+    fn point(&self, mark: &Mark) -> Point {
+        Point {
+            x: self.scale.x(mark.at as f64),
+            y: self.scale.y(mark.process.map_or(0.0, lane)),
+        }
+    }
+
+    /// The phases of the ballots, each with its name if there is room.
+    pub fn phases(&self) -> Element {
+        let (scale, hues) = (self.scale, Hues(self.names.setup()));
+        let bands = phases::<P>(&mut self.strokes.iter().copied(), PHASES).unwrap_or_default();
+        // Where the previous name ends.
+        let mut written = scale.left;
+        Element::default().with_all(bands.iter().map(|band| {
+            let [from, to] = [band.start, band.end]
+                .map(|time| within(scale.x(time as f64), scale.left, scale.right));
+            let top = scale.top - HEADER;
+            let area = Element::new("rect", &[])
+                .length("x", from)
+                .length("y", top)
+                .length("width", (to - from).max(1.0))
+                .length("height", scale.y(self.lanes()) - top)
+                .length("rx", 7.0);
+            let ballot = self.names.ballot_text(band.ballot);
+            let name = format!("{ballot} {}", if band.votes { "votes" } else { "asks" });
+            let wide = width(&name, 12.0);
+            let has_room = from + 6.0 >= written && to - from > wide + 8.0;
+            if has_room {
+                written = from + wide + 14.0;
+            }
+            Element::new("g", &["phase", CLASSES[hues.of(band.ballot.proposer)]])
+                .with(area)
+                .with_all(has_room.then(|| text("", from + 6.0, top + 12.0, name)))
+        }))
+    }
+
+    /// A mark. One that concerns the whole cluster has a line through all lanes.
+    pub fn mark(&self, mark: &Mark) -> Element {
+        let (at, (class, data)) = (self.point(mark), mark.sign.drawn());
+        let line = matches!(mark.sign, Sign::Chosen | Sign::Violated).then(|| {
+            let (top, bottom) = (self.scale.top, self.scale.y(self.lanes()));
+            let data = format!("M{} {}V{}", px(at.x), px(top), px(bottom));
+            Element::path(&["moment", class], &data)
+        });
+        let sign = Element::path(&["mark", class], data).placed(at, 1.0);
+        Element::default().with_all(line).with(sign)
+    }
+
+    /// All marks.
+    pub fn marks(&self) -> Element {
+        Element::default().with_all(self.marks.iter().map(|(mark, _)| self.mark(mark)))
+    }
+
+    /// A cross at the end of each lost message.
+    pub fn crosses(&self) -> Element {
+        let is_lost = |it: &&&Stroke<_>| it.fate == Fate::Lost && self.scale.shows(it.end as f64);
+        let cross =
+            |it: &&Stroke<_>| format!("M{}m-3-3l6 6m0-6l-6 6", segment(it, &self.scale).end);
+        let data: String = self.strokes.iter().filter(is_lost).map(cross).collect();
+        Element::path(&["crosses"], &data)
+    }
+
+    /// The labels of choices, violations and messages, and how many messages have one.
+    pub fn labels(&self, labels: Labels) -> (Element, usize) {
+        let (strokes, budget) = match labels {
+            Labels::All(strips) => (&self.strokes[..], BUDGET / strips),
+            Labels::Distinct if self.strokes.len() <= LEGIBLE => (&self.strokes[..], BUDGET),
+            Labels::Distinct | Labels::None => (&[][..], BUDGET),
+        };
+        let lines = strokes.iter().map(|it| segment(it, &self.scale)).collect();
+        let mut space = Space::new(&self.scale, self.lanes(), lines, budget);
+        // Where the marks are denser than this, a label would be of no use.
+        let marks =
+            Some(&self.marks[..]).filter(|it| labels != Labels::Distinct || it.len() <= LEGIBLE);
+        let marks = marks.unwrap_or_default();
+        for (mark, _) in marks {
+            space.take(OrientedBox::level(self.point(mark), (7.0, 7.0)));
+        }
+        let mut all = Element::default().with_all(marks.iter().filter_map(|(mark, fact)| {
+            let (class, says) = self.outcome(fact)?;
+            let place = space.beside_mark(self.point(mark), bold_width(&says, LETTERS))?;
+            Some(label(&["says", "outcome", class], place, says))
+        }));
+        let is_all = matches!(labels, Labels::All(_));
+        let texts = |stroke: &Stroke<P::Message>| self.texts(stroke, is_all);
+        let placed = place_labels(strokes, &self.scale, &texts, &mut space, is_all);
+        let count = placed.len();
+        for (stroke, place, says) in placed {
+            let [hue, kind] = classes::<P>(self.names.setup(), stroke);
+            all = all.with(label(&["says", hue, kind], place, says));
+        }
+        (all, count)
+    }
+
+    /// The class and the text of the label at a choice or a violation.
+    fn outcome(&self, fact: &Fact<P>) -> Option<(&'static str, String)> {
+        let (vote, before) = match fact {
+            Fact::Chosen { vote, before, .. } => (vote, before),
+            Fact::Violated { invariant } => {
+                return Some(("wrong", format!("{} is violated", invariant.name())));
+            }
+            _ => return None,
+        };
+        let (class, verb) = match before {
+            None => ("", "is chosen"),
+            Some(before) if before.value == vote.value => ("", "is chosen again"),
+            Some(_) => ("wrong", "is chosen too"),
+        };
+        let value = self.names.value_text(vote.value);
+        Some((class, format!("“{value}” {verb}")))
+    }
+
+    /// The label of a message as on the stage, followed by shorter ones.
+    fn texts(&self, stroke: &Stroke<P::Message>, with_quiet: bool) -> Vec<String> {
+        let style = P::style(self.names.setup(), &stroke.message, stroke.from, stroke.to);
+        if style.is_quiet && !with_quiet {
+            return Vec::new();
+        }
+        let [full, brief] =
+            [false, true].map(|it| P::label(&self.names, &stroke.message, it).to_string());
+        let kind = full.split(' ').next().unwrap_or_default().to_owned();
+        let mut texts = vec![full, brief, kind];
+        texts.dedup();
+        texts
+    }
+}
+
+/// Places the first of each message's `texts` that has room. Repeated texts come last, if they are wanted at all.
+pub(crate) fn place_labels<'a, M>(
+    strokes: &[&'a Stroke<M>],
+    scale: &TimeScale,
+    texts: &dyn Fn(&Stroke<M>) -> Vec<String>,
+    space: &mut Space,
+    with_repeats: bool,
+) -> Vec<(&'a Stroke<M>, OrientedBox, String)> {
+    // A message that spans two strips is labeled in the one with its middle.
+    let has_label = |(_, it): &(usize, &Stroke<M>)| {
+        let middle = scale.x((it.start + it.end) as f64 / 2.0 + 0.25);
+        it.from != it.to && (scale.left..scale.right).contains(&middle)
+    };
+    let mut waiting = Vec::from_iter(strokes.iter().copied().enumerate().filter(has_label));
+    let (mut placed, mut said) = (Vec::new(), BTreeSet::new());
+    let passes = 1 + usize::from(with_repeats);
+    for is_repeat in [false, true].into_iter().take(passes) {
+        waiting.retain(|&(index, stroke)| {
+            let texts = texts(stroke);
+            let Some(full) = texts.first() else {
+                return false;
+            };
+            let keys = ["from", "to"].into_iter().zip([stroke.from, stroke.to]);
+            let keys = Vec::from_iter(keys.map(|(end, id)| format!("{end} {} {full}", id.0)));
+            if !is_repeat && keys.iter().any(|key| said.contains(key)) {
+                return true;
+            }
+            // A level label is easily taken for another line's, so it is a last resort, for exports.
+            let level = [false, true].into_iter().take(passes);
+            let mut tries = level.flat_map(|it| texts.iter().map(move |text| (it, text)));
+            let found = tries.find_map(|(is_level, text)| {
+                let place = space.beside_line(index, width(text, LETTERS) + 4.0, is_level)?;
+                Some((stroke, place, text.clone()))
+            });
+            if found.is_some() {
+                said.extend(keys);
+            }
+            placed.extend(found);
+            false
+        });
+    }
+    placed
+}
+
+fn label(classes: &[&str], place: OrientedBox, says: String) -> Element {
+    let matrix = format!(
+        "matrix({} {} {})",
+        place.along,
+        place.across(),
+        place.center
+    );
+    Element::new("text", classes)
+        .set("transform", matrix)
+        .set("y", "4")
+        .with(Element::text(says))
+}
+
+/// A level text.
+pub fn text(class: &str, x: f64, y: f64, says: String) -> Element {
+    let text = Element::new("text", &[class]);
+    text.length("x", x).length("y", y).with(Element::text(says))
+}
+
+/// Whether a scale shows any part of a message.
+pub fn is_in<M>(stroke: &Stroke<M>, scale: &TimeScale) -> bool {
+    scale.x(stroke.end as f64) >= scale.left && scale.x(stroke.start as f64) <= scale.right
+}
+
+/// The line of a message in milliseconds and lanes.
+pub fn unscaled<M>(stroke: &Stroke<M>) -> Way {
+    let ends = [(stroke.start as f64, lane(stroke.from)), end_of(stroke)];
+    let [start, end] = ends.map(|(x, y)| Point { x, y });
+    Way { start, end }
+}
+
+/// The part of a message's line that a scale shows, in pixels.
+pub fn segment<M>(stroke: &Stroke<M>, scale: &TimeScale) -> Way {
+    let Way { start, end } = unscaled(stroke);
+    let [start, end] = [start, end].map(|at| Point {
+        x: scale.x(at.x),
+        y: scale.y(at.y),
+    });
+    let line = Way { start, end };
+    let at = |x: f64| line.at(within((x - start.x) / (end.x - start.x), 0.0, 1.0));
+    match end.x > start.x {
+        true => Way {
+            start: at(scale.left),
+            end: at(scale.right),
+        },
+        false => line,
+    }
+}
+
+/// The classes for the color and the weight of a message's line.
+pub fn classes<P: Described>(setup: &Setup, stroke: &Stroke<P::Message>) -> [&'static str; 2] {
+    let hue = match setup.spec(stroke.proposer).roles.proposer {
+        true => Hues(setup).of(stroke.proposer),
+        false => P::style(setup, &stroke.message, stroke.from, stroke.to).hue,
+    };
+    [CLASSES[hue], P::line_class(&stroke.message)]
+}
+
+/// Messages along these lines. All that look alike share a path, because a node for each would slow a browser down.
+pub fn strokes<P: Described>(
+    setup: &Setup,
+    lines: &mut dyn Iterator<Item = (&Stroke<P::Message>, Way)>,
+) -> Element {
+    let mut paths: Vec<([&str; 4], String)> = Vec::new();
+    for (stroke, Way { start, end }) in lines {
+        let [hue, kind] = classes::<P>(setup, stroke);
+        let [open, held] = [(Fate::Open, "open"), (Fate::Held, "held")]
+            .map(|(fate, class)| class_if(stroke.fate == fate, class));
+        let (look, data) = ([hue, kind, open, held], format!("M{start}L{end}"));
+        match paths.iter_mut().find(|(known, _)| *known == look) {
+            Some((_, path)) => *path += &data,
+            None => paths.push((look, data)),
+        }
+    }
+    Element::default().with_all(paths.iter().map(|(look, data)| Element::path(look, data)))
+}
+
+/// The path of a process's lane.
+pub fn lane_path(scale: &TimeScale, id: ProcessId) -> String {
+    let [left, y, right] = [scale.left, scale.y(lane(id)), scale.right].map(px);
+    format!("M{left} {y}H{right}")
+}
+
+/// The lanes of all processes.
+pub fn lanes(setup: &Setup, scale: &TimeScale) -> Element {
+    let data: String = setup.ids().map(|id| lane_path(scale, id)).collect();
+    Element::path(&["lanes"], &data)
+}
+
+/// The name of a process, to the left of its lane and cut to this many characters.
+pub fn lane_name(setup: &Setup, scale: &TimeScale, id: ProcessId, most: usize) -> Element {
+    let name = shorten_name(&setup.spec(id).name, most);
+    text("lane", scale.left - 10.0, scale.y(lane(id)) + 4.0, name)
+}
+
+/// A message and its fate, in a sentence. `last` is its latest event.
+pub fn sentence<P: Described>(
+    names: &Names<P>,
+    stroke: &Stroke<P::Message>,
+    last: &Fact<P>,
+) -> String {
+    let [start, end] = [stroke.start, stroke.end].map(|at| names.moment(Millis(at)));
+    let fate = match (stroke.fate, last) {
+        (Fate::Open, _) => format!("due at {end}"),
+        (Fate::Held, _) => "held".into(),
+        (Fate::Arrived, _) => format!("arrived at {end}"),
+        (_, Fact::Lost { why, .. }) if *why == LossReason::ReceiverDown => {
+            format!("arrived at {end} while the receiver was down")
+        }
+        (Fate::Lost, _) => "lost".into(),
+    };
+    let (from, to) = (names.name(stroke.from), names.name(stroke.to));
+    let message = Phrase(vec![names.message(&stroke.message)]);
+    format!("{message} from {from} to {to}, sent at {start}, {fate}")
+}

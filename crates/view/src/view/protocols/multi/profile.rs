@@ -1,0 +1,130 @@
+//! What Multi-Paxos offers in the page.
+
+use crate::protocol::LeaseTerms;
+use crate::protocol::multi::Request;
+use crate::scenario::LIVE;
+use crate::simulation::{Backoff, Millis, Roles, Setup};
+use crate::view::profile::{Arrangement, Bound, Input, Profile, Setting, Symbol, Target};
+use crate::view::protocols::single::MESSAGES;
+
+use super::steps;
+
+const SERVER: Roles = Roles {
+    proposer: true,
+    acceptor: true,
+    learner: true,
+    client: false,
+};
+
+pub const MULTI_PAXOS: Profile = Profile {
+    sandbox: "Multi-Paxos",
+    starter: Some(LIVE),
+    example: "log-asked-twice",
+    arrangement: Arrangement::Ring,
+    panel: Some(420.0),
+    palette: &[(SERVER, "server"), (Roles::CLIENT, "client")],
+    input: Input {
+        label: "Command",
+        placeholder: "set x 1",
+        prompt: "Select a server or a client, and type a command.",
+        missing: "Type a command: set x 1, get x, add x 1, cas x 1 2.",
+        check: |text| match Request::parse(text) {
+            Ok(_) => Ok(()),
+            Err(why) => Err(format!("This {why}.")),
+        },
+        is_sequence: true,
+    },
+    settings,
+    legend,
+    code: &[
+        ("Proposer", &steps::LEADER),
+        ("Acceptor", &steps::ACCEPTOR),
+        ("Learner", &steps::REPLICA),
+        ("Client", &steps::CLIENT),
+    ],
+    extensions: [&steps::MEMBERSHIP, &steps::LEASE],
+    bounds: &[Bound::Ballots, Bound::Slots],
+    liveness: "every gap is eventually filled",
+    backoff: Backoff::None,
+    why_fixed: "Membership changes are off (see Settings)",
+};
+
+fn legend(setup: &Setup) -> Vec<(Symbol, &'static str)> {
+    let mut all = vec![
+        (Symbol::Countdown("asks"), "election timer"),
+        (Symbol::Circle("answers", 3), "Heartbeat"),
+    ];
+    if setup.extensions.lease.is_some() {
+        all.push((Symbol::Countdown("lease"), "lease"));
+        all.push((Symbol::Circle("lease", 2), "Grant"));
+    }
+    all.extend(MESSAGES);
+    all
+}
+
+fn settings(setup: &Setup) -> Vec<Setting> {
+    let lease = setup.extensions.lease;
+    let term = |read: fn(LeaseTerms) -> u32| lease.map(|terms| Millis(read(terms).into()));
+    let heartbeat = Setting {
+        // Heartbeats renew a lease.
+        off: lease.is_none().then_some("off"),
+        ..Setting::millis(
+            "Heartbeat",
+            setup.heartbeat,
+            &[50, 100, 200, 400],
+            Target::Timing(|it, chosen| it.heartbeat = chosen),
+        )
+    };
+    let workload = Setting {
+        off: Some("paused"),
+        ..Setting::millis(
+            "Client sends after",
+            setup.workload,
+            &[40, 200, 800],
+            Target::Timing(|it, chosen| it.workload = chosen),
+        )
+    };
+    let window = Setting {
+        label: "Window α",
+        value: setup.extensions.window,
+        offered: &[1, 2, 3, 4, 8],
+        unit: "",
+        off: Some("off"),
+        target: Target::Extensions(|it, chosen| it.window = chosen),
+    };
+    let duration = Setting {
+        off: Some("off"),
+        ..Setting::millis(
+            "Lease",
+            term(|terms| terms.duration),
+            &[200, 400, 800, 1_600],
+            Target::Extensions(|it, chosen| {
+                let error = it.lease.map(|terms| terms.clock_error);
+                it.lease = chosen.map(|duration| LeaseTerms {
+                    duration,
+                    clock_error: error.unwrap_or(duration / 10),
+                });
+            }),
+        )
+    };
+    let clock_error = Setting::millis(
+        "Clock error",
+        term(|terms| terms.clock_error),
+        &[0, 40, 100, 200, 400],
+        Target::Extensions(|it, chosen| {
+            if let Some(terms) = &mut it.lease {
+                terms.clock_error = chosen.unwrap_or(0);
+            }
+        }),
+    );
+    let has_clients = setup.processes.iter().any(|spec| spec.roles.client);
+    let all = [
+        Some(heartbeat),
+        Setting::timeout(setup),
+        has_clients.then_some(workload),
+        Some(window),
+        Some(duration),
+        lease.map(|_| clock_error),
+    ];
+    all.into_iter().flatten().collect()
+}

@@ -1,0 +1,18 @@
+//! Finds the profile of a built-in protocol.
+
+use crate::protocol::ProtocolName;
+use crate::view::profile::Profile;
+
+use super::{multi, single};
+
+/// The protocols that the sandbox can switch between.
+pub const SANDBOXES: [ProtocolName; 2] = [ProtocolName::Paxos, ProtocolName::MultiPaxos];
+
+/// What a protocol offers in the page.
+pub fn profile(protocol: ProtocolName) -> &'static Profile {
+    match protocol {
+        ProtocolName::Paxos => &single::PAXOS,
+        ProtocolName::FirstVote => &single::FIRST_VOTE,
+        ProtocolName::MultiPaxos => &multi::MULTI_PAXOS,
+    }
+}

@@ -1,0 +1,66 @@
+//! What single-decree Paxos and first-vote-wins offer in the page.
+
+use crate::simulation::{Backoff, Roles};
+use crate::view::profile::{Arrangement, Bound, Input, Profile, Setting, Symbol};
+use crate::view::style::Outline;
+
+use super::steps;
+
+/// The messages of both phases, which Multi-Paxos has too.
+pub const MESSAGES: [(Symbol, &str); 4] = [
+    (Symbol::Message(Outline::Round, false), "Prepare"),
+    (Symbol::Message(Outline::Round, true), "Promise"),
+    (Symbol::Message(Outline::Square, false), "Accept"),
+    (Symbol::Message(Outline::Square, true), "Accepted"),
+];
+
+/// The ring and the disc around an acceptor's name.
+const EMBLEM: [(Symbol, &str); 2] = [
+    (Symbol::Circle("asks", 4), "promised"),
+    (Symbol::Circle("answers", 4), "voted"),
+];
+
+pub const PAXOS: Profile = Profile {
+    sandbox: "Single-decree",
+    starter: None,
+    example: "late-proposer",
+    arrangement: Arrangement::Columns,
+    panel: None,
+    palette: &[
+        (Roles::PROPOSER, "proposer"),
+        (Roles::ACCEPTOR, "acceptor"),
+        (Roles::LEARNER, "learner"),
+    ],
+    input: Input {
+        label: "Value",
+        placeholder: "Type a value",
+        prompt: "Select a proposer and type a value.",
+        missing: "Type a value to propose.",
+        check: |_| Ok(()),
+        is_sequence: false,
+    },
+    settings: |setup| Vec::from_iter(Setting::timeout(setup)),
+    legend: |_| [&EMBLEM[..], &MESSAGES].concat(),
+    code: &[
+        ("Proposer", &steps::PROPOSER),
+        ("Acceptor", &steps::ACCEPTOR),
+        ("Learner", &steps::LEARNER),
+    ],
+    extensions: [&[], &[]],
+    bounds: &[Bound::Ballots],
+    liveness: "a value is eventually chosen",
+    backoff: Backoff::Random,
+    why_fixed: "Acceptors are fixed within a run",
+};
+
+pub const FIRST_VOTE: Profile = Profile {
+    legend: |_| Vec::new(),
+    code: &[
+        ("Proposer", &steps::FIRST_VOTE_PROPOSER),
+        ("Acceptor", &steps::FIRST_VOTE_ACCEPTOR),
+        ("Learner", &steps::FIRST_VOTE_LEARNER),
+    ],
+    bounds: &[],
+    backoff: Backoff::None,
+    ..PAXOS
+};

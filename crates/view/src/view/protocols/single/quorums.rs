@@ -1,0 +1,177 @@
+//! The quorums that are forming, and the votes that proposers adopt.
+
+use crate::base::{Ballot, ProcessId, ProcessSet, Vote};
+use crate::protocol::Kind;
+use crate::protocol::single::Phase;
+use crate::simulation::Cluster;
+use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
+
+/// The quorum that chose first, if there is one, and those that gather around the ballots that
+/// proposers work on.
+pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
+    let mut votes = cluster.votes_cast().iter();
+    if votes.any(|tally| tally.vote.ballot.is_none()) {
+        return without_ballots(cluster);
+    }
+    let mut all = chosen(cluster);
+    for (_, process) in cluster.processes() {
+        let phase = process.node.proposer().map(|proposer| proposer.phase());
+        let quorum = match phase {
+            // A promise counts once it has arrived.
+            Some(Phase::Preparing {
+                ballot,
+                promised_by,
+                ..
+            }) => PartialQuorum::of(cluster, QuorumKind::Promise, *ballot, promised_by),
+            // Until there is a vote, the promises are what it has.
+            Some(&Phase::Accepting { ballot, .. }) if voters(cluster, ballot).is_empty() => {
+                promises(cluster, ballot)
+            }
+            Some(&Phase::Accepting { ballot, .. }) => {
+                PartialQuorum::of(cluster, QuorumKind::Vote, ballot, &voters(cluster, ballot))
+            }
+            _ => continue,
+        };
+        // A ballot may have chosen already, while its proposer still waits to hear of the votes.
+        let known = all.iter().any(|other| other.ballot == quorum.ballot);
+        if !quorum.members.is_empty() && !known {
+            all.push(quorum);
+        }
+    }
+    all
+}
+
+/// The acceptors whose promise for a ballot has reached its proposer.
+fn promises(cluster: &Cluster, ballot: Ballot) -> PartialQuorum {
+    let members = promised(cluster, ballot).into_iter();
+    let members = members.filter(|id| !is_promise_in_flight(cluster, *id, ballot.proposer));
+    PartialQuorum::of(cluster, QuorumKind::Promise, ballot, &members.collect())
+}
+
+/// Whether an acceptor's promise has yet to reach the proposer. A duplicate tells it nothing new.
+fn is_promise_in_flight(cluster: &Cluster, from: ProcessId, to: ProcessId) -> bool {
+    cluster.under_way().any(|its| {
+        (its.from, its.to) == (from, to) && !its.copy && its.message.kind() == Kind::Promise
+    })
+}
+
+/// Who has voted in a ballot.
+fn voters(cluster: &Cluster, ballot: Ballot) -> ProcessSet {
+    let tallies = cluster.votes_cast().iter();
+    tallies
+        .filter(|tally| tally.vote.ballot == ballot)
+        .flat_map(|tally| tally.voted_by.iter())
+        .collect()
+}
+
+/// The quorums that have chosen a value.
+fn chosen(cluster: &Cluster) -> Vec<PartialQuorum> {
+    let quorums = cluster.quorums();
+    let of = |vote: Vote, voted_by: &ProcessSet| PartialQuorum {
+        value: Some(vote.value),
+        chosen: true,
+        ..PartialQuorum::of(cluster, QuorumKind::Vote, vote.ballot, voted_by)
+    };
+    let chosen = cluster.chosen();
+    let chosen = chosen.map(|vote| of(vote, &voters(cluster, vote.ballot)));
+    // Where agreement is broken, what was chosen beside it.
+    let first = cluster.chosen().map(|vote| vote.value);
+    let others = cluster.votes_cast().iter().filter(|tally| {
+        quorums.votes().is_filled_by(&tally.voted_by) && Some(tally.vote.value) != first
+    });
+    let others = others.map(|tally| of(tally.vote, &tally.voted_by));
+    chosen.into_iter().chain(others).collect()
+}
+
+/// The same of a protocol without ballots: who has voted for each value.
+fn without_ballots(cluster: &Cluster) -> Vec<PartialQuorum> {
+    let votes = cluster.votes_cast().iter();
+    let votes = votes.map(|tally| PartialQuorum {
+        value: Some(tally.vote.value),
+        chosen: cluster.quorums().votes().is_filled_by(&tally.voted_by),
+        ..PartialQuorum::of(
+            cluster,
+            QuorumKind::Vote,
+            tally.vote.ballot,
+            &tally.voted_by,
+        )
+    });
+    votes.collect()
+}
+
+/// Whose last promise is this ballot.
+fn promised(cluster: &Cluster, ballot: Ballot) -> Vec<ProcessId> {
+    let acceptors = cluster
+        .processes()
+        .filter_map(|(id, process)| Some((id, process.node.acceptor()?)));
+    acceptors
+        .filter(|(_, acceptor)| acceptor.promised() == Some(ballot))
+        .map(|(id, _)| id)
+        .collect()
+}
+
+/// Who has voted in one of these ballots and is in the quorum of a higher one: through them the
+/// higher one learns of the vote, which is why Paxos works.
+pub fn in_both(cluster: &Cluster, partial_quorums: &[PartialQuorum]) -> Vec<ProcessId> {
+    let voted = |id: ProcessId, below: Ballot| {
+        partial_quorums.iter().any(|other| {
+            other.kind == QuorumKind::Vote && other.ballot < below && other.members.contains(&id)
+        })
+    };
+    let mut both = Vec::new();
+    for quorum in partial_quorums {
+        // Also a quorum whose ballot has gone on to its second phase.
+        let members = promised(cluster, quorum.ballot);
+        for id in quorum.members.iter().copied().chain(members) {
+            if voted(id, quorum.ballot) && !both.contains(&id) {
+                both.push(id);
+            }
+        }
+    }
+    both
+}
+
+/// A proposer that adopts a value, and the vote that it adopts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct GivesWay {
+    /// The proposer.
+    pub proposer: ProcessId,
+    /// The acceptor.
+    pub acceptor: ProcessId,
+    /// Its vote.
+    pub vote: Vote,
+}
+
+/// The proposers that have adopted a value other than their own, until an acceptor votes for it.
+pub fn gives_way(cluster: &Cluster) -> Vec<GivesWay> {
+    let found = cluster.processes().filter_map(|(proposer, process)| {
+        let role = process.node.proposer()?;
+        let Phase::Accepting { ballot, value, .. } = role.phase() else {
+            return None;
+        };
+        if role.own_value()? == *value {
+            return None;
+        }
+        if !voters(cluster, *ballot).is_empty() {
+            return None;
+        }
+        // Of those that have promised, the vote of the highest ballot decides.
+        let votes = cluster.processes().filter_map(|(acceptor, process)| {
+            let role = process.node.acceptor()?;
+            let vote = role.vote().filter(|vote| vote.value == *value)?;
+            // A promise that is still on its way has told the proposer nothing.
+            let heard = role.promised() == Some(*ballot)
+                && !is_promise_in_flight(cluster, acceptor, proposer);
+            heard.then_some(GivesWay {
+                proposer,
+                acceptor,
+                vote,
+            })
+        });
+        votes.reduce(|best, next| match next.vote.ballot > best.vote.ballot {
+            true => next,
+            false => best,
+        })
+    });
+    found.collect()
+}

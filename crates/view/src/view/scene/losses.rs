@@ -1,0 +1,91 @@
+//! Where lost messages end, and the crosses that mark those places.
+
+use crate::history::Run;
+use crate::protocol::Protocol;
+use crate::simulation::{Envelope, Fact, LossReason, Millis};
+use crate::view::area::Area;
+use crate::view::description::Placement;
+use crate::view::element::Element;
+use crate::view::geometry::{Point, Way};
+
+use super::stage::Scene;
+
+/// How long a cross stays, in virtual milliseconds, and how many are drawn at most.
+const STAYS: u64 = 60;
+const MOST: usize = 40;
+/// Half the width of a cross, and of one in a crowd.
+const SIZE: u8 = 9;
+const SMALL: u8 = 5;
+
+/// The cross where a message was lost.
+pub fn cross(at: Point, placement: Placement) -> Element {
+    let size = size(placement);
+    let data = format!("M-{size}-{size}L{size} {size}M{size}-{size}L-{size} {size}");
+    Element::new("g", &["ghost-of"])
+        .placed(at, 1.0)
+        .with(Element::path(&[], &data))
+}
+
+fn size(placement: Placement) -> u8 {
+    match placement.frame.has_captions() {
+        true => SIZE,
+        false => SMALL,
+    }
+}
+
+impl Scene {
+    /// The point of a way that is nearest to this share of it, among those where a cross covers no process or text.
+    pub fn clear_point(&self, placement: Placement, way: Way, share: f64) -> Option<Point> {
+        // A crowd has no text.
+        if !placement.frame.has_captions() && !placement.frame.has_ring() {
+            return Some(way.at(share));
+        }
+        let half = f64::from(size(placement)) + 2.0;
+        let is_clear = |at: &Point| {
+            let (at, w, h) = (*at, half, half);
+            let nodes = placement.figures.iter().map(|&it| Area::around(it));
+            let mut taken = nodes.chain(self.written.iter().copied());
+            taken.all(|other| Area { at, w, h }.covers(&other) == 0.0)
+        };
+        let shares = (0..25).flat_map(|step| [-0.04, 0.04].map(|by| share + by * f64::from(step)));
+        let shares = shares.filter(|share| (0.0..=1.0).contains(share));
+        shares.map(|share| way.at(share)).find(is_clear)
+    }
+
+    /// The part of its way that a message made before it was lost at this time. `None` if an end is not on the stage,
+    /// or if the way has no room for a cross.
+    pub fn way_until_lost<M>(
+        &self,
+        placement: Placement,
+        envelope: &Envelope<M>,
+        (at, why): (Millis, LossReason),
+    ) -> Option<Way> {
+        let ends = [envelope.from, envelope.to];
+        ends.iter()
+            .all(|&id| placement.is_on_stage(id))
+            .then_some(())?;
+        let [from, to] = ends.map(|id| placement.figures[usize::from(id.0)]);
+        let way = Way::between(from, to, 14.0);
+        let share = match why {
+            // It never left: without a straight wall to end at, the cross is where its link begins.
+            LossReason::CutWhenSent => self.wall.and_then(|it| it.crosses(&way)).unwrap_or(0.12),
+            LossReason::Chance => 0.5,
+            _ => f64::from(envelope.progress(at)) / 1e6,
+        };
+        let end = self.clear_point(placement, way, share)?;
+        Some(Way { end, ..way })
+    }
+
+    /// A cross for each message that was just lost.
+    pub fn crosses<P: Protocol>(&self, placement: Placement, run: &Run<P>) -> Element {
+        let recent = run.events().iter().rev();
+        let recent = recent.take_while(|event| run.cluster().now().since(event.at).0 < STAYS);
+        let ways = recent.filter_map(|event| match &event.fact {
+            Fact::Lost { envelope, why } => {
+                self.way_until_lost(placement, envelope, (event.at, *why))
+            }
+            _ => None,
+        });
+        Element::default().with_all(ways.take(MOST).map(|way| cross(way.end, placement)))
+    }
+}
