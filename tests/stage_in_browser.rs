@@ -74,17 +74,17 @@ async fn an_actor_protocol_plays_takes_faults_and_rewinds() {
         all(".ghost-of").len() == 3 && count("button", "Play") == 1
     })
     .await;
-    until("all are ready", || count("[data-process]", "order") == 3).await;
+    until("all are ready", || count(".processes .says", "order") == 3).await;
 
     press("Restart T").await;
     press("Play").await;
     until("all abort", || {
-        count("[data-process]", "abort") == 4 && count("button", "Play") == 1
+        count(".processes .says", "abort") == 4 && count("button", "Play") == 1
     })
     .await;
     press("Step back").await;
     until("one has not aborted", || {
-        count("[data-process]", "abort") == 3
+        count(".processes .says", "abort") == 3
     })
     .await;
     until("its Abort is in flight", || {
