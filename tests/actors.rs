@@ -99,7 +99,21 @@ fn the_space_time_diagram_has_lanes_labels_and_faults() {
         ("receiver was down", 3),
         ("T crashes", 1),
         ("Promise", 0),
+        ("messages from A, B, C", 1),
+        ("sent at", 9),
     ] {
         assert_eq!(svg.matches(part).count(), count, "{part}");
     }
+}
+
+#[test]
+fn a_step_without_a_sentence_says_what_it_sends() {
+    let mut run = begin().unwrap();
+    run.run_until(Millis(50));
+    let names = Names::of_protocol(&run.scenario().setup, run.cluster());
+    let mut sentences = run
+        .events()
+        .iter()
+        .map(|it| names.fact(&it.fact).to_string());
+    assert!(sentences.any(|it| it == "A sends Yes"));
 }

@@ -13,6 +13,7 @@ use paxos_playground::view::element::Element;
 use paxos_playground::view::frame::{Frame, View};
 use paxos_playground::view::geometry::Point;
 use paxos_playground::view::scene::{Extent, Focus, Layer, Layout, Scene, Stage};
+use paxos_playground::view::server::caption_area;
 
 fn played(id: &str, until: u64) -> Run {
     let mut run = Run::new(Arc::new(built_in(id).unwrap())).unwrap();
@@ -53,7 +54,8 @@ fn drawn(scene: &Scene, layer: Layer) -> Vec<&Element> {
 }
 
 fn texts(scene: &Scene, class: &str) -> Vec<String> {
-    let all = drawn(scene, Layer::Processes).into_iter();
+    let all = [Layer::Processes, Layer::Words].map(|layer| drawn(scene, layer));
+    let all = all.into_iter().flatten();
     let text = |it| parts(it).iter().map(|part| &*part.text).collect();
     all.filter(|it| it.tag == "text" && attribute(it, "class") == Some(class))
         .map(text)
@@ -255,4 +257,46 @@ fn five_processes_with_combined_roles_have_cards_on_a_phone() {
         }
     }
     assert_eq!(without, []);
+}
+
+#[test]
+fn a_waiting_replacement_covers_no_other_server() {
+    for old in ["A", "B", "C", "D", "E"] {
+        let mut run = played("live-cluster", 2_000);
+        let id = run.scenario().setup.id_of(old);
+        let roles = run.cluster().roles(id.unwrap());
+        run.add_server(roles, Place { x: 0.0, y: 0.0 }, id).unwrap();
+        run.tidy();
+        for size in [
+            (690.0, 620.0),
+            (690.0, 340.0),
+            (390.0, 300.0),
+            (390.0, 240.0),
+        ] {
+            let (layout, _) = laid_out(&run, size);
+            let (new, others) = layout.placement(&[]).figures.split_last().unwrap();
+            let areas = |figure| [Area::around(figure), caption_area(&figure)];
+            let covers = |other: &Area| areas(*new).iter().any(|it| it.covers(other) > 0.0);
+            let covered = others.iter().flat_map(|it| areas(*it)).find(covers);
+            assert_eq!(covered, None, "{old} on {size:?}");
+        }
+    }
+}
+
+#[test]
+fn the_boundary_of_a_single_server_has_no_corridor() {
+    let mut run = played("live-cluster", 2_000);
+    let (inside, outside) = run.scenario().setup.ids().partition(|id| id.0 == 0);
+    run.apply(Command::Partition {
+        groups: vec![inside, outside],
+    });
+    let (layout, scene) = laid_out(&run, (390.0, 250.0));
+    let walls = drawn(&scene, Layer::Boundary);
+    let data = walls.into_iter().find_map(|it| attribute(it, "d")).unwrap();
+    let center = layout.placement(&[]).figures[0].0;
+    let reach = points(data)
+        .into_iter()
+        .map(|at| (at.x - center.x).abs())
+        .fold(0.0, f64::max);
+    assert!(data.ends_with('Z') && reach < 65.0, "{reach}");
 }

@@ -91,4 +91,9 @@ async fn an_actor_protocol_plays_takes_faults_and_rewinds() {
         count(".stage [data-flight]", "Abort") == 1
     })
     .await;
+    press("Reset").await;
+    until("the start", || {
+        count(".player > p", "Two-phase commit") == 1 && all("[data-flight]").is_empty()
+    })
+    .await;
 }

@@ -7,6 +7,7 @@ use crate::simulation::{Backoff, Command, Names, Roles, refusal};
 use crate::view::arrange::is_tidy;
 use crate::view::frame::Frame;
 use crate::view::free_place::free_place;
+use crate::view::seats::waiting;
 
 use super::begin::Change;
 use super::{Mode, NoticeAction, Offer, Page, Thing, Tool};
@@ -39,7 +40,9 @@ impl Page {
             }
         }
         scenario.settle(&|name| session.run().has(name));
-        if was_tidy && scenario.places.len() < count {
+        // In the new run, a replacement that was waiting is a member like the others, and needs a seat.
+        let needs_seat = !waiting(session.run().scenario(), session.run().cluster()).is_empty();
+        if needs_seat || was_tidy && scenario.places.len() < count {
             scenario.places = tidy(&scenario.setup.processes);
         }
         scenario

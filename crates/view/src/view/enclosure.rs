@@ -15,7 +15,7 @@ const CELL: f64 = 6.0;
 const CORRIDOR: f64 = 11.0;
 
 /// A process with its timer and its captions.
-fn extent(figure: &(Point, Shape)) -> Area {
+pub(super) fn extent(figure: &(Point, Shape)) -> Area {
     let area = Area::around(*figure).grown(TIMER_GAP);
     area.with(&caption_area(figure))
 }
@@ -63,7 +63,8 @@ fn around(inside: &[(Point, Shape)], outside: &[(Point, Shape)], frame: Frame) -
         y: ring().map(|at| at.y).sum::<f64>() / count,
     };
     let pockets: Vec<Area> = inside.iter().map(extent).collect();
-    let corridors = inside.iter().map(|&(start, _)| Way { start, end: hub });
+    let joined = inside.iter().filter(|_| inside.len() > 1);
+    let corridors = joined.map(|&(start, _)| Way { start, end: hub });
     let depth = |at: Point| {
         let pockets = pockets.iter().map(|area| distance_to(area, at) - MARGIN);
         let corridors = corridors

@@ -5,7 +5,7 @@ use crate::simulation::Names;
 
 use super::area::Area;
 use super::frame::Frame;
-use super::geometry::{Point, Shape, hull_path, within};
+use super::geometry::{Point, Shape, hull_path, length, within};
 use super::letters::width;
 use super::partial_quorums::{PartialQuorum, QuorumKind};
 
@@ -102,7 +102,17 @@ pub fn outlines(
         // The one value that is chosen stands below the stage.
         if !quorum.chosen || has_rivals {
             let places = places(&members, room, tag.area.w, frame);
-            let mut tried = places.map(|at| tag.clone().at(at));
+            // Beside a member of the rival quorum only, it would be taken for that quorum's label.
+            let is_at_member = |at: &Point| {
+                let away = |id: &ProcessId| {
+                    let (center, _) = figures[usize::from(id.0)];
+                    (length(center.x - at.x, center.y - at.y), *id)
+                };
+                let voters = chosen().flat_map(|it| &it.members).map(away);
+                let nearest = voters.min_by(|a, b| a.0.total_cmp(&b.0));
+                !quorum.chosen || nearest.is_some_and(|(_, id)| quorum.members.contains(&id))
+            };
+            let mut tried = places.filter(is_at_member).map(|at| tag.clone().at(at));
             let others = || taken.iter().chain(tags.iter().map(|tag| &tag.area));
             // Where there is no room, its proposer says how many are missing.
             let free = tried.find(|tag| others().all(|other| tag.area.covers(other) == 0.0));

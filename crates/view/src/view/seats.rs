@@ -85,3 +85,19 @@ pub fn ring_frame<P: Described>(size: Frame, scenario: &Scenario, cluster: &Clus
         None => size.for_log(&scenario.setup.processes),
     }
 }
+
+/// The replacements whose seat is still taken, unless the user has moved them.
+pub fn waiting<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<ProcessId> {
+    let Some(membership) = cluster.membership() else {
+        return Vec::new();
+    };
+    let is_there = |id: &ProcessId| cluster.process(*id).is_some() && !P::has_left(cluster, *id);
+    let waits = |id: &ProcessId| {
+        let (index, holder) = (usize::from(id.0), first_holder(cluster, *id));
+        let mut earlier = (holder.0..id.0).map(ProcessId).filter(is_there);
+        earlier.any(|other| first_holder(cluster, other) == holder)
+            && scenario.places[index] == tidy(&scenario.setup.processes)[index]
+    };
+    let newcomers = membership.replacements().map(|(new, _)| new);
+    newcomers.filter(is_there).filter(waits).collect()
+}

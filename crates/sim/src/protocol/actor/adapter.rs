@@ -127,7 +127,11 @@ impl<A: Actor> Protocol for Actors<A> {
         step: &Self::Step,
     ) -> Phrase {
         let predicate = step.sentence.as_ref().map(|(text, _)| text.clone());
-        let predicate = predicate.unwrap_or_else(|| "takes a step".into());
+        let predicate = predicate.unwrap_or_else(|| match &step.messages[..] {
+            [] => "takes a step".into(),
+            [(_, message)] => format!("sends {}", A::label(message, names)),
+            all => format!("sends {} messages", all.len()),
+        });
         phrase![names.process(process), " ", predicate]
     }
 

@@ -36,7 +36,8 @@ pub trait Actor: Clone + Debug + Eq {
     fn on_crash(&mut self) {}
 
     /// The named fields that the process shows, with `None` for an empty one. A card has room for two fields of an
-    /// acceptor, and one for each other role.
+    /// acceptor, and one for each other role. A process that is only a learner shows its first field that is not empty.
+    /// Long names and values are shortened.
     fn fields(&self, names: &dyn Vocabulary) -> Vec<(&'static str, Option<String>)>;
 
     /// The text on a message.
@@ -62,6 +63,17 @@ impl<M: Clone> Step<M> {
             messages: Vec::new(),
             timers: Vec::new(),
         }
+    }
+
+    /// The process that runs the handler. Ids count from 0 in the order of the setup.
+    pub fn me(&self) -> ProcessId {
+        self.me
+    }
+
+    /// All other processes.
+    pub fn others(&self) -> Vec<ProcessId> {
+        let all = (0..).map(ProcessId).take(self.roles.len());
+        all.filter(|id| *id != self.me).collect()
     }
 
     /// The other processes that have exactly these roles.
@@ -93,7 +105,7 @@ impl<M: Clone> Step<M> {
         self.timers.push((name, None));
     }
 
-    /// Describes the step by what follows the process's name, such as "votes yes". Captions show such steps.
+    /// Describes the step by what follows the process's name, such as "votes yes". An animation captions only such steps.
     #[track_caller]
     pub fn say(&mut self, predicate: impl Into<String>) {
         self.sentence = Some((predicate.into(), Location::caller()));

@@ -158,7 +158,7 @@ impl Part<'_> {
             let (start, end) = self.rails.ends(self.side, stroke, self.same, known);
             (stroke, Way { start, end })
         });
-        let marks = self.diagram.marks().iter();
+        let marks = self.diagram.all_marks().iter();
         let marks = marks
             .filter(|mark| events.contains(&mark.event))
             .take(MARKS);
@@ -180,9 +180,11 @@ impl Part<'_> {
             true => Labels::Distinct,
             false => Labels::None,
         };
+        let (labels, outcomes) = strip.labels(labels);
+        let outcomes = outcomes.into_iter().map(|(_, it)| it);
         Element::default().with_all([
             Element::new("g", &["strokes"]).with(strip::strokes::<Any>(setup, &mut lines)),
-            strip.labels(labels).0,
+            Element::default().with_all(labels).with_all(outcomes),
             strip.crosses(),
             strip.marks(),
         ])

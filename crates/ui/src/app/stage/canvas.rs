@@ -91,6 +91,7 @@ pub fn use_layers(
             <g class={classes!("flights", many)} aria-hidden={(!is_offered).to_string()} ref={painter.layer.clone()}
                 onpointermove={point(true)} onpointerout={point(false)} onkeydown={listeners.message_keys}></g>
             <g class="leaving" aria-hidden="true" ref={painter.leaving.clone()}></g>
+            { group(Layer::Words) }
         </>
     };
     let nodes = placement.figures.iter().map(|&figure| Area::around(figure));

@@ -3,6 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::app::browser::dom::{closest, on_typed, prefers_reduced_motion};
@@ -25,8 +26,8 @@ use super::canvas::{Listeners, Motion, stage_classes, use_layers};
 use super::drag::Gestures;
 use super::flights::MOST;
 
-/// Shows a run at the end of the document's body, from its start, with controls to play, step and seek. Selecting a
-/// process offers to crash or restart it; doing so in the past opens a branch.
+/// Shows a run from its start, with controls to play, step and seek. Selecting a process offers to crash or restart it,
+/// and Reset takes such changes back. It goes into the element with the id `stage`, or else at the end of the body.
 ///
 /// The run may be of an [`Actors`](crate::protocol::actor::Actors) protocol. The document must link the playground's
 /// `style.css`.
@@ -34,10 +35,14 @@ pub fn play<P: Described + 'static>(mut run: Run<P>) {
     let document = web_sys::window().and_then(|window| window.document());
     let host = document.and_then(|document| {
         let host = document.create_element("div").ok()?;
-        document.body()?.append_child(&host).ok().and(Some(host))
+        let parent = document
+            .get_element_by_id("stage")
+            .or_else(|| document.body().map(Into::into))?;
+        parent.append_child(&host).ok().and(Some(host))
     });
     run.seek_to(Position::default());
     let shown = ByAddress(Rc::new(Shown {
+        original: run.clone(),
         run: RefCell::new(run),
         instant: Cell::new(0.0),
         is_playing: Cell::new(false),
@@ -51,6 +56,8 @@ pub fn play<P: Described + 'static>(mut run: Run<P>) {
 /// A run and the state of its playback.
 struct Shown<P: Described> {
     run: RefCell<Run<P>>,
+    /// The run as its author made it.
+    original: Run<P>,
     /// The virtual time on screen, which moves on between events.
     instant: Cell<f64>,
     is_playing: Cell<bool>,
@@ -162,7 +169,7 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
     }
 }
 
-/// A click, Enter or Space selects a process.
+/// A click, Enter or Space selects a process, and Escape deselects it.
 fn selection<P: Described + 'static>(
     shown: &Rc<Shown<P>>,
     render: &UseForceUpdateHandle,
@@ -172,14 +179,17 @@ fn selection<P: Described + 'static>(
         let name =
             closest(&event, "[data-process]").and_then(|it| it.get_attribute("data-process"));
         let id = name.and_then(|name| shown.run.borrow().scenario().setup.id_of(&name));
+        let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
         event.prevent_default();
-        shown.selected.set(id);
+        shown
+            .selected
+            .set(id.filter(|_| key.is_none_or(|key| key != "Escape")));
         render.force_update();
     });
     let pressed = select.clone();
     Listeners {
         process_keys: Callback::from(move |event: KeyboardEvent| {
-            if matches!(event.key().as_str(), "Enter" | " ") {
+            if matches!(event.key().as_str(), "Enter" | " " | "Escape") {
                 pressed.emit(event.into());
             }
         }),
@@ -213,7 +223,10 @@ fn controls<P: Described + 'static>(shown: &Rc<Shown<P>>, render: &UseForceUpdat
     let (seeking, redraw) = (shown.clone(), render.clone());
     let oninput = on_typed(move |time| {
         if let Ok(time) = time.parse() {
-            seeking.change(&|run| run.seek(Millis(time)));
+            seeking.change(&|run| match time {
+                0 => run.seek_to(Position::default()),
+                time => run.seek(Millis(time)),
+            });
             redraw.force_update();
         }
     });
@@ -236,8 +249,9 @@ fn controls<P: Described + 'static>(shown: &Rc<Shown<P>>, render: &UseForceUpdat
             { button("Step back".into(), Box::new(|shown| shown.change(&|run| _ = run.step_back()))) }
             { button(if shown.is_playing.get() { "Pause" } else { "Play" }.into(), Box::new(toggle)) }
             { button("Step".into(), Box::new(|shown| shown.change(&|run| _ = run.step()))) }
-            <input ref={shown.painter.scrubber.clone()} type="range" aria-label="Position" min="0" max={end.0.to_string()} {oninput} />
+            <input ref={shown.painter.scrubber.clone()} type="range" aria-label="Position" aria-valuetext={run.cluster().moment(run.cluster().now())} min="0" max={end.0.to_string()} {oninput} />
             <output class="time" ref={shown.painter.readout.clone()} aria-label="Virtual time" aria-live="off"></output>
+            { button("Reset".into(), Box::new(|shown| shown.change(&|run| *run = shown.original.clone()))) }
             { for actions.into_iter().flatten().map(action) }
         </div>
     }

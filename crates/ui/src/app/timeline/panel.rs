@@ -273,7 +273,7 @@ fn picture(
     let strokes = window.strokes(setup, filter);
     let diagram = &window.diagram;
     let names = Names::new(setup, run.cluster()).knowing(run.values());
-    let marks = diagram.marks().iter().copied();
+    let marks = diagram.all_marks().iter().copied();
     let marks = marks.chain(wrong_line(run).map(|wrong| wrong.mark));
     let strip = Strip::new(
         names,
@@ -281,6 +281,14 @@ fn picture(
         &mut diagram.strokes().iter().filter(|it| filter.shows(it)),
         &mut marks.map(|mark| (mark, &events[mark.event].fact)),
     );
+    let (labels, outcomes) = strip.labels(Labels::Distinct);
+    // The label of a past event may reach under the veil.
+    let outcomes = |is_past: bool| -> Html {
+        let those = outcomes
+            .iter()
+            .filter(|(event, _)| (*event < next) == is_past);
+        those.map(|(_, label)| markup(label)).collect()
+    };
     let pointed = gestures.lit.and_then(|id| find(diagram, id));
     // While an arrival is dragged, the line of its message follows.
     let pointed = pointed.map(|stroke| Stroke {
@@ -308,7 +316,8 @@ fn picture(
             <g>{ shared(0, &margin.lanes) }</g>
             <g class="strokes" transform={transform.clone()}>{ strokes }</g>
             <g class="light" {transform}>{ highlighted(run, diagram, pointed.as_ref(), why) }</g>
-            { markup(&strip.labels(Labels::Distinct).0) }
+            { for labels.iter().map(markup) }
+            { outcomes(false) }
             { for round.map(|round| again(round, &scale, lanes)) }
             { markup(&strip.crosses()) }
             { markup(&strip.marks()) }
@@ -317,6 +326,7 @@ fn picture(
                 <rect class="veil" x="1" y="0" width={px(width)} height={px(height)} />
                 <path d={format!("M0 0V{}", px(axis - 11.0))} /><path class="handle" d="M-6 0H6L0 8Z" />
             </g>
+            { outcomes(true) }
             // Covers the lines that begin before what is seen, so that the names can be read.
             <rect class="margin" x="0" y="0" width={px(scale.left)} height={px(height)} />
             { branches::draw(run, &scale) }

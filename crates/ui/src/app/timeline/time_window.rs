@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::history::{LineId, Run};
+use crate::history::{LineId, Run, RunId};
 use crate::simulation::Setup;
 use crate::view::diagram::{Diagram, Filter};
 use crate::view::geometry::within;
@@ -17,6 +17,17 @@ const MOST: f64 = 900.0;
 /// The shortest and the longest time that can be seen.
 const SPANS: (f64, f64) = (8.0, 1e7);
 
+/// What decides how much time is shown.
+#[derive(Clone, Copy)]
+enum Zoom {
+    /// The run's notes.
+    Automatic,
+    /// The length of the run, as it grows.
+    Whole,
+    /// The user.
+    Manual,
+}
+
 /// What is kept from one rendering to the next.
 pub(super) struct TimeWindow {
     pub(super) diagram: Diagram,
@@ -29,8 +40,9 @@ pub(super) struct TimeWindow {
     pub(super) span: f64,
     /// Where the cursor was.
     pub(super) cursor: f64,
-    /// Whether the reader has chosen what is seen: until then the whole run is, as long as that can be read.
-    chosen: bool,
+    zoom: Zoom,
+    /// The run that the zoom was chosen for.
+    run: Option<RunId>,
 }
 
 impl Default for TimeWindow {
@@ -42,7 +54,8 @@ impl Default for TimeWindow {
             start: 0.0,
             span: SPAN,
             cursor: 0.0,
-            chosen: false,
+            zoom: Zoom::Automatic,
+            run: None,
         }
     }
 }
@@ -64,8 +77,15 @@ impl TimeWindow {
         for event in recorded.iter().skip(self.diagram.events()) {
             self.diagram.push(event);
         }
-        if !self.chosen {
-            self.span = span(run);
+        if self.run.replace(run.id()) != Some(run.id()) {
+            (self.zoom, self.start) = (Zoom::Automatic, 0.0);
+            self.cursor = 0.0;
+        }
+        let end = run.end().time.0 as f64;
+        match self.zoom {
+            Zoom::Automatic => self.span = span(run),
+            Zoom::Whole if end > 0.85 * self.span => self.fit(end),
+            Zoom::Whole | Zoom::Manual => {}
         }
     }
 
@@ -76,7 +96,9 @@ impl TimeWindow {
         }
         self.cursor = cursor;
         // Moved on before the cursor is at the edge, and so far that there is room ahead of it.
-        if cursor < self.start || cursor > self.start + self.span * 0.94 {
+        if matches!(self.zoom, Zoom::Whole) {
+            self.span = self.span.max(cursor * 1.05);
+        } else if cursor < self.start || cursor > self.start + self.span * 0.94 {
             self.start = (cursor - self.span * 0.6).max(0.0);
         }
     }
@@ -91,7 +113,7 @@ impl TimeWindow {
         let span = within(self.span * by, SPANS.0, SPANS.1);
         self.start = (about - (about - self.start) * span / self.span).max(0.0);
         self.span = span;
-        self.chosen = true;
+        self.zoom = Zoom::Manual;
     }
 
     /// Shows everything until `end`.
@@ -99,7 +121,7 @@ impl TimeWindow {
         self.start = 0.0;
         // Some room ahead: while it plays, the cursor would soon be out of sight.
         self.span = (end * 1.25).max(SPANS.0);
-        self.chosen = true;
+        self.zoom = Zoom::Whole;
     }
 }
 

@@ -191,9 +191,11 @@ impl<'a, P: Described> Shooting<'a, P> {
             };
             self.land(piece);
         }
-        let tracks = self.parts.into_values();
-        let mut pieces: Vec<Piece> = tracks.flat_map(|track| track.pieces).collect();
+        let is_above = |(part, _): &(Part, Track)| matches!(part, Part::Item(Layer::Words, _));
+        let (above, below): (Vec<_>, Vec<_>) = self.parts.into_iter().partition(is_above);
+        let mut pieces: Vec<Piece> = below.into_iter().flat_map(|(_, it)| it.pieces).collect();
         pieces.append(&mut self.landed);
+        pieces.extend(above.into_iter().flat_map(|(_, it)| it.pieces));
         pieces.append(&mut self.told.pieces);
         pieces.append(&mut self.state.pieces);
         Shot {

@@ -75,8 +75,10 @@ impl<'a, P: Described> Stage<'a, P> {
                 |class| markup(&Element::new("g", &[class]).with((*item.drawing).clone()));
             let drawn = match (known, item.layer) {
                 (Some((_, drawn)), _) => drawn,
-                (None, Layer::Processes) if !frame.is_small() => markup(&item.drawing),
-                (None, Layer::Processes) => grouped("small"),
+                (None, Layer::Processes | Layer::Words) if !frame.is_small() => {
+                    markup(&item.drawing)
+                }
+                (None, Layer::Processes | Layer::Words) => grouped("small"),
                 (None, layer) => grouped(layer.class()),
             };
             parts.push((part, drawn.clone()));

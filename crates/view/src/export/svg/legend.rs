@@ -1,6 +1,7 @@
 //! Samples of the lines and marks that a diagram has, and what they stand for.
 
-use crate::simulation::{Setup, visible};
+use crate::base::ProcessId;
+use crate::simulation::{Setup, shorten, visible};
 use crate::view::description::Described;
 use crate::view::diagram::{Diagram, Fate, Sign};
 use crate::view::element::Element;
@@ -36,14 +37,24 @@ pub fn legend<P: Described>(
     let line =
         |classes: &[&str]| Element::new("g", &["strokes"]).with(Element::path(classes, "M0 0H48"));
     let has_ballots = strokes().any(|it| P::subject(&it.message).0.is_some());
-    let what = if has_ballots { "ballots" } else { "proposals" };
-    for id in setup.ids().filter(|&id| setup.spec(id).roles.proposer) {
-        if strokes().any(|it| it.proposer == id) {
-            let name = visible(&setup.spec(id).name);
-            add(
-                line(&[CLASSES[Hues(setup).of(id)]]),
-                &format!("{what} of {name}"),
-            );
+    let has_values = strokes().any(|it| P::subject(&it.message).1.is_some());
+    let what = match (has_ballots, has_values) {
+        (true, _) => "ballots of",
+        (false, true) => "proposals of",
+        (false, false) => "messages from",
+    };
+    for (hue, class) in CLASSES.into_iter().enumerate() {
+        let has_it = |&id: &ProcessId| {
+            let is_meant = setup.spec(id).roles.proposer || !has_ballots && !has_values;
+            is_meant && Hues(setup).of(id) == hue && strokes().any(|it| it.proposer == id)
+        };
+        let names = setup
+            .ids()
+            .filter(has_it)
+            .map(|id| visible(&setup.spec(id).name));
+        let names = Vec::from_iter(names).join(", ");
+        if !names.is_empty() {
+            add(line(&[class]), &format!("{what} {}", shorten(&names, 36)));
         }
     }
     for (kind, says) in KINDS.into_iter().filter(|_| has_ballots) {
@@ -75,8 +86,8 @@ pub fn legend<P: Described>(
     }
     let says = match unlabeled {
         0 => return legend,
-        1 => "line has no room for its label: hover over it to read it",
-        _ => "lines have no room for their labels: hover over one to read it",
+        1 => "line has no room for its label; the SVG shows it on hover",
+        _ => "lines have no room for their labels; the SVG shows them on hover",
     };
     add(Element::default(), &format!("{unlabeled} {says}"));
     legend

@@ -77,7 +77,7 @@ fn draw<P: Described>(names: Names<P>, events: &[Event<P>], title: &str, summary
         end: place(end),
         ..stroke.clone()
     }));
-    let marks = diagram.marks().iter().zip(&moments.marks);
+    let marks = diagram.all_marks().iter().zip(&moments.marks);
     let marks = marks.map(|(&mark, &at)| {
         (
             Mark {
@@ -119,10 +119,14 @@ fn draw<P: Described>(names: Names<P>, events: &[Event<P>], title: &str, summary
     }
     let mut unlabeled = strokes.iter().filter(|it| it.from != it.to).count();
     for strip in &strips {
-        let (labels, count) = strip.labels(Labels::All(strips.len()));
-        unlabeled = unlabeled.saturating_sub(count);
+        let (labels, outcomes) = strip.labels(Labels::All(strips.len()));
+        unlabeled = unlabeled.saturating_sub(labels.len());
         parts.push(strip.crosses());
-        parts.extend(labels.children);
+        parts.extend(
+            labels
+                .into_iter()
+                .chain(outcomes.into_iter().map(|(_, it)| it)),
+        );
         parts.extend(strip.marks.iter().map(|(mark, fact)| {
             let says = format!(
                 "{}: {}",

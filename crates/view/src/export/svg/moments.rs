@@ -35,7 +35,7 @@ impl Moments {
             of: vec![Moment::default(); processes],
             latest: Moment::default(),
         };
-        let mut marks = diagram.marks().iter().peekable();
+        let mut marks = diagram.all_marks().iter().peekable();
         for (index, event) in events.iter().enumerate() {
             let at = event.at.0;
             match &event.fact {

@@ -122,6 +122,12 @@ pub struct Mark {
     pub event: usize,
 }
 
+impl Mark {
+    fn is_of_network(&self) -> bool {
+        self.process.is_none() && matches!(self.sign, Sign::Crash | Sign::Restart)
+    }
+}
+
 /// Which messages are shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Filter {
@@ -152,6 +158,8 @@ impl Filter {
 pub struct Diagram<P: Protocol = Any> {
     strokes: Vec<Stroke<P::Message>>,
     marks: Vec<Mark>,
+    /// The marks, and among them those of the network.
+    all_marks: Vec<Mark>,
     /// Where the strokes of messages that have not ended are.
     open: BTreeMap<MessageId, usize>,
     /// Whose vote was the last.
@@ -177,6 +185,7 @@ impl<P: Described> Diagram<P> {
         let mut diagram = Self {
             strokes: Vec::new(),
             marks: Vec::new(),
+            all_marks: Vec::new(),
             open: BTreeMap::new(),
             voter: None,
             askers: Vec::new(),
@@ -201,6 +210,12 @@ impl<P: Described> Diagram<P> {
         &self.marks
     }
 
+    /// The same with the changes of the network: a cut or a partition is a crash of no process, and a heal is a restart.
+    #[doc(hidden)]
+    pub fn all_marks(&self) -> &[Mark] {
+        &self.all_marks
+    }
+
     /// One more event.
     pub fn push(&mut self, event: &Event<P>) {
         let index = self.events;
@@ -215,12 +230,15 @@ impl<P: Described> Diagram<P> {
         }
         let voter = self.voter;
         let mut mark = |process, sign| {
-            self.marks.push(Mark {
+            let mark = Mark {
                 at,
                 process,
                 sign,
                 event: index,
-            });
+            };
+            self.marks
+                .extend(Some(mark).filter(|it| !it.is_of_network()));
+            self.all_marks.push(mark);
         };
         match &event.fact {
             Fact::Sent(envelope) | Fact::Duplicated { envelope, .. } => {
@@ -281,6 +299,8 @@ impl<P: Described> Diagram<P> {
             {
                 mark(Some(*process), Sign::Learned);
             }
+            Fact::Partitioned { .. } | Fact::Cut { .. } => mark(None, Sign::Crash),
+            Fact::Healed { .. } => mark(None, Sign::Restart),
             Fact::Violated { .. } => mark(None, Sign::Violated),
             _ => {}
         }
@@ -378,6 +398,10 @@ pub fn path<'a>(strokes: impl Iterator<Item = &'a Stroke>) -> String {
 pub fn end_of<M>(stroke: &Stroke<M>) -> (f64, f64) {
     let (from, to) = (lane(stroke.from), lane(stroke.to));
     let share = match stroke.fate {
+        // On the lane of a third process, it would seem to be that one's message.
+        Fate::Lost | Fate::Held if from != to && (to - from) % 5.0 == 0.0 => {
+            0.6 - 0.35 / (to - from).abs()
+        }
         Fate::Lost | Fate::Held => 0.6,
         Fate::Open | Fate::Arrived => 1.0,
     };

@@ -112,13 +112,15 @@ impl<'a, P: Described> Strip<'a, P> {
     /// A mark. One that concerns the whole cluster has a line through all lanes.
     pub fn mark(&self, mark: &Mark) -> Element {
         let (at, (class, data)) = (self.point(mark), mark.sign.drawn());
-        let line = matches!(mark.sign, Sign::Chosen | Sign::Violated).then(|| {
+        let line = (mark.process.is_none() || mark.sign == Sign::Chosen).then(|| {
             let (top, bottom) = (self.scale.top, self.scale.y(self.lanes()));
             let data = format!("M{} {}V{}", px(at.x), px(top), px(bottom));
             Element::path(&["moment", class], &data)
         });
         let sign = Element::path(&["mark", class], data).placed(at, 1.0);
-        Element::default().with_all(line).with(sign)
+        Element::default()
+            .with_all(line)
+            .with_all(Some(sign).filter(|_| !mark.is_of_network()))
     }
 
     /// All marks.
@@ -135,8 +137,8 @@ impl<'a, P: Described> Strip<'a, P> {
         Element::path(&["crosses"], &data)
     }
 
-    /// The labels of choices, violations and messages, and how many messages have one.
-    pub fn labels(&self, labels: Labels) -> (Element, usize) {
+    /// The labels of messages, and those of marks, each with the index of its event.
+    pub fn labels(&self, labels: Labels) -> (Vec<Element>, Vec<(usize, Element)>) {
         let (strokes, budget) = match labels {
             Labels::All(strips) => (&self.strokes[..], BUDGET / strips),
             Labels::Distinct if self.strokes.len() <= LEGIBLE => (&self.strokes[..], BUDGET),
@@ -151,29 +153,31 @@ impl<'a, P: Described> Strip<'a, P> {
         for (mark, _) in marks {
             space.take(OrientedBox::level(self.point(mark), (7.0, 7.0)));
         }
-        let mut all = Element::default().with_all(marks.iter().filter_map(|(mark, fact)| {
+        let outcomes = Vec::from_iter(marks.iter().filter_map(|(mark, fact)| {
             let (class, says) = self.outcome(fact)?;
             let place = space.beside_mark(self.point(mark), bold_width(&says, LETTERS))?;
-            Some(label(&["says", "outcome", class], place, says))
+            Some((mark.event, label(&["says", "outcome", class], place, says)))
         }));
         let is_all = matches!(labels, Labels::All(_));
         let texts = |stroke: &Stroke<P::Message>| self.texts(stroke, is_all);
         let placed = place_labels(strokes, &self.scale, &texts, &mut space, is_all);
-        let count = placed.len();
-        for (stroke, place, says) in placed {
+        let draw = |(stroke, place, says)| {
             let [hue, kind] = classes::<P>(self.names.setup(), stroke);
-            all = all.with(label(&["says", hue, kind], place, says));
-        }
-        (all, count)
+            label(&["says", hue, kind], place, says)
+        };
+        (placed.into_iter().map(draw).collect(), outcomes)
     }
 
-    /// The class and the text of the label at a choice or a violation.
+    /// The class and the text of the label at a mark, if it has one.
     fn outcome(&self, fact: &Fact<P>) -> Option<(&'static str, String)> {
         let (vote, before) = match fact {
             Fact::Chosen { vote, before, .. } => (vote, before),
             Fact::Violated { invariant } => {
                 return Some(("wrong", format!("{} is violated", invariant.name())));
             }
+            Fact::Partitioned { .. } => return Some(("wrong", "partition".into())),
+            Fact::Cut { .. } => return Some(("wrong", "link cut".into())),
+            Fact::Healed { .. } => return Some(("healed", "healed".into())),
             _ => return None,
         };
         let (class, verb) = match before {
@@ -295,11 +299,10 @@ pub fn segment<M>(stroke: &Stroke<M>, scale: &TimeScale) -> Way {
 
 /// The classes for the color and the weight of a message's line.
 pub fn classes<P: Described>(setup: &Setup, stroke: &Stroke<P::Message>) -> [&'static str; 2] {
-    let hue = match setup.spec(stroke.proposer).roles.proposer {
-        true => Hues(setup).of(stroke.proposer),
-        false => P::style(setup, &stroke.message, stroke.from, stroke.to).hue,
-    };
-    [CLASSES[hue], P::line_class(&stroke.message)]
+    [
+        CLASSES[Hues(setup).of(stroke.proposer)],
+        P::line_class(&stroke.message),
+    ]
 }
 
 /// Messages along these lines. All that look alike share a path, because a node for each would slow a browser down.

@@ -389,3 +389,22 @@ fn what_is_written_covers_nothing_that_is_written_and_stands_on_its_line() {
         }
     }
 }
+
+#[test]
+fn a_partition_and_its_end_are_marked_and_no_cross_is_on_a_lane() {
+    let diagram = diagram("minority-partition");
+    let network = diagram
+        .all_marks()
+        .iter()
+        .filter(|it| !diagram.marks().contains(it));
+    assert_eq!(
+        Vec::from_iter(network.map(|it| it.sign)),
+        [Sign::Crash, Sign::Restart]
+    );
+    let lost = diagram.strokes().iter().filter(|it| it.fate == Fate::Lost);
+    let offsets = Vec::from_iter(lost.map(|it| (end_of(it).1.fract() - 0.5).abs()));
+    assert!(
+        offsets.len() > 5 && offsets.iter().all(|it| *it > 0.15),
+        "{offsets:?}"
+    );
+}

@@ -139,7 +139,7 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
         .find_map(|its| Some((its.name, its.texts.last()?)));
     let says = match filled {
         Some((name, text)) => {
-            let name = format!("{name} ");
+            let name = fitting_label(name, reach / cards.scale) + " ";
             let room = 2.0 * reach / cards.scale - width(&name, writer.letters);
             phrase![name, Token::Value(writer.fitting(&text.to_string(), room))]
         }
@@ -147,6 +147,18 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
     };
     writer.text(middle(half + 15.0), Anchor::Middle, 12.5, "caption", says);
     writer.face
+}
+
+/// As much of a field's name as has room. Every slot has room for the built-in names.
+fn fitting_label(name: &str, room: f64) -> String {
+    let room = room
+        .max(width("promised", LABEL))
+        .max(width("proposes", LABEL));
+    let mut shorter = (2..=name.chars().count())
+        .rev()
+        .map(|length| shorten(name, length));
+    let fitting = shorter.find(|text| width(text, LABEL) <= room);
+    fitting.unwrap_or_else(|| shorten(name, 2))
 }
 
 /// So many slots below each other.
@@ -285,7 +297,11 @@ impl Writer {
                         phrase!["→", new],
                     )
                 }
-                None => ("label", phrase![field.name], self.value(field, room)),
+                None => (
+                    "label",
+                    phrase![fitting_label(field.name, room)],
+                    self.value(field, room),
+                ),
             };
             self.text(line(0.0, -7.0), Anchor::Middle, LABEL, kind, above);
             return self.text(line(0.0, 7.0), Anchor::Middle, size, "says", below);
@@ -314,7 +330,9 @@ impl Writer {
                 phrase![Token::Value(new)],
             );
         }
-        let label = width(field.name, LABEL) + BETWEEN;
+        // A long name leaves room for a few letters of the value.
+        let name = fitting_label(field.name, 2.0 * reach - 48.0);
+        let label = width(&name, LABEL) + BETWEEN;
         let says = self.value(field, 2.0 * reach - if requires_name { label } else { 0.0 });
         if requires_name || label + phrase_width(&says, size) <= 2.0 * reach {
             self.text(
@@ -322,7 +340,7 @@ impl Writer {
                 Anchor::Start,
                 LABEL,
                 "label",
-                phrase![field.name],
+                phrase![name],
             );
         }
         self.text(line(reach, 0.0), Anchor::End, size, "says", says);

@@ -33,13 +33,13 @@ impl<A: Actor> Described for Actors<A> {
         down.into_iter().chain(lines).collect()
     }
 
-    /// What a proposer sends is hollow, and everything else is filled.
-    fn style(setup: &Setup, _: &Self::Message, from: ProcessId, to: ProcessId) -> Style {
+    /// A message has its sender's color. What a proposer sends is hollow, and everything else is filled.
+    fn style(setup: &Setup, _: &Self::Message, from: ProcessId, _: ProcessId) -> Style {
         let is_answer = !setup.spec(from).roles.proposer;
         Style {
             kind: "message",
             outline: Outline::Round,
-            hue: Hues(setup).of(if is_answer { to } else { from }),
+            hue: Hues(setup).of(from),
             is_filled: is_answer,
             is_answer,
             is_quiet: false,

@@ -4,11 +4,12 @@ use crate::base::ProcessId;
 use crate::scenario::{About, Place, Scenario};
 use crate::simulation::{Cluster, ProcessSpec};
 use crate::view::description::{Described, NOWHERE, Placement};
+use crate::view::enclosure::extent;
 use crate::view::frame::{Frame, View};
-use crate::view::geometry::{Point, Shape};
+use crate::view::geometry::{Point, Shape, length};
 use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
-use crate::view::seats::{places, ring_frame};
+use crate::view::seats::{places, ring_frame, waiting};
 
 /// Which part of the plane a stage with cards spans.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,7 +38,7 @@ impl Layout {
         extent: Extent,
         view: View,
     ) -> Self {
-        let (processes, places) = (&scenario.setup.processes, places(scenario, cluster));
+        let (processes, mut places) = (&scenario.setup.processes, places(scenario, cluster));
         let frame = match (profile(scenario.setup.protocol).arrangement, extent) {
             (Arrangement::Ring, _) => ring_frame(size, scenario, cluster),
             (Arrangement::Columns, Extent::Plane) => {
@@ -58,7 +59,14 @@ impl Layout {
                 false => (NOWHERE, shape),
             }
         };
-        let figures = (0..).map(ProcessId).zip(&places).map(figure).collect();
+        let mut figures: Vec<_> = (0..).map(ProcessId).zip(&places).map(figure).collect();
+        for index in waiting(scenario, cluster)
+            .into_iter()
+            .map(|id| usize::from(id.0))
+        {
+            figures[index].0 = make_way(frame, &figures, index);
+            places[index] = frame.place(figures[index].0);
+        }
         Self {
             frame,
             places,
@@ -82,4 +90,32 @@ impl Layout {
             subject,
         }
     }
+}
+
+/// The nearest point at which a server and its caption cover the least of the others.
+fn make_way(frame: Frame, figures: &[(Point, Shape)], index: usize) -> Point {
+    const STEP: f64 = 12.0;
+    let (home, shape) = figures[index];
+    let others = figures
+        .iter()
+        .enumerate()
+        .filter(|(other, _)| *other != index);
+    let others = Vec::from_iter(others.map(|(_, figure)| extent(figure)));
+    let cost = |at: Point| {
+        let area = extent(&(at, shape));
+        let covered: f64 = others.iter().map(|other| area.covers(other)).sum();
+        covered + length(at.x - home.x, at.y - home.y)
+    };
+    let offsets = || (-10..=10).map(|step| STEP * f64::from(step));
+    let points = offsets().flat_map(|dx| {
+        offsets().map(move |dy| Point {
+            x: home.x + dx,
+            y: home.y + dy,
+        })
+    });
+    let inside = points.filter(|&at| extent(&(at, shape)).is_inside((frame.width, frame.height)));
+    let best = inside
+        .map(|at| (cost(at), at))
+        .min_by(|a, b| a.0.total_cmp(&b.0));
+    best.map_or(home, |(_, at)| at)
 }

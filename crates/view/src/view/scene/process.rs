@@ -14,8 +14,9 @@ use super::crowd::{BOTH, Figure};
 use super::text;
 
 /// The process as a button. The words of a card stand beside it, because its accessible name has them as sentences.
+/// Those of a server are returned separately, because messages fly under them.
 #[inline(never)]
-pub fn draw(figure: &Figure) -> Element {
+pub fn draw(figure: &Figure) -> [Element; 2] {
     let Figure {
         spec, node, marks, ..
     } = figure;
@@ -66,7 +67,7 @@ pub fn draw(figure: &Figure) -> Element {
         .attributes
         .extend(node.role.map(|role| ("data-role", role.into())));
     let Some(face) = face else {
-        return button.with(figure.draw());
+        return [button.with(figure.draw()), Element::default()];
     };
     let owns = cards.is_some() && spec.roles.proposer && !spec.roles.acceptor;
     let outline = [
@@ -92,7 +93,13 @@ pub fn draw(figure: &Figure) -> Element {
         .set("aria-hidden", "true")
         .placed(marks.at, scale)
         .with_all(words);
-    Element::default().with(button).with(words)
+    match is_server {
+        true => [button, words],
+        false => [
+            Element::default().with(button).with(words),
+            Element::default(),
+        ],
+    }
 }
 
 fn card_face(figure: &Figure, cards: Cards) -> Face {

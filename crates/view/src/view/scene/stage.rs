@@ -27,7 +27,7 @@ use super::process;
 /// Without cards, at most this many processes are marked as being in both quorums.
 const MARKED: usize = 4;
 
-/// The layers of a scene, from the bottom up. Timers and messages lie above them.
+/// The layers of a scene, from the bottom up. Timers and messages lie below the last one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Layer {
     /// The outlines of quorums.
@@ -42,6 +42,8 @@ pub enum Layer {
     Processes,
     /// The labels of quorums.
     Tags,
+    /// The names and captions of the servers in a ring.
+    Words,
 }
 
 impl Layer {
@@ -54,6 +56,7 @@ impl Layer {
             Layer::Processes => "processes",
             Layer::Tags => "tags",
             Layer::Threads => "threads",
+            Layer::Words => "server-words",
         }
     }
 }
@@ -117,7 +120,7 @@ enum Source<P: Described> {
 }
 
 /// The drawing of a process, and those of the boundary and the links, each with what it was made from.
-type CachedProcess<P> = ((Source<P>, Marks), Rc<Element>);
+type CachedProcess<P> = ((Source<P>, Marks), [Rc<Element>; 2]);
 type CachedNetwork = ((Network, Vec<Arc<ProcessSet>>), DrawnNetwork);
 type DrawnNetwork = ([Rc<Element>; 2], Option<Wall>);
 
@@ -178,14 +181,20 @@ impl<P: Described> Stage<P> {
             item(Layer::Links, links),
             item(Layer::Threads, annotations::threads(hues, &threads).into()),
         ];
-        items.extend(ids.iter().filter_map(|&id| {
+        let mut words = Vec::new();
+        for &id in &ids {
             let marks = marks(id, moment.is_remote(id), frame, &floor, focus);
-            Some(Item {
-                index: id.0,
-                ..item(Layer::Processes, self.process(moment, frame, id, marks)?)
-            })
-        }));
+            if let Some([figure, above]) = self.process(moment, frame, id, marks) {
+                let item = |layer, drawing| Item {
+                    index: id.0,
+                    ..item(layer, drawing)
+                };
+                items.push(item(Layer::Processes, figure));
+                words.extend(frame.has_ring().then(|| item(Layer::Words, above)));
+            }
+        }
         items.push(item(Layer::Tags, annotations::tags(hues, &floor).into()));
+        items.append(&mut words);
         let mut written = floor.written;
         written.extend(threads.iter().map(|thread| thread.area));
         Scene {
@@ -228,7 +237,7 @@ impl<P: Described> Stage<P> {
         frame: Frame,
         id: ProcessId,
         marks: Marks,
-    ) -> Option<Rc<Element>> {
+    ) -> Option<[Rc<Element>; 2]> {
         let process = moment.cluster.process(id)?;
         let described = frame
             .has_ring()
@@ -261,7 +270,7 @@ impl<P: Described> Stage<P> {
                 lines,
                 marks,
             };
-            ((source, marks), process::draw(&figure).into())
+            ((source, marks), process::draw(&figure).map(Rc::new))
         });
         Some(drawing.clone())
     }
