@@ -113,7 +113,23 @@ pub fn outlines(
                 !quorum.chosen || nearest.is_some_and(|(_, id)| quorum.members.contains(&id))
             };
             let mut tried = places.filter(is_at_member).map(|at| tag.clone().at(at));
-            let others = || taken.iter().chain(tags.iter().map(|tag| &tag.area));
+            // Without cards, a member of two chosen quorums has three lines of captions.
+            let has_captions = quorum.chosen && frame.cards().is_none() && frame.has_captions();
+            let caption = |&(at, shape): &(Point, Shape)| Area {
+                at: Point {
+                    y: at.y + shape.half_height() + 0.8 * CAPTIONS,
+                    ..at
+                },
+                w: CAPTIONS,
+                h: 0.8 * CAPTIONS,
+            };
+            let captions = Vec::from_iter(members.iter().filter(|_| has_captions).map(caption));
+            let others = || {
+                taken
+                    .iter()
+                    .chain(&captions)
+                    .chain(tags.iter().map(|tag| &tag.area))
+            };
             // Where there is no room, its proposer says how many are missing.
             let free = tried.find(|tag| others().all(|other| tag.area.covers(other) == 0.0));
             tags.extend(free);

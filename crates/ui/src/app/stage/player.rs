@@ -201,8 +201,11 @@ fn selection<P: Described + 'static>(
     }
 }
 
+/// What a button does.
+type Press<P> = Box<dyn Fn(&Shown<P>)>;
+
 fn controls<P: Described + 'static>(shown: &Rc<Shown<P>>, render: &UseForceUpdateHandle) -> Html {
-    let button = |label: String, act: Box<dyn Fn(&Shown<P>)>| {
+    let button = |label: String, act: Press<P>| {
         let (shown, render) = (shown.clone(), render.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             act(&shown);

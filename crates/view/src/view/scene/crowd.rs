@@ -220,11 +220,9 @@ impl Figure<'_> {
         // What it holds last tells most; the ring and the disc tell the rest.
         // That it is down is the first line, and is never left out.
         let first = usize::from(!self.is_up);
-        let room = self
-            .marks
-            .room
-            .saturating_sub(self.marks.is_in_both.into())
-            .max(first);
+        // A single line is for the vote: the halo also says that two quorums meet.
+        let says_both = self.marks.is_in_both && self.marks.room > 1;
+        let room = (self.marks.room - usize::from(says_both)).max(first);
         lines.drain(first..first + lines.len().saturating_sub(room));
         for (line, reach) in lines.iter_mut().zip(self.marks.reach) {
             let is_wide = |line: &Phrase| width(line) > 2.0 * reach + PLATE;
@@ -247,7 +245,7 @@ impl Figure<'_> {
             }
         }
         lines.retain(|line| !line.0.is_empty());
-        if self.marks.is_in_both && self.marks.room > 0 {
+        if says_both {
             lines.push(Phrase(vec![self.both_in_words().into()]));
         }
         lines
