@@ -1,7 +1,8 @@
 //! The core in a real browser: what it does there is, byte for byte, what it does natively.
 #![cfg(target_arch = "wasm32")]
 
-mod stage_in_browser;
+#[path = "browser/stage.rs"]
+mod stage;
 mod support;
 
 use std::sync::Arc;

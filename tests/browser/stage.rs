@@ -7,7 +7,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, Event, EventInit};
 
 #[allow(dead_code, unreachable_pub)]
-#[path = "../examples/two_phase_commit.rs"]
+#[path = "../../examples/two_phase_commit.rs"]
 mod example;
 
 fn document() -> Document {
@@ -53,7 +53,7 @@ async fn press(label: &str) {
 #[wasm_bindgen_test]
 async fn an_actor_protocol_plays_takes_faults_and_rewinds() {
     let style = document().create_element("style").unwrap();
-    style.set_text_content(Some(include_str!("../www/style.css")));
+    style.set_text_content(Some(include_str!("../../www/style.css")));
     all("head")[0].append_child(&style).unwrap();
     play(example::begin().unwrap());
     until("four cards", || {
