@@ -15,7 +15,9 @@ use yew::prelude::*;
 
 use crate::question::{Extension, outline};
 
-use super::state::{Action, Dispatch, GoalAction, OpenAction, Page, Screen, ScreenAction};
+use super::state::{
+    Action, Dispatch, GoalAction, OpenAction, Page, Screen, ScreenAction, ViewAction,
+};
 use crate::app::browser::dom::{find, reveal};
 use crate::app::browser::layout_effect::use_layout_effect;
 use about::{about, about_extension};
@@ -45,7 +47,7 @@ pub fn Check(props: &CheckProps) -> Html {
     let (course, begin, stop) = use_search(page, dispatch);
     let title = use_node_ref();
     let says = use_verdict_in_view(&course);
-    use_focus(&title);
+    use_focus(&title, page, dispatch);
     {
         let (begin, bounds) = (begin.clone(), (*bounds).clone());
         use_effect_with(props.begins, move |begins| {
@@ -150,9 +152,15 @@ fn use_verdict_in_view(course: &Status) -> NodeRef {
     says
 }
 
-/// Whoever opened the panel goes on in it.
+/// Opening the panel moves the focus into it, and closes the card that could cover it on a phone.
 #[hook]
-fn use_focus(title: &NodeRef) {
+fn use_focus(title: &NodeRef, page: &Page, dispatch: &Dispatch) {
+    let (has_card, dispatch) = (page.has_card(), dispatch.clone());
+    use_effect_with((), move |()| {
+        if has_card {
+            dispatch.dispatch(Action::View(ViewAction::Select(None)));
+        }
+    });
     let title = title.clone();
     let focus = move || {
         if let Some(title) = title.cast::<web_sys::HtmlElement>() {

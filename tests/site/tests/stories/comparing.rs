@@ -263,3 +263,15 @@ fn an_embed_shows_both_and_the_page_around_leads_through_them() {
         page.leave().await;
     });
 }
+
+#[test]
+fn escape_closes_it_while_the_list_of_rules_has_the_focus() {
+    story(async |page| {
+        page.open("?scenario=late-proposer&compare=own-value-always")
+            .await;
+        are_compared(&page).await;
+        page.tab_to("Rule").await;
+        page.strike(key::ESCAPE).await;
+        are_left(&page).await;
+    });
+}

@@ -122,7 +122,7 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     };
     html! {
         if !clients.is_empty() {
-            <ul class={classes!("clients", (clients.len() > 4).then_some("many"), (!ledger.conflict.is_empty()).then_some("conflicted"))} aria-label="Clients">{ for clients.iter().map(lane) }</ul>
+            <ul class={classes!("clients", (clients.len() > 4).then_some("many"))} aria-label="Clients">{ for clients.iter().map(lane) }</ul>
         }
     }
 }

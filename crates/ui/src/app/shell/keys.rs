@@ -76,9 +76,9 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
             // With Alt, browsers and systems have commands of their own; in a field a letter is a
             // letter.
             if event.alt_key()
-                || inside(
-                    "input:not([type=checkbox], .position, .steps *), select, textarea, dialog",
-                )
+                || inside("input:not([type=checkbox], .position, .steps *), textarea, dialog")
+                // A closed list has no use for Escape, and an open one does not pass it on.
+                || inside("select") && event.key() != "Escape"
             {
                 return;
             }
