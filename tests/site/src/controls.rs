@@ -112,10 +112,12 @@ impl Page {
             .unwrap_or_else(|| panic!("{label:?} has only {} options", options.len()));
         let text = option.text().await.expect("an option has a text");
         self.did(format!("chooses {text:?} as {label}"));
-        // WebKit chooses only in a select that is in sight.
+        // WebKit chooses only in a select that is in sight, and compares the choice with the value at the last focus.
         // Smooth scrolling would still be moving the page at the next click.
-        let script =
-            "arguments[0].scrollIntoView({ block: 'center', behavior: 'instant' }); return null";
+        let script = "const [select] = arguments;
+            select.scrollIntoView({ block: 'center', behavior: 'instant' });
+            select.focus();
+            return null";
         let select = select.to_json().expect("an element is JSON");
         self.ask_with::<()>(script, vec![select]).await;
         option.click().await.expect("an option can be chosen");
@@ -194,6 +196,9 @@ impl Page {
     async fn click(&self, element: &WebElement) -> WebDriverResult<()> {
         let script = "const [element] = arguments;
             element.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+            // The button at the end of a lesson ignores the pointer for a moment. Only Chromium's driver waits by itself.
+            const settling = element.getAnimations().find(it => it.animationName === 'settles');
+            if (settling) return settling.finished.then(() => null, () => null);
             if (!(element instanceof SVGElement)) return null;
             const box = element.getBoundingClientRect();
             return { x: box.x + box.width / 2, y: box.y + box.height / 2 }";
