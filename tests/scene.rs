@@ -1,5 +1,6 @@
 //! The scene that the page and the exports share.
 
+use std::rc::Rc;
 use std::sync::Arc;
 
 use paxos_playground::base::{ProcessId, Roles};
@@ -299,4 +300,21 @@ fn the_boundary_of_a_single_server_has_no_corridor() {
         .map(|at| (at.x - center.x).abs())
         .fold(0.0, f64::max);
     assert!(data.ends_with('Z') && reach < 65.0, "{reach}");
+}
+
+#[test]
+fn a_new_value_redraws_only_what_it_changes() {
+    let mut run = played("duel", 0);
+    let (layout, _) = laid_out(&run, (900.0, 500.0));
+    let mut stage = Stage::default();
+    let mut links = Vec::new();
+    for until in (0..400).step_by(20) {
+        run.run_until(Millis(until));
+        let moment = Moment::new(&run.scenario().setup, run.cluster(), layout.frame);
+        let cached = stage.scene(&moment, layout.placement(&[]), Focus::default());
+        assert_eq!(cached.items, scene(&run, (900.0, 500.0)).items, "{until}");
+        links.extend(cached.items.into_iter().find(|it| it.layer == Layer::Links));
+    }
+    assert_eq!(run.cluster().values().len(), 2);
+    assert!(Rc::ptr_eq(&links[0].drawing, &links[19].drawing));
 }

@@ -152,13 +152,15 @@ impl<P: Described> Stage<P> {
         } else {
             moment.cluster.values()
         };
-        if self
-            .shared
-            .as_ref()
-            .is_none_or(|(known, texts)| (*known, &**texts) != (frame, values))
-        {
-            *self = Self::default();
-            self.shared = Some((frame, values.to_vec()));
+        // A new value changes no drawing that was made before it.
+        match &mut self.shared {
+            Some((known, texts)) if *known == frame && values.starts_with(texts) => {
+                texts.extend_from_slice(&values[texts.len()..]);
+            }
+            _ => {
+                *self = Self::default();
+                self.shared = Some((frame, values.to_vec()));
+            }
         }
         self.processes.resize_with(figures.len(), || None);
         let ids = moment.cluster.processes().map(|(id, _)| id);
