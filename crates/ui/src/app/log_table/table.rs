@@ -201,12 +201,32 @@ fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Loo
         Some(vote) => in_cell(cluster, vote.value),
         None => (command.clone(), ""),
     };
+    let (slot, state, number) = (column.slot, cell.state, number.to_owned());
+    html! { <Entry {slot} {class} {state} command={cell.vote.map(|_| command)} {words} {number} {ballot} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct EntryProps {
+    slot: u32,
+    class: Classes,
+    state: State,
+    command: Option<String>,
+    words: String,
+    number: String,
+    ballot: String,
+}
+
+/// A cell is a component because most events change no cell, and Yew then skips it.
+#[component]
+fn Entry(props: &EntryProps) -> Html {
+    let EntryProps { state, ballot, .. } = props;
+    let title = |command| format!("{command}, {} in {ballot}", state.name());
     html! {
-        <td data-slot={column.slot.to_string()}>
-            <div {class} title={cell.vote.map(|_| format!("{command}, {} in {ballot}", cell.state.name()))}>
-                <span class="says">{ words }<span class="unseen">{ number }</span></span>
+        <td data-slot={props.slot.to_string()}>
+            <div class={props.class.clone()} title={props.command.as_ref().map(title)}>
+                <span class="says">{ &props.words }<span class="unseen">{ &props.number }</span></span>
                 <span class="ballot">{ ballot }</span>
-                <i role="img" aria-label={cell.state.name()}>{ cell.state.sign() }</i>
+                <i role="img" aria-label={state.name()}>{ state.sign() }</i>
             </div>
         </td>
     }

@@ -258,7 +258,8 @@ impl Painter {
         let mut nodes = std::iter::successors(first, Element::next_element_sibling);
         let around = self.around.borrow();
         for (ring, node) in around.rings.iter().zip(&mut nodes) {
-            set(&node, "stroke-dasharray", &ring.dashes(instant, 0.01));
+            // A ring changes in every frame, so reading it first would only add work.
+            let _ = node.set_attribute("stroke-dasharray", &ring.dashes(instant, 0.01));
         }
         for (due, node) in around.retries.iter().zip(nodes) {
             let says = format!(
