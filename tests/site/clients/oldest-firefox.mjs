@@ -9,7 +9,8 @@ import { host, oldestFirefox, until } from "./support.mjs";
 
 const ROOT = "document.documentElement.dataset";
 const PAPER = { light: "rgb(251, 250, 247)", dark: "rgb(20, 23, 29)" };
-const CARD = { light: "rgb(255, 255, 255)", dark: "rgb(27, 31, 39)" };
+const CARD = { light: "rgb(255, 255, 255)", dark: "rgb(38, 44, 55)" };
+const DARK_FIGURE = "rgb(27, 31, 39)";
 
 test("the oldest Firefox", async (t) => {
   const browser = await oldestFirefox(t);
@@ -55,7 +56,7 @@ test("the oldest Firefox", async (t) => {
     await browser.actions().move({ origin: await browser.findElement(By.css("h1")) }).perform();
     await browser.switchTo().frame(await until(browser, "document.querySelector('paxos-playground').shadowRoot.querySelector('iframe')"));
     await until(browser, `${ROOT}.ready`);
-    assert.equal(await style(".figure", "backgroundColor"), CARD.dark);
+    assert.equal(await style(".figure", "backgroundColor"), DARK_FIGURE);
     assert.equal(await style("body", "backgroundColor"), "rgba(0, 0, 0, 0)");
     await browser.switchTo().defaultContent();
   });
