@@ -318,3 +318,16 @@ fn a_new_value_redraws_only_what_it_changes() {
     assert_eq!(run.cluster().values().len(), 2);
     assert!(Rc::ptr_eq(&links[0].drawing, &links[19].drawing));
 }
+
+#[test]
+fn messages_fly_under_the_captions_of_processes_without_cards() {
+    let (layout, scene) = laid_out(&played("duel", 960), (390.0, 240.0));
+    assert!(layout.frame.cards().is_none());
+    let captions = |layer| {
+        let all = drawn(&scene, layer).into_iter();
+        all.filter(|it| attribute(it, "class") == Some("caption"))
+            .count()
+    };
+    assert_eq!(captions(Layer::Processes), 0);
+    assert!(captions(Layer::Words) >= 5);
+}

@@ -336,7 +336,7 @@ fn no_label_of_a_quorum_covers_a_text() {
                     .ask(
                         "const labels = [...document.querySelectorAll('svg.stage .tag')]
                             .map(e => ({ e, r: e.querySelector('.plate').getBoundingClientRect() }));
-                        const texts = [...document.querySelectorAll('[data-process] text')]
+                        const texts = [...document.querySelectorAll('[data-process] text, .bare text')]
                             .filter(e => e.textContent.trim());
                         const overlap = (a, b, from, to) => Math.min(a[to], b[to]) - Math.max(a[from], b[from]);
                         return [labels.length, labels.flatMap(({ e, r }) => texts.filter(text => {
@@ -356,9 +356,9 @@ fn no_label_of_a_quorum_covers_a_text() {
 async fn covers_no_text(page: &Page, when: &str) {
     let covered: Vec<String> = page
         .ask(
-            "const texts = [...document.querySelectorAll('[data-process] text')]
-                .filter(e => e.textContent.trim() && !e.closest('[aria-hidden=true]'))
-                .map(e => ({ of: e.closest('[data-process]').dataset.process,
+            "const texts = [...document.querySelectorAll('[data-process] text, .bare text')]
+                .filter(e => e.textContent.trim())
+                .map(e => ({ of: e.closest('.process, .bare').getAttribute('transform'),
                     text: e.textContent, r: e.getBoundingClientRect() }));
             const overlap = (a, b, from, to) => Math.min(a[to], b[to]) - Math.max(a[from], b[from]);
             return texts.flatMap((a, i) => texts.slice(i + 1)

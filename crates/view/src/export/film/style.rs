@@ -8,7 +8,7 @@ pub const STYLE: &str = "\
 .ballot{font-family:ui-monospace,Menlo,Consolas,'DejaVu Sans Mono',monospace;font-size:.94em;fill:currentColor}
 .none,.nack,.request,.reply,.ask,.tell{color:#6b7280;stroke-dasharray:none}.known,.grant{color:#1b6e4b}.gives-way{color:#855c00}.bad{color:#a4262c}
 .doing,text.label,.old,.caption{fill:#565e6d}.old{text-decoration:line-through}.old .value{font-weight:400}
-.process .doing,.process .caption{font-size:12.5px}.small .who{font-size:12px}.plate{fill:#fbfaf7}
+.process .doing,.bare .caption{font-size:12.5px}.small .who{font-size:12px}.plate{fill:#fbfaf7}
 .outline{fill:#fff;stroke:#8d8f95;stroke-width:2}.detailed .outline{stroke:#d5d1c6;stroke-width:1}
 .process .lone{stroke:#8d8f95;stroke-width:2}.process .owner{stroke:currentColor;stroke-width:2}
 .ring{fill:#fff;stroke:currentColor;stroke-width:4.5}.ring.none{stroke-width:1.5}.vote,.slot{fill:currentColor;fill-opacity:.12}
@@ -25,7 +25,7 @@ pub const STYLE: &str = "\
 .line{stroke:#d9a520;stroke-width:3}.end{fill:#d9a520}
 .body{fill:#fff;stroke:currentColor;stroke-width:2}.heading,.filled .body,.heartbeat .body{fill:currentColor}.filled .body{stroke-dasharray:none}
 .inlay{fill:none;stroke:#fff}.flight text{font-size:13px}.flight .ballot{fill:inherit}.filled text{fill:#fff}.quiet{opacity:.6}
-.server .caption{paint-order:stroke;stroke:#fbfaf7;stroke-width:4px;stroke-linejoin:round}.server tspan{stroke-dasharray:none}
+.server .caption,.bare .caption{paint-order:stroke;stroke:#fbfaf7;stroke-width:4px;stroke-linejoin:round}.server tspan{stroke-dasharray:none}
 .time{fill:#e2dfd6}.past{fill:#855c00}
 ";
 
@@ -37,5 +37,5 @@ pub const DARK: &str = "\
 .learned .lone,.learned .outline.ring{fill:#14301f;stroke:#6fd0a3}circle.grant{stroke:#6fd0a3}.lease,.inlay{stroke:#262c37}.mark{stroke:#f0c04a}
 .process.down .outline,.process.down .ring{fill:#090b0e}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#a2aab8}
 .severed,.bars,.ghost-of,.crack{stroke:#ff9a94}.wall{stroke:#626a7a}.stones{stroke:#363c48}.chosen,.threads rect{fill:#3a2e10}
-.server .caption{stroke:#14171d}.time{fill:#2a2f39}.past{fill:#f0c04a}
+.server .caption,.bare .caption{stroke:#14171d}.time{fill:#2a2f39}.past{fill:#f0c04a}
 ";

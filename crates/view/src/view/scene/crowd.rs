@@ -57,9 +57,11 @@ pub struct Figure<'a> {
 }
 
 impl Figure<'_> {
-    pub fn draw(&self) -> Element {
-        let parts = [self.outline(), self.inscription(), self.caption()];
-        Element::default().with_all(parts)
+    /// The figure, and the lines of its caption, which messages fly under.
+    pub fn draw(&self) -> (Element, Vec<Element>) {
+        let (plates, lines): (Vec<_>, _) = self.caption().unzip();
+        let parts = [self.outline(), self.inscription()];
+        (Element::default().with_all(parts).with_all(plates), lines)
     }
 
     fn outline(&self) -> Element {
@@ -260,14 +262,11 @@ impl Figure<'_> {
         }
     }
 
-    fn caption(&self) -> Element {
-        let mut caption = Element::default();
-        if !self.frame.has_captions() {
-            return caption;
-        }
-        let mut y = self.marks.shape.half_height() + FIRST;
-        for words in self.shown_lines() {
-            // The plate keeps links off the words.
+    /// Each line of the caption, with the plate that keeps links off its words.
+    fn caption(&self) -> impl Iterator<Item = (Element, Element)> {
+        let lines = self.frame.has_captions().then(|| self.shown_lines());
+        lines.into_iter().flatten().zip(0..).map(|(words, row)| {
+            let y = self.marks.shape.half_height() + FIRST + LINE * f64::from(row);
             let plate = Area {
                 at: Point {
                     x: 0.0,
@@ -276,16 +275,12 @@ impl Figure<'_> {
                 w: width(&words) / 2.0,
                 h: LINE / 2.0,
             };
-            caption = caption
-                .with(Element::rectangle(&["plate"], plate, 0.0))
-                .with(line(
-                    "caption",
-                    Point { x: 0.0, y },
-                    spans(Some(self.hues), &words),
-                ));
-            y += LINE;
-        }
-        caption
+            let words = spans(Some(self.hues), &words);
+            (
+                Element::rectangle(&["plate"], plate, 0.0),
+                line("caption", Point { x: 0.0, y }, words),
+            )
+        })
     }
 }
 

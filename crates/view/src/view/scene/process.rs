@@ -14,7 +14,7 @@ use super::crowd::{BOTH, Figure};
 use super::text;
 
 /// The process as a button. The words of a card stand beside it, because its accessible name has them as sentences.
-/// Those of a server are returned separately, because messages fly under them.
+/// Words that have no card behind them are returned separately, because messages fly under them.
 #[inline(never)]
 pub fn draw(figure: &Figure) -> [Element; 2] {
     let Figure {
@@ -66,8 +66,15 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
     button
         .attributes
         .extend(node.role.map(|role| ("data-role", role.into())));
+    let words = |class, lines| {
+        group(class)
+            .set("aria-hidden", "true")
+            .placed(marks.at, scale)
+            .with_all(lines)
+    };
     let Some(face) = face else {
-        return [button.with(figure.draw()), Element::default()];
+        let (shapes, lines) = figure.draw();
+        return [button.with(shapes), words("words bare", lines)];
     };
     let owns = cards.is_some() && spec.roles.proposer && !spec.roles.acceptor;
     let outline = [
@@ -76,7 +83,7 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
         class_if(owns, "owner"),
         class_if(owns, CLASSES[figure.hues.of(figure.id)]),
     ];
-    let [shapes, words] = text::face(figure.hues, figure.id, &face);
+    let [shapes, lines] = text::face(figure.hues, figure.id, &face);
     let crown = node.has(Badge::Crown).then(|| {
         let y = -marks.shape.half_height() - TIMER_GAP;
         Element::path(&["crown"], CROWN).placed(Point { x: 0.0, y }, 1.0)
@@ -89,10 +96,7 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
                 .with_all(shapes),
         )
         .with_all(crown);
-    let words = group("words")
-        .set("aria-hidden", "true")
-        .placed(marks.at, scale)
-        .with_all(words);
+    let words = words("words", lines);
     match is_server {
         true => [button, words],
         false => [

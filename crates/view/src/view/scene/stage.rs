@@ -42,7 +42,7 @@ pub enum Layer {
     Processes,
     /// The labels of quorums.
     Tags,
-    /// The names and captions of the servers in a ring.
+    /// The words of processes that have no card.
     Words,
 }
 
@@ -56,7 +56,7 @@ impl Layer {
             Layer::Processes => "processes",
             Layer::Tags => "tags",
             Layer::Threads => "threads",
-            Layer::Words => "server-words",
+            Layer::Words => "top-words",
         }
     }
 }
@@ -192,7 +192,7 @@ impl<P: Described> Stage<P> {
                     ..item(layer, drawing)
                 };
                 items.push(item(Layer::Processes, figure));
-                words.extend(frame.has_ring().then(|| item(Layer::Words, above)));
+                words.extend((!above.children.is_empty()).then(|| item(Layer::Words, above)));
             }
         }
         items.push(item(Layer::Tags, annotations::tags(hues, &floor).into()));
