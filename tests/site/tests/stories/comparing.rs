@@ -85,6 +85,24 @@ fn an_address_shows_a_run_with_a_rule_and_without_it() {
 }
 
 #[test]
+fn both_explanations_and_the_message_labels_fit_on_a_laptop() {
+    story(async |page| {
+        page.use_screen(1280, 800).await;
+        page.open("?scenario=late-proposer&compare=own-value-always")
+            .await;
+        are_compared(&page).await;
+        page.wait_until("messages have labels", async |page| {
+            page.ask("return document.querySelector('.rails .says:not(.outcome)') !== null")
+                .await
+        })
+        .await;
+        let script = "return document.querySelector('.parted').getBoundingClientRect().bottom";
+        let bottom: f64 = page.ask(script).await;
+        assert!(bottom <= 801.0, "the explanation ends at {bottom} px");
+    });
+}
+
+#[test]
 fn a_comparison_has_the_theme_of_its_url() {
     story(async |page| {
         page.open(&format!("{BROKEN}&theme=dark")).await;

@@ -141,10 +141,10 @@ impl Part<'_> {
         html! {
             <g class={classes!("future", wrong.then_some("wrong"))}>
                 <rect x={px(scale.left)} y={px(scale.top - 22.0)} width={px(scale.right - scale.left + 12.0)} height={px(high + 24.0)} rx="8" />
-                <text class="which" x={px(scale.left + 10.0)} y={px(scale.top - 6.0)}>{ &self.its().name }</text>
                 <path class="lanes" d={setup.ids().map(lane_of).collect::<String>()} />
                 { for new.map(|id| markup(&lane_name(setup, scale, id, NAME))) }
                 { markup(&self.draw(&strokes, scale, self.same..usize::MAX)) }
+                <text class="which" x={px(scale.left + 10.0)} y={px(scale.top - 6.0)}>{ &self.its().name }</text>
             </g>
         }
     }
