@@ -43,6 +43,18 @@ fn every_original_server_is_replaced_by_mouse() {
 }
 
 #[test]
+fn the_log_labels_a_removed_server() {
+    story(async |page| {
+        page.use_screen(1280, 800).await;
+        page.open("?scenario=log-replace&speed=30").await;
+        page.play().await;
+        let states = "[...document.querySelectorAll('td.numbers')].map(it => it.title).join()";
+        let is_labeled = format!("{states} === 'x=2,x=2,removed,x=2'");
+        until(&page, "only C is labeled as removed", &is_labeled).await;
+    });
+}
+
+#[test]
 fn an_embed_draws_the_lease_and_marks_a_stale_read() {
     story(async |page| {
         let _blog = read(

@@ -10,8 +10,10 @@ use crate::app::playback::painter::Painter;
 use crate::app::state::{Page, Thing};
 use crate::base::{Phrase, shorten_name};
 use crate::history::Run;
+use crate::protocol::Any;
 use crate::scenario::About;
 use crate::simulation::Cluster;
+use crate::view::description::Described;
 use crate::view::ledger::Ledger;
 use crate::view::log_table::{Column, LogTable, Row, State, in_cell};
 use crate::view::server::{Role, shortfall};
@@ -77,11 +79,16 @@ pub(super) fn table(
             .take(8)
             .map(|(key, number)| format!("{key}={number}"))
             .collect();
+        // The last state of a former member would look like that of a lagging server.
+        let state = match Any::has_left(cluster, row.id) {
+            true => Role::Removed.name().to_owned(),
+            false => numbers.join(" "),
+        };
         html! {
             <tr {class}>
                 <th scope="row">{ shorten_name(&setup.spec(row.id).name, 6) }</th>
                 { for (0..table.slots.len()).map(|place| cell(&table, row, place, cluster, &look)) }
-                if has_stores { <td class="numbers" title={numbers.join(" ")}><div>{ numbers.join(" ") }</div></td> }
+                if has_stores { <td class="numbers" title={state.clone()}><div>{ state }</div></td> }
             </tr>
         }
     };
