@@ -144,8 +144,9 @@ async fn start() -> Outcome<Running> {
         .env("GSETTINGS_BACKEND", "memory")
         .env("XDG_RUNTIME_DIR", &profile.0)
         .env("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1")
-        // On Linux x64, on-stack replacement can make safe WebAssembly trap: see docs/testing.md.
+        // On Linux x64, WebKit's JIT can make safe WebAssembly trap: see docs/testing.md.
         .env("JSC_useWasmOSR", "0")
+        .env("JSC_useConcurrentJIT", "0")
         .env_remove("WAYLAND_DISPLAY");
     let driver = command.spawn().map_err(|error| error.to_string())?;
     listens(port).await?;
