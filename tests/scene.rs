@@ -111,6 +111,14 @@ fn small_cards_keep_their_words_and_the_displaced_value() {
 }
 
 #[test]
+fn a_phone_shows_an_adopted_value_in_full() {
+    let run = played("highest-ballot-wins", 60_000);
+    let says = texts(&scene(&run, (390.0, 470.0)), "says");
+    assert!(says.iter().any(|it| it == "Tuesday"), "{says:?}");
+    assert!(!says.iter().any(|it| it.contains('…')), "{says:?}");
+}
+
+#[test]
 fn a_replacement_takes_the_seat_of_its_predecessor_and_the_others_stay() {
     let seats = |run: &Run| {
         let scene = scene(run, (690.0, 620.0));

@@ -286,8 +286,14 @@ impl Writer {
         };
         let current = field.texts.last().map(ToString::to_string);
         let changed = field.displaced.as_ref().zip(current);
-        if 2.0 * area.w < STACKED {
-            let room = 2.0 * area.w - 4.0;
+        let reach = area.w - if area.w < 60.0 { 4.0 } else { 7.0 };
+        let needs_two_lines = changed.as_ref().is_some_and(|(old, new)| {
+            let (old, new) = (bold_width(old, size), ARROW + bold_width(new, size));
+            old + new > 2.0 * reach && old.max(new) <= 2.0 * reach
+        });
+        if 2.0 * area.w < STACKED || needs_two_lines {
+            // Widths are overestimated, and the card is wider than its slot.
+            let room = 2.0 * area.w + 2.0;
             let (kind, above, below) = match changed {
                 Some((old, new)) => {
                     let new = Token::Value(self.fitting(&new, room - ARROW));
@@ -306,7 +312,6 @@ impl Writer {
             self.text(line(0.0, -7.0), Anchor::Middle, LABEL, kind, above);
             return self.text(line(0.0, 7.0), Anchor::Middle, size, "says", below);
         }
-        let reach = area.w - if area.w < 60.0 { 4.0 } else { 7.0 };
         if let Some((old, new)) = changed {
             // Each value has half of the room, and what the other one leaves of its half.
             let room = 2.0 * reach - ARROW;
