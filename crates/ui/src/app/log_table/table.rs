@@ -63,7 +63,9 @@ pub(super) fn table(
         html! { <col {class} data-slot={column.slot.to_string()} /> }
     };
     let row = |row: &Row| {
+        let is_removed = Any::has_left(cluster, row.id);
         let class = classes!(
+            is_removed.then_some("removed"),
             (!row.up).then_some("down"),
             row.leads
                 .filter(|&(_, leads)| leads
@@ -72,17 +74,17 @@ pub(super) fn table(
                 .map(|_| "leads"),
             (!about.is_empty() && !about.contains(&About::Process(row.id))).then_some("dim"),
         );
-        let numbers = ledger
-            .numbers(row.id)
-            .filter(|_| viewer.is_none_or(|viewer| viewer == row.id));
-        let numbers: Vec<String> = numbers
-            .take(8)
-            .map(|(key, number)| format!("{key}={number}"))
-            .collect();
         // The last state of a former member would look like that of a lagging server.
-        let state = match Any::has_left(cluster, row.id) {
-            true => Role::Removed.name().to_owned(),
-            false => numbers.join(" "),
+        let state = if is_removed {
+            Role::Removed.name().to_owned()
+        } else {
+            let numbers: Vec<String> = ledger
+                .numbers(row.id)
+                .filter(|_| viewer.is_none_or(|viewer| viewer == row.id))
+                .take(8)
+                .map(|(key, number)| format!("{key}={number}"))
+                .collect();
+            numbers.join(" ")
         };
         html! {
             <tr {class}>
@@ -194,7 +196,7 @@ fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Loo
         (
             row.executed
                 .filter(lags)
-                .map_or(String::new(), |slot| format!("← at slot {slot}")),
+                .map_or(String::new(), |slot| format!("← at slot\u{a0}{slot}")),
             String::new(),
         )
     };
