@@ -160,3 +160,19 @@ fn the_page_fits_on_paper_light_and_without_what_only_a_screen_can_do() {
         }
     });
 }
+
+#[test]
+fn settings_open_in_view_on_a_phone() {
+    story(async |page| {
+        page.use_screen(390, 844).await;
+        page.open("?scenario=late-proposer").await;
+        page.press_in("More", "Settings").await;
+        let is_uncovered = "const control = document.querySelector('.settings h3'); \
+            const { x, y, width, height } = control.getBoundingClientRect(); \
+            return document.elementFromPoint(x + width / 2, y + height / 2) === control";
+        page.wait_until("the first setting is in view", async |page| {
+            page.ask(is_uncovered).await
+        })
+        .await;
+    });
+}

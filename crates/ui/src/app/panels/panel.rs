@@ -5,7 +5,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::tabs::TABS;
-use crate::app::browser::dom::closest;
+use crate::app::browser::dom::{closest, find, reveal};
 use crate::app::browser::focus::focus_stage;
 use crate::app::session::storage::{read, write};
 use crate::app::state::Page;
@@ -76,6 +76,12 @@ pub fn use_panel(page: &Page) -> OpenPanel {
     use_effect_with(words, move |words| {
         if !is_first.replace(false) && is_own {
             write(SAVED, &words.map(Option::unwrap_or_default).join(" "));
+        }
+    });
+    // On a phone, the settings open below the lesson's caption.
+    use_effect_with(panel.is(Panel::Settings), |is_open| {
+        if let Some(settings) = find(".side .settings").filter(|_| *is_open) {
+            reveal(&settings);
         }
     });
     panel
