@@ -161,18 +161,30 @@ fn the_page_fits_on_paper_light_and_without_what_only_a_screen_can_do() {
     });
 }
 
+async fn comes_into_view(page: &Page, selector: &str) {
+    let is_uncovered = format!(
+        "const part = document.querySelector('{selector}'); \
+        const {{ x, y, width, height }} = part.getBoundingClientRect(); \
+        return document.elementFromPoint(x + width / 2, y + height / 2) === part"
+    );
+    page.wait_until(&format!("{selector} is in view"), async |page| {
+        page.ask(&is_uncovered).await
+    })
+    .await;
+}
+
 #[test]
-fn settings_open_in_view_on_a_phone() {
+fn panels_open_in_view_on_a_phone() {
     story(async |page| {
         page.use_screen(390, 844).await;
         page.open("?scenario=late-proposer").await;
         page.press_in("More", "Settings").await;
-        let is_uncovered = "const control = document.querySelector('.settings h3'); \
-            const { x, y, width, height } = control.getBoundingClientRect(); \
-            return document.elementFromPoint(x + width / 2, y + height / 2) === control";
-        page.wait_until("the first setting is in view", async |page| {
-            page.ask(is_uncovered).await
-        })
-        .await;
+        comes_into_view(&page, ".settings h3").await;
+        page.press_in("More", "Rules").await;
+        // A restored panel starts below the lesson's caption.
+        page.reload().await;
+        page.ask::<()>("document.querySelector('#tab-Messages').click(); return null")
+            .await;
+        comes_into_view(&page, "#planned-title").await;
     });
 }

@@ -30,6 +30,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
             let (dispatch, onshow) = (dispatch.clone(), onshow.clone());
             Callback::from(move |_: MouseEvent| {
                 onshow.emit(());
+                reveal_tabs();
                 dispatch.dispatch(Action::View(ViewAction::ShowTab(tab)));
             })
         };
