@@ -213,7 +213,7 @@ fn figures(covered: &Covered) -> Html {
         // They change ten times a second: nobody wants to hear that.
         <dl class="figures" aria-live="off">
             { row("states", grouped(covered.distinct)) }
-            { row("million states/s", one_decimal(rate)) }
+            { row("million/s", one_decimal(rate)) }
             { row("depth", grouped(covered.depth)) }
             { row("seconds", one_decimal(covered.seconds)) }
             { row("MiB", grouped((covered.bytes / 1_048_576.0).ceil())) }

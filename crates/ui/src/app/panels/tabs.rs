@@ -30,7 +30,10 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
             let (dispatch, onshow) = (dispatch.clone(), onshow.clone());
             Callback::from(move |_: MouseEvent| {
                 onshow.emit(());
-                reveal_tabs();
+                // Scrolling would move the tabs behind a process's open card.
+                if find::<HtmlElement>(".popover").is_none() {
+                    reveal_tabs();
+                }
                 dispatch.dispatch(Action::View(ViewAction::ShowTab(tab)));
             })
         };
