@@ -181,7 +181,9 @@ fn a_check_says_that_it_goes_on_and_how_it_ends_and_no_figures() {
         page.choose("Ballots", 5).await;
         page.ask::<()>(LISTEN).await;
         page.press("Check").await;
-        page.wait_until("some figures were shown", async |page| {
+        // A million states depend on the speed of the machine, which this test is not about.
+        let patient = page.clone().with_patience(Duration::from_secs(60));
+        patient.wait_until("some figures were shown", async |page| {
             page.ask("return /\\d,\\d{3},\\d{3}/.test(document.querySelector('[data-check=running]')?.innerText)")
                 .await
         })

@@ -35,6 +35,8 @@ async fn fits_in(page: &Page, width: u32, controls: &str) {
             "return [...document.querySelectorAll(arguments[0])]
             .filter(e => e.checkVisibility({ visibilityProperty: true }))
             .map(e => {
+                // A button that has only just appeared ignores the pointer for a moment.
+                e.getAnimations().filter(a => a.animationName === 'settles').forEach(a => a.finish());
                 e.scrollIntoView({ block: 'center' });
                 const r = e.getBoundingClientRect();
                 const name = e.getAttribute('aria-label') || e.innerText || e.outerHTML.slice(0, 60);
