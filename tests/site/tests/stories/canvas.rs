@@ -4,19 +4,14 @@ use std::cell::Cell;
 
 use site_tests::{Page, Point, Pointer, key, story};
 
+use crate::live::until;
+
 pub async fn enter(page: &Page, (width, height): (u32, u32), door: &str) {
     page.use_screen(width, height).await;
     page.arrive().await;
     page.press(door).await;
     page.button("Partition").await;
     page.settle().await;
-}
-
-async fn until(page: &Page, what: &str, script: &str) {
-    page.wait_until(what, async |page| {
-        page.ask(&format!("return Boolean({script})")).await
-    })
-    .await;
 }
 
 #[test]

@@ -5,6 +5,7 @@ use site_tests::{Page, Pointer, key, story};
 
 use crate::embedded::fit;
 use crate::embedding::{call, read, wait_for};
+use crate::live::until;
 use crate::reaching::{fits, is_fine};
 
 const BROKEN: &str = "?scenario=own-value-always&compare=own-value-always";
@@ -91,11 +92,8 @@ fn both_explanations_and_the_message_labels_fit_on_a_laptop() {
         page.open("?scenario=late-proposer&compare=own-value-always")
             .await;
         are_compared(&page).await;
-        page.wait_until("messages have labels", async |page| {
-            page.ask("return document.querySelector('.rails .says:not(.outcome)') !== null")
-                .await
-        })
-        .await;
+        let label = "document.querySelector('.rails .says:not(.outcome)')";
+        until(&page, "messages have labels", label).await;
         let script = "return document.querySelector('.parted').getBoundingClientRect().bottom";
         let bottom: f64 = page.ask(script).await;
         assert!(bottom <= 801.0, "the explanation ends at {bottom} px");

@@ -2,6 +2,8 @@
 
 use site_tests::{Page, story};
 
+use crate::live::until;
+
 /// What is wrong with the page in this window: it scrolls sideways, or a control of the header
 /// cannot be seen and pressed. Where the header is a row that is pushed aside, it is pushed.
 const WRONG: &str = r"
@@ -163,14 +165,11 @@ fn the_page_fits_on_paper_light_and_without_what_only_a_screen_can_do() {
 
 async fn comes_into_view(page: &Page, selector: &str) {
     let is_uncovered = format!(
-        "const part = document.querySelector('{selector}'); \
-        const {{ x, y, width, height }} = part.getBoundingClientRect(); \
-        return document.elementFromPoint(x + width / 2, y + height / 2) === part"
+        "(part => {{ const {{ x, y, width, height }} = part.getBoundingClientRect(); \
+        return document.elementFromPoint(x + width / 2, y + height / 2) === part }})\
+        (document.querySelector('{selector}'))"
     );
-    page.wait_until(&format!("{selector} is in view"), async |page| {
-        page.ask(&is_uncovered).await
-    })
-    .await;
+    until(page, &format!("{selector} is in view"), &is_uncovered).await;
 }
 
 #[test]
