@@ -150,6 +150,21 @@ fn a_later_vote_cannot_justify_its_own_ballot() {
 }
 
 #[test]
+fn a_later_vote_can_rest_on_a_report_of_a_higher_ballot() {
+    let lines = [
+        promise("A", 2, None),
+        promise("B", 2, None),
+        vote("B", 2, "x"),
+        promise("A", 1, None),
+        promise("B", 1, Some((2, "x"))),
+        promise("C", 1, Some((1, "x"))),
+        vote("C", 1, "x"),
+    ];
+    let found = validate(json!({}), &lines);
+    assert_eq!(found.verdict, Verdict::Conforms, "{found:?}");
+}
+
+#[test]
 fn a_vote_before_its_quorum_is_violated_only_by_a_shared_clock() {
     let lines = |second: Value| {
         [

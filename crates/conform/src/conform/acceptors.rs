@@ -188,11 +188,11 @@ impl Acceptor<'_, '_> {
         let strand = log.strand(entry);
         let decision = log.decision(strand.about, slot);
         // A later line is a retransmission, or was flushed together with the promise. Either way the report is true, unless
-        // that vote's ballot needs such a report to justify its value.
+        // that vote's ballot needs a report of itself to justify its value.
         let may_follow = |cast: u32| {
             Some(vote.ballot) < entry.step.ballot() || {
                 let mut promises = index.promises_for(cast);
-                promises.retain(|promise| promise.vote.is_none_or(|its| its.ballot < vote.ballot));
+                promises.retain(|promise| promise.vote.is_none_or(|its| its.ballot != vote.ballot));
                 allows(&promises, vote.value, log.quorums(decision).promises()).is_ok()
             }
         };
