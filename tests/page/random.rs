@@ -66,6 +66,11 @@ fn leaving_manual_delivery_before_a_server_joins_keeps_the_session_readable() {
     explore(3110);
 }
 
+#[test]
+fn a_front_page_click_on_a_missing_process_keeps_the_session_readable() {
+    explore(3656);
+}
+
 fn explore(seed: u64) {
     let mut dice = Dice(seed);
     let mut user = start(seed as usize, &mut dice);

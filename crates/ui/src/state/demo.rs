@@ -38,8 +38,13 @@ impl Page {
     pub(super) fn toggle_process(&mut self, process: ProcessId) {
         let mut crashed: Vec<ProcessId> = {
             let session = self.session.borrow();
-            let processes = session.run().cluster().processes();
-            processes
+            let cluster = session.run().cluster();
+            // A late click can name a process of the previous run. Recorded, it would make the saved session unreadable.
+            if cluster.process(process).is_none() {
+                return;
+            }
+            cluster
+                .processes()
                 .filter(|(_, its)| !its.up)
                 .map(|(id, _)| id)
                 .collect()
