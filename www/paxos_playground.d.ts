@@ -572,6 +572,13 @@ export interface Scenario {
     | { at: number }
     | { on: "chosen" | "adopted" | "learned" | "violation" }
   ))[];
+  /** Notes that stay with their events, in place of `notes`. `start` and `end` trim what figures and embeds show. */
+  narration?: {
+    title?: string;
+    start?: EventAnchor;
+    end?: EventAnchor;
+    notes?: { on?: EventAnchor; title?: string; text: string; about?: (string | MessageName)[] }[];
+  };
   /** The expected outcome; null means none. In Multi-Paxos, a `chosen` or `learned` value refers to slot 1. */
   expect?: {
     chosen?: string | null;
@@ -1009,6 +1016,18 @@ export interface ProcessState {
   } | null;
 }
 
+/** The `nth` event with exactly these fields; see docs/scenario-format.md. */
+export interface EventAnchor {
+  event: string;
+  process?: string;
+  kind?: string;
+  from?: string;
+  to?: string;
+  ballot?: string;
+  value?: string;
+  nth?: number;
+}
+
 /** An export format; see docs/exports.md. PNG is available only in the web page, which renders it from the SVG. */
 export type ExportFormat = "mermaid" | "svg" | "svg-animated" | "itf" | "shiviz" | "tla" | "scenario";
 
@@ -1106,9 +1125,10 @@ export class Cluster {
   counts(process: string, from?: number, to?: number): Count[];
   /**
    * Exports the run so far, as `paxos export` does. `tla` returns two files, the module and its configuration; other
-   * formats return one. Throws an `Error` if the run is too long for the format.
+   * formats return one. Throws an `Error` if the run is too long for the format. An `html` figure links to the run
+   * in the `playground` at that URL, if one is given.
    */
-  export(format: ExportFormat): ExportFile[];
+  export(format: ExportFormat | "html", options?: { playground?: string | URL }): ExportFile[];
   /**
    * Returns a scenario that replays the run so far, event by event. Your commands go in `asked` and the outcome in
    * `expect`. If the run is paused partway through an instant, the replay finishes that instant. Throws an `Error` if

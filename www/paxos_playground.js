@@ -131,8 +131,8 @@ export class Cluster {
     return this.#ask((core) => core.counts(String(process), from, to));
   }
 
-  export(format) {
-    return this.#ask((core) => core.export(String(format)));
+  export(format, { playground } = {}) {
+    return this.#ask((core) => core.export(String(format), playground?.toString()));
   }
 
   scenario() {

@@ -5,8 +5,8 @@ use std::ops::Range;
 
 use paxos_playground::export::{ExportError, Format, export as files};
 use paxos_playground::record::{Record, Snapshot, counts};
-use paxos_playground::scenario::Played;
 use paxos_playground::scenario::{Asked, Limit, Meter, Scenario, limits};
+use paxos_playground::scenario::{Narration, Played};
 use paxos_playground::simulation as world;
 use paxos_playground::simulation::{Event, Fact, Millis};
 use wasm_bindgen::prelude::*;
@@ -22,6 +22,7 @@ thread_local! {
 #[wasm_bindgen]
 pub struct Cluster {
     scenario: Scenario,
+    narration: Option<Narration>,
     world: world::Cluster,
     /// Watches how much has happened since something was forgotten.
     meter: Meter,
@@ -40,12 +41,13 @@ impl Cluster {
     /// The cluster of this scenario, a JSON text, at time 0 with the script still to come.
     #[wasm_bindgen(constructor)]
     pub fn new(scenario: &str) -> Result<Cluster, JsError> {
-        let scenario = Scenario::from_bytes(scenario.as_bytes())?;
+        let (text, scenario) = (scenario, Scenario::from_bytes(scenario.as_bytes())?);
         let world = scenario.cluster()?;
         Ok(Self {
             meter: Meter::new(Limit::default(), &world),
             world,
             scenario,
+            narration: Narration::parse(text)?,
             events: Vec::new(),
             forgotten: 0,
             chosen: None,
@@ -129,23 +131,26 @@ impl Cluster {
     }
 
     /// The run so far in this format: a list of `{name, mediaType, text, note}`.
-    pub fn export(&self, format: &str) -> Result<JsValue, JsError> {
-        let format = Format::parse(format)?;
-        export::files(format, &self.played(format)?)
+    pub fn export(&self, format: &str, playground: Option<String>) -> Result<JsValue, JsError> {
+        let name = match format {
+            "html" => "html",
+            _ => Format::parse(format)?.name(),
+        };
+        export::files(name, &self.played(name)?, playground.as_deref())
     }
 
     /// The run so far as a scenario that plays it again, a JSON text.
     pub fn scenario(&self) -> Result<String, JsError> {
-        let played = self.played(Format::Scenario)?;
+        let played = self.played(Format::Scenario.name())?;
         let files = files(Format::Scenario, &played)?;
         Ok(files.into_iter().map(|file| file.text).collect())
     }
 
     /// The run so far, played again from its start: events may be forgotten.
-    fn played(&self, format: Format) -> Result<Played, JsError> {
+    fn played(&self, format: &'static str) -> Result<Played, JsError> {
         if self.asked.len() > limits::SCRIPT {
             return Err(ExportError::TooLong {
-                format: format.name(),
+                format,
                 limit: limits::SCRIPT,
                 unit: "commands",
             }
@@ -153,7 +158,8 @@ impl Cluster {
         }
         let (scenario, asked) = (self.scenario.clone(), self.asked.clone());
         let limit = Limit::default();
-        Ok(Played::with(limit, scenario, asked, self.world.now())?)
+        let played = Played::with(limit, scenario, asked, self.world.now())?;
+        Ok(played.narrated(self.narration.clone()))
     }
 
     /// Forgets the events so far. Those to come are counted as if it had not.

@@ -18,16 +18,27 @@ struct File {
 
 /// The shown line of the run that a session shows, up to its end, in this format: a list of
 /// `{name, mediaType, text, note}`. The session is the text that `Session::save` writes.
+/// A figure links to the run in the `playground`, if that is given.
 #[wasm_bindgen]
-pub fn export_session(session: &str, format: &str) -> Result<JsValue, JsError> {
-    let format = Format::parse(format)?;
+pub fn export_session(
+    session: &str,
+    format: &str,
+    playground: Option<String>,
+) -> Result<JsValue, JsError> {
     let session = Session::restore(session)?;
-    files(format, &session.run().played()?)
+    let played = match format {
+        "html" | "svg-animated" => session.run().completed().played()?,
+        _ => session.run().played()?,
+    };
+    files(format, &played, playground.as_deref())
 }
 
 /// A played run in this format, as JavaScript sees it.
-pub fn files(format: Format, played: &Played) -> Result<JsValue, JsError> {
-    let files = export::export(format, played)?;
+pub fn files(format: &str, played: &Played, playground: Option<&str>) -> Result<JsValue, JsError> {
+    let files = match format {
+        "html" => vec![export::figure(played, playground)?],
+        _ => export::export(Format::parse(format)?, played)?,
+    };
     let file = |file: ExportFile| File {
         name: file.name,
         media_type: file.media_type,
@@ -57,13 +68,16 @@ impl Film {
             true => usize::MAX,
             false => run.events().len(),
         };
-        let played = run.played()?;
+        let played = match whole {
+            true => run.completed().played()?,
+            false => run.played()?,
+        };
         if events.min(played.events().len()) == 0 {
             return Err(JsError::new("nothing has happened yet: play the run first"));
         }
         Ok(Self {
             film: export::Film::of("a video", &played, events)?,
-            stem: export::stem(&played.scenario().id),
+            stem: export::stem_of(&played),
         })
     }
 
@@ -77,6 +91,12 @@ impl Film {
     #[wasm_bindgen(getter)]
     pub fn duration(&self) -> u32 {
         self.film.duration()
+    }
+
+    /// What happens in it, for alt text.
+    #[wasm_bindgen(getter)]
+    pub fn description(&self) -> String {
+        self.film.description().to_owned()
     }
 
     /// What is seen at this time, in milliseconds: a drawing, as text.

@@ -170,7 +170,7 @@ fn what_is_wrong_is_said_in_one_sentence() {
         ),
         (
             &["export", "hello", "--as", "pdf"],
-            "--as is \"pdf\", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario",
+            "--as is \"pdf\", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario, html",
         ),
         (
             &["export", "hello", "--as", "svg", "--ballots", "3"],

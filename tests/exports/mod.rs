@@ -5,6 +5,7 @@
 //! tools.
 
 mod drawing;
+mod figure;
 mod film;
 mod itf;
 mod nasty;

@@ -154,6 +154,18 @@ test("exports are those of the command line, byte for byte", () => {
   assert.deepEqual(cluster.scenario(), JSON.parse(known("hello.json")));
 });
 
+test("a figure has the scenario's narration, and links to the playground if that is given", () => {
+  const narration = { title: "Mine", notes: [{ text: "My note" }] };
+  const cluster = new Cluster({ ...JSON.parse(scenario("hello")), narration });
+  cluster.run();
+  const [{ name, mediaType, text }] = cluster.export("html");
+  assert.deepEqual([name, mediaType], ["mine.html", "text/html"]);
+  assert.match(text, />My note<\/li>/);
+  assert.doesNotMatch(text, /href=/);
+  const [linked] = cluster.export("html", { playground: new URL("https://example.org/paxos/") });
+  assert.match(linked.text, /href="https:\/\/example.org\/paxos\/#/);
+});
+
 test("a diagram that Mermaid refuses says so", () => {
   const cluster = new Cluster(scenario("hello"));
   for (let round = 0; round < 200; round += 1) {
@@ -215,9 +227,9 @@ test("bad input throws an Error that names the field, and changes nothing", () =
     [() => cluster.runUntil("5"), "ms must be a whole number from 0 to 1000000000"],
     [() => cluster.runUntil(-1), "ms must be a whole number from 0 to 1000000000"],
     [() => cluster.events(0.5), "from must be a non-negative whole number"],
-    [() => cluster.export("pdf"), 'format is "pdf", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario'],
-    [() => cluster.export("png"), 'format is "png", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario; only the web page can export a png'],
-    [() => cluster.export(), 'format is "undefined", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario'],
+    [() => cluster.export("pdf"), 'format is "pdf", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario, html'],
+    [() => cluster.export("png"), 'format is "png", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario, html; only the web page can export a png'],
+    [() => cluster.export(), 'format is "undefined", but must be one of mermaid, svg, svg-animated, itf, shiviz, tla, scenario, html'],
     [() => new Cluster(), "scenario must be an object or a JSON string"],
     [() => new Cluster({ version: 1 }), "processes is missing"],
     [() => new Cluster('{"version": 1}'), "processes is missing (line 1, column 1)"],

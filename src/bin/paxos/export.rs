@@ -3,12 +3,12 @@
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 
-use paxos_playground::export::{ExportError, ExportFile, Format, export, specification};
+use paxos_playground::export::{ExportError, ExportFile, Format, export, figure, specification};
 use paxos_playground::scenario::Played;
 use paxos_playground::scenario::{Limit, PlayError};
 use paxos_playground::simulation::Millis;
 
-use super::file::read;
+use super::file::read_narrated;
 use super::model::ModelOptions;
 use super::options::{Parser, one_of, option, path, seed, time};
 use super::run::{limited, max_events};
@@ -31,6 +31,40 @@ Formats:
 
 const MERMAID: &str = "Options for mermaid, which rejects long diagrams by default";
 
+/// A [`Format`], or a figure.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Target {
+    Format(Format),
+    Figure,
+}
+
+impl Target {
+    fn all() -> impl Iterator<Item = Self> {
+        Format::ALL
+            .map(Self::Format)
+            .into_iter()
+            .chain([Self::Figure])
+    }
+
+    fn named(name: &str) -> Option<Self> {
+        Self::all().find(|target| target.name() == name)
+    }
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Format(format) => format.name(),
+            Self::Figure => "html",
+        }
+    }
+
+    fn meaning(self) -> &'static str {
+        match self {
+            Self::Format(format) => format.meaning(),
+            Self::Figure => "a self-contained figure with captions and controls, for a blog",
+        }
+    }
+}
+
 /// The arguments of `paxos export`.
 #[derive(clap::Args)]
 #[command(before_help = "Run a scenario to its end and export it for another tool.")]
@@ -42,8 +76,8 @@ pub struct Request {
     source: PathBuf,
     /// one of the formats listed below
     #[arg(long = "as", value_name = "format")]
-    #[arg(value_parser = one_of(Format::named, Format::ALL.map(Format::name)))]
-    format: Format,
+    #[arg(value_parser = one_of(Target::named, Target::all().map(Target::name)))]
+    format: Target,
     /// write to this file, or into this directory under a generated name
     /// (default: standard output)
     #[arg(long, value_name = "path", value_parser = path(), verbatim_doc_comment)]
@@ -54,6 +88,9 @@ pub struct Request {
     /// give up if the run has more events than this (default: 1000000)
     #[arg(long, value_name = "n", value_parser = max_events())]
     max_events: Option<Limit>,
+    /// link the figure to the run in the playground at this URL
+    #[arg(long, value_name = "url", value_parser = Parser::new(url), help_heading = "Options for html")]
+    playground: Option<String>,
     /// omit events before this time
     #[arg(long, value_name = "ms", value_parser = Parser::new(time), help_heading = MERMAID)]
     from: Option<u64>,
@@ -62,6 +99,15 @@ pub struct Request {
     to: Option<u64>,
     #[command(flatten, next_help_heading = "Options for tla")]
     model: ModelOptions,
+}
+
+fn url(option: &str, text: &str) -> Result<String, String> {
+    match text.starts_with("https://") || text.starts_with("http://") {
+        true => Ok(text.to_owned()),
+        false => Err(format!(
+            "--{option} is {text:?}, but must start with https:// or http://"
+        )),
+    }
 }
 
 /// Replaces the help of the model options whose text in `paxos check` does not fit an export.
@@ -83,14 +129,14 @@ fn describe_for_tla(arg: clap::Arg) -> clap::Arg {
 
 impl Request {
     /// The part of the run that is wanted, if it is not the whole.
-    fn part(&self, format: Format) -> Result<Option<RangeInclusive<Millis>>, String> {
+    fn part(&self, format: Target) -> Result<Option<RangeInclusive<Millis>>, String> {
         let (from, to) = (self.from.unwrap_or(0), self.to.unwrap_or(u64::MAX));
         let option = match (self.from, self.to) {
             (None, None) => return Ok(None),
             (Some(_), _) => "from",
             (None, Some(_)) => "to",
         };
-        if format != Format::Mermaid {
+        if format != Target::Format(Format::Mermaid) {
             let name = format.name();
             return Err(format!(
                 "--{option} requires --as mermaid, but the format is {name}"
@@ -118,28 +164,38 @@ pub fn command(request: &Request) -> Result<Status, String> {
     let format = request.format;
     // Refused and not passed over: whoever gives an option expects it to do something.
     if let Some(option) = request.model.given().next()
-        && format != Format::Tla
+        && format != Target::Format(Format::Tla)
     {
         let name = format.name();
         return Err(format!(
             "--{option} requires --as tla, but the format is {name}"
         ));
     }
+    if request.playground.is_some() && format != Target::Figure {
+        let name = format.name();
+        return Err(format!(
+            "--playground requires --as html, but the format is {name}"
+        ));
+    }
     let part = request.part(format)?;
-    let mut scenario = read(&request.source)?;
+    let (mut scenario, narration) = read_narrated(&request.source)?;
     if let Some(seed) = request.seed {
         scenario.setup.seed = seed;
     }
     let mut played = match Played::within(request.max_events.unwrap_or_default(), scenario) {
         Err(PlayError::Limit(reached)) => return limited(&reached),
-        played => played.map_err(|why| why.to_string())?,
+        played => played.map_err(|why| why.to_string())?.narrated(narration),
     };
     if let Some(part) = part {
         played = played.part(part);
     }
     let files = match format {
-        Format::Tla => modelled(&request.model, &played)?,
-        _ => export(format, &played).map_err(|error| error.to_string())?,
+        Target::Format(Format::Tla) => modelled(&request.model, &played)?,
+        Target::Format(format) => export(format, &played).map_err(|error| error.to_string())?,
+        Target::Figure => {
+            let file = figure(&played, request.playground.as_deref());
+            vec![file.map_err(|error| error.to_string())?]
+        }
     };
     for note in files.iter().filter_map(|file| file.note.as_ref()) {
         // Beside the export and not in it, since that may go into a file or another program.
@@ -170,7 +226,7 @@ fn write(path: &Path, files: &[ExportFile]) -> Result<Status, String> {
 
 /// Returns the help that follows the options.
 fn notes() -> String {
-    let formats = Format::ALL.into_iter();
+    let formats = Target::all();
     let formats = formats.map(|known| format!("  {:<14}{}\n", known.name(), known.meaning()));
     NOTES.to_owned() + &formats.collect::<String>()
 }

@@ -7,12 +7,17 @@ use std::path::Path;
 use encoding_rs::{UTF_16BE, UTF_16LE};
 use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::read::MultiGzDecoder;
-use paxos_playground::scenario::{BUILT_IN, Scenario, built_in, limits};
+use paxos_playground::scenario::{BUILT_IN, Narration, Scenario, built_in, limits};
 
 use super::suggest::hint;
 
 /// A file of this name, or else the built-in scenario with this id.
 pub fn read(source: &Path) -> Result<Scenario, String> {
+    read_narrated(source).map(|(scenario, _)| scenario)
+}
+
+/// The same with the author's notes, if the file has any.
+pub fn read_narrated(source: &Path) -> Result<(Scenario, Option<Narration>), String> {
     let name = source.display();
     let said = |why: &dyn std::fmt::Display| format!("{name}: {why}");
     let known = source.to_str().and_then(built_in);
@@ -22,7 +27,7 @@ pub fn read(source: &Path) -> Result<Scenario, String> {
     match open(source).and_then(|input| input.take(limit).read_to_end(&mut bytes)) {
         Ok(_) => {}
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            return known.ok_or_else(|| {
+            return known.map(|scenario| (scenario, None)).ok_or_else(|| {
                 let ids = BUILT_IN.iter().map(|(id, _)| *id);
                 let hint = hint(&source.to_string_lossy(), ids);
                 said(&format_args!("no such file or built-in scenario{hint}"))
@@ -37,7 +42,9 @@ pub fn read(source: &Path) -> Result<Scenario, String> {
             "the scenario exceeds the limit of {limit} bytes"
         )));
     }
-    Scenario::from_bytes(&bytes).map_err(|why| said(&why))
+    let scenario = Scenario::from_bytes(&bytes).map_err(|why| said(&why))?;
+    let narration = Narration::parse(&String::from_utf8_lossy(&bytes));
+    Ok((scenario, narration.map_err(|why| said(&why))?))
 }
 
 /// Returns a file's text as UTF-8. `-` is standard input.

@@ -25,6 +25,10 @@ impl Run {
     /// # Errors
     /// If the run is longer than the limit; its setup is sound.
     pub fn played(&self) -> Result<Played, PlayError> {
+        Ok(self.played_silently()?.narrated(self.narration().cloned()))
+    }
+
+    fn played_silently(&self) -> Result<Played, PlayError> {
         // As much as a session may hold.
         let limit = Limit::of_events(limits::KEPT_EVENTS);
         if self.cluster().is_in_hand() {

@@ -29,6 +29,7 @@ mod bytes;
 mod check;
 mod command;
 mod limits;
+mod narration;
 mod read;
 mod wire;
 mod write;

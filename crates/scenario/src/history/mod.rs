@@ -78,6 +78,7 @@ mod run;
 mod session;
 mod session_json;
 mod session_text;
+mod stops;
 mod undone;
 
 pub use branch::{BRANCH_NAME_LIMIT, Branch, BranchError, BranchId};
@@ -88,3 +89,5 @@ pub use log::{Events, EventsIter};
 pub use position::Position;
 pub use run::{GivenCommand, JoinError, Run};
 pub use session::Session;
+#[doc(hidden)]
+pub use stops::{Caption, Stops};

@@ -4,6 +4,8 @@ mod branches;
 mod identity;
 mod in_hand;
 mod join;
+mod key_events;
+mod narration;
 mod repeat;
 pub(super) mod restore;
 mod story;
@@ -14,7 +16,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::base::ProcessId;
 use crate::protocol::{Any, Protocol};
-use crate::scenario::{Place, Scenario, Story, tidy};
+use crate::scenario::{Narration, Place, Scenario, tidy};
 use crate::simulation::{Cluster, Command, Event, Millis, SetupError};
 
 use super::branch::{BRANCH_COST, Branch, Recorded, commands_before};
@@ -24,6 +26,7 @@ use super::line::{Line, replay, wait};
 use super::log::Events;
 use super::memory;
 use super::position::Position;
+use super::stops::Stops;
 use super::undone::Undone;
 
 pub use join::JoinError;
@@ -36,8 +39,10 @@ pub use repeat::GivenCommand;
 pub struct Run<P: Protocol = Any> {
     id: RunId,
     scenario: Arc<Scenario>,
-    /// The beats of the scenario, once somebody has asked for them.
-    story: OnceLock<Arc<Story>>,
+    /// An author's notes, which replace the scenario's.
+    narration: Option<Arc<Narration>>,
+    /// The stops of either, once they are needed.
+    stops: OnceLock<Arc<Stops>>,
     /// In the order of their ids.
     branches: Vec<Branch>,
     /// The position in `branches` of the one that is shown.
@@ -85,13 +90,17 @@ impl Run {
         let mut scenario = Scenario::clone(&self.scenario);
         // Tried on a copy, so that a name that is refused leaves the run as it was.
         scenario.rename(id, name)?;
+        let old = self.scenario.setup.processes.get(usize::from(id.0));
+        if let (Some(narration), Some(old)) = (&mut self.narration, old) {
+            Arc::make_mut(narration).rename(&old.name, name);
+        }
         // Membership changes name their servers in the log. A run that is too long to replay keeps the old names there.
         if scenario.setup.extensions.window.is_some() && self.replay_as(scenario.clone()).is_ok() {
             return Ok(());
         }
         self.scenario = Arc::new(scenario);
         // Notes call processes by their names, so their texts are made anew.
-        self.story = OnceLock::new();
+        self.stops = OnceLock::new();
         Ok(())
     }
 
@@ -125,7 +134,8 @@ impl<P: Protocol> Run<P> {
             id: RunId::next(),
             line: Line::new(&cluster, script, policy),
             scenario,
-            story: OnceLock::new(),
+            narration: None,
+            stops: OnceLock::new(),
             values: Vec::new(),
             branches: vec![Branch::first()],
             shown: 0,
@@ -246,6 +256,7 @@ impl<P: Protocol> Run<P> {
     pub fn apply(&mut self, command: Command) {
         // Whoever acts has decided: there is nothing to redo on this way.
         self.undone.clear();
+        self.on_events_changed();
         let at = self.cursor;
         // Behind a cut it is the branch itself that goes on in another way: undo leads back into
         // it.

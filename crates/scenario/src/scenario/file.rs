@@ -113,7 +113,7 @@ fn read(text: &str, demand: Demand) -> Read<Scenario> {
 }
 
 /// All that a file may have.
-const FIELDS: [&str; 21] = [
+const FIELDS: [&str; 22] = [
     "version",
     "id",
     "title",
@@ -132,6 +132,7 @@ const FIELDS: [&str; 21] = [
     "script",
     "asked",
     "notes",
+    "narration",
     "expect",
     "until",
     "$schema",
@@ -186,7 +187,7 @@ fn scenario(root: &Field, demand: Demand) -> Read<Scenario> {
 }
 
 /// A list that need not be there.
-fn list<T>(
+pub(super) fn list<T>(
     file: &Object,
     name: &'static str,
     limit: usize,
@@ -401,7 +402,7 @@ fn note(field: &Field, demand: Demand) -> Read<Note> {
 }
 
 /// What a note speaks of need not be there: a run leaves the note out then, and says so.
-fn subject(field: &Field) -> Read<Subject> {
+pub(super) fn subject(field: &Field) -> Read<Subject> {
     let name = |field: Field| field.text(limits::NAME).map(Arc::from);
     if field.as_text().is_some() {
         return Ok(Subject::Process(name(*field)?));

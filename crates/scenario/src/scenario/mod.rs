@@ -22,6 +22,7 @@
 //! | `script` | what is done: `at`, `do`, and what that needs; `join` lets a `late` process in, `cancel` drops an `entry` of the script, counted from 0, or all that is left | nothing is done |
 //! | `asked` | what somebody did while it ran: as `script`, and each `after` so many events | nothing was done |
 //! | `notes` | `at` or `on` (`chosen`, `adopted`, `learned`, `violation`), `title`, `text`; in both `{P}` is the name of `P`, `{P.value}` the value that the script has it propose; `about`: what the note speaks of, processes by `id` and messages by `kind`, `from`, `to` and `nth` | none |
+//! | `narration` | notes that stay with their events, a title and a trimmed start and end; [`Narration::parse`] reads it | the timed `notes` apply |
 //! | `expect` | what comes out: `chosen`, `learned`, `violation`, where `null` is none; of `multi-paxos` also `log`, the chosen command of each slot, and `answered`, whether clients have all their replies | nothing fails |
 //! | `until` | when the run ends, in ms | 60,000 |
 //! | `$schema` | where `schema/scenario.schema.json` is, for editors; nothing is read from there | |
@@ -36,6 +37,7 @@ pub mod json;
 mod layout;
 mod library;
 pub mod limits;
+mod narration;
 mod play;
 mod played;
 mod quorums;
@@ -61,6 +63,7 @@ pub use layout::{PLANE_HEIGHT, PLANE_WIDTH, Place, tidy};
 #[doc(hidden)]
 pub use library::COURSE;
 pub use library::{BUILT_IN, FIRST, GROUPS, LESSONS, LIVE, Lesson, built_in, first};
+pub use narration::{Anchor, EventNote, Narration};
 pub use play::{Limit, Meter, PlayError, Reached};
 pub use played::Played;
 #[doc(hidden)]

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use crate::protocol::AnyMessage;
 use crate::simulation::{Cluster, Event, Fact, Millis, Names, Phrase, is_blank};
 
-use super::{Asked, Expect, Expected, Limit, PlayError, Scenario};
+use super::{Asked, Expect, Expected, Limit, Narration, PlayError, Scenario};
 
 /// A run that was played: its scenario, all that happened, and the cluster at its end.
 #[derive(Clone, Debug)]
@@ -15,6 +15,7 @@ pub struct Played {
     events: Vec<Event>,
     /// From when to when a sequence diagram goes.
     part: RangeInclusive<Millis>,
+    narration: Option<Narration>,
 }
 
 impl Played {
@@ -42,6 +43,7 @@ impl Played {
             cluster,
             events,
             part: Millis(0)..=Millis(u64::MAX),
+            narration: None,
         })
     }
 
@@ -85,6 +87,24 @@ impl Played {
     /// included. The other formats have all of it.
     pub fn part(self, part: RangeInclusive<Millis>) -> Self {
         Self { part, ..self }
+    }
+
+    /// The same with an author's notes, which animations and the exported scenario carry. Their title becomes the
+    /// scenario's.
+    pub fn narrated(mut self, mut narration: Option<Narration>) -> Self {
+        if let Some(narration) = &mut narration {
+            self.scenario.notes.clear();
+            let title = std::mem::take(&mut narration.title);
+            if !is_blank(&title) {
+                self.scenario.title = title;
+            }
+        }
+        Self { narration, ..self }
+    }
+
+    /// The author's notes.
+    pub fn narration(&self) -> Option<&Narration> {
+        self.narration.as_ref()
     }
 
     /// The scenario.

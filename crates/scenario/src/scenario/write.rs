@@ -14,7 +14,7 @@ use super::settings::{chance_json, delay_json, named};
 use super::story::{Expected, Subject, When};
 
 /// JSON in the making.
-struct Out {
+pub(super) struct Out {
     text: String,
     /// Whether something stands before the next field or item, and so a comma is due.
     comma: bool,
@@ -28,7 +28,7 @@ impl Out {
         self.comma = true;
     }
 
-    fn name(&mut self, name: &str) {
+    pub(super) fn name(&mut self, name: &str) {
         self.next();
         if !self.text.ends_with(['{', '\n', ' ']) {
             self.text.push(' ');
@@ -37,18 +37,18 @@ impl Out {
         self.text.push_str(": ");
     }
 
-    fn text(&mut self, name: &str, text: &str) {
+    pub(super) fn text(&mut self, name: &str, text: &str) {
         self.name(name);
         quote(&mut self.text, text);
     }
 
     /// A field whose value is its own JSON.
-    fn raw(&mut self, name: &str, value: impl std::fmt::Display) {
+    pub(super) fn raw(&mut self, name: &str, value: impl std::fmt::Display) {
         self.name(name);
         let _ = write!(self.text, "{value}");
     }
 
-    fn object(&mut self, inside: impl FnOnce(&mut Self)) {
+    pub(super) fn object(&mut self, inside: impl FnOnce(&mut Self)) {
         self.text.push('{');
         self.comma = false;
         inside(self);
@@ -57,7 +57,7 @@ impl Out {
     }
 
     /// A list on one line.
-    fn list<T>(&mut self, items: &[T], each: impl Fn(&mut Self, &T)) {
+    pub(super) fn list<T>(&mut self, items: &[T], each: impl Fn(&mut Self, &T)) {
         self.text.push('[');
         for (index, item) in items.iter().enumerate() {
             if index > 0 {
@@ -70,7 +70,12 @@ impl Out {
     }
 
     /// A list of the top level, an item a line; left out if empty.
-    fn lines<T>(&mut self, name: &str, items: &[T], mut each: impl FnMut(&mut Self, &T)) {
+    pub(super) fn lines<T>(
+        &mut self,
+        name: &str,
+        items: &[T],
+        mut each: impl FnMut(&mut Self, &T),
+    ) {
         // Every file must have this field, also while nobody is on the stage.
         if items.is_empty() && name != "processes" {
             return;
@@ -88,7 +93,7 @@ impl Out {
     }
 
     /// The name of a field of the top level, on a line of its own.
-    fn line(&mut self, name: &str) {
+    pub(super) fn line(&mut self, name: &str) {
         self.next();
         self.text.push_str("\n  ");
         quote(&mut self.text, name);
@@ -125,13 +130,21 @@ impl Scenario {
     /// The scenario as JSON, which [`Scenario::parse`] reads as the same scenario, with places to
     /// the hundredth, if it keeps within [`limits`](super::limits). What is as it would be anyway is left out.
     pub fn to_json(&self) -> String {
-        write(self)
+        self.to_json_with(&|_| ())
+    }
+
+    /// The same with more fields at the end.
+    pub(super) fn to_json_with(&self, more: &dyn Fn(&mut Out)) -> String {
+        write(self, more)
     }
 }
 
-fn write(scenario: &Scenario) -> String {
+fn write(scenario: &Scenario, more: &dyn Fn(&mut Out)) -> String {
     let mut out = Out::new();
-    out.object(|out| whole(out, scenario));
+    out.object(|out| {
+        whole(out, scenario);
+        more(out);
+    });
     // The last line is the closing bracket.
     out.text.insert(out.text.len() - 1, '\n');
     out.text.push('\n');
@@ -291,7 +304,7 @@ fn settings(out: &mut Out, setup: &Setup) {
     });
 }
 
-fn subject(out: &mut Out, subject: &Subject) {
+pub(super) fn subject(out: &mut Out, subject: &Subject) {
     match subject {
         Subject::Process(name) => quote(&mut out.text, name),
         Subject::Message {

@@ -103,6 +103,19 @@ impl Format {
     }
 }
 
+/// A file of an export.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExportFile {
+    /// A name for it, safe on any system.
+    pub name: String,
+    /// What kind of file it is.
+    pub media_type: &'static str,
+    /// What is in it.
+    pub text: String,
+    /// What whoever takes it should know, if anything: a sentence.
+    pub note: Option<String>,
+}
+
 /// Why there is no export.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExportError {
@@ -134,9 +147,10 @@ impl fmt::Display for ExportError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ExportError::Format(name) => {
-                let known = Format::ALL.map(Format::name).join(", ");
+                let known = Format::ALL.map(Format::name).join(", ") + ", html";
                 let only = match &**name {
                     "png" => "; only the web page can export a png",
+                    "html" => "; `export::figure` exports html",
                     _ => "",
                 };
                 let name = quoted(name);

@@ -3,6 +3,7 @@
 //! Each format is text, made here without any library for drawing or parsing, so that the page and
 //! the command line give the same bytes. What users typed is escaped as each format wants it.
 
+mod figure;
 mod film;
 mod format;
 mod itf;
@@ -20,11 +21,14 @@ mod told;
 use paxos_sim::with_protocol;
 
 use crate::question::{Checkable, LogQuestion, Query, Question};
-use crate::scenario::{Played, Scenario, limits};
+use crate::scenario::{Narration, Played, Scenario, limits};
 
+pub use figure::figure;
 pub use film::Film;
-pub use format::{ExportError, Format};
+pub use format::{ExportError, ExportFile, Format};
 pub use names::stem;
+#[doc(hidden)]
+pub use names::stem_of;
 use specified::Specified;
 pub use svg::space_time_diagram;
 
@@ -41,19 +45,6 @@ impl tla::Module {
     }
 }
 
-/// A file of an export.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ExportFile {
-    /// A name for it, safe on any system.
-    pub name: String,
-    /// What kind of file it is.
-    pub media_type: &'static str,
-    /// What is in it.
-    pub text: String,
-    /// What whoever takes it should know, if anything: a sentence.
-    pub note: Option<String>,
-}
-
 /// The export of a run in this format.
 ///
 /// # Errors
@@ -61,7 +52,7 @@ pub struct ExportFile {
 /// format, or no scenario can hold it.
 pub fn export(format: Format, played: &Played) -> Result<Vec<ExportFile>, ExportError> {
     format.check(played)?;
-    let stem = names::stem(&played.scenario().id);
+    let stem = stem_of(played);
     let one = |ending: &str, media_type, text| {
         Ok(vec![ExportFile {
             name: format!("{stem}{ending}"),
@@ -90,7 +81,11 @@ pub fn export(format: Format, played: &Played) -> Result<Vec<ExportFile>, Export
             with_protocol!(played.scenario().setup.protocol, P => P::trace(played))?,
         ),
         Format::ShiViz => one(".log", "text/plain", shiviz::write(played)?),
-        Format::Scenario => one(".json", "application/json", scenario(played.scenario())?),
+        Format::Scenario => one(
+            ".json",
+            "application/json",
+            scenario(played.scenario(), played.narration())?,
+        ),
         Format::Tla => specification(played, &Query::default()),
     }
 }
@@ -127,8 +122,8 @@ pub fn log_model(played: &Played, question: &LogQuestion) -> Result<Vec<ExportFi
 }
 
 /// The scenario as text, if it could be read again.
-fn scenario(scenario: &Scenario) -> Result<String, ExportError> {
-    let text = scenario.to_json();
+fn scenario(scenario: &Scenario, narration: Option<&Narration>) -> Result<String, ExportError> {
+    let text = narration.map_or_else(|| scenario.to_json(), |it| it.to_json(scenario));
     let too_long = |limit, unit| ExportError::TooLong {
         format: "scenario",
         limit,
@@ -178,16 +173,19 @@ mod tests {
             })
         };
         long.asked = asked(limits::SCRIPT).collect();
-        let text = scenario(&long).expect("as long as it may be");
+        let text = scenario(&long, None).expect("as long as it may be");
         assert_eq!(Scenario::parse(&text), Ok(long.clone()));
         long.asked.extend(asked(1));
-        assert_eq!(scenario(&long), Err(too_long(limits::SCRIPT, "commands")));
+        assert_eq!(
+            scenario(&long, None),
+            Err(too_long(limits::SCRIPT, "commands"))
+        );
 
         let mut nobody = built_in("hello").unwrap();
         for name in ["A", "B", "C"] {
             nobody.remove(nobody.setup.id_of(name).unwrap());
         }
-        let error = scenario(&nobody).unwrap_err().to_string();
+        let error = scenario(&nobody, None).unwrap_err().to_string();
         assert!(
             error.starts_with("this run does not fit in a scenario file: processes"),
             "{error}"
@@ -206,8 +204,11 @@ mod tests {
         large.script.push(propose(1));
         let room = limits::FILE - large.to_json().len();
         large.script[10] = propose(1 + room);
-        assert_eq!(scenario(&large).map(|text| text.len()), Ok(limits::FILE));
+        assert_eq!(
+            scenario(&large, None).map(|text| text.len()),
+            Ok(limits::FILE)
+        );
         large.script[10] = propose(2 + room);
-        assert_eq!(scenario(&large), Err(too_long(limits::FILE, "bytes")));
+        assert_eq!(scenario(&large, None), Err(too_long(limits::FILE, "bytes")));
     }
 }

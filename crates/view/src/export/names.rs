@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::scenario::Played;
 use crate::simulation::shorten;
 
 /// The beginning of a file's name: what is safe of an id, on any system.
@@ -15,6 +16,16 @@ pub fn stem(id: &str) -> String {
         "" => "paxos".to_owned(),
         stem if is_device(stem) => format!("paxos-{stem}"),
         stem => stem.to_owned(),
+    }
+}
+
+/// The same for a run. An author's runs are named after their titles, because they often share an id.
+pub fn stem_of(played: &Played) -> String {
+    let words = played.title().split(|c: char| !c.is_ascii_alphanumeric());
+    let words: Vec<&str> = words.filter(|word| !word.is_empty()).take(8).collect();
+    match played.narration().is_some() && !words.is_empty() {
+        true => stem(&words.join("-").to_ascii_lowercase()),
+        false => stem(&played.scenario().id),
     }
 }
 

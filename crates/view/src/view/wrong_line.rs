@@ -19,7 +19,7 @@ pub struct WrongLine<'r> {
 /// The line of a log that is none, once it has been played; nothing in any other run.
 pub fn wrong_line(run: &Run) -> Option<WrongLine<'_>> {
     let scenario = run.scenario();
-    if scenario.id != TRACE {
+    if scenario.id != TRACE || run.narration().is_some() {
         return None;
     }
     let beat = run.beats().first()?;
@@ -38,7 +38,7 @@ pub fn wrong_line(run: &Run) -> Option<WrongLine<'_>> {
             sign: Sign::Violated,
             event,
         },
-        title: &scenario.notes[beat.note].title,
+        title: &run.stops().captions[beat.note][0],
     })
 }
 

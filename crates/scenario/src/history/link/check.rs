@@ -1,7 +1,7 @@
 //! What may stand in a scenario file may stand in a link, and nothing else.
 
-use crate::scenario::{Scenario, ScenarioError};
-use crate::simulation::{Command, Millis};
+use crate::scenario::{Narration, Scenario, ScenarioError};
+use crate::simulation::{Command, Millis, Setup};
 
 /// About so many characters of a scenario file are checked at once.
 const PIECE: usize = 500_000;
@@ -28,6 +28,12 @@ pub fn check(mut scenario: Scenario, script: &[(Millis, Command)]) -> Result<(),
         // Notes and expectations were looked at with the first piece.
         scenario = Scenario::new(scenario.setup, Vec::new());
     }
+}
+
+/// Checks a narration against the limits of a file.
+pub fn check_narration(narration: Option<&Narration>) -> Result<(), ScenarioError> {
+    let file = narration.map(|it| it.to_json(&Scenario::new(Setup::default(), Vec::new())));
+    file.map_or(Ok(()), |file| Narration::parse(&file).map(drop))
 }
 
 /// About how many characters a command takes in a file.

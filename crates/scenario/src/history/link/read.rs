@@ -7,10 +7,10 @@ use crate::history::branch::{Branch, Recorded};
 use crate::history::log::Log;
 use crate::history::run::restore::{Choices, Wrong};
 use crate::history::{BranchId, Position, Run};
-use crate::protocol::{ExtensionRule, Kind, LeaseTerms};
+use crate::protocol::{ExtensionRule, LeaseTerms};
 use crate::scenario::limits::LATEST;
 use crate::scenario::{
-    Asked, Expect, Expected, Note, Occasion, Place, Scenario, ScenarioError, Subject, When,
+    Asked, Expect, Expected, Narration, Note, Occasion, Place, Scenario, ScenarioError, When,
     built_in, tidy,
 };
 use crate::simulation::{
@@ -18,20 +18,23 @@ use crate::simulation::{
 };
 
 use super::bytes::{Reader, unpacked};
-use super::check::check;
+use super::check::{check, check_narration};
 use super::command::{Known, read as command, read_chance, read_delay};
 use super::limits::{LinkLimits, Version};
+use super::narration;
 use super::wire::{
-    BACKOFFS, INVARIANTS, KINDS, OCCASIONS, OTHER_SCRIPTS, PROTOCOLS, RENAMED_VALUES, next_name,
+    BACKOFFS, INVARIANTS, OCCASIONS, OTHER_SCRIPTS, PROTOCOLS, RENAMED_VALUES, next_name,
 };
 
 pub fn run(version: Version, bytes: &[u8], limits: &mut LinkLimits) -> Result<Run, ScenarioError> {
     // That its commands can happen like that is found out by playing them.
-    let choices = choices(version, &mut Reader::new(bytes), limits)?;
-    Run::rebuild(choices, &mut limits.playing).map_err(|Wrong { branch, why }| {
+    let (choices, narration) = choices(version, &mut Reader::new(bytes), limits)?;
+    let mut run = Run::rebuild(choices, &mut limits.playing).map_err(|Wrong { branch, why }| {
         let which = branch.map_or(0, |index| index + 1);
         ScenarioError(format!("the link's branch {which} {why}"))
-    })
+    })?;
+    run.set_narration(narration);
+    Ok(run)
 }
 
 /// What a link says, once it is well formed and what it says may stand in a scenario file.
@@ -39,7 +42,7 @@ fn choices(
     version: Version,
     from: &mut Reader,
     limits: &LinkLimits,
-) -> Result<Choices, ScenarioError> {
+) -> Result<(Choices, Option<Narration>), ScenarioError> {
     let mut setup = Setup::default();
     if version == Version::Two {
         setup.protocol = from.listed(&PROTOCOLS).unwrap_or_default();
@@ -80,6 +83,7 @@ fn choices(
     }
     let (shown, cursor, cut) = view(from, &branches);
     additions(from, &known, &mut scenario);
+    let narration = from.has_more().then(|| narration::read(from));
     scenario.setup = setup;
     let script = (&*scenario.id, scenario.script.len());
     // The notes of today tell another run than that of a link from then.
@@ -90,18 +94,21 @@ fn choices(
     if let Some(why) = from.end() {
         return Err(ScenarioError(format!("the link's {why}")));
     }
-    if let Err(ScenarioError(why)) = check(scenario.clone(), &all) {
+    if let Err(ScenarioError(why)) =
+        check(scenario.clone(), &all).and(check_narration(narration.as_ref()))
+    {
         return Err(ScenarioError(format!(
             "the link's scenario is invalid: {why}"
         )));
     }
-    Ok(Choices {
+    let choices = Choices {
         scenario: Arc::new(scenario),
         branches,
         shown,
         cut,
         cursor,
-    })
+    };
+    Ok((choices, narration))
 }
 
 /// What the first links did not have: they end before it, and so does one that has none of it.
@@ -112,7 +119,7 @@ fn additions(from: &mut Reader, known: &Known, scenario: &mut Scenario) {
     scenario.asked = asked(from, known);
     if from.has_more() {
         let notes = scenario.notes.iter_mut();
-        notes.for_each(|note| note.about = from.list(subject));
+        notes.for_each(|note| note.about = from.list(narration::read_subject));
         if from.has_more() {
             let command = |from: &mut Reader| from.maybe(|from| Arc::from(from.text()));
             scenario.expect.log = from.maybe(|from| from.list(command));
@@ -175,19 +182,6 @@ fn asked(from: &mut Reader, known: &Known) -> Vec<Asked> {
             command: command(from, known),
         }
     })
-}
-
-/// Something that a note speaks of.
-fn subject(from: &mut Reader) -> Subject {
-    match from.flag() {
-        false => Subject::Process(from.text().into()),
-        true => Subject::Message {
-            kind: from.listed(&KINDS).unwrap_or(Kind::Prepare),
-            from: from.text().into(),
-            to: from.text().into(),
-            nth: from.number(),
-        },
-    }
 }
 
 /// Where processes stand whom nobody has moved: as in the library's scenario those that are the

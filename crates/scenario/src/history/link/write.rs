@@ -6,13 +6,14 @@ use crate::base::ProcessId;
 use crate::history::branch::{Branch, Recorded};
 use crate::history::{BranchId, Position, Run};
 use crate::protocol::Extensions;
-use crate::scenario::{Asked, Expect, Expected, Note, Place, Scenario, Subject, When, built_in};
+use crate::scenario::{Asked, Expect, Expected, Place, Scenario, When, built_in};
 use crate::simulation::{Command, PrepareTo, ProcessSpec, Roles, Setup, Uneven};
 
 use super::bytes::{Writer, packed, place};
 use super::command::{Known, write as command, write_chance, write_delay};
+use super::narration;
 use super::read::usual_places;
-use super::wire::{BACKOFFS, INVARIANTS, KINDS, OCCASIONS, PROTOCOLS, is_version_one, next_name};
+use super::wire::{BACKOFFS, INVARIANTS, OCCASIONS, PROTOCOLS, is_version_one, next_name};
 
 pub fn run(run: &Run) -> Vec<u8> {
     let scenario = &**run.scenario();
@@ -65,14 +66,16 @@ pub fn run(run: &Run) -> Vec<u8> {
     out.maybe(run.cut(), |out, cut| position(out, cut, end));
     let own = library.is_none_or(|library| library.notes != scenario.notes);
     let Expect { log, answered, .. } = &scenario.expect;
-    let expects = log.is_some() || answered.is_some();
+    let expects = log.is_some() || answered.is_some() || run.narration().is_some();
     let speaks = expects || own && scenario.notes.iter().any(|note| !note.about.is_empty());
     // These stand at the end, where older links end. Each can be found only behind the one before.
     if speaks || !scenario.asked.is_empty() {
         asked(out, &scenario.asked, &known);
     }
     if speaks {
-        scenario.notes.iter().for_each(|note| about(out, note));
+        for note in &scenario.notes {
+            out.list(note.about.iter(), narration::write_subject);
+        }
     }
     if expects {
         out.maybe(log.as_ref(), |out, log| {
@@ -81,6 +84,9 @@ pub fn run(run: &Run) -> Vec<u8> {
             });
         });
         out.maybe(*answered, |out, answered| out.byte(answered.into()));
+    }
+    if let Some(narration) = run.narration() {
+        narration::write(out, narration);
     }
     std::mem::take(&mut out.0)
 }
@@ -93,28 +99,6 @@ fn asked(out: &mut Writer, asked: &[Asked], known: &Known) {
         out.signed(asked.after.wrapping_sub(events) as i64);
         (time, events) = (asked.at.0, asked.after);
         command(out, &asked.command, known);
-    });
-}
-
-/// What a note speaks of.
-fn about(out: &mut Writer, note: &Note) {
-    out.list(note.about.iter(), |out, subject| match subject {
-        Subject::Process(name) => {
-            out.byte(0);
-            out.text(name);
-        }
-        Subject::Message {
-            kind,
-            from,
-            to,
-            nth,
-        } => {
-            out.byte(1);
-            out.byte(place(&KINDS, kind));
-            out.text(from);
-            out.text(to);
-            out.number(*nth);
-        }
     });
 }
 

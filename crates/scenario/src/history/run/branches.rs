@@ -258,6 +258,7 @@ impl<P: Protocol> Run<P> {
             self.cursor = branch.end;
         }
         self.cut = place.cut;
+        self.on_events_changed();
         // A run from elsewhere may name a branch on which that place is not.
         self.go(self.nearest(place.cursor));
     }

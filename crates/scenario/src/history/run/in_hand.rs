@@ -39,6 +39,7 @@ impl Run {
         self.walk(self.cursor(), |command, cluster, events| {
             hand.follow(command.or(workload(cluster, events).as_ref()), events)
         });
+        hand.run.narration.clone_from(&self.narration);
         Ok(hand.run)
     }
 

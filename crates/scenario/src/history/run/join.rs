@@ -125,6 +125,7 @@ impl Run {
             // It is the same run to all who have its id.
             id: self.id,
             next_branch: self.next_branch,
+            narration: self.narration.take(),
             ..again
         };
         Ok(())

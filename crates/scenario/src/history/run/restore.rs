@@ -94,6 +94,7 @@ impl Run {
         mine.setup == its.setup
             && mine.script == its.script
             && mine.asked == its.asked
+            && self.narration == other.narration
             && self.branches.len() == other.branches.len()
             && self.branches.iter().zip(&other.branches).all(same)
     }

@@ -17,11 +17,11 @@ fn moment(beat: &Beat) -> Position {
 }
 
 impl Run {
-    /// The beats of the run as its scenario has them, and the notes that are left out.
+    /// The beats of the run's narration or else of its scenario, and the notes that are left out.
     ///
     /// The first time, this plays the scenario as far as its last note.
     pub fn story(&self) -> &Arc<Story> {
-        self.story.get_or_init(|| Arc::new(self.scenario.story()))
+        &self.stops().story
     }
 
     /// The beats, in their order.
@@ -56,9 +56,10 @@ impl Run {
     }
 
     /// Whether somebody did something in the run up to the moment that is shown: what the
-    /// scenario's notes say need not be so any more.
+    /// scenario's notes say need not be so any more. A narration follows the run, so it is never out of date.
     pub fn is_changed(&self) -> bool {
         let asked = self.scenario.asked.first();
+        let asked = asked.filter(|_| self.narration.is_none());
         self.is_changed_at(self.cursor)
             || asked.is_some_and(|asked| {
                 let events = self.events().len() as u64;
@@ -69,15 +70,20 @@ impl Run {
     /// Whether the shown line reaches this beat before the user's first command.
     #[doc(hidden)]
     pub fn leads_to_beat(&self, beat: usize) -> bool {
-        let first = self.commands().next();
-        let is_before = |beat| first.is_none_or(|(at, _)| moment(beat) <= at);
+        let first = self.first_change();
+        let is_before = |beat| first.is_none_or(|at| moment(beat) <= at);
         self.beats().get(beat).is_some_and(is_before)
     }
 
     /// Whether the reader did something on the shown line before this place.
     fn is_changed_at(&self, place: Position) -> bool {
-        let first = self.commands().next();
-        first.is_some_and(|(at, _)| at.steps < place.steps)
+        self.first_change().is_some_and(|at| at.steps < place.steps)
+    }
+
+    /// Where the shown line leaves the run that its notes are about.
+    fn first_change(&self) -> Option<Position> {
+        let (at, _) = self.commands().next()?;
+        self.narration.is_none().then_some(at)
     }
 
     /// The time of the next beat, if it comes before whatever happens next.

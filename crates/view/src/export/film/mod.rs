@@ -5,6 +5,7 @@
 
 mod caption;
 mod piece;
+mod script;
 mod shooting;
 mod stage;
 mod style;
@@ -12,8 +13,8 @@ mod style;
 use std::fmt::Write as _;
 
 use crate::base::hundredths;
-use crate::history::{Position, Run};
-use crate::scenario::{Limit, Played};
+use crate::history::{Caption, Run};
+use crate::scenario::{Played, reading};
 use crate::simulation::visible;
 use crate::view::description::Described;
 use crate::view::geometry::px;
@@ -23,9 +24,13 @@ use super::markup::escape;
 use super::names::put;
 use super::style::{BASE, BASE_DARK};
 use super::told::told;
-use piece::{FADE, Piece, TIMING};
-use shooting::{Shooting, Shot};
-use style::{DARK, STYLE};
+use piece::{FADE, Piece, Track};
+
+pub(super) use piece::TIMING;
+pub(super) use script::Script;
+pub(super) use shooting::Shot;
+pub(super) use stage::Size;
+pub(super) use style::{DARK, STYLE};
 
 /// Its size: as wide as a README shows a picture, and in the form of a screen.
 const WIDTH: u32 = 960;
@@ -36,11 +41,9 @@ const STAGE: f64 = 424.0;
 /// Room beside what is written below.
 const MARGIN: f64 = 24.0;
 /// The size of the stage, and where captions begin and how wide they are.
-const SIZE: (f64, f64) = (WIDTH as f64, STAGE);
+const SIZE: Size = Size::beside(WIDTH as f64, STAGE);
 const BELOW: ((f64, f64), f64) = ((MARGIN, STAGE + 32.0), WIDTH as f64 - 2.0 * MARGIN);
 const DESCRIPTION: &str = "An animation of the run's processes and their messages.";
-/// More events than this make a film that nobody sees to its end, and that browsers show badly.
-const EVENTS: usize = 1_500;
 
 /// How often the line of time grows in still drawings, in milliseconds.
 const TICK: u32 = 240;
@@ -58,31 +61,22 @@ impl Film {
     /// # Errors
     /// If they are too many.
     pub fn of(format: &'static str, played: &Played, events: usize) -> Result<Self, ExportError> {
-        let events = events.min(played.events().len());
-        check_length(format, events)?;
-        let scenario = played.scenario();
-        let mut shooting = Shooting::new(scenario, played.title(), SIZE, BELOW);
-        let mut seen = 0;
-        // It was played before, and so it can be played again.
-        if let Ok(cluster) = scenario.cluster() {
-            shooting.see(&cluster, &[], cluster.next_due().is_none());
-            let _ = scenario.play_within(Limit::default(), |cluster, more| {
-                if seen < events {
-                    seen += more.len();
-                    let next = cluster.next_due().filter(|due| *due <= scenario.until);
-                    shooting.see(cluster, more, next.is_none());
-                }
-            });
-        }
+        let script = Script::of(format, played, events)?;
         let mut description = String::from(DESCRIPTION);
-        for (_, says) in told(played, events) {
-            let _ = write!(description, " {says}");
+        if played.narration().is_some() {
+            for beat in &script.stops.story.beats {
+                let _ = write!(
+                    description,
+                    " {}",
+                    visible(&script.stops.captions[beat.note][1])
+                );
+            }
+        } else {
+            for (_, says) in told(played, events) {
+                let _ = write!(description, " {says}");
+            }
         }
-        Ok(Self {
-            title: visible(played.title()),
-            description,
-            shot: shooting.end(),
-        })
+        Ok(Self::of_script(&script, played.title(), description))
     }
 
     /// Of everything that is recorded on the shown branch of a run, which may be of an
@@ -91,25 +85,28 @@ impl Film {
     /// # Errors
     /// If it has too many events.
     pub fn of_run<P: Described>(run: &Run<P>) -> Result<Self, ExportError> {
-        check_length("svg-animated", run.recorded().len())?;
-        let (scenario, end) = (run.scenario(), run.end().steps);
-        let mut shooting = Shooting::new(scenario, &scenario.title, SIZE, BELOW);
-        let mut replay = run.clone();
-        replay.seek_to(Position::default());
-        shooting.see(replay.cluster(), &[], end == 0);
-        while replay.cursor().steps < end && replay.step() {
-            let events = replay.events().range(replay.last_step()..usize::MAX);
-            shooting.see(
-                replay.cluster(),
-                &events.to_vec(),
-                replay.cursor().steps == end,
-            );
+        let script = Script::of_run(run)?;
+        Ok(Self::of_script(&script, run.title(), DESCRIPTION.into()))
+    }
+
+    fn of_script<P: Described>(script: &Script<P>, title: &str, description: String) -> Self {
+        let opening = [title.to_owned(), String::new()];
+        let lead = match script.opens_with_caption() {
+            true => 0,
+            false => reading(&opening).as_millis() as u32,
+        };
+        let mut shot = script.shoot(SIZE, lead);
+        write_below(&mut shot, (&opening, lead), &script.stops.captions);
+        Self {
+            title: visible(title),
+            description,
+            shot,
         }
-        Ok(Self {
-            title: visible(&scenario.title),
-            description: DESCRIPTION.into(),
-            shot: shooting.end(),
-        })
+    }
+
+    /// What happens in it, for those who cannot see it.
+    pub fn description(&self) -> &str {
+        &self.description
     }
 
     /// How long it takes, in milliseconds.
@@ -120,30 +117,8 @@ impl Film {
     /// A drawing that moves by itself, again and again; where nothing moves, or nobody wants that, it shows the end.
     #[inline(never)]
     pub fn animated(&self) -> String {
-        // By their numbers: what moves alike moves by the same key frames.
-        let mut moves: Vec<String> = Vec::new();
-        let mut body = String::new();
-        for piece in &self.shot.pieces {
-            let keys = keys(piece, self.shot.duration);
-            if keys.is_empty() {
-                body += &piece.markup;
-                body.push('\n');
-                continue;
-            }
-            let known = moves.iter().position(|known| *known == keys);
-            let name = known.unwrap_or_else(|| {
-                moves.push(keys);
-                moves.len() - 1
-            });
-            let _ = write!(body, "<g class=\"f k{name}\"");
-            if !piece.stays() {
-                body.push_str(" opacity=\"0\"");
-            }
-            if let Some((_, place)) = piece.way.last() {
-                let _ = write!(body, " transform=\"translate({place})\"");
-            }
-            let _ = writeln!(body, ">{}</g>", piece.markup);
-        }
+        let mut moves = Vec::new();
+        let body = animate(&self.shot, &mut moves);
         let seconds = hundredths(f64::from(self.shot.duration) / 1_000.0);
         let mut rules = format!(
             ".f,.past{{animation:{seconds}s {TIMING} infinite}}.past{{animation-name:past;animation-timing-function:linear}}\n\
@@ -202,15 +177,69 @@ impl Film {
     }
 }
 
-fn check_length(format: &'static str, events: usize) -> Result<(), ExportError> {
-    match events > EVENTS {
-        true => Err(ExportError::TooLong {
-            format,
-            limit: EVENTS,
-            unit: "events",
-        }),
-        false => Ok(()),
+/// Adds the captions and the outcome below the stage. The title is read during the lead, if there is one.
+fn write_below(shot: &mut Shot, (opening, lead): (&Caption, u32), captions: &[Caption]) {
+    let [mut told, mut state] = [(); 2].map(|()| Track {
+        waits: FADE,
+        ..Track::default()
+    });
+    let ((x, y), room) = BELOW;
+    let cues = shot
+        .cues
+        .iter()
+        .map(|cue| (&captions[cue.note], cue.from, cue.until));
+    for (caption, from, until) in (lead > 0)
+        .then_some((opening, 0, lead))
+        .into_iter()
+        .chain(cues)
+    {
+        let pages = caption::pages(caption, (x, y), room);
+        let each = (until - from) / pages.len().max(1) as u32;
+        told.show(from, pages.first().cloned().unwrap_or_default());
+        for (index, page) in (0..).zip(pages).skip(1) {
+            told.show(from + index * each, page);
+        }
     }
+    for (at, outcome) in &shot.outcomes {
+        let markup = outcome.as_ref().map(|(says, is_violation)| {
+            let class = if *is_violation { "bad" } else { "gives-way" };
+            let (x, y, says) = (hundredths(x + room), hundredths(y), escape(says));
+            format!(
+                "<text class=\"outcome {class}\" x=\"{x}\" y=\"{y}\" font-size=\"15\">{says}</text>"
+            )
+        });
+        state.show(*at, markup.unwrap_or_default());
+    }
+    shot.pieces
+        .extend(told.pieces.into_iter().chain(state.pieces));
+}
+
+/// The markup of a shot. A piece that changes has the class `k<n>`, where `moves[n]` has its keyframes.
+#[inline(never)]
+pub(super) fn animate(shot: &Shot, moves: &mut Vec<String>) -> String {
+    let mut body = String::new();
+    for piece in &shot.pieces {
+        let keys = keys(piece, shot.duration);
+        if keys.is_empty() {
+            body += &piece.markup;
+            body.push('\n');
+            continue;
+        }
+        let known = moves.iter().position(|known| *known == keys);
+        let name = known.unwrap_or_else(|| {
+            moves.push(keys);
+            moves.len() - 1
+        });
+        let _ = write!(body, "<g class=\"f k{name}\"");
+        if !piece.stays() {
+            body.push_str(" opacity=\"0\"");
+        }
+        if let Some((_, place)) = piece.way.last() {
+            let _ = write!(body, " transform=\"translate({place})\"");
+        }
+        let _ = writeln!(body, ">{}</g>", piece.markup);
+    }
+    body
 }
 
 /// The key frames of a piece, in a film of this length; none if it never changes.

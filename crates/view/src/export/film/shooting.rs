@@ -5,19 +5,18 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::hundredths;
-use crate::export::markup::escape;
-use crate::scenario::Scenario;
+use crate::scenario::{Beat, Scenario};
 use crate::simulation::{Cluster, Event, Fact, LossReason, MessageId};
+use crate::view::area::Area;
 use crate::view::description::Described;
 use crate::view::flights::Flight;
 use crate::view::geometry::{Point, Way};
+use crate::view::pose::SIGN;
 use crate::view::scene::Layer;
 use crate::view::style::Style;
 
-use super::caption::Captions;
 use super::piece::{FADE, Piece, Track};
-use super::stage::{Part, Stage, message};
+use super::stage::{Part, Size, Stage, message};
 
 /// How long a message flies at least, in milliseconds of the film.
 pub const SHORTEST: u32 = 1_200;
@@ -42,6 +41,8 @@ const REST: u32 = 3_500;
 struct Aloft {
     id: MessageId,
     markup: String,
+    /// Half of its width and height.
+    half: (f64, f64),
     way: Way,
     /// Where it can be read.
     pose: Point,
@@ -100,10 +101,29 @@ impl Aloft {
     }
 }
 
+/// When a caption is read, in milliseconds.
+pub struct Cue {
+    /// Which caption.
+    pub note: usize,
+    /// When it appears.
+    pub from: u32,
+    /// When the picture has come to rest.
+    pub rest: u32,
+    /// When the picture moves on.
+    pub until: u32,
+}
+
 /// What is seen, in the order in which it is painted.
+#[derive(Default)]
 pub struct Shot {
-    /// All parts.
+    /// All parts of the stage.
     pub pieces: Vec<Piece>,
+    /// The captions.
+    pub cues: Vec<Cue>,
+    /// Each change of what holds for the whole cluster: when, what, and whether it is a violation.
+    pub outcomes: Vec<(u32, Option<(String, bool)>)>,
+    /// The width and height of the stage with its panel.
+    pub size: (f64, f64),
     /// How long it takes, in milliseconds.
     pub duration: u32,
 }
@@ -112,66 +132,76 @@ pub struct Shot {
 pub struct Shooting<'a, P: Described> {
     scenario: &'a Scenario,
     stage: Stage<'a, P>,
-    captions: Captions<'a>,
-    /// Where captions begin, and how wide they are.
-    below: ((f64, f64), f64),
+    /// How long the first picture stands still.
+    lead: u32,
     /// When the next thing can happen.
     now: u32,
-    steps: u64,
     parts: BTreeMap<Part, Track>,
-    told: Track,
-    state: Track,
+    shot: Shot,
     aloft: Vec<Aloft>,
     landed: Vec<Piece>,
 }
 
 impl<'a, P: Described> Shooting<'a, P> {
-    /// Before the run, on a stage of this size, with captions at this place.
-    pub fn new(
-        scenario: &'a Scenario,
-        title: &'a str,
-        size: (f64, f64),
-        below: ((f64, f64), f64),
-    ) -> Self {
-        let text = || Track {
-            waits: FADE,
-            ..Track::default()
-        };
+    /// Before the run, on a stage of this size.
+    pub fn new(scenario: &'a Scenario, size: Size, lead: u32) -> Self {
         Self {
             scenario,
             stage: Stage::new(scenario, size),
-            captions: Captions::of(scenario, title),
-            below,
+            lead,
             now: 0,
-            steps: 0,
             parts: BTreeMap::new(),
-            told: text(),
-            state: text(),
+            shot: Shot::default(),
             aloft: Vec::new(),
             landed: Vec::new(),
         }
     }
 
-    /// Sees the cluster after a step that has brought these events, before the first one without any; `over` if it was
-    /// the last.
+    /// Sees the cluster after a step that has brought these events, and stops for these beats. The first call has no
+    /// events.
     #[inline(never)]
-    pub fn see(&mut self, cluster: &Cluster<P>, events: &[Event<P>], over: bool) {
+    pub fn see(&mut self, cluster: &Cluster<P>, events: &[Event<P>], beats: &[Beat]) {
         let at = self.time_of(events);
         self.now = at;
         self.end_flights(cluster, events, at);
-        let captions = self.captions.at(self.steps, cluster, events, over);
-        self.steps += 1;
         let is_new = events
             .iter()
             .any(|event| matches!(event.fact, Fact::Sent(_) | Fact::Duplicated { .. }));
-        let (parts, flights) = self.stage.see(cluster, is_new || !captions.is_empty());
+        let wants_flights = is_new || events.is_empty() || !beats.is_empty();
+        let (parts, flights) = self.stage.see(cluster, wants_flights);
         self.begin_flights(&flights, at);
-        for caption in &captions {
-            self.told
-                .show(self.now, caption.draw(self.below.0, self.below.1));
-            self.hold(&flights, caption.reading);
+        self.now += std::mem::take(&mut self.lead);
+        for beat in beats {
+            let from = self.now;
+            let rest = self.hold(&flights, beat.reading.as_millis() as u32);
+            let (note, until) = (beat.note, self.now);
+            self.shot.cues.push(Cue {
+                note,
+                from,
+                rest,
+                until,
+            });
+            let markup = self.stage.pointers(&beat.about, &|id| {
+                let aloft = self.aloft.iter().find(|aloft| aloft.id == id)?;
+                let ((w, h), at) = (aloft.half, aloft.stops.last()?.2);
+                Some(Area { at, w, h })
+            });
+            if !markup.is_empty() {
+                self.land(Piece {
+                    to: until,
+                    ..Piece::still(markup, rest - FADE)
+                });
+            }
         }
-        self.state.show(at, self.state_of(cluster));
+        let outcome = P::outcome(cluster);
+        if self
+            .shot
+            .outcomes
+            .last()
+            .is_none_or(|last| last.1 != outcome)
+        {
+            self.shot.outcomes.push((at, outcome));
+        }
         self.show(at, parts);
     }
 
@@ -196,11 +226,11 @@ impl<'a, P: Described> Shooting<'a, P> {
         let mut pieces: Vec<Piece> = below.into_iter().flat_map(|(_, it)| it.pieces).collect();
         pieces.append(&mut self.landed);
         pieces.extend(above.into_iter().flat_map(|(_, it)| it.pieces));
-        pieces.append(&mut self.told.pieces);
-        pieces.append(&mut self.state.pieces);
         Shot {
             pieces,
+            size: self.stage.whole,
             duration: self.now + REST,
+            ..self.shot
         }
     }
 
@@ -320,6 +350,10 @@ impl<'a, P: Described> Shooting<'a, P> {
             .map(|(flight, index)| Aloft {
                 id: flight.envelope.id,
                 markup: message(flight),
+                half: match flight.labelled && !flight.envelope.message.is_quiet {
+                    true => flight.half,
+                    false => (SIGN, SIGN),
+                },
                 way: flight.way,
                 pose: flight.pose.at,
                 // However many there are, the last is not left behind.
@@ -330,9 +364,9 @@ impl<'a, P: Described> Shooting<'a, P> {
         self.aloft.extend(new);
     }
 
-    /// The picture stands still, with all messages where they can be read, until a text is read.
+    /// The picture stands still, with all messages where they can be read, until a text is read. Returns from when.
     #[inline(never)]
-    fn hold(&mut self, flights: &[Flight<Style>], reading: u32) {
+    fn hold(&mut self, flights: &[Flight<Style>], reading: u32) -> u32 {
         // Whoever has just left needs more time to get there.
         let just_left = self.aloft.iter().filter(|aloft| aloft.stops.is_empty());
         let lead = just_left.map(|aloft| aloft.since + HALF).max();
@@ -351,19 +385,6 @@ impl<'a, P: Described> Shooting<'a, P> {
             }
         }
         self.now = until;
-    }
-
-    /// What is true of the whole cluster, whoever knows it.
-    #[inline(never)]
-    fn state_of(&self, cluster: &Cluster<P>) -> String {
-        let Some((says, is_violation)) = P::outcome(cluster) else {
-            return String::new();
-        };
-        let class = if is_violation { "bad" } else { "gives-way" };
-        let ((x, y), room) = self.below;
-        let (x, y, says) = (hundredths(x + room), hundredths(y), escape(&says));
-        format!(
-            "<text class=\"outcome {class}\" x=\"{x}\" y=\"{y}\" font-size=\"15\">{says}</text>"
-        )
+        from
     }
 }

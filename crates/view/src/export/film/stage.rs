@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::export::markup::markup;
-use crate::scenario::Scenario;
-use crate::simulation::{Cluster, Envelope, LossReason};
+use crate::scenario::{About, Scenario};
+use crate::simulation::{Cluster, Envelope, LossReason, MessageId};
+use crate::view::area::Area;
 use crate::view::description::{Described, Moment};
 use crate::view::element::Element;
 use crate::view::flights::Flight;
 use crate::view::frame::{Frame, View};
-use crate::view::geometry::{Point, Way};
+use crate::view::geometry::{Point, Shape, Way};
 use crate::view::registry::profile;
 use crate::view::scene::message::Appearance;
 use crate::view::scene::{self, Extent, Focus, Layer, Layout, Scene, cross};
@@ -30,10 +31,44 @@ pub enum Part {
     Panel(usize),
 }
 
+/// The room for a stage, and where a protocol's panel goes.
+#[derive(Clone, Copy)]
+pub struct Size {
+    width: f64,
+    height: f64,
+    is_stacked: bool,
+}
+
+impl Size {
+    /// The panel is at the right. The picture gets wider if that would leave the stage too little room.
+    pub const fn beside(width: f64, height: f64) -> Self {
+        Self {
+            width,
+            height,
+            is_stacked: false,
+        }
+    }
+
+    /// The panel is below the stage, and the picture is as wide as the panel.
+    pub const fn stacked(width: f64, height: f64) -> Self {
+        Self {
+            is_stacked: true,
+            ..Self::beside(width, height)
+        }
+    }
+}
+
+/// The least width of a stage beside a panel, and the heights of a stage and a panel that are stacked.
+const NARROWEST: f64 = 360.0;
+const STACKED: (f64, f64) = (330.0, 250.0);
+
 /// The stage of one scenario.
 pub struct Stage<'a, P: Described> {
     scenario: &'a Scenario,
     size: Frame,
+    /// The width and height of the stage with its panel.
+    pub whole: (f64, f64),
+    is_stacked: bool,
     scenes: scene::Stage<P>,
     /// The latest scene.
     shown: Option<(Layout, Scene)>,
@@ -43,11 +78,23 @@ pub struct Stage<'a, P: Described> {
 
 impl<'a, P: Described> Stage<'a, P> {
     /// The stage in this size.
-    pub fn new(scenario: &'a Scenario, (width, height): (f64, f64)) -> Self {
-        let panel = profile(scenario.setup.protocol).panel.unwrap_or(0.0);
+    pub fn new(scenario: &'a Scenario, size: Size) -> Self {
+        let Size { width, height, .. } = size;
+        let (stage, whole) = match profile(scenario.setup.protocol).panel {
+            None => (Frame::new(width, height), (width, height)),
+            Some(panel) if size.is_stacked => {
+                (Frame::new(panel, STACKED.0), (panel, STACKED.0 + STACKED.1))
+            }
+            Some(panel) => {
+                let width = (width - panel).max(NARROWEST);
+                (Frame::new(width, height), (width + panel, height))
+            }
+        };
         Self {
             scenario,
-            size: Frame::new(width - panel, height),
+            size: stage,
+            whole,
+            is_stacked: size.is_stacked,
             scenes: scene::Stage::default(),
             shown: None,
             written: BTreeMap::new(),
@@ -92,14 +139,42 @@ impl<'a, P: Described> Stage<'a, P> {
                 markup(&timer.draw().set("stroke-dasharray", dashes)),
             ));
         }
-        let rows = P::panel(&moment, frame).into_iter().enumerate();
-        parts.extend(rows.map(|(index, row)| (Part::Panel(index), markup(&row))));
+        let (beside, below) = match self.is_stacked {
+            true => (Frame::new(0.0, STACKED.1), STACKED.0),
+            false => (frame, 0.0),
+        };
+        for (index, row) in P::panel(&moment, beside).into_iter().enumerate() {
+            let at = Point { x: 0.0, y: below };
+            let row = Element::new("g", &[]).placed(at, 1.0).with(row);
+            parts.push((Part::Panel(index), markup(&row)));
+        }
         let most = if wants_flights { usize::MAX } else { 0 };
         let mut flights = scene.flights(&moment, placement, most, true);
         // A message to oneself takes no time, and is not seen flying.
         flights.retain(|flight| !flight.envelope.is_own());
         self.shown = Some((layout, scene));
         (parts, flights)
+    }
+
+    /// Outlines the processes and the resting messages that a caption is about.
+    pub fn pointers(&self, about: &[About], resting: &dyn Fn(MessageId) -> Option<Area>) -> String {
+        let outline = |about: &About| {
+            let (at, shape) = match *about {
+                About::Process(id) => {
+                    let placement = self.shown.as_ref()?.0.placement(&[]);
+                    let figure = placement.figures[usize::from(id.0)];
+                    placement.is_on_stage(id).then_some(figure)?
+                }
+                About::Message(id) => resting(id).map(|it| (it.at, Shape::Box(it.w, it.h)))?,
+            };
+            let area = Area::around((at, shape)).grown(4.0);
+            let corner = match shape {
+                Shape::Box(..) => 16.0,
+                _ => area.w,
+            };
+            Some(markup(&Element::rectangle(&["pointer"], area, corner)))
+        };
+        about.iter().filter_map(outline).collect()
     }
 
     /// Where a message ends that is lost on arrival, so that its cross covers no text.

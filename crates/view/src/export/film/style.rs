@@ -26,7 +26,7 @@ pub const STYLE: &str = "\
 .body{fill:#fff;stroke:currentColor;stroke-width:2}.heading,.filled .body,.heartbeat .body{fill:currentColor}.filled .body{stroke-dasharray:none}
 .inlay{fill:none;stroke:#fff}.flight text{font-size:13px}.flight .ballot{fill:inherit}.filled text{fill:#fff}.quiet{opacity:.6}
 .server .caption,.bare .caption{paint-order:stroke;stroke:#fbfaf7;stroke-width:4px;stroke-linejoin:round}.server tspan{stroke-dasharray:none}
-.time{fill:#e2dfd6}.past{fill:#855c00}
+.pointer{fill:none;stroke:#0b62a8;stroke-width:5;opacity:.45}.time{fill:#e2dfd6}.past{fill:#855c00}
 ";
 
 /// What of it is otherwise in the dark.
@@ -37,5 +37,5 @@ pub const DARK: &str = "\
 .learned .lone,.learned .outline.ring{fill:#14301f;stroke:#6fd0a3}circle.grant{stroke:#6fd0a3}.lease,.inlay{stroke:#262c37}.mark{stroke:#f0c04a}
 .process.down .outline,.process.down .ring{fill:#090b0e}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#a2aab8}
 .severed,.bars,.ghost-of,.crack{stroke:#ff9a94}.wall{stroke:#626a7a}.stones{stroke:#363c48}.chosen,.threads rect{fill:#3a2e10}
-.server .caption,.bare .caption{stroke:#14171d}.time{fill:#2a2f39}.past{fill:#f0c04a}
+.server .caption,.bare .caption{stroke:#14171d}.pointer{stroke:#6db3f2}.time{fill:#2a2f39}.past{fill:#f0c04a}
 ";

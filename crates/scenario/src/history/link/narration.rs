@@ -1,0 +1,78 @@
+//! The narration at the end of a link.
+
+use crate::protocol::Kind;
+use crate::scenario::{Anchor, EventNote, Narration, Subject};
+
+use super::bytes::{Reader, Writer, place};
+use super::wire::KINDS;
+
+pub fn write(out: &mut Writer, narration: &Narration) {
+    out.text(&narration.title);
+    out.maybe(narration.start.as_ref(), write_anchor);
+    out.maybe(narration.end.as_ref(), write_anchor);
+    out.list(narration.notes.iter(), |out, note| {
+        out.maybe(note.event.as_ref(), write_anchor);
+        out.text(&note.title);
+        out.text(&note.text);
+        out.list(note.about.iter(), write_subject);
+    });
+}
+
+pub fn read(from: &mut Reader) -> Narration {
+    Narration {
+        title: from.text().into(),
+        start: from.maybe(read_anchor),
+        end: from.maybe(read_anchor),
+        notes: from.list(|from| EventNote {
+            event: from.maybe(read_anchor),
+            title: from.text().into(),
+            text: from.text().into(),
+            about: from.list(read_subject),
+        }),
+    }
+}
+
+fn write_anchor(out: &mut Writer, anchor: &Anchor) {
+    anchor.fields.iter().for_each(|field| out.text(field));
+    out.number(anchor.nth);
+}
+
+fn read_anchor(from: &mut Reader) -> Anchor {
+    Anchor {
+        fields: std::array::from_fn(|_| from.text().into()),
+        nth: from.number(),
+    }
+}
+
+pub fn write_subject(out: &mut Writer, subject: &Subject) {
+    match subject {
+        Subject::Process(name) => {
+            out.byte(0);
+            out.text(name);
+        }
+        Subject::Message {
+            kind,
+            from,
+            to,
+            nth,
+        } => {
+            out.byte(1);
+            out.byte(place(&KINDS, kind));
+            out.text(from);
+            out.text(to);
+            out.number(*nth);
+        }
+    }
+}
+
+pub fn read_subject(from: &mut Reader) -> Subject {
+    match from.flag() {
+        false => Subject::Process(from.text().into()),
+        true => Subject::Message {
+            kind: from.listed(&KINDS).unwrap_or(Kind::Prepare),
+            from: from.text().into(),
+            to: from.text().into(),
+            nth: from.number(),
+        },
+    }
+}

@@ -1,0 +1,96 @@
+//! A run without notes narrates itself from its key events.
+
+use crate::protocol::{Milestone, Protocol};
+use crate::simulation::{Fact, LossReason, Names};
+
+use super::super::stops::Stops;
+use super::Run;
+
+/// A run stops at no more key events than this. The least important ones go first.
+const MOST: usize = 24;
+
+/// Why an event is worth a stop, from the least important reason to the most.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Importance {
+    Progress,
+    Learning,
+    Command,
+    Proposal,
+    Adoption,
+    Choice,
+    Fault,
+    Violation,
+}
+
+pub(super) fn importance<P: Protocol>(fact: &Fact<P>) -> Option<Importance> {
+    Some(match fact {
+        Fact::Violated { .. } => Importance::Violation,
+        // A replicated log chooses a value for every command.
+        Fact::Chosen {
+            before: None, slot, ..
+        } => slot.map_or(Importance::Choice, |_| Importance::Command),
+        Fact::Step { step, .. } => {
+            let step = P::summary(step);
+            match (step.milestone, step.name) {
+                (Some(Milestone::Contradicted), _) => Importance::Violation,
+                (Some(Milestone::Adopted), _) => Importance::Adoption,
+                (_, "ballot-started" | "suggested") => Importance::Proposal,
+                (_, "command-asked" | "narrated") => Importance::Progress,
+                // The table shows what each server knows of each slot.
+                _ if step.slot.is_some() => return None,
+                (Some(Milestone::Learned), _) => Importance::Learning,
+                _ => step.quorum.map(|_| Importance::Progress)?,
+            }
+        }
+        Fact::Crashed { .. }
+        | Fact::Restarted { .. }
+        | Fact::Reconfigured { .. }
+        | Fact::ClockChanged { .. }
+        | Fact::Joined { .. }
+        | Fact::Cut { .. }
+        | Fact::Healed { .. }
+        | Fact::Partitioned { .. }
+        | Fact::Duplicated { by_hand: true, .. }
+        | Fact::Lost {
+            why: LossReason::ByHand,
+            ..
+        } => Importance::Fault,
+        _ => return None,
+    })
+}
+
+/// An event as a caption. Unlike a row of the event list, it ends with a period.
+pub(super) fn sentence<P: Protocol>(names: &Names<P>, fact: &Fact<P>) -> String {
+    let text = names.fact(fact).to_string();
+    format!("{}.", text.trim_end_matches('.'))
+}
+
+impl<P: Protocol> Run<P> {
+    /// Returns `stops` with a stop at each recorded key event of its shown part.
+    #[doc(hidden)]
+    pub fn with_key_events(&self, mut stops: Stops, names: &Names<P>) -> Stops {
+        let mut found = Vec::new();
+        for (index, event) in self.recorded().iter().enumerate() {
+            let Some(rank) = importance(&event.fact) else {
+                continue;
+            };
+            let moment = self.line.at_event(index, self.end());
+            // One step is one stop.
+            match found.last_mut().filter(|(_, at, _)| *at == moment) {
+                Some(last) if last.0 < rank => *last = (rank, moment, event),
+                None if stops.shows(moment) => found.push((rank, moment, event)),
+                _ => {}
+            }
+            if found.len() > MOST {
+                let ranks = found.iter().enumerate().rev();
+                let least = ranks.min_by_key(|(_, (rank, ..))| *rank);
+                found.remove(least.map_or(0, |(index, _)| index));
+            }
+        }
+        for (_, moment, event) in found {
+            let caption = [String::new(), sentence(names, &event.fact)];
+            stops.add(caption, Some(moment), Vec::new());
+        }
+        stops
+    }
+}

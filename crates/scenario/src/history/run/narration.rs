@@ -1,0 +1,238 @@
+//! Finds the events of an author's notes on the shown branch.
+
+use std::sync::{Arc, OnceLock};
+
+use crate::protocol::Protocol;
+use crate::scenario::{About, Anchor, BUILT_IN, EventNote, LeftOut, Narration, Subject, limits};
+use crate::simulation::{Envelope, Fact, Names};
+
+use super::super::stops::Stops;
+use super::key_events::{importance, sentence};
+use super::{Position, Run};
+
+impl<P: Protocol> Run<P> {
+    /// The author's notes, if the run has any in place of its scenario's.
+    pub fn narration(&self) -> Option<&Narration> {
+        self.narration.as_deref()
+    }
+
+    /// Replaces the author's notes. With `None`, the scenario's timed notes apply again.
+    pub fn set_narration(&mut self, narration: Option<Narration>) {
+        self.narration = narration.map(Arc::new);
+        self.stops = OnceLock::new();
+    }
+
+    /// The author's title, or else the scenario's.
+    pub fn title(&self) -> &str {
+        let title = self.narration().map(|narration| &narration.title);
+        let title = title.filter(|title| !title.trim().is_empty());
+        title.unwrap_or(&self.scenario.title)
+    }
+
+    /// The shown branch has other events from now on, so a narration's stops must be found again.
+    pub(super) fn on_events_changed(&mut self) {
+        if self.narration.is_some() {
+            self.stops = OnceLock::new();
+        }
+    }
+}
+
+impl Run {
+    /// The stops of the shown branch. The first call after a change may play the run ahead.
+    #[doc(hidden)]
+    pub fn stops(&self) -> &Stops {
+        self.stops.get_or_init(|| {
+            Arc::new(match self.narration() {
+                Some(narration) => self.stops_of(narration),
+                None => Stops::timed(&self.scenario),
+            })
+        })
+    }
+
+    /// Whether the scenario's timed notes are about this branch as it is.
+    fn has_own_notes(&self) -> bool {
+        let story = self.story();
+        !story.beats.is_empty()
+            && self.commands().next().is_none()
+            && (self.scenario.asked.is_empty() || story.left_out.is_empty())
+    }
+
+    /// Whether the last beat is a lesson's suggestion of an experiment, which the reader of a figure cannot try.
+    #[doc(hidden)]
+    pub fn ends_with_suggestion(&self) -> bool {
+        let last = self.beats().last();
+        self.narration.is_none()
+            && BUILT_IN.iter().any(|(id, _)| *id == self.scenario.id)
+            && last.is_some_and(|beat| beat.steps > 0 && beat.about.is_empty())
+    }
+
+    /// Lets the key events narrate the run, unless it has notes. Returns whether that changed anything.
+    #[doc(hidden)]
+    pub fn narrate_itself(&mut self) -> bool {
+        let is_silent = self.narration.is_none() && !self.has_own_notes();
+        if is_silent {
+            self.set_narration(Some(Narration::default()));
+        }
+        is_silent
+    }
+
+    /// The narration to edit. It starts with the notes of an unchanged lesson, counterexample or trace.
+    #[doc(hidden)]
+    pub fn editable_narration(&self) -> Narration {
+        if self.narration.is_some() || !self.has_own_notes() {
+            return self.narration().cloned().unwrap_or_default();
+        }
+        let mut ahead = self.clone();
+        let mut narration = Narration::default();
+        let told = self.beats().len() - usize::from(self.ends_with_suggestion());
+        for (index, beat) in self.beats()[..told].iter().enumerate() {
+            ahead.go_to_beat(index, u64::MAX);
+            let [title, text] = &self.stops().captions[beat.note];
+            narration.notes.push(EventNote {
+                title: title.chars().take(limits::TITLE).collect(),
+                text: text.chars().take(limits::TEXT).collect(),
+                about: self.scenario.notes[beat.note].about.clone(),
+                ..ahead.note_here()
+            });
+        }
+        narration
+    }
+
+    /// A note on the main event of the last step before the cursor, with that event's sentence.
+    #[doc(hidden)]
+    pub fn note_here(&self) -> EventNote {
+        let (events, names) = (self.events(), self.names());
+        // That a message left or arrived matters less than what came of it.
+        let rank = |fact: &Fact| {
+            let is_transit = matches!(fact, Fact::Sent(_) | Fact::Delivered(_));
+            (importance(fact), !is_transit)
+        };
+        let step = events.iter().enumerate().skip(self.last_step());
+        let main = step.reduce(|best, next| match rank(&next.1.fact) > rank(&best.1.fact) {
+            true => next,
+            false => best,
+        });
+        let Some((index, event)) = main else {
+            return EventNote::new(None, "Nothing has happened yet.".into());
+        };
+        let mut anchor = Anchor::first(&event.fact, &names, &self.values);
+        let earlier = events.iter().take(index);
+        let earlier = earlier.filter(|it| anchor.is_like(&it.fact, &names, &self.values));
+        anchor.nth += earlier.count() as u32;
+        let text = sentence(&names, &event.fact);
+        EventNote::new(Some(anchor), text.chars().take(limits::TEXT).collect())
+    }
+
+    /// How a note refers to a message.
+    #[doc(hidden)]
+    pub fn subject_of(&self, envelope: &Envelope) -> Subject {
+        let names = self.names();
+        Subject::Message {
+            kind: envelope.message.kind(),
+            from: names.name(envelope.from),
+            to: names.name(envelope.to),
+            nth: envelope.nth,
+        }
+    }
+
+    /// A copy that is played on to the scenario's end, or until that has cost `work` more.
+    #[doc(hidden)]
+    pub fn played_ahead(&self, work: u64) -> Self {
+        let mut ahead = self.clone();
+        ahead.seek_to(self.end());
+        let (until, most) = (self.scenario.until, ahead.cluster.work() + work);
+        while ahead.cluster.work() < most && ahead.next_due().is_some_and(|due| due <= until) {
+            ahead.step();
+        }
+        ahead
+    }
+
+    /// Shows the moment of a stop, which may be beyond what is recorded.
+    #[doc(hidden)]
+    pub fn play_to(&mut self, moment: Position) {
+        self.seek_to(moment);
+        while self.cursor.steps < moment.steps && self.step() {}
+    }
+
+    /// Where a figure of the run ends: where the run comes to rest, or else as far as it has played.
+    #[doc(hidden)]
+    pub fn completed(&self) -> Self {
+        let ahead = self.played_ahead(limits::STORY_EVENTS);
+        let is_untouched = self.scenario.setup.workload.is_none() && !self.is_touched();
+        let ends = ahead.next_due().is_none() && !self.cluster.is_in_hand();
+        if ends || is_untouched || self.is_fresh() {
+            return ahead;
+        }
+        // A note may be on an event that has not played yet.
+        let stops = self.stops();
+        let last = stops.moments.iter().chain([&stops.end]).flatten().max();
+        let mut run = self.clone();
+        run.play_to(last.map_or(self.end(), |&last| last.max(self.end())));
+        run
+    }
+
+    fn names(&self) -> Names<'_> {
+        Names::new(&self.scenario.setup, &self.cluster).knowing(&self.values)
+    }
+
+    fn stops_of(&self, narration: &Narration) -> Stops {
+        let events = narration.notes.iter().map(|note| &note.event);
+        let mut anchors = events.chain([&narration.start, &narration.end]).flatten();
+        let needs_all = narration.notes.is_empty() && narration.end.is_none();
+        if !needs_all && anchors.all(|anchor| self.find(anchor).is_some()) {
+            return self.recorded_stops(narration);
+        }
+        self.played_ahead(limits::STORY_EVENTS)
+            .recorded_stops(narration)
+    }
+
+    fn recorded_stops(&self, narration: &Narration) -> Stops {
+        let [start, end] = [&narration.start, &narration.end].map(|it| self.find(it.as_ref()?));
+        let mut stops = Stops {
+            start,
+            end: end.filter(|&end| start <= Some(end)),
+            ..Stops::default()
+        };
+        for (index, note) in narration.notes.iter().enumerate() {
+            let moment = match &note.event {
+                Some(anchor) => self.find(anchor),
+                None => Some(Position::default()),
+            };
+            if moment.is_none() {
+                Arc::make_mut(&mut stops.story).left_out.push(LeftOut {
+                    note: index,
+                    why: "its event does not happen in this run".into(),
+                });
+            }
+            let about = note.about.iter().filter_map(|it| self.find_subject(it));
+            let caption = [note.title.clone(), note.text.clone()];
+            stops.add(caption, moment, about.collect());
+            stops.moments.push(moment);
+        }
+        if narration.notes.is_empty() {
+            return self.with_key_events(stops, &self.names());
+        }
+        stops
+    }
+
+    /// The moment directly after a recorded event.
+    fn find(&self, anchor: &Anchor) -> Option<Position> {
+        let names = self.names();
+        let events = self.recorded().iter().enumerate();
+        let mut alike = events.filter(|(_, it)| anchor.is_like(&it.fact, &names, &self.values));
+        let (index, _) = alike.nth(anchor.nth.checked_sub(1)? as usize)?;
+        Some(self.line.at_event(index, self.end()))
+    }
+
+    fn find_subject(&self, subject: &Subject) -> Option<About> {
+        if let Subject::Process(name) = subject {
+            return self.scenario.setup.id_of(name).map(About::Process);
+        }
+        self.recorded().iter().find_map(|event| match &event.fact {
+            Fact::Sent(envelope) if self.subject_of(envelope) == *subject => {
+                Some(About::Message(envelope.id))
+            }
+            _ => None,
+        })
+    }
+}

@@ -1,0 +1,61 @@
+//! Where playback stops, and what is read there. The page and all exports use the same stops.
+
+use std::sync::Arc;
+
+use crate::scenario::{About, Beat, Scenario, Story, reading};
+
+use super::position::Position;
+
+/// A heading, which may be empty, and a text.
+pub type Caption = [String; 2];
+
+/// The stops of a run.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Stops {
+    /// The moments between `start` and `end`, in order, and the notes whose events do not happen.
+    pub story: Arc<Story>,
+    /// What is read, indexed by [`Beat::note`].
+    pub captions: Vec<Caption>,
+    /// The moment of each of an author's notes, even if it is trimmed off.
+    pub moments: Vec<Option<Position>>,
+    /// Where the shown part starts, if the start is trimmed.
+    pub start: Option<Position>,
+    /// Where it ends, if the end is trimmed.
+    pub end: Option<Position>,
+}
+
+impl Stops {
+    /// The stops of a scenario's timed notes.
+    pub(super) fn timed(scenario: &Scenario) -> Self {
+        let notes = scenario.notes.iter();
+        let captions = notes.map(|it| [&it.title, &it.text].map(|text| scenario.filled_in(text)));
+        Self {
+            story: Arc::new(scenario.story()),
+            captions: captions.collect(),
+            ..Self::default()
+        }
+    }
+
+    /// Whether a moment is in the shown part.
+    pub fn shows(&self, moment: Position) -> bool {
+        self.start.is_none_or(|start| start.steps <= moment.steps)
+            && self.end.is_none_or(|end| moment.steps <= end.steps)
+    }
+
+    /// Adds a caption, and a stop for it if its moment is shown.
+    pub(super) fn add(&mut self, caption: Caption, moment: Option<Position>, about: Vec<About>) {
+        if let Some(Position { steps, time }) = moment.filter(|&moment| self.shows(moment)) {
+            let beats = &mut Arc::make_mut(&mut self.story).beats;
+            let beat = Beat {
+                note: self.captions.len(),
+                steps,
+                time,
+                about,
+                reading: reading(&caption),
+            };
+            beats.insert(beats.partition_point(|it| it.steps <= steps), beat);
+        }
+        self.captions.push(caption);
+    }
+}

@@ -1,0 +1,78 @@
+//! Identifies an event by what happens, so that it is found again when its time changes.
+
+use std::sync::Arc;
+
+use crate::base::ProcessId;
+use crate::protocol::Milestone;
+use crate::record::event_kind;
+use crate::simulation::{Fact, Names};
+
+/// Only this many characters of a value are compared, to keep links short.
+const VALUE: usize = 40;
+
+/// An event: the nth one with this kind, these processes, this ballot and this value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Anchor {
+    /// In the order of [`Anchor::FIELDS`]. An empty field does not apply to the event.
+    pub(crate) fields: [String; 7],
+    /// From 1.
+    pub(crate) nth: u32,
+}
+
+impl Anchor {
+    /// The names of the fields in a scenario file. Links rely on their order.
+    pub(crate) const FIELDS: [&str; 7] =
+        ["event", "process", "kind", "from", "to", "ballot", "value"];
+
+    /// The first event like this one. `values` has the text of each value.
+    pub(crate) fn first(fact: &Fact, names: &Names, values: &[Arc<str>]) -> Self {
+        let (envelope, ballot, value) = match fact {
+            Fact::Sent(envelope)
+            | Fact::Delivered(envelope)
+            | Fact::Lost { envelope, .. }
+            | Fact::Duplicated { envelope, .. }
+            | Fact::Held { envelope }
+            | Fact::Released { envelope }
+            | Fact::Delayed { envelope, .. } => (Some(envelope), None, None),
+            // Choosing or learning a value is the same event in any ballot.
+            Fact::Chosen { vote, .. } => (None, None, Some(vote.value)),
+            Fact::Step { step, .. } => {
+                let step = step.summary();
+                let is_learned = step.milestone == Some(Milestone::Learned);
+                let ballot = step.ballot.filter(|it| !is_learned && !it.is_none());
+                (None, ballot, step.value)
+            }
+            _ => (None, None, None),
+        };
+        let name = |id: ProcessId| names.name(id).to_string();
+        let value = value.and_then(|value| values.get(value.0 as usize));
+        let fields = [
+            Some(event_kind(fact).to_owned()),
+            fact.actor().filter(|_| envelope.is_none()).map(name),
+            envelope.map(|it| it.message.kind().name().to_owned()),
+            envelope.map(|it| name(it.from)),
+            envelope.map(|it| name(it.to)),
+            ballot.map(|ballot| names.whole_ballot(ballot)),
+            value.map(|text| text.chars().take(VALUE).collect()),
+        ];
+        Self {
+            fields: fields.map(Option::unwrap_or_default),
+            nth: 1,
+        }
+    }
+
+    /// Whether an event counts toward `nth`.
+    pub(crate) fn is_like(&self, fact: &Fact, names: &Names, values: &[Arc<str>]) -> bool {
+        self.fields[0] == event_kind(fact) && self.fields == Self::first(fact, names, values).fields
+    }
+
+    pub(super) fn rename(&mut self, old: &str, new: &str) {
+        let [_, process, _, from, to, ballot, _] = &mut self.fields;
+        for name in [process, from, to].into_iter().filter(|name| *name == old) {
+            new.clone_into(name);
+        }
+        if let Some((round, _)) = ballot.split_once('.').filter(|(_, owner)| *owner == old) {
+            *ballot = format!("{round}.{new}");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! The `narration` field of a scenario file.
+
+use crate::scenario::fields::{Field, Object, Read};
+use crate::scenario::file::{list, subject};
+use crate::scenario::write::{Out, subject as write_subject};
+use crate::scenario::{Scenario, ScenarioError, json, limits};
+
+use super::{Anchor, EventNote, Narration};
+
+impl Narration {
+    /// Reads the narration of a scenario file, if it has one. [`Scenario::parse`] reads the rest.
+    ///
+    /// # Errors
+    /// If the text is not JSON, or a field of the narration is unknown, missing or invalid.
+    pub fn parse(file: &str) -> Result<Option<Self>, ScenarioError> {
+        let invalid = |why| ScenarioError(format!("the scenario is not valid JSON: {why}"));
+        let tree = json::parse(file).map_err(|problem| invalid(problem.why))?;
+        let root = Field::root(file, &tree);
+        root.peek("narration").ok().map(|it| read(&it)).transpose()
+    }
+
+    /// Returns the scenario file of a run with this narration.
+    pub fn to_json(&self, scenario: &Scenario) -> String {
+        scenario.to_json_with(&|out| {
+            out.line("narration");
+            out.object(|out| self.write(out));
+        })
+    }
+
+    fn write(&self, out: &mut Out) {
+        if !self.title.is_empty() {
+            out.text("title", &self.title);
+        }
+        write_anchor(out, "start", self.start.as_ref());
+        write_anchor(out, "end", self.end.as_ref());
+        out.lines("notes", &self.notes, |out, note| {
+            write_anchor(out, "on", note.event.as_ref());
+            if !note.title.is_empty() {
+                out.text("title", &note.title);
+            }
+            out.text("text", &note.text);
+            if !note.about.is_empty() {
+                out.name("about");
+                out.list(&note.about, write_subject);
+            }
+        });
+    }
+}
+
+fn write_anchor(out: &mut Out, name: &str, anchor: Option<&Anchor>) {
+    let Some(anchor) = anchor else { return };
+    out.name(name);
+    out.object(|out| {
+        for (name, text) in Anchor::FIELDS.iter().zip(&anchor.fields) {
+            if !text.is_empty() {
+                out.text(name, text);
+            }
+        }
+        if anchor.nth != 1 {
+            out.raw("nth", anchor.nth);
+        }
+    });
+}
+
+fn read(field: &Field) -> Read<Narration> {
+    let narration = field.object(&["title", "start", "end", "notes"])?;
+    Ok(Narration {
+        title: text(&narration, "title", limits::TITLE)?,
+        notes: list(&narration, "notes", limits::NOTES, note)?,
+        start: anchor(&narration, "start")?,
+        end: anchor(&narration, "end")?,
+    })
+}
+
+fn note(field: &Field) -> Read<EventNote> {
+    let note = field.object(&["on", "title", "text", "about"])?;
+    Ok(EventNote {
+        event: anchor(&note, "on")?,
+        title: text(&note, "title", limits::TITLE)?,
+        text: note.need("text")?.text(limits::TEXT)?.into(),
+        about: list(&note, "about", limits::ABOUT, subject)?,
+    })
+}
+
+fn anchor(parent: &Object, name: &'static str) -> Read<Option<Anchor>> {
+    let Some(field) = parent.get(name) else {
+        return Ok(None);
+    };
+    let object = field.object(&[&Anchor::FIELDS[..], &["nth"]].concat())?;
+    object.need("event")?;
+    let mut fields = <[String; 7]>::default();
+    for (name, field) in Anchor::FIELDS.into_iter().zip(&mut fields) {
+        *field = text(&object, name, limits::TITLE)?;
+    }
+    let nth = object.get("nth").map(|nth| nth.small(1..=limits::NTH));
+    let nth = nth.transpose()?.unwrap_or(1);
+    Ok(Some(Anchor { fields, nth }))
+}
+
+/// An optional text.
+fn text(object: &Object, name: &'static str, limit: usize) -> Read<String> {
+    let text = object.get(name).map(|it| it.text(limit).map(String::from));
+    Ok(text.transpose()?.unwrap_or_default())
+}

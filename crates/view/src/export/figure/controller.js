@@ -1,0 +1,144 @@
+// @ts-check
+// Controls the figures on a page. The browser runs their CSS animations; this script only starts, stops and seeks them.
+// The export joins these lines and drops those that start with a slash, so every statement needs its semicolon.
+for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])')) {
+  host.setAttribute('data-ready', '');
+  // Older browsers and `innerHTML` leave the template alone.
+  const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
+  const template = host.querySelector('template');
+  if (template) root.append(template.content);
+  /** @type {(selector: string) => any[]} */
+  const all = selector => [...root.querySelectorAll(selector)];
+  const [[section], [back, play, next], [slider], [count], [captions]] =
+    ['section', 'button', 'input', '.count', '.captions'].map(all);
+  // The playground's preview adopts the style sheets.
+  const dark = all('style')[1] ?? root.adoptedStyleSheets[1];
+  const duration = Number(host.getAttribute('data-duration'));
+  const reduced = matchMedia('(prefers-reduced-motion:reduce)');
+
+  // At each stop, the caption appears at `from`, and the picture stands still from `rest` to `until`.
+  const stops = [...host.querySelectorAll('li')].map(item => {
+    const [from, rest, until] = String(item.dataset.times).split(' ').map(Number);
+    const caption = document.createElement('p');
+    caption.dir = 'auto';
+    caption.append(...item.cloneNode(true).childNodes);
+    const tick = document.createElement('i');
+    tick.style.left = `calc(6px + (100% - 16px) * ${rest / duration})`;
+    slider.before(tick);
+    return { from, rest, until, caption };
+  });
+  captions.replaceChildren(...stops.map(stop => stop.caption));
+
+  // While the figure plays, it was at `time` when the clock showed `since`, and it pauses at `goal`.
+  let time = 0, since = 0, goal = 0, timer = 0, isVisible = false, hasStarted = false;
+  const now = () => since ? Math.min(goal, time + performance.now() - since) : time;
+  /** @type {(at: number) => number} */
+  const stopAt = at => stops.filter(stop => stop.from <= at).length - 1;
+  /** @type {(at: number) => number} */
+  const restAfter = at => stops.find(stop => stop.rest > at)?.rest ?? duration;
+
+  const pose = () => {
+    // With reduced motion, the picture jumps from stop to stop.
+    const moves = since && !reduced.matches;
+    const at = since && !moves && now() < duration ? stops[stopAt(now())]?.rest ?? 0 : now();
+    for (const animation of root.getAnimations()) {
+      if (moves) animation.play();
+      else animation.pause();
+      animation.currentTime = at;
+    }
+  };
+
+  const show = () => {
+    const at = now(), index = stopAt(at), label = `${index + 1 || '-'} / ${stops.length}`;
+    slider.value = at;
+    back.setAttribute('aria-disabled', at <= 0);
+    next.setAttribute('aria-disabled', at >= duration);
+    // A caption is about its own moment, so it fades once the run has moved on.
+    captions.classList.toggle('gone', index < stops.length - 1 && at > stops[index]?.until + 2500);
+    if (count.textContent === label) return;
+    count.textContent = label;
+    slider.setAttribute('aria-valuetext', index < 0 ? 'Start' : `Note ${index + 1} of ${stops.length}`);
+    for (const { caption } of stops) caption.setAttribute('aria-hidden', 'true');
+    stops[index]?.caption.removeAttribute('aria-hidden');
+    if (reduced.matches) pose();
+  };
+
+  // Shows the moment `at`, and plays from there to `to`. Out of view, the figure waits.
+  /** @type {(at: number, to?: number) => void} */
+  const go = (at, to = at) => {
+    clearTimeout(timer);
+    [time, goal] = [at, to];
+    since = to > at && isVisible && !document.hidden ? performance.now() : 0;
+    play.textContent = to > at ? 'Pause' : at < duration ? 'Play' : 'Replay';
+    const tick = () => {
+      show();
+      if (!since) return;
+      if (now() < goal) timer = window.setTimeout(tick, Math.min(100, goal - now()));
+      else go(goal);
+    };
+    pose();
+    tick();
+  };
+
+  const forward = () => {
+    // A second press does not wait for the first one.
+    const at = goal > time && goal < duration ? goal : now();
+    const stop = stops[stopAt(at)], to = restAfter(stop ? Math.max(at, stop.rest) : at);
+    go(reduced.matches ? to : Math.max(at, stop?.until ?? 0), to);
+  };
+  const backward = () => go(stops[stopAt(now()) - 1]?.rest ?? 0);
+  next.onclick = forward;
+  back.onclick = backward;
+  play.onclick = () => goal > time ? go(now()) : go(time < duration ? time : 0, duration);
+  slider.max = duration;
+  slider.oninput = () => go(Number(slider.value));
+  section.onkeydown = (/** @type {KeyboardEvent} */ event) => {
+    const isBack = event.key === 'ArrowLeft';
+    if (event.altKey || event.metaKey || !isBack && event.key !== 'ArrowRight') return;
+    event.preventDefault();
+    if (isBack) backward();
+    else go(restAfter(now()));
+  };
+  // Captions are announced only to a reader who uses the figure.
+  section.addEventListener('focusin', () => captions.setAttribute('aria-live', 'polite'));
+  section.addEventListener('focusout', () => captions.removeAttribute('aria-live'));
+
+  const { body, documentElement: page } = document;
+  if (host.parentNode === body) {
+    addEventListener('DOMContentLoaded', () => {
+      if (body.children.length > 1 || document.styleSheets.length) return;
+      host.classList.add('alone');
+      body.style.margin = '0';
+      page.style.colorScheme = 'light dark';
+    });
+  }
+  // A page with light text is dark, whatever the system prefers.
+  const matchTheme = () => {
+    const probe = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
+    probe.fillStyle = getComputedStyle(host).color;
+    probe.fillRect(0, 0, 1, 1);
+    dark.media = probe.getImageData(0, 0, 1, 1).data[1] > 140 ? 'all' : 'not all';
+  };
+  // The page may animate its own change of theme.
+  const onThemeChanged = () => [0, 600].forEach(delay => setTimeout(matchTheme, delay));
+  const themes = new MutationObserver(onThemeChanged);
+  for (const node of [page, body]) themes.observe(node, { attributes: true });
+  matchMedia('(prefers-color-scheme:dark)').addEventListener('change', onThemeChanged);
+  matchTheme();
+
+  section.classList.add('live');
+  go(0);
+  const resume = () => go(now(), goal);
+  // The other layout has animations of its own.
+  new ResizeObserver(resume).observe(section);
+  document.addEventListener('visibilitychange', resume);
+  new IntersectionObserver(entries => {
+    const { isIntersecting, intersectionRatio } = entries[entries.length - 1];
+    isVisible = isIntersecting;
+    if (intersectionRatio >= 0.5 && !hasStarted && !reduced.matches) {
+      hasStarted = true;
+      if (!goal) goal = duration;
+    }
+    resume();
+  }, { threshold: [0, 0.5] }).observe(host);
+}

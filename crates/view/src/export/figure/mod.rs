@@ -1,0 +1,153 @@
+//! A figure: one HTML file with the animated stage, its captions and a small controller.
+//!
+//! The stage is in a declarative shadow root, so that its styles and a page's never meet, even without scripts. The
+//! captions are an ordinary list, which feeds and search engines can read.
+
+use std::fmt::Write as _;
+use std::sync::Arc;
+
+use crate::base::visible;
+use crate::history::{LINK_LIMIT, Run};
+use crate::scenario::{Played, Scenario, built_in};
+
+use super::film::{DARK, STYLE, Script, Shot, Size, TIMING, animate};
+use super::format::{ExportError, ExportFile};
+use super::markup::escape;
+use super::names::{put, stem_of};
+use super::style::{BASE, BASE_DARK};
+
+/// The stage in a blog's column and on a phone. The style sheet shows one of them.
+const LAYOUTS: [(&str, Size); 2] = [
+    ("wide", Size::beside(680.0, 340.0)),
+    ("narrow", Size::stacked(350.0, 400.0)),
+];
+
+const CONTROLS: &str = "<div class=\"bar\" role=\"group\" aria-label=\"Playback\" hidden>\
+<button aria-label=\"Back\"><svg viewBox=\"0 0 20 20\"><path d=\"M12 4l-6 6 6 6\"/></svg></button>\
+<button class=\"play\">Play</button>\
+<button aria-label=\"Next\"><svg viewBox=\"0 0 20 20\"><path d=\"M8 4l6 6-6 6\"/></svg></button>\
+<span class=\"rail\"><input type=\"range\" aria-label=\"Position\"></span><span class=\"count\"></span></div>";
+
+/// Exports a run as a self-contained HTML figure. With the URL of a `playground`, the figure links to the run there.
+///
+/// # Errors
+/// If the run is too long, even as its author has trimmed it.
+pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, ExportError> {
+    let script = Script::of("html", played, usize::MAX)?;
+    let title = text(played.title());
+    let (mut stages, mut keyframes, mut shot) = (String::new(), Vec::new(), Shot::default());
+    for (class, size) in LAYOUTS {
+        shot = script.shoot(size, 0);
+        let ((width, height), body) = (shot.size, animate(&shot, &mut keyframes));
+        let _ = write!(
+            stages,
+            "<svg class=\"{class}\" viewBox=\"0 0 {width} {height}\" role=\"img\" \
+             aria-label=\"The processes and messages of the run\">{body}</svg>"
+        );
+    }
+    let duration = shot.duration;
+    let mut style = format!(
+        "{BASE}{STYLE}{}.live .f{{animation-duration:{duration}ms;animation-timing-function:{TIMING}}}",
+        compact(include_str!("figure.css"))
+    );
+    for (name, keys) in keyframes.iter().enumerate() {
+        let _ = write!(
+            style,
+            ".live .k{name}{{animation-name:k{name}}}@keyframes k{name}{{{keys}}}"
+        );
+    }
+    let mut captions = String::new();
+    for cue in &shot.cues {
+        let [heading, says] = script.stops.captions[cue.note]
+            .each_ref()
+            .map(|it| text(it));
+        let (from, rest, until) = (cue.from, cue.rest, cue.until);
+        let _ = write!(
+            captions,
+            "<li dir=\"auto\" data-times=\"{from} {rest} {until}\">"
+        );
+        if !heading.is_empty() {
+            put(&mut captions, &["<b>", &heading, "</b> "]);
+        }
+        put(&mut captions, &[&says, "</li>"]);
+    }
+    let (link, note) = match playground.map(|playground| link(played, playground)) {
+        Some(Ok(url)) => (
+            format!(
+                "<a href=\"{}\" target=\"_blank\" rel=\"noopener\">Open the live run</a>",
+                text(&url)
+            ),
+            None,
+        ),
+        Some(Err(why)) => (String::new(), Some(why.to_owned())),
+        None => Default::default(),
+    };
+    let silence = shot.cues.first().map_or(0, |cue| cue.from / 1_000);
+    let silence = (silence >= 10).then(|| {
+        format!(
+            "the first caption appears after {silence} seconds, so trim the start or add a note"
+        )
+    });
+    let note = [script.warning(), silence, note]
+        .into_iter()
+        .flatten()
+        .reduce(|one, other| format!("{one}; {other}"));
+    let (dark, controller) = (
+        compact(include_str!("dark.css")),
+        compact(include_str!("controller.js")),
+    );
+    let html = format!(
+        "<div class=\"paxos-figure\" data-duration=\"{duration}\"><template shadowrootmode=\"open\">\
+         <style>{style}</style><style media=\"(prefers-color-scheme:dark)\">{BASE_DARK}{DARK}{dark}</style>\
+         <section aria-label=\"{title}\"><header><slot name=\"title\"></slot>{link}</header>{stages}\
+         <div class=\"captions\"><slot></slot></div>{CONTROLS}</section></template>\
+         <b slot=\"title\" dir=\"auto\">{title}</b><ol>{captions}</ol><script>{controller}</script></div>"
+    );
+    Ok(ExportFile {
+        name: format!("{}.html", stem_of(played)),
+        media_type: "text/html",
+        // Markdown leaves a line alone that starts with `<div`. Hugo's parser knows only an uppercase DOCTYPE.
+        text: format!(
+            "<!DOCTYPE html><html lang=\"en\"><meta charset=\"utf-8\">\
+             <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>{title}</title>\n{}\n",
+            html.replace('\n', "")
+        ),
+        note,
+    })
+}
+
+/// A user's text as HTML. Hugo and Jekyll would treat some uses of `{` as commands.
+fn text(text: &str) -> String {
+    escape(&visible(&text.replace(['\u{2068}', '\u{2069}'], ""))).replace('{', "&#123;")
+}
+
+/// Source code without indentation and comment lines, on one line.
+fn compact(source: &str) -> String {
+    let lines = source.lines().map(str::trim);
+    lines.filter(|line| !line.starts_with('/')).collect()
+}
+
+/// The URL that opens the run in a playground, or why there is none.
+fn link(played: &Played, playground: &str) -> Result<String, &'static str> {
+    if !["https://", "http://"]
+        .iter()
+        .any(|it| playground.starts_with(it))
+    {
+        return Err(
+            "the figure has no link, because the playground's URL must start with https:// or http://",
+        );
+    }
+    let page = playground.split(['?', '#']).next().unwrap_or_default();
+    let scenario = played.scenario();
+    if played.narration().is_none() && built_in(&scenario.id).as_ref() == Some(scenario) {
+        return Ok(format!("{page}?scenario={}", scenario.id));
+    }
+    let link = Run::new(Arc::new(Scenario::clone(scenario))).map(|mut run| {
+        run.set_narration(played.narration().cloned());
+        run.to_link()
+    });
+    let link = link.ok().filter(|link| link.len() <= LINK_LIMIT);
+    link.map(|link| format!("{page}#{link}")).ok_or(
+        "the figure has no link to the live run, because the run does not fit in one; export the scenario to share it",
+    )
+}

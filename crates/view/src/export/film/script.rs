@@ -1,0 +1,113 @@
+//! The part of a run that an animation shows, and where it stops.
+
+use std::sync::Arc;
+
+use crate::base::shorten;
+use crate::export::format::ExportError;
+use crate::export::names::put;
+use crate::history::{Run, Stops};
+use crate::protocol::Any;
+use crate::scenario::{Played, ScenarioError};
+use crate::view::description::Described;
+
+use super::shooting::{Shooting, Shot};
+use super::stage::Size;
+
+/// More events than this make an animation that nobody watches to its end, and that browsers show badly.
+const EVENTS: usize = 1_500;
+
+/// A recorded run and its stops.
+pub struct Script<P: Described = Any> {
+    /// The run, with its cursor at the last step that is shown.
+    pub run: Run<P>,
+    /// Its stops, and its start if that is trimmed.
+    pub stops: Stops,
+}
+
+impl Script {
+    /// The first so many events of a run, less what its author has trimmed.
+    pub fn of(format: &'static str, played: &Played, events: usize) -> Result<Self, ExportError> {
+        let (scenario, events) = (played.scenario(), events.min(played.events().len()));
+        let unsound = |why| ExportError::Scenario(ScenarioError(format!("{why}")));
+        let mut run = Run::new(Arc::new(scenario.clone())).map_err(unsound)?;
+        if played
+            .narration()
+            .is_none_or(|it| it.start.is_none() && it.end.is_none())
+        {
+            check_length(format, events)?;
+        }
+        while run.events().len() < events && run.step() {}
+        run.set_narration(played.narration().cloned());
+        run.narrate_itself();
+        let mut stops = run.stops().clone();
+        if run.ends_with_suggestion() {
+            Arc::make_mut(&mut stops.story).beats.pop();
+        }
+        run.seek_to(stops.start.unwrap_or_default());
+        let skipped = run.events().len();
+        run.seek_to(stops.end.unwrap_or(run.end()));
+        check_length(format, run.events().len() - skipped)?;
+        Ok(Self { run, stops })
+    }
+}
+
+impl<P: Described> Script<P> {
+    /// All that is recorded of a run, with a stop at each key event.
+    pub fn of_run(run: &Run<P>) -> Result<Self, ExportError> {
+        check_length("svg-animated", run.recorded().len())?;
+        let mut run = run.clone();
+        run.seek_to(run.end());
+        let names = P::names(&run.scenario().setup, run.cluster());
+        let stops = run.with_key_events(Stops::default(), &names);
+        Ok(Self { run, stops })
+    }
+
+    /// Follows the run on a stage of this size, after a still `lead` in milliseconds.
+    pub fn shoot(&self, size: Size, lead: u32) -> Shot {
+        let mut shooting = Shooting::new(self.run.scenario(), size, lead);
+        let (mut replay, end) = (self.run.clone(), self.run.cursor().steps);
+        replay.seek_to(self.stops.start.unwrap_or_default());
+        let (mut beats, mut events) = (&self.stops.story.beats[..], Vec::new());
+        loop {
+            let steps = replay.cursor().steps;
+            let due;
+            (due, beats) = beats.split_at(beats.partition_point(|beat| beat.steps <= steps));
+            shooting.see(replay.cluster(), &events, due);
+            if steps >= end || !replay.step() {
+                return shooting.end();
+            }
+            let step = replay.last_step()..usize::MAX;
+            events = replay.events().range(step).to_vec();
+        }
+    }
+
+    /// Quotes the author's notes whose events do not happen, if there are any.
+    pub fn warning(&self) -> Option<String> {
+        self.run.narration()?;
+        let mut quoted = String::new();
+        for left_out in &self.stops.story.left_out {
+            let text = shorten(&self.stops.captions[left_out.note][1], 40);
+            put(&mut quoted, &[" “", &text, "”"]);
+        }
+        (!quoted.is_empty()).then(|| {
+            format!("these notes are left out, because their events do not happen:{quoted}")
+        })
+    }
+
+    /// Whether a caption is read before anything moves.
+    pub fn opens_with_caption(&self) -> bool {
+        let first = self.stops.story.beats.first();
+        first.is_some_and(|beat| beat.steps == self.stops.start.unwrap_or_default().steps)
+    }
+}
+
+fn check_length(format: &'static str, events: usize) -> Result<(), ExportError> {
+    match events > EVENTS {
+        true => Err(ExportError::TooLong {
+            format,
+            limit: EVENTS,
+            unit: "events",
+        }),
+        false => Ok(()),
+    }
+}
