@@ -9,6 +9,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { Cluster } from '../dist/paxos_playground.js';
 import { snippet, USUAL } from '../www/snippet.js';
 
 const [folder] = process.argv.slice(2);
@@ -34,6 +35,14 @@ const CASES = [
   ['a frame with signs', WILD, { as: 'frame', autoplay: true }, true],
   ['one that stands inside', JSON_INSIDE, {}, false],
 ].map(([what, shown, chosen, mdx]) => ({ what, mdx, text: snippet(shown, { as: 'element', ...USUAL, ...chosen }, BASE) }));
+
+const cluster = new Cluster({
+  ...JSON.parse(readFileSync('crates/scenario/src/scenario/library/hello.json', 'utf8')),
+  narration: { title: WILD.title, notes: [{ text: `${WILD.title} </script>` }] },
+});
+cluster.run();
+const [{ text: figure }] = cluster.export('html', { playground: BASE });
+CASES.push({ what: 'a figure’s file', mdx: false, text: figure }, { what: 'a figure', mdx: false, text: figure.slice(figure.indexOf('<div')) });
 
 // Jekyll gives a page to Liquid before it is Markdown.
 for (const { what, text } of CASES) assert.doesNotMatch(text, /\{[{%]|\n\s*\n/, `a command or an empty line in ${what}`);
@@ -77,14 +86,14 @@ const TOOLS = {
 function tree(node) {
   if (node.nodeType === 3) return node.textContent.trim();
   // Paragraphs of a Markdown around what was pasted mean nothing to it.
-  const children = [...node.childNodes].map(tree).flat().filter(child => child !== '');
+  const children = [...(node.localName === 'template' ? node.content : node).childNodes].map(tree).flat().filter(child => child !== '');
   if (node.localName === 'p') return children;
   const attributes = [...node.attributes].map(({ name, value }) => [name, value]).sort();
   return [[node.localName, attributes, children]];
 }
 
 /** What was pasted, in a page. */
-const pasted = html => [...new JSDOM(html).window.document.querySelectorAll('script[src], paxos-playground, iframe')].flatMap(tree);
+const pasted = html => [...new JSDOM(html).window.document.querySelectorAll('script[src], paxos-playground, iframe, .paxos-figure')].flatMap(tree);
 
 for (const [tool, convert] of Object.entries(TOOLS)) {
   const cases = CASES.filter(({ mdx }) => mdx || tool !== 'MDX');

@@ -40,7 +40,7 @@ fn reached<'a>(uses: &'a BTreeMap<String, BTreeSet<String>>, file: &str) -> BTre
 }
 
 /// The folders of the page. Each may use only those before it.
-const PAGE: [&str; 21] = [
+const PAGE: [&str; 22] = [
     "state",
     "browser",
     "look",
@@ -58,6 +58,7 @@ const PAGE: [&str; 21] = [
     "own_log",
     "notices",
     "lessons",
+    "narrate",
     "embed",
     "compare",
     "present",

@@ -2,6 +2,7 @@
 // Loaded when the dialog is opened.
 
 import './embed.js';
+import { make, withFilm } from './run-files.js';
 import { address, choices, snippet, USUAL, which } from './snippet.js';
 
 const CHOICES = [
@@ -11,17 +12,10 @@ const CHOICES = [
   ['speed', 'Speed', ['0.25', '0.5', '1', '2', '5', '10']],
 ];
 const ADVICE = {
-  element: 'Paste this into your page. It needs nothing else.',
+  element: 'Paste this into your page. It loads the playground from this address.',
   frame: 'For pages that do not allow scripts. Paste this into your page and adjust its height.',
   json: 'Paste this into your page as HTML. The cluster is too large for a link, so the snippet contains it, which MDX does not accept.',
   none: 'This cluster is too large for a link, and a frame needs one. Choose the element instead.',
-};
-
-const make = (name, attributes = {}, ...children) => {
-  const made = document.createElement(name);
-  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);
-  made.append(...children);
-  return made;
 };
 
 /** What is shown in the playground: its title, and `id`, `link` or `json`. */
@@ -101,5 +95,12 @@ customElements.define('paxos-author', class extends HTMLElement {
       place,
     );
     show();
+    if (what.id) return;
+    // If the run is too long for a picture, the snippet keeps the playground's own.
+    withFilm(async film => {
+      what.picture = `data:image/svg+xml;base64,${btoa(String.fromCharCode(...new TextEncoder().encode(film.still(film.duration))))}`;
+      what.description = film.description;
+      if (field.value) field.value = snippet(what, chosen, document.baseURI);
+    }).catch(() => {});
   }
 });

@@ -1,13 +1,13 @@
 // Taking the run along in other formats. Loaded when the dialog Share is opened, and the core when
 // the first format is asked for.
 
+import './destinations.js';
+import { exported, shown } from './run-files.js';
 import { save } from './save.js';
-import { videoControls } from './video.js';
 
 const FORMATS = [
   ['svg', 'Diagram, SVG'],
   ['png', 'Diagram, PNG'],
-  ['svg-animated', 'Animation, SVG'],
   ['mermaid', 'Mermaid'],
   ['shiviz', 'ShiViz log'],
   ['itf', 'ITF trace'],
@@ -24,13 +24,6 @@ const SHARP = 2;
 /** Pixels of a side, and of all, that browsers draw. */
 const SIDE = 16_384;
 const ALL = 2 ** 26;
-
-/** The session that the page shows, as text, and the protocol of the run that is shown. */
-function shown() {
-  const detail = { session: null, protocol: null };
-  window.dispatchEvent(new CustomEvent('paxos:author', { detail }));
-  return detail;
-}
 
 /** What makes a drawing dark where its reader has that. No text of a user has the end of a line. */
 const DARK = '\n@media (prefers-color-scheme: dark) {\n';
@@ -63,9 +56,7 @@ async function picture(svg) {
 
 /** Saves the run in this format, and says so, with what there is to know about it. */
 async function take(format) {
-  const [{ load, guarded }, core] = await Promise.all([import('./core.js'), import('./paxos_core.js')]);
-  await load();
-  const files = guarded(() => core.export_session(shown().session, format === 'png' ? 'svg' : format));
+  const files = await exported(format === 'png' ? 'svg' : format);
   const names = [];
   const notes = [];
   for (const { name, mediaType, text, note } of files) {
@@ -100,12 +91,6 @@ customElements.define('paxos-export', class extends HTMLElement {
       });
       actions.append(button);
     }
-    const { controls, stop } = videoControls(() => shown().session, text => { said.textContent = text; });
-    this.stop = stop;
-    this.replaceChildren(actions, controls, said);
-  }
-
-  disconnectedCallback() {
-    this.stop?.();
+    this.replaceChildren(actions, said);
   }
 });

@@ -2,27 +2,12 @@
 // asks for a video.
 
 import { BufferTarget, EncodedPacket, EncodedVideoPacketSource, Output, WebMOutputFormat } from 'mediabunny';
+import { paint } from './run-files.js';
 
 /** A player can begin at every so many pictures. */
 const KEY = 125;
 /** So many pictures may wait for the encoder, which is slower than whoever draws. */
 const WAITING = 8;
-
-/** Paints a drawing. An image says that it is loaded also in a hidden tab, where it would not be decoded ahead. */
-async function paint(context, svg, width, height) {
-  const address = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
-  try {
-    const image = new Image(width, height);
-    await new Promise((loaded, failed) => {
-      image.onload = loaded;
-      image.onerror = () => failed(new Error('the browser cannot draw the run'));
-      image.src = address;
-    });
-    context.drawImage(image, 0, 0, width, height);
-  } finally {
-    URL.revokeObjectURL(address);
-  }
-}
 
 /**
  * The video of a film, which has a `duration` in milliseconds and gives a drawing for each time, as a blob: in this

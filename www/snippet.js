@@ -42,8 +42,8 @@ export function address({ id, link }, base, parameters = []) {
 /** The element, and what is shown where it cannot be. */
 function element(what, chosen, base) {
   const { id, json, title } = what;
-  const picture = new URL(id ? `./scenario/${encodeURIComponent(id)}.png` : './preview.svg', base).href;
-  const image = `${tag('img', [['src', picture], ['alt', `${title}: open it in the ${TITLE}`], ['width', '600'], ['loading', 'lazy']])} />`;
+  const picture = what.picture ?? new URL(id ? `./scenario/${encodeURIComponent(id)}.png` : './preview.svg', base).href;
+  const image = `${tag('img', [['src', picture], ['alt', what.description ? `${title}. ${what.description}` : `${title}: open it in the ${TITLE}`], ['width', '600'], ['loading', 'lazy']])} />`;
   // No address shows what stands inside.
   const inside = json ? [
     '<script type="application/json">',
@@ -69,6 +69,7 @@ function frame(what, chosen, base) {
     ['title', `${TITLE}: ${what.title}`],
     ['width', '100%'],
     ['height', String(HEIGHTS[chosen.controls])],
+    ['frameborder', '0'],
     ['loading', 'lazy'],
     ['allow', 'clipboard-write'],
   ];

@@ -1,6 +1,7 @@
 // The part of the dialog Share that saves a run as a video. What makes one, film.js, is loaded when the first is asked
 // for.
 
+import { make, withFilm } from './run-files.js';
 import { save } from './save.js';
 
 /** The size in pixels, and pictures in a second. */
@@ -10,7 +11,7 @@ const BITRATE = 2_500_000;
 /** What players of WebM know, from the smaller file to the larger. */
 const CODECS = [['vp9', 'vp09.00.31.08'], ['vp8', 'vp8']];
 /** What is there to choose from, and whether it is the whole run. */
-const PARTS = [['up to this moment', false], ['the whole run', true]];
+const PARTS = [['the whole run', true], ['up to this moment', false]];
 
 /** WebKit on Linux takes the whole page down when it is asked what it can encode. */
 const FALLS_OVER = /Linux.* AppleWebKit(?!.*Chrome)/.test(navigator.userAgent);
@@ -26,32 +27,19 @@ async function encoding() {
   return null;
 }
 
-function make(name, attributes, ...children) {
-  const node = document.createElement(name);
-  for (const [key, value] of Object.entries(attributes)) node.setAttribute(key, value);
-  node.append(...children);
-  return node;
-}
-
-/** Saves a video of the session, and gives the sentence that says so. */
-async function film(session, whole, codec, signal, tell) {
-  const [{ load, guarded }, core, { record }] =
-    await Promise.all([import('./core.js'), import('./paxos_core.js'), import('./film.js')]);
-  await load();
-  const film = guarded(() => new core.Film(session, whole));
-  try {
-    const drawn = { duration: film.duration, still: at => guarded(() => film.still(at)) };
-    const video = await record(drawn, codec, signal, tell);
+/** Saves a video of the run, and gives the sentence that says so. */
+async function film(whole, codec, signal, tell) {
+  const { record } = await import('./film.js');
+  return withFilm(async film => {
+    const video = await record(film, codec, signal, tell);
     const name = `${film.stem}.webm`;
     save(name, video);
     return `Saved ${name}: ${Math.round(film.duration / 1000)} seconds, ${(video.size / 1e6).toFixed(1)} MB.`;
-  } finally {
-    film.free();
-  }
+  }, whole);
 }
 
-/** The controls; `session` gives the session that the page shows, and `say` tells the reader something. */
-export function videoControls(session, say) {
+/** The controls; `say` tells the reader something. */
+export function videoControls(say) {
   const part = make('select', { 'aria-label': 'Part of the run' }, ...PARTS.map(([label]) => make('option', {}, label)));
   const start = make('button', { type: 'button' }, 'Save as video');
   const done = make('progress', { max: '1', value: '0', 'aria-label': 'Video' });
@@ -77,7 +65,7 @@ export function videoControls(session, say) {
     say('Encoding the video…');
     try {
       const whole = PARTS[part.selectedIndex][1];
-      say(await film(session(), whole, known, recording.signal, share => { done.value = share; }));
+      say(await film(whole, known, recording.signal, share => { done.value = share; }));
     } catch (error) {
       say(recording.signal.aborted ? 'The video was canceled.' : `The video export failed: ${error.message}.`);
     }

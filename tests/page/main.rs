@@ -8,6 +8,7 @@ mod dice;
 mod experiments;
 mod lessons;
 mod live;
+mod narrating;
 mod outlook;
 mod playback;
 mod random;

@@ -28,6 +28,7 @@ mod import;
 mod lessons;
 mod log_table;
 mod look;
+mod narrate;
 mod notices;
 mod own_log;
 mod panels;

@@ -7,7 +7,7 @@ use crate::goals::Goal;
 use crate::history::{BranchId, RunId};
 use crate::protocol::AnyMutation;
 use crate::protocol::ProtocolName;
-use crate::scenario::{Place, Scenario};
+use crate::scenario::{Narration, Place, Scenario, Subject};
 use crate::simulation::{Command, Millis, Roles, Setup, Uneven};
 use crate::view::acts::HeldBack;
 use crate::view::frame::View;
@@ -34,6 +34,8 @@ pub enum Action {
     Open(OpenAction),
     /// Of the notes of a scenario.
     Story(StoryAction),
+    /// Writing notes on the run.
+    Narrate(NarrateAction),
     /// Of what teachers have.
     Teach(TeachAction),
     /// Of the reader's goal.
@@ -188,13 +190,13 @@ pub enum OpenAction {
     /// The run of a link.
     Link(String),
     /// A scenario that the reader wrote.
-    Own(Rc<Scenario>),
+    Own(Rc<Scenario>, Option<Box<Narration>>),
     /// A scenario that the checker found; it is played.
     Counterexample(Rc<Scenario>),
     /// A run that goes round between these times.
     Loop(Rc<Scenario>, (Millis, Millis)),
     /// A scenario that the page around sent, in place of what is there.
-    Sent(Rc<Scenario>),
+    Sent(Rc<Scenario>, Option<Box<Narration>>),
     /// Nothing, for this reason: the page around sent no scenario that can be opened.
     Nothing(String),
     /// What the reader has brought, which has to be read first.
@@ -244,6 +246,33 @@ pub enum StoryAction {
     GoOn,
     /// Discard the user's experiment, and show the original lesson where it was left.
     Resume,
+}
+
+/// What an author can do to a run's notes. A number is an index into [`Narration::notes`].
+#[derive(Clone, Debug)]
+pub enum NarrateAction {
+    /// Open or close the editor.
+    Edit(bool),
+    /// Add a note on the latest event, and select it.
+    Add,
+    /// Select a note and show its moment.
+    Select(usize),
+    /// Replace a note's text.
+    SetText(usize, String),
+    /// Replace a note's heading.
+    SetHeading(usize, String),
+    /// Point a note at a process or message, or at nothing.
+    Point(usize, Option<Subject>),
+    /// Attach a note to the latest event.
+    Move(usize),
+    /// Delete a note.
+    Delete(usize),
+    /// Replace the run's title.
+    SetTitle(String),
+    /// Start at the latest event, or at the run's own start again.
+    TrimStart(bool),
+    /// End at the latest event, or at the run's own end again.
+    TrimEnd(bool),
 }
 
 /// What can be done to a goal.

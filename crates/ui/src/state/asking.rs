@@ -38,7 +38,10 @@ impl Page {
         let known = self.teaching.found.as_ref();
         // Another run has another story, and so has one in which somebody is called otherwise.
         if !known.is_some_and(|(of, _)| Arc::ptr_eq(of, story)) {
-            let found = predictions(run.scenario(), &story.beats);
+            let found = match run.narration() {
+                Some(_) => predictions(&self.as_scenario(), &story.beats),
+                None => predictions(run.scenario(), &story.beats),
+            };
             self.teaching.found = Some((story.clone(), Rc::new(found)));
         }
     }
@@ -49,7 +52,8 @@ impl Page {
         let found = self.teaching.found.as_ref();
         let found = found.filter(|(of, _)| self.teaching.asks() && Arc::ptr_eq(of, run.story()));
         // After a change the run goes another way than the one they were found on.
-        let all = found.filter(|_| !run.is_changed() && !run.is_touched());
+        let all =
+            found.filter(|_| run.narration().is_some() || !run.is_changed() && !run.is_touched());
         let all: &[Prediction] = all.map_or(&[], |(_, all)| all);
         let note = onward.and_then(|note| run.beats().get(note));
         &all[..all

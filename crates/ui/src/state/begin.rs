@@ -128,7 +128,10 @@ impl Page {
     fn begin_run(&mut self, scenario: Scenario, edit: Option<String>, keep: bool) -> bool {
         // An embed has no list of runs, so only Undo can return to one.
         let reachable = self.embed.is_none() || edit.is_some();
-        let keep = reachable && (keep || self.session.borrow().run().is_touched());
+        // Notes follow their events through a change of the cluster, and stay behind when something else is opened.
+        let narration = self.narration();
+        let leaves_notes = narration.is_some() && edit.is_none();
+        let keep = reachable && (keep || leaves_notes || self.session.borrow().run().is_touched());
         let (was, before) = {
             let session = self.session.borrow();
             (session.run().id(), session.run().scenario().clone())
@@ -142,6 +145,7 @@ impl Page {
             self.notify(format!("Cannot do that: {error}."), true);
             return false;
         }
+        self.set_narration(narration.filter(|_| !leaves_notes));
         self.feedback.live_region = edit.as_deref().unwrap_or_default().into();
         let by = self.session.borrow().run().id();
         match edit {
@@ -269,6 +273,12 @@ impl Page {
 
     /// The same scenario anew, with the processes that have joined. The sandbox also keeps the user's proposals.
     pub(super) fn restart(&mut self) {
+        // The notes are about this very run, so it is rewound. An embed has the author's commands in its scenario.
+        let narration = self.narration();
+        let is_told = self.teaching.presents || narration != Some(Default::default());
+        if narration.is_some() && is_told && self.embed.is_none() {
+            return self.go_to_start();
+        }
         let mut scenario = Scenario::clone(&self.scenario());
         // In a challenge, proposals are moves.
         let keeps = self.is_sandbox() && self.goal.is_none();
@@ -299,6 +309,10 @@ impl Page {
             (keeps && is_touched).then(|| "restart".into()),
             false,
         );
+        if narration.is_some() {
+            self.set_narration(narration);
+            self.go_to_start();
+        }
     }
 
     /// What is dropped before anything has happened never was in the script.

@@ -39,7 +39,7 @@ impl Page {
                     && self.notes.next_stop.is_none()
                     && (run.is_changed() || self.note_after(run).is_none());
                 match is_over {
-                    true => Onward::after(&run.scenario().id)?.lesson(),
+                    true => Onward::of(run)?.lesson(),
                     false => Some(Action::Story(StoryAction::Next)),
                 }
             }

@@ -115,6 +115,10 @@ pub struct Notes {
     pub shown: Option<usize>,
     /// The lesson that is shown, or that the user's experiment began with.
     pub(super) bookmark: Option<Bookmark>,
+    /// Whether the editor for the run's notes is open.
+    pub is_editing: bool,
+    /// The note whose fields the editor shows.
+    pub selected: Option<usize>,
     /// The note whose moment the page plays to, or back to.
     pub next_stop: Option<usize>,
     /// Whether time passes again once that note is read.

@@ -36,6 +36,7 @@ impl Page {
                 }
             }
             HistoryAction::ShowRun(run) => {
+                self.dialog = None;
                 self.switch_run(OPEN, |session| session.show(run));
             }
             HistoryAction::Replay(run) => self.replay(run),
@@ -218,6 +219,7 @@ impl Page {
         if !self.session.borrow_mut().show(target.run()) {
             return None;
         }
+        let narration = self.narration();
         let back = match target {
             Target::Renamed(run, Renaming { id, is, was }) => {
                 self.set_name(id, &was)?;
@@ -231,6 +233,12 @@ impl Page {
                 }
                 Target::Placed(run, now)
             }
+            Target::Narrated(run, narration) => {
+                let now = self.narration();
+                self.set_narration(*narration);
+                self.notes.is_editing = self.is_narrated();
+                Target::Narrated(run, now.into())
+            }
             Target::Run(_) => {
                 if what == OPEN {
                     self.switch_drafts(current);
@@ -240,12 +248,14 @@ impl Page {
             // What has happened since is kept.
             Target::Replaced(old) if !self.session.borrow().run().is_fresh() => {
                 self.session.borrow_mut().begin(old.scenario, true).ok()?;
+                self.set_narration(narration);
                 self.substitute_run(old.was);
                 Target::Run(old.by)
             }
             Target::Replaced(old) => {
                 let scenario = self.session.borrow().run().scenario().clone();
                 self.session.borrow_mut().begin(old.scenario, false).ok()?;
+                self.set_narration(narration);
                 Target::Replaced(Replaced {
                     was: old.by,
                     by: self.substitute_run(old.was),

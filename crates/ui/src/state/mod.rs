@@ -28,6 +28,7 @@ mod full;
 mod history;
 mod judged;
 mod members;
+mod narrating;
 mod next_move;
 mod notices;
 mod onward;
@@ -49,8 +50,8 @@ mod undo_step;
 pub use crate::view::profile::Timing;
 pub use action::{
     Action, Brought, ClusterAction, CompareAction, DialogAction, GoalAction, HandAction,
-    HistoryAction, NoticeAction, OpenAction, ScreenAction, StoryAction, TimeAction, Unread,
-    ViewAction,
+    HistoryAction, NarrateAction, NoticeAction, OpenAction, ScreenAction, StoryAction, TimeAction,
+    Unread, ViewAction,
 };
 pub use choices::{Dialog, Experiment, LineRef, Mode, Screen, Stop, Tab, Thing, Tool};
 pub use clock::Clock;

@@ -1,6 +1,7 @@
 //! The course: what follows a lesson or a challenge.
 
 use crate::goals::{GOALS, Goal};
+use crate::history::Run;
 use crate::scenario::{BUILT_IN, COURSE};
 
 use super::{Action, Dialog, DialogAction, OpenAction};
@@ -25,6 +26,11 @@ pub struct Onward {
 }
 
 impl Onward {
+    /// What follows a run, if it is a lesson and not the user's own narration.
+    pub fn of(run: &Run) -> Option<Self> {
+        Self::after(&run.scenario().id).filter(|_| run.narration().is_none())
+    }
+
     /// After the scenario with this id; nothing if it is none of the library.
     pub fn after(id: &str) -> Option<Self> {
         let known = BUILT_IN.iter().any(|(known, _)| *known == id);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::goals::{GOALS, StartedGoal};
 use crate::history::{Run, RunId, Session};
-use crate::scenario::{LIVE, Scenario, built_in, limits};
+use crate::scenario::{LIVE, Narration, Scenario, built_in, limits};
 use crate::view::address::{BETWEEN, Wanted};
 use crate::view::frame::View;
 
@@ -66,6 +66,12 @@ impl Page {
             && page.unavailable.is_none()
         {
             page.compare_rule(rule);
+        }
+        if page.beside().is_none() && opened.is_none() {
+            page.narrate_embed();
+        }
+        if page.teaching.presents && has_tools() {
+            page.narrate_presentation();
         }
         // What cannot be opened runs nothing.
         if wanted.autoplay && opened != Some(false) && page.unavailable.is_none() {
@@ -154,13 +160,17 @@ impl Page {
             OpenAction::Link(link) => {
                 self.open_link(&link);
             }
-            OpenAction::Sent(scenario) => {
+            OpenAction::Sent(scenario, narration) => {
                 self.stage.selected = None;
                 self.unavailable = None;
                 self.feedback.notices.clear();
                 self.begin_and_keep(Scenario::clone(&scenario), None, false);
+                self.set_narration(narration.map(|it| *it));
                 if has_tools() {
                     self.compare_as_asked();
+                }
+                if self.beside().is_none() {
+                    self.narrate_embed();
                 }
             }
             OpenAction::Nothing(why) => {
@@ -191,11 +201,12 @@ impl Page {
                     self.reduce_story(StoryAction::Begin, None);
                 }
             }
-            OpenAction::Own(scenario) => {
+            OpenAction::Own(scenario, narration) => {
                 self.dialog = None;
                 self.goal = None;
                 self.stage.selected = None;
                 self.begin_and_keep(Scenario::clone(&scenario), None, true);
+                self.set_narration(narration.map(|it| *it));
                 self.say_what_is_left_out();
             }
             OpenAction::Counterexample(scenario) => {
@@ -244,7 +255,7 @@ impl Page {
     pub fn is_own(&self) -> bool {
         let left = self.scenario();
         let own = built_in(&left.id).is_none_or(|known| known != *left);
-        own || self.session.borrow().run().is_touched()
+        own || self.is_narrated() || self.session.borrow().run().is_touched()
     }
 
     /// Show the run of a link, beside those that are there. One that differs from it only in what
@@ -294,6 +305,9 @@ impl Page {
             )
         });
         self.notes.shown = None;
+        if self.comparing.asked_rule.is_none() {
+            self.narrate_embed();
+        }
         self.stage.view = View::default();
         self.sandbox.drafts.clear();
         self.feedback.notices.clear();
@@ -353,9 +367,11 @@ impl Page {
         // Nothing but its content tells of which kind a file is.
         let scenario = match Scenario::parse(text) {
             Ok(scenario) => {
+                let narration = Narration::parse(text).map_err(|error| error.to_string())?;
                 self.goal = None;
                 self.stage.selected = None;
                 self.begin_and_keep(scenario, None, true);
+                self.set_narration(narration);
                 self.say_what_is_left_out();
                 return Ok(());
             }

@@ -2,8 +2,10 @@
 
 use std::cell::Cell;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::history::{BranchId, Position, Run, RunId};
+use crate::scenario::Story;
 use crate::simulation::{Command, Fact, LossReason, Millis};
 
 /// The forecast plays at most this many steps ahead.
@@ -36,18 +38,22 @@ pub struct Outlook {
 /// The run, the branch and the last command, with its index, that an outlook holds for.
 type Key = (RunId, BranchId, Option<(usize, Position, Command)>);
 
-/// Only a command changes an outlook, so it is cached until the next one.
+/// Only a command or a note changes an outlook, so it is cached until the next one.
 #[derive(Default)]
-pub(super) struct OutlookCache(Cell<Option<(Key, Rc<Outlook>)>>);
+pub(super) struct OutlookCache(Cell<Option<Cached>>);
+
+type Cached = (Key, Arc<Story>, Rc<Outlook>);
 
 impl OutlookCache {
     pub(super) fn of(&self, run: &Run) -> Rc<Outlook> {
         let last = run.commands().enumerate().last();
         let last = last.map(|(index, (at, command))| (index, at, command.clone()));
         let key = (run.id(), run.branch().id(), last);
-        let cached = self.0.take().filter(|(known, _)| *known == key);
-        let outlook = cached.map_or_else(|| Rc::new(Outlook::of(run)), |(_, outlook)| outlook);
-        self.0.set(Some((key, outlook.clone())));
+        let cached = self.0.take();
+        let cached = cached.filter(|(known, story, _)| *known == key && story == run.story());
+        let outlook = cached.map_or_else(|| Rc::new(Outlook::of(run)), |(.., outlook)| outlook);
+        self.0
+            .set(Some((key, run.story().clone(), outlook.clone())));
         outlook
     }
 }

@@ -1,6 +1,6 @@
 //! Showing the page to a hall.
 
-use crate::scenario::built_in;
+use crate::scenario::{Narration, built_in};
 
 use super::full::{is_full, room};
 use super::{Page, Screen};
@@ -17,13 +17,26 @@ impl Page {
         self.stage.selected = None;
         self.dialog = None;
         let id = self.scenario().id.clone();
+        let is_own = presents && self.narrate_presentation();
+        if !presents && self.narration() == Some(Narration::default()) && !self.notes.is_editing {
+            self.set_narration(None);
+        }
         // Whoever leaves is where the same story is told to one reader.
-        if presents && (self.screen == Screen::Front || built_in(&id).is_some()) {
+        if presents && (self.screen == Screen::Front || !is_own && built_in(&id).is_some()) {
             self.screen = Screen::Lesson;
         }
         if !self.teaching.asks() {
             self.teaching.asked = None;
         }
+    }
+
+    /// Rewinds the user's own run to be presented. Returns `false` for a lesson.
+    pub(super) fn narrate_presentation(&mut self) -> bool {
+        let is_own = self.narrate_itself();
+        if is_own {
+            self.go_to_start();
+        }
+        is_own
     }
 
     /// Goes to the moment at which a value is chosen, and lets happen what has not happened until then.

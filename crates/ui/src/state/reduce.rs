@@ -54,6 +54,7 @@ impl Page {
         if page.session.borrow().run().id() != run {
             page.on_departure(departure);
         }
+        page.notes.is_editing &= page.is_narrated();
         page.update_bookmark();
         if had_quiz && is_edit && page.session.borrow().run().is_touched() {
             page.notify(
@@ -116,6 +117,7 @@ impl Page {
             | Action::History(_)
             | Action::Compare(_)
             | Action::Goal(_)
+            | Action::Narrate(_)
             | Action::Dialog(_)
                 if !has_tools() => {}
             Action::Screen(action) => self.reduce_screen(action),
@@ -126,6 +128,7 @@ impl Page {
             Action::Compare(action) => self.reduce_compare(action),
             Action::Open(action) => self.reduce_open(action),
             Action::Story(action) => self.reduce_story(action, next_stop),
+            Action::Narrate(action) => self.reduce_narrate(action),
             Action::Teach(action) => self.reduce_teach(action),
             Action::Goal(action) => self.reduce_goal(action),
             Action::View(action) => self.reduce_view(action),
@@ -228,7 +231,9 @@ impl Page {
     /// Whether this can be done here. Only an embed with full controls lets the reader change its cluster, and
     /// without controls the reader changes nothing.
     fn allows(&self, action: &Action) -> bool {
-        if self.embed.is_some() && (action.opens_file() || matches!(action, Action::Compare(_))) {
+        if self.embed.is_some()
+            && (action.opens_file() || matches!(action, Action::Compare(_) | Action::Narrate(_)))
+        {
             return false;
         }
         match self.embed {

@@ -35,6 +35,10 @@ impl Action {
 impl Page {
     /// Follows the lesson on the stage until the user changes it.
     pub(super) fn update_bookmark(&mut self) {
+        if self.is_narrated() {
+            self.notes.bookmark = None;
+            return;
+        }
         if self.is_experiment() {
             return;
         }

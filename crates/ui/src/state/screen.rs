@@ -14,7 +14,7 @@ impl Page {
             Action::Open(OpenAction::BuiltIn(_) | OpenAction::Next(_)) => Screen::Lesson,
             Action::Open(OpenAction::Log(LogAction::Close)) => self.screen,
             Action::Open(
-                OpenAction::Own(_)
+                OpenAction::Own(..)
                 | OpenAction::Sandbox
                 | OpenAction::Starter(_)
                 | OpenAction::Blank

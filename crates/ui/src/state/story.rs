@@ -1,6 +1,6 @@
 //! The beats of a scenario: which note is shown, and how time passes from one to another.
 
-use crate::history::{Position, Run};
+use crate::history::Run;
 use crate::scenario::About;
 
 use crate::view::address::Controls;
@@ -22,7 +22,11 @@ pub enum Back {
 impl Page {
     /// Whether there is one.
     pub fn has_story(&self) -> bool {
-        !self.session.borrow().run().beats().is_empty()
+        let session = self.session.borrow();
+        let run = session.run();
+        // In the sandbox, the event list already says what the key events would.
+        let is_automatic = run.narration().is_some_and(|it| it.notes.is_empty());
+        !run.beats().is_empty() && (!is_automatic || self.tells())
     }
 
     /// The beat whose note is shown: that of the moment, while time stands still.
@@ -76,8 +80,10 @@ impl Page {
         }
         let beat = self
             .shown_note(run)
-            .filter(|_| self.tells() && !run.is_changed());
+            .filter(|_| (self.tells() || self.notes.is_editing) && !run.is_changed());
         let beat = beat.and_then(|beat| run.beats().get(beat));
+        // The editor shows any moment, and a pointer belongs only to its own.
+        let beat = beat.filter(|beat| self.tells() || beat.steps == run.cursor().steps);
         beat.map_or(&[], |beat| &beat.about)
     }
 
@@ -90,8 +96,9 @@ impl Page {
         if let Some(beat) = run.beat_before_change() {
             return Some(Back::Note(beat));
         }
+        let start = run.stops().start.unwrap_or_default();
         match self.latest_note(run) {
-            None | Some(0) => (run.cursor().steps > 0).then_some(Back::Beginning),
+            None | Some(0) => (run.cursor().steps > start.steps).then_some(Back::Beginning),
             Some(index) => Some(Back::Note(index - 1)),
         }
     }
@@ -165,10 +172,7 @@ impl Page {
             (Some(note), _) if note > 0 => self.rewind_to_note(note - 1),
             (Some(note), _) if self.time.mode == Mode::Rewinding => self.go_to_note(note),
             (_, Some(Back::Note(note))) => self.rewind_to_note(note),
-            (_, Some(Back::Beginning)) => {
-                self.notes.shown = None;
-                self.seek_with(|run| run.seek_to(Position::default()));
-            }
+            (_, Some(Back::Beginning)) => self.go_to_start(),
             (_, None) => {}
         }
     }

@@ -249,7 +249,9 @@ impl Page {
 
     /// Whether playback pauses at the scenario's `until`. With a workload or chaos there is always more to see.
     fn stops_at_end(&self, run: &Run) -> bool {
-        !self.time.past_end && run.scenario().setup.workload.is_none() && !self.has_chaos(run)
+        let is_trimmed = self.embed.is_some() && run.narration().is_some_and(|it| it.end.is_some());
+        let is_endless = run.scenario().setup.workload.is_some() || self.has_chaos(run);
+        !self.time.past_end && (is_trimmed || !is_endless)
     }
 
     /// Whether nothing is left to happen.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::base::ProcessId;
 use crate::history::{Run, RunId, Session};
-use crate::scenario::{Place, Scenario};
+use crate::scenario::{Narration, Place, Scenario};
 
 /// A change of the cluster that can be taken back, or done again.
 #[derive(Clone)]
@@ -30,6 +30,8 @@ pub(super) enum Target {
     Renamed(RunId, Renaming),
     /// The processes of this run stood elsewhere.
     Placed(RunId, Vec<Place>),
+    /// This run had other notes.
+    Narrated(RunId, Box<Option<Narration>>),
 }
 
 /// A run that made way, and for which.
@@ -47,6 +49,7 @@ impl Target {
             Target::Run(run)
             | Target::Renamed(run, _)
             | Target::Placed(run, _)
+            | Target::Narrated(run, _)
             | Target::Replaced(Replaced { by: run, .. }) => run,
         }
     }
@@ -59,7 +62,10 @@ impl Target {
             }
         };
         match self {
-            Target::Run(run) | Target::Renamed(run, _) | Target::Placed(run, _) => change(run),
+            Target::Run(run)
+            | Target::Renamed(run, _)
+            | Target::Placed(run, _)
+            | Target::Narrated(run, _) => change(run),
             Target::Replaced(Replaced { was, by, .. }) => {
                 change(was);
                 change(by);

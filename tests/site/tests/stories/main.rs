@@ -36,6 +36,7 @@ mod live;
 mod logs;
 mod members;
 mod module;
+mod narrating;
 mod offline;
 mod older_browsers;
 mod opening;

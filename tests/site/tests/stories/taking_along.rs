@@ -5,7 +5,7 @@ use std::time::Duration;
 use site_tests::{Page, story};
 
 /// Catches what the page saves: names and bytes, as numbers.
-const CATCH: &str = "window.saved = [];
+pub const CATCH: &str = "window.saved = [];
     const files = new Map(), real = URL.createObjectURL;
     URL.createObjectURL = blob => { const address = real.call(URL, blob); files.set(address, blob); return address; };
     HTMLAnchorElement.prototype.click = function () {
@@ -17,13 +17,23 @@ const CATCH: &str = "window.saved = [];
 async fn share(page: &Page) {
     page.ask::<()>(CATCH).await;
     page.press("Share").await;
-    page.wait_until("the formats are there", async |page| {
-        page.has_button("Save as video").await
+    choose_destination(page, "platform").await;
+    // A video up to this moment is short.
+    page.ask::<()>("const part = document.querySelector('.destinations select'); if (part) part.selectedIndex = 1; return null")
+            .await;
+}
+
+pub async fn choose_destination(page: &Page, destination: &str) {
+    let choose = format!(
+        "const choice = document.querySelector('[name=destination][value={destination}]'); choice?.click(); return !!choice"
+    );
+    page.wait_until("the destinations are there", async |page| {
+        page.ask(&choose).await
     })
     .await;
 }
 
-async fn says(page: &Page, what: &str) {
+pub async fn says(page: &Page, what: &str) {
     page.wait_until(&format!("it says “{what}”"), async |page| {
         page.notices().await.join(" ").contains(what)
     })
@@ -42,8 +52,9 @@ fn a_run_is_saved_as_a_drawing_that_moves() {
         page.open("?speed=50").await;
         page.play_until_learned("Hello").await;
         share(&page).await;
-        page.press("Animation, SVG").await;
-        says(&page, "Saved hello-animated.svg.").await;
+        choose_destination(&page, "readme").await;
+        page.press("Download animated SVG").await;
+        says(&page, "Saved hello-animated.svg: ").await;
         page.wait_until("the file is there", async |page| {
             page.ask::<usize>("return saved.length").await == 1
         })

@@ -3,20 +3,19 @@
 use yew::prelude::*;
 
 use crate::app::lessons::note::Ring;
+use crate::app::playback::painter::Painter;
+use crate::app::playback::scrubber::scrubber;
 use crate::app::state::{Action, Dispatch, Page, StoryAction, TimeAction};
 use crate::app::widgets::buttons::{button, press, shape_icon};
 use crate::history::Run;
-use crate::scenario::built_in;
+use crate::scenario::{Narration, built_in};
 use crate::view::acts::is_at_rest;
-
-/// More notes than this are counted instead of drawn.
-const DOTS: usize = 8;
 
 const BACK: &str = "M15 4L7 10l8 6zM4 4v12";
 const NEXT: &str = "M5 4l8 6-8 6zM16 4v12";
 
 /// The controls; `told` says whether there is a story to go through.
-pub(super) fn bar(page: &Page, dispatch: &Dispatch, told: bool) -> Html {
+pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, told: bool) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     let count = run.beats().len();
@@ -30,12 +29,12 @@ pub(super) fn bar(page: &Page, dispatch: &Dispatch, told: bool) -> Html {
             { play(page, run, dispatch) }
             { next }
             { reading_ring(page, run) }
-            if told && count > 1 {
-                { dots(page.place_in_story(run), count) }
+            { scrubber(page, dispatch, painter) }
+            if told && count > 1 && !run.is_touched() {
+                { progress(page.place_in_story(run), count) }
             } else if run.is_touched() {
                 { button(dispatch, Action::Time(TimeAction::Restart), None, "Start over".into(), None) }
             }
-            <span class="spring"></span>
             { open(Some(page)) }
         </div>
     }
@@ -130,24 +129,13 @@ fn reading_ring(page: &Page, run: &Run) -> Option<Html> {
 }
 
 /// How far the story is.
-fn dots(at: Option<usize>, count: usize) -> Html {
+fn progress(at: Option<usize>, count: usize) -> Html {
     let number = at.map_or(0, |at| at + 1);
     let name = match at {
         Some(_) => format!("Note {number} of {count}"),
         None => format!("Before the first of {count} notes"),
     };
-    if count > DOTS {
-        return html! { <span class="count" aria-label={name} role="img">{ format!("{number} / {count}") }</span> };
-    }
-    let dot = |index: usize| {
-        let class = match (index + 1).cmp(&number) {
-            std::cmp::Ordering::Less => "past",
-            std::cmp::Ordering::Equal => "here",
-            std::cmp::Ordering::Greater => "ahead",
-        };
-        html! { <i {class}></i> }
-    };
-    html! { <span class="dots" role="img" aria-label={name}>{ for (0..count).map(dot) }</span> }
+    html! { <span class="count" aria-label={name} role="img">{ format!("{number} / {count}") }</span> }
 }
 
 /// The link to the playground, with what is shown here if there is something.
@@ -169,7 +157,10 @@ fn address(page: &Page) -> String {
     let run = session.run();
     let id = &run.scenario().id;
     // What the library has needs no link, and its address says what it is.
-    match run.is_fresh() && built_in(id).is_some_and(|known| known == **run.scenario()) {
+    match run.is_fresh()
+        && run.narration().is_none_or(|it| *it == Narration::default())
+        && built_in(id).is_some_and(|known| known == **run.scenario())
+    {
         true => format!("./?scenario={id}"),
         false => format!("./#{}", run.to_link()),
     }

@@ -48,7 +48,7 @@ pub fn embedded(
         None,
     );
     let hidden = kind == Controls::None;
-    let title = page.session.borrow().run().scenario().title.clone();
+    let title = page.session.borrow().run().title().to_owned();
     html! {
         <main class={look(kind)}>
             <h1 class="unseen">{ title }</h1>
@@ -71,7 +71,7 @@ pub fn embedded(
                     { open(Some(page)) }
                 </div>
             } else if !hidden {
-                { bar(page, dispatch, is_told(page)) }
+                { bar(page, dispatch, painter, is_told(page)) }
             }
             { spoken_messages(page) }
         </main>
@@ -95,6 +95,9 @@ fn is_told(page: &Page) -> bool {
         .notes
         .iter()
         .any(|note| !note.text.is_empty());
+    if run.narration().is_some() {
+        return page.has_story();
+    }
     told && !run.is_touched() && !run.is_changed()
 }
 

@@ -7,10 +7,11 @@ use js_sys::{JsString, Reflect};
 use web_sys::CustomEvent;
 use yew::prelude::*;
 
+use crate::app::session::file::to_json;
 use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::dialog::{coming, dialog, hidden_dialog};
 use crate::history::Run;
-use crate::scenario::{Scenario, built_in};
+use crate::scenario::{Narration, Scenario, built_in};
 
 /// Asks for the scenario that is shown.
 pub(super) const ASKS: &str = "paxos:author";
@@ -46,22 +47,27 @@ pub(super) fn answer(page: &Page, event: &CustomEvent) {
     if Reflect::has(&detail, &JsString::from("session")).unwrap_or_default() {
         let session = page.session.borrow();
         put("protocol", session.run().scenario().setup.protocol.name());
+        put("title", session.run().title());
+        put("narrated", if page.is_narrated() { "yes" } else { "" });
         return put("session", &session.save());
     }
     let shown = page.as_scenario();
-    put("title", &shown.title);
+    let session = page.session.borrow();
+    let run = session.run();
+    put("title", run.title());
     match built_in(&shown.id) {
-        Some(known) if known == shown => put("id", &shown.id),
-        _ => match link(&shown) {
+        Some(known) if known == shown && run.narration().is_none() => put("id", &shown.id),
+        _ => match link(&shown, page.narration()) {
             Some(link) => put("link", &link),
-            None => put("json", &shown.to_json()),
+            None => put("json", &to_json(&shown, run)),
         },
     }
 }
 
 /// A scenario at its beginning as a link, if that opens as the same scenario.
-fn link(scenario: &Scenario) -> Option<String> {
-    let run = Run::new(Arc::new(scenario.clone())).ok()?;
+fn link(scenario: &Scenario, narration: Option<Narration>) -> Option<String> {
+    let mut run = Run::new(Arc::new(scenario.clone())).ok()?;
+    run.set_narration(narration);
     let link = run.to_link();
     let opened = Scenario {
         // A link has tenths of places.

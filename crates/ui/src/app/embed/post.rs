@@ -40,7 +40,7 @@ use crate::app::state::{
 };
 use crate::base::hundredths;
 use crate::history::RunId;
-use crate::scenario::{Scenario, built_in};
+use crate::scenario::{Narration, Scenario, built_in};
 use crate::simulation::{Millis, shorten};
 use crate::view::address::{FASTEST, SLOWEST, THEMES, Wanted};
 use crate::view::title::title;
@@ -354,9 +354,12 @@ impl Host {
     /// What a command asks for; nothing, if it is done already.
     fn action_for(&self, verb: &str, data: &JsValue) -> Result<Option<Action>, String> {
         if verb == "load" {
-            let scenario = read(&text(data, "scenario").unwrap_or_default())?;
+            let (scenario, narration) = read(&text(data, "scenario").unwrap_or_default())?;
             self.resumes.set(false);
-            return Ok(Some(Action::Open(OpenAction::Sent(Rc::new(scenario)))));
+            return Ok(Some(Action::Open(OpenAction::Sent(
+                Rc::new(scenario),
+                narration.map(Box::new),
+            ))));
         }
         if let Some(why) = self.page.borrow().unavailable.as_deref() {
             return Err(match why {
@@ -426,10 +429,11 @@ impl Host {
 }
 
 /// A scenario as JSON, or a built-in one by its name.
-fn read(text: &str) -> Result<Scenario, String> {
+fn read(text: &str) -> Result<(Scenario, Option<Narration>), String> {
     if text.trim_start().starts_with('{') {
-        return Scenario::parse(text).map_err(|error| error.to_string());
+        let read = Scenario::parse(text).and_then(|it| Ok((it, Narration::parse(text)?)));
+        return read.map_err(|error| error.to_string());
     }
-    let found = built_in(text);
+    let found = built_in(text).map(|scenario| (scenario, None));
     found.ok_or_else(|| format!("There is no scenario “{}”.", shorten(text, 40)))
 }

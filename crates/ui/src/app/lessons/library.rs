@@ -4,20 +4,24 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
-use crate::scenario::{BUILT_IN, COURSE, GROUPS, Scenario, built_in};
+use crate::history::Run;
+use crate::scenario::{BUILT_IN, COURSE, GROUPS, Narration, Scenario, built_in};
 
 use super::path::Path;
 use crate::app::browser::dom::{find, on_typed};
 use crate::app::import::file_picker::OpenFiles;
+use crate::app::session::file::to_json;
 use crate::app::session::file::{of_run, save};
 use crate::app::session::storage;
-use crate::app::state::{Action, Dialog, Dispatch, NoticeAction, OpenAction, Page};
+use crate::app::state::{Action, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page};
+use crate::app::widgets::buttons::press;
 use crate::app::widgets::dialog::{self, dialog};
+use crate::simulation::shorten;
 
 /// The button, which says what is open, and the library that it opens.
 pub fn library(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
-    let label = shown_title(page, session.run().scenario()).to_owned();
+    let label = shown_title(page, session.run()).to_owned();
     button(page, dispatch, label.into())
 }
 
@@ -30,7 +34,11 @@ fn title(scenario: &Scenario) -> &str {
 }
 
 /// The same for whoever is asked what comes: the name of a lesson may say how it ends, and its question does not.
-pub fn shown_title<'s>(page: &Page, scenario: &'s Scenario) -> &'s str {
+pub fn shown_title<'s>(page: &Page, run: &'s Run) -> &'s str {
+    let scenario = run.scenario();
+    if run.narration().is_some() && !run.title().is_empty() {
+        return run.title();
+    }
     let mut lessons = COURSE.iter();
     let lesson = lessons.find(|lesson| page.teaching.asks() && lesson.id == scenario.id);
     match lesson {
@@ -112,6 +120,7 @@ pub fn Library(props: &LibraryProps) -> Html {
     html! {
         <>
             <p>{ "Each lesson builds on the previous one. Prefer to read? " }<a href="./paxos-explained.html">{ "Paxos, explained by breaking it" }</a>{ " and " }<a href="./paxos-log.html">{ "From one value to a log" }</a></p>
+            { narrated_runs(page, dispatch) }
             <input type="search" aria-label="Search scenarios" placeholder="search: crash, duel, quorum" value={(*word).clone()} {oninput} />
             <p class="unseen" role="status">
                 { if wanted.is_empty() { String::new() } else { format!("{} scenarios", found.len()) } }
@@ -122,6 +131,31 @@ pub fn Library(props: &LibraryProps) -> Html {
             <Path {found} open={open} {onopen} />
             <Own page={page.clone()} dispatch={dispatch.clone()} />
         </>
+    }
+}
+
+/// Buttons that return to the other runs of the session that have an author's notes.
+fn narrated_runs(page: &Page, dispatch: &Dispatch) -> Html {
+    let session = page.session.borrow();
+    let has_notes = |run: &&Run| run.narration().is_some_and(|it| !it.notes.is_empty());
+    let others = session.runs().iter().zip(1..);
+    let others = others.filter(|(run, _)| has_notes(run) && run.id() != session.run().id());
+    let buttons = Vec::from_iter(others.map(|(run, number): (&Run, u32)| {
+        let onclick = press(
+            dispatch,
+            Action::History(HistoryAction::ShowRun(run.id())),
+            None,
+        );
+        let label = format!("Run {number}: {}", shorten(shown_title(page, run), 40));
+        html! { <button type="button" {onclick}>{ label }</button> }
+    }));
+    html! {
+        if !buttons.is_empty() {
+            <section class="own" aria-label="Your narrated runs">
+                <h3>{ "Your narrated runs" }</h3>
+                <div class="actions">{ buttons }</div>
+            </section>
+        }
     }
 }
 
@@ -183,7 +217,7 @@ fn save_scenario(page: &Page, dispatch: &Dispatch) {
 #[component]
 fn Editor(props: &LibraryProps) -> Html {
     let LibraryProps { page, dispatch } = props;
-    let text = use_state_eq(|| page.as_scenario().to_json());
+    let text = use_state_eq(|| to_json(&page.as_scenario(), page.session.borrow().run()));
     let wrong = use_state_eq(String::new);
     let oninput = {
         let text = text.setter();
@@ -191,12 +225,17 @@ fn Editor(props: &LibraryProps) -> Html {
     };
     let take = {
         let (text, wrong, dispatch) = (text.clone(), wrong.setter(), dispatch.clone());
-        Callback::from(move |_: MouseEvent| match Scenario::parse(&text) {
-            Ok(scenario) => dispatch.dispatch(Action::Open(OpenAction::Own(scenario.into()))),
-            Err(error) => {
-                wrong.set(error.to_string());
-                if let Some(area) = find::<HtmlElement>(".own textarea") {
-                    let _ = area.focus();
+        Callback::from(move |_: MouseEvent| {
+            match Scenario::parse(&text).and_then(|it| Ok((it, Narration::parse(&text)?))) {
+                Ok((scenario, narration)) => dispatch.dispatch(Action::Open(OpenAction::Own(
+                    scenario.into(),
+                    narration.map(Box::new),
+                ))),
+                Err(error) => {
+                    wrong.set(error.to_string());
+                    if let Some(area) = find::<HtmlElement>(".own textarea") {
+                        let _ = area.focus();
+                    }
                 }
             }
         })

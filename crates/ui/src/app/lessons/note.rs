@@ -4,7 +4,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::history::Run;
-use crate::scenario::Note;
+use crate::scenario::Beat;
 use crate::simulation::visible;
 use crate::view::narration::{PRESS_PLAY, narrate};
 
@@ -19,14 +19,16 @@ const RESERVED: usize = 3;
 /// A title, which may be empty, and a text.
 type Caption = (String, String);
 
-fn of_note(run: &Run, note: &Note) -> Caption {
-    let [title, text] =
-        [&note.title, &note.text].map(|text| visible(&run.scenario().filled_in(text)));
-    (title, text)
+fn of_note(run: &Run, beat: &Beat) -> Caption {
+    let [title, text] = &run.stops().captions[beat.note];
+    (visible(title), visible(text))
 }
 
 fn opening(run: &Run) -> Caption {
-    let summary = &run.scenario().summary;
+    let summary = match run.narration() {
+        Some(_) => run.title(),
+        None => &run.scenario().summary,
+    };
     let text = if summary.is_empty() {
         NO_SUMMARY
     } else {
@@ -40,7 +42,7 @@ fn current(page: &Page, run: &Run) -> Option<Caption> {
     if let Some(question) = asked_note(page) {
         return Some(question);
     }
-    let (scenario, beats) = (run.scenario(), run.beats());
+    let beats = run.beats();
     // The notes know nothing of the user's changes.
     let is_own = if beats.is_empty() {
         page.is_experiment()
@@ -59,11 +61,11 @@ fn current(page: &Page, run: &Run) -> Option<Caption> {
     };
     // The last note suggests an experiment, which an audience cannot try.
     let is_closing = index + 1 == beats.len() && page.teaching.presents;
-    let closing = Onward::after(&scenario.id).and_then(Onward::closing);
+    let closing = Onward::of(run).and_then(Onward::closing);
     if let Some(text) = closing.filter(|_| is_closing) {
         return Some((String::new(), text));
     }
-    Some(of_note(run, &scenario.notes[beats.get(index)?.note]))
+    Some(of_note(run, beats.get(index)?))
 }
 
 /// The caption for screen readers, with the answers to a question.
@@ -88,15 +90,12 @@ pub fn caption(page: &Page, run: &Run) -> Html {
         return Html::default();
     };
     let words = |(title, text): Caption| {
-        html! { <> if !title.is_empty() { <h2>{ title }</h2> } <p>{ text }</p> </> }
+        html! { <> if !title.is_empty() { <h2 dir="auto">{ title }</h2> } <p dir="auto">{ text }</p> </> }
     };
-    let notes = run
-        .beats()
-        .iter()
-        .map(|beat| &run.scenario().notes[beat.note]);
-    let mut notes: Vec<&Note> = notes.collect();
+    let mut notes: Vec<&Beat> = run.beats().iter().collect();
+    let length = |beat: &Beat| run.stops().captions[beat.note][1].len();
     let mut reserved = Vec::new();
-    while let Some(longest) = (0..notes.len()).max_by_key(|&index| notes[index].text.len())
+    while let Some(longest) = (0..notes.len()).max_by_key(|&index| length(notes[index]))
         && reserved.len() < RESERVED
     {
         reserved.push(of_note(run, notes.swap_remove(longest)));

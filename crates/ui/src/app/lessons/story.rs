@@ -10,8 +10,8 @@ use super::note::{Ring, caption};
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::{focus_onward, focus_soon, focus_stage};
 use crate::app::state::{
-    Action, Dispatch, GoalAction, HistoryAction, Onward, Page, Screen, ScreenAction, StoryAction,
-    Tab, TimeAction, ViewAction,
+    Action, Dispatch, GoalAction, HistoryAction, NarrateAction, Onward, Page, Screen, ScreenAction,
+    StoryAction, Tab, TimeAction, ViewAction,
 };
 use crate::app::widgets::buttons::press;
 
@@ -19,8 +19,16 @@ use crate::app::widgets::buttons::press;
 pub fn story(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
-    let has_steps = !run.beats().is_empty();
+    let has_steps = page.has_story();
     let is_asking = page.teaching.asked.is_some();
+    if !has_steps
+        && !is_asking
+        && run.narration().is_some()
+        && page.embed.is_none()
+        && page.is_sandbox()
+    {
+        return html! { <section class="story" aria-label="Notes"><div class="alternatives">{ edit_notes(run, dispatch) }</div></section> };
+    }
     if !has_steps && !is_asking && !page.is_experiment() {
         return Html::default();
     }
@@ -68,10 +76,10 @@ fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         };
         html! { <i {class} /> }
     };
-    let note = at.map(|at| &run.scenario().notes[run.beats()[at].note]);
+    let note = at.map(|at| &run.stops().captions[run.beats()[at].note]);
     // In a quiz, the title of the coming step would give the answer away.
     let title = note.filter(|_| page.notes.next_stop.is_none());
-    let title = title.map(|note| visible(&run.scenario().filled_in(&note.title)));
+    let title = title.map(|[title, _]| visible(title));
     let number = at.unwrap_or_default() + 1;
     let says = format!("{number} of {count}. {}", title.unwrap_or_default());
     let dispatch = dispatch.clone();
@@ -185,7 +193,7 @@ fn onward(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         return back;
     }
     if ends(page, run) {
-        let next = Onward::after(&run.scenario().id).filter(|_| page.embed.is_none());
+        let next = Onward::of(run).filter(|_| page.embed.is_none());
         return html! { { for next.map(|next| next_lesson(next, dispatch, Some("next leads"))) } };
     }
     let onclick = press(dispatch, Action::Story(StoryAction::Next), None);
@@ -197,6 +205,20 @@ fn onward(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             }
         </button>
     }
+}
+
+/// Opens the editor for the author's notes, and says if some have lost their events.
+fn edit_notes(run: &Run, dispatch: &Dispatch) -> Html {
+    let label = match run.story().left_out.len() {
+        0 => "Edit notes".into(),
+        count => format!("Edit notes (⚠ {count} flagged)"),
+    };
+    let onclick =
+        press(dispatch, Action::Narrate(NarrateAction::Edit(true)), None).reform(|event| {
+            focus_soon(".narration input");
+            event
+        });
+    html! { <button type="button" {onclick}>{ label }</button> }
 }
 
 /// What else the user can do at the end of a lesson or during an experiment.
@@ -220,6 +242,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
                 <p class="suggestion"><b>{ "Your turn: " }</b>{ visible(&suggestion) }</p>
             }
             { sandbox }
+            if run.narration().is_some() && page.is_sandbox() { { edit_notes(run, dispatch) } }
             if !page.is_sandbox() && !ends(page, run) { { to_checked_run(page, dispatch, "") } }
             { challenge }
             if is_diverted {

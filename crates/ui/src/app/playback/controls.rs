@@ -1,12 +1,15 @@
 //! The transport bar: restart, step, play, the scrubber, undo and redo.
 
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::base::hundredths;
 
 use super::painter::Painter;
 use super::scrubber::scrubber;
-use crate::app::state::{Action, Dispatch, HistoryAction, Page, TimeAction};
+use crate::app::browser::dom::find;
+use crate::app::browser::focus::after_rendering;
+use crate::app::state::{Action, Dispatch, HistoryAction, NarrateAction, Page, TimeAction};
 use crate::app::widgets::buttons::{press, shape_icon as icon};
 use crate::app::widgets::choice::Choice;
 
@@ -51,6 +54,7 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             { scrubber(page, dispatch, painter) }
             // Read when somebody comes to it: a clock that tells every change would never be silent.
             <output class="time" ref={painter.readout.clone()} aria-label="Virtual time" aria-live="off"></output>
+            if page.embed.is_none() && page.is_sandbox() { { add_note(page, dispatch) } }
             <span class={history}>
             { act_icon(undo, "Undo", dispatch, Action::History(HistoryAction::Undo), "M8 5L4 9l4 4M4 9h7a4 4 0 0 1 0 8h-2") }
             { act_icon(redo, "Redo", dispatch, Action::History(HistoryAction::Redo), "M12 5l4 4-4 4M16 9H9a4 4 0 0 0 0 8h2") }
@@ -58,6 +62,28 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             // The page has it in its menu.
             if page.embed.is_some() { { speed(page, dispatch) } }
         </div>
+    }
+}
+
+/// Adds a note on the latest event. Its text is selected, so typing replaces it.
+fn add_note(page: &Page, dispatch: &Dispatch) -> Html {
+    // There is nothing to caption in a new cluster.
+    let is_new = page.session.borrow().run().is_fresh() && !page.has_story();
+    let class = classes!("add-note", is_new.then_some("waiting"));
+    let onclick = press(dispatch, Action::Narrate(NarrateAction::Add), None).reform(|event| {
+        after_rendering(Box::new(|| {
+            if let Some(field) = find::<HtmlTextAreaElement>(".narration textarea") {
+                let _ = field.focus();
+                field.select();
+            }
+        }));
+        event
+    });
+    html! {
+        <button type="button" {class} aria-label="Add note" title="Write a caption for this moment" {onclick}>
+            <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M3 4h14v9H9l-4 4v-4H3zM10 6.5v4M8 8.5h4" /></svg>
+            <span class="wide">{ "Add note" }</span>
+        </button>
     }
 }
 

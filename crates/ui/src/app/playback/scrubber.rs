@@ -9,7 +9,7 @@ use crate::view::title::of_branch;
 use super::painter::Painter;
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::focus_soon;
-use crate::app::state::{Action, Dispatch, HistoryAction, Mark, Page, TimeAction};
+use crate::app::state::{Action, Dispatch, HistoryAction, Mark, Page, TimeAction, has_tools};
 use crate::app::widgets::buttons::press;
 
 /// The slider over the whole run, with marks for its key moments. Arrow keys go from event to event.
@@ -45,12 +45,19 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             dispatch.dispatch(Action::Time(action));
         })
     };
-    let x = |at: Millis| format!("{}%", px(100.0 * at.0 as f64 / end.0 as f64));
+    // An embed shows only the part that its author has kept.
+    let start = run.stops().start.filter(|_| page.embed.is_some());
+    let start = start.map_or(0, |start| start.time.0).min(end.0 - 1);
+    let x = |at: Millis| {
+        let share = (at.0 as f64 - start as f64) / (end.0 - start) as f64;
+        format!("{}%", px(100.0 * share))
+    };
     // In a quiz, marks ahead would give the answer away.
     let marks = outlook
         .marks
         .iter()
-        .filter(|(_, at)| *at <= now || !page.teaching.asks());
+        .filter(|(_, at)| *at <= now || !page.teaching.asks())
+        .filter(|(mark, _)| *mark != Mark::Note || page.has_story());
     let mark = |&(mark, at): &(Mark, Millis)| {
         let (class, sign) = match mark {
             Mark::Note => ("step", "•"),
@@ -62,7 +69,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let branch = run.branch();
     let mut branches = run.branches().iter();
     let parent = branches.find(|other| Some(other.id()) == branch.parent());
-    let way_back = parent.map(|parent| {
+    let way_back = parent.filter(|_| has_tools()).map(|parent| {
         let onclick = press(dispatch, Action::History(HistoryAction::ShowBranch(parent.id())), None);
         let onclick = onclick.reform(|event| {
             focus_soon(".position");
@@ -81,7 +88,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
                     { for marks.map(mark) }
                 </svg>
                 <input ref={painter.scrubber.clone()} class="position" type="range" aria-label="Position" aria-valuetext={says}
-                    title="Marks: • note, × fault, ◆ value chosen" min="0" max={end.0.to_string()} {oninput} {onkeydown} />
+                    title="Marks: • note, × fault, ◆ value chosen" min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />
             </div>
             { way_back }
         </>

@@ -39,7 +39,7 @@ pub fn seen(page: &Page) -> Html {
     let scenario = run.scenario();
     let is_last = page.shown_note(run).map(|note| note + 1) == Some(scenario.notes.len());
     let is_known = BUILT_IN.iter().any(|(id, _)| *id == scenario.id);
-    match is_last && is_known && !run.is_changed() {
+    match is_last && is_known && !run.is_changed() && run.narration().is_none() {
         true => html! { <Seen id={scenario.id.clone()} /> },
         false => Html::default(),
     }

@@ -137,9 +137,13 @@ pub fn Share(props: &ShareProps) -> Html {
     };
     {
         let (shared, again) = (shared.clone(), again.clone());
+        // An author comes for the figure, and may have its HTML on the clipboard.
+        let wants_link = !props.page.is_narrated();
         use_effect_with((), move |()| {
             // A browser allows copying only just after a click, as now.
-            again.emit(());
+            if wants_link {
+                again.emit(());
+            }
             move || revoke(&shared)
         });
     }
@@ -183,10 +187,16 @@ pub fn Share(props: &ShareProps) -> Html {
             { moment }
             // Formats are of one run.
             if !compares {
-                <p>{ button(&props.dispatch, open(Dialog::Embed), None, "Embed in your page".into(), None) }</p>
+                <section class="destinations" aria-label="Figure">
+                    <@{"paxos-destinations"} />
+                    <p class="live-element">
+                        { button(&props.dispatch, open(Dialog::Embed), None, "Embed in your page".into(), None) }
+                        { " The live element lets readers change the run, and needs a hosted playground." }
+                    </p>
+                </section>
                 <section aria-labelledby="take-along">
                     <h3 id="take-along">{ "Export" }</h3>
-                    <p>{ "Export the run so far for web pages, slides and other tools." }</p>
+                    <p>{ "Export the run so far for slides and other tools." }</p>
                     <@{"paxos-export"}>{ coming() }</@>
                     <script type="module" src="./export.js"></script>
                 </section>

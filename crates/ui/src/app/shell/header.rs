@@ -68,7 +68,7 @@ pub fn header(
         return html! {
             <header class="top lesson">
                 { brand }
-                <p class="crumb">{ for place(scenario) }<span>{ shown_title(page, scenario) }</span></p>
+                <p class="crumb">{ for place(scenario) }<span>{ shown_title(page, session.run()) }</span></p>
                 { lessons_button(page, dispatch) }
                 { leave.clone() }
                 <Menu label="More" sign="⋯" class="popup">
@@ -138,6 +138,7 @@ pub fn header(
                 { any_rule(dispatch) }
                 if page.has_story() { { ask_first(page, dispatch) } }
                 { speed(page, dispatch) }
+                { presents(dispatch) }
                 { view_tools(page, dispatch) }
                 { goals(page, dispatch) }
                 <button type="button" onclick={press(dispatch, open(Dialog::Log), None)}>{ "Check your implementation" }</button>

@@ -54,6 +54,8 @@ fn Help(props: &HelpProps) -> Html {
             <p>{ "Time is virtual: at 1× speed, 40 ms pass per second." }</p>
             <h3>{ "Try things out" }</h3>
             <p>{ "Type a value on one or more proposers, then press Enter or Play to start them together. Click, right-click or long-press a process, message or link to see its actions. A moving message waits while you point at it. A dotted outline is a quorum that is still forming; a gold outline is one that has chosen a value. Drag the slider to go to another moment; its marks are • a note, × a fault and ◆ a chosen value. Changing the past starts a new branch and keeps the old one. Rules breaks a rule; Settings has quorums, timers and the network." }</p>
+            <h3>{ "Put a run in your blog" }</h3>
+            <p>{ "In the sandbox, pause and choose Add note to caption that moment. Share then saves the run with your notes as one HTML file, an animated SVG, a GIF or a video. Present steps through the notes with a clicker." }</p>
             <h3>{ "Check your implementation" }</h3>
             <p>{ "Drop or paste a trace of your implementation to see whether any step violates Paxos, and why. The sandbox’s ⋯ menu has a sample. Scenario files open the same way." }</p>
             <h3>{ "Check every schedule" }</h3>

@@ -185,9 +185,7 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
             Action::Story(StoryAction::Next)
         }
         // At its end, as the button does that stands where Next stood.
-        " " if page.screen == Screen::Lesson && is_over(page, run) => {
-            Onward::after(&run.scenario().id)?.action()
-        }
+        " " if page.screen == Screen::Lesson && is_over(page, run) => Onward::of(run)?.action(),
         " " => Action::Time(TimeAction::Play),
         "." => Action::Time(TimeAction::Step),
         "," => Action::Time(TimeAction::StepBack),

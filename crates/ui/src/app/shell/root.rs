@@ -23,6 +23,7 @@ use crate::app::lessons::goals::goal_card;
 use crate::app::lessons::note::note_aloud;
 use crate::app::lessons::story::story;
 use crate::app::log_table::log_stage::stage_of;
+use crate::app::narrate::editor;
 use crate::app::notices::notices;
 use crate::app::own_log::{bring, log_card};
 use crate::app::panels::panel::{OpenPanel, Panel, restore_panels, use_panel};
@@ -333,7 +334,9 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
     } else {
         panel.is(Panel::Log)
     };
+    let is_editing = builds && page.notes.is_editing;
     let has_card = page.goal.is_some()
+        || builds && page.is_narrated()
         || page.has_story()
         || page.asks_or_tells()
         || if builds {
@@ -351,7 +354,8 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
             { goal_card(page, dispatch, &proves) }
             { log_card(page, dispatch) }
             // What is said about a log has the words of its note.
-            if page.judged().is_none_or(|log| log.scenario.is_none()) { { story(page, dispatch) } }
+            if is_editing { { editor(page, dispatch) } }
+            else if page.is_narrated() || page.judged().is_none_or(|log| log.scenario.is_none()) { { story(page, dispatch) } }
             { match open {
                 None | Some(Panel::Log) => Html::default(),
                 Some(Panel::Settings) => settings(page, dispatch, &close),

@@ -1,0 +1,81 @@
+//! The editor for a run's notes, its title and the part that is shown.
+
+mod note;
+
+use yew::prelude::*;
+
+use crate::app::browser::dom::on_typed;
+use crate::app::browser::focus::focus_soon;
+use crate::app::state::{Action, Dialog, Dispatch, NarrateAction, Page, TeachAction};
+use crate::app::widgets::buttons::press;
+use crate::app::widgets::dialog::open;
+use crate::history::{Position, Run};
+use crate::scenario::Anchor;
+
+use note::{narrate, note};
+
+/// The panel beside the stage.
+pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
+    let Some(narration) = run.narration() else {
+        return Html::default();
+    };
+    let stops = run.stops();
+    let mut order: Vec<usize> = (0..narration.notes.len()).collect();
+    order.sort_by_cached_key(|&index| {
+        let steps = stops.moments[index].map_or(u64::MAX, |moment| moment.steps);
+        (steps, index as u64)
+    });
+    let onclose = narrate(dispatch, NarrateAction::Edit(false)).reform(|event| {
+        focus_soon(".add-note");
+        event
+    });
+    let oninput = {
+        let dispatch = dispatch.clone();
+        on_typed(move |title| dispatch.dispatch(Action::Narrate(NarrateAction::SetTitle(title))))
+    };
+    let trim = |names, anchor, moment, action| trim(run, dispatch, names, (anchor, moment), action);
+    html! {
+        <section class="card inspector narration" aria-labelledby="narration-title">
+            <header>
+                <h2 id="narration-title">{ "Notes" }</h2>
+                <button type="button" class="icon" aria-label="Close the notes" onclick={onclose}>{ "×" }</button>
+            </header>
+            <label class="field">
+                <span>{ "Title" }</span>
+                <input type="text" dir="auto" autocomplete="off" value={narration.title.clone()}
+                    placeholder={run.scenario().title.clone()} {oninput} />
+            </label>
+            if order.is_empty() {
+                <p>{ "Without notes, the key events narrate this run. Go to a moment and choose Add note." }</p>
+            } else {
+                <ol>{ for order.into_iter().map(|index| note(page, run, dispatch, index)) }</ol>
+            }
+            <div class="actions">
+                { trim(["Start here", "start"], narration.start.as_ref(), stops.start, NarrateAction::TrimStart) }
+                { trim(["End here", "end"], narration.end.as_ref(), stops.end, NarrateAction::TrimEnd) }
+            </div>
+            <div class="actions">
+                <button type="button" class="primary" onclick={press(dispatch, open(Dialog::Share), None)}>{ "Preview and share" }</button>
+                <button type="button" onclick={press(dispatch, Action::Teach(TeachAction::Present(true)), None)}>{ "Present" }</button>
+            </div>
+        </section>
+    }
+}
+
+/// Trims one end of the run at the moment that is shown, or restores it.
+fn trim(
+    run: &Run,
+    dispatch: &Dispatch,
+    [here, end]: [&str; 2],
+    (anchor, moment): (Option<&Anchor>, Option<Position>),
+    action: fn(bool) -> NarrateAction,
+) -> Html {
+    let label = match (anchor, moment) {
+        (None, _) => here.to_owned(),
+        (_, Some(at)) => format!("Clear the {end} at {}", run.cluster().moment(at.time)),
+        (_, None) => format!("⚠ Clear the {end}: its event no longer happens"),
+    };
+    html! { <button type="button" onclick={narrate(dispatch, action(anchor.is_none()))}>{ label }</button> }
+}

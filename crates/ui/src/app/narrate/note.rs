@@ -1,0 +1,126 @@
+//! One note in the editor: a row, or its fields while it is selected.
+
+use yew::prelude::*;
+
+use crate::app::browser::dom::on_typed;
+use crate::app::browser::focus::focus_soon;
+use crate::app::state::{Action, Dispatch, NarrateAction, Page};
+use crate::app::widgets::buttons::press;
+use crate::app::widgets::choice::Choice;
+use crate::history::Run;
+use crate::scenario::{EventNote, Subject};
+use crate::simulation::shorten;
+
+/// A note can point at this many of the messages in flight.
+const MESSAGES: usize = 50;
+
+pub(super) fn narrate(dispatch: &Dispatch, action: NarrateAction) -> Callback<MouseEvent> {
+    press(dispatch, Action::Narrate(action), None)
+}
+
+/// The same, and then focuses what the selector matches.
+fn narrate_and_focus(
+    dispatch: &Dispatch,
+    action: NarrateAction,
+    selector: &'static str,
+) -> Callback<MouseEvent> {
+    narrate(dispatch, action).reform(move |event| {
+        focus_soon(selector);
+        event
+    })
+}
+
+pub(super) fn note(page: &Page, run: &Run, dispatch: &Dispatch, index: usize) -> Html {
+    let (Some(narration), stops) = (run.narration(), run.stops()) else {
+        return Html::default();
+    };
+    let (note, moment) = (&narration.notes[index], stops.moments[index]);
+    let when = match moment {
+        Some(at) if stops.shows(at) => run.cluster().moment(at.time),
+        Some(at) => format!("{}, trimmed off", run.cluster().moment(at.time)),
+        None => "⚠ Its event no longer happens".into(),
+    };
+    let class = moment.is_none().then_some("flagged");
+    if page.notes.selected != Some(index) {
+        let onclick = narrate_and_focus(
+            dispatch,
+            NarrateAction::Select(index),
+            ".narration textarea",
+        );
+        return html! {
+            <li key={index} {class}>
+                <button type="button" {onclick}><small>{ when }</small><span dir="auto">{ shorten(&note.text, 200) }</span></button>
+            </li>
+        };
+    }
+    let typed = |action: fn(usize, String) -> NarrateAction| {
+        let dispatch = dispatch.clone();
+        on_typed(move |text| dispatch.dispatch(Action::Narrate(action(index, text))))
+    };
+    let is_here = moment.is_some_and(|at| at.steps == run.cursor().steps);
+    let off = is_here.then_some("go to another moment first");
+    let onmove = press(dispatch, Action::Narrate(NarrateAction::Move(index)), off);
+    let ondelete = narrate_and_focus(dispatch, NarrateAction::Delete(index), ".add-note");
+    html! {
+        <li key={index} class={classes!("selected", class)}>
+            <small>{ when }{ " · plain text" }</small>
+            <textarea aria-label="Note" rows="3" dir="auto" value={note.text.clone()} oninput={typed(NarrateAction::SetText)} />
+            <label class="field">
+                <span>{ "Heading" }</span>
+                <input type="text" dir="auto" autocomplete="off" placeholder="optional" value={note.title.clone()}
+                    oninput={typed(NarrateAction::SetHeading)} />
+            </label>
+            { pointer(run, dispatch, index, note, is_here) }
+            <div class="actions">
+                <button type="button" aria-disabled={is_here.to_string()} title={off} onclick={onmove}>{ "Move here" }</button>
+                <button type="button" onclick={ondelete}>{ "Delete" }</button>
+            </div>
+        </li>
+    }
+}
+
+/// What the note points at: a process, or a message that is in flight at its moment.
+fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_here: bool) -> Html {
+    let processes = run.scenario().setup.processes.iter();
+    let messages = run
+        .cluster()
+        .under_way()
+        .filter(|it| is_here && !it.is_own());
+    let mut subjects: Vec<Subject> = processes
+        .map(|spec| Subject::Process(spec.name.clone()))
+        .chain(messages.take(MESSAGES).map(|it| run.subject_of(it)))
+        .collect();
+    let current = note.about.first();
+    subjects.extend(current.filter(|it| !subjects.contains(it)).cloned());
+    let label = |subject: &Subject| match subject {
+        Subject::Process(name) => shorten(name, 40),
+        Subject::Message { kind, from, to, .. } => {
+            format!(
+                "{} {} → {}",
+                kind.name(),
+                shorten(from, 18),
+                shorten(to, 18)
+            )
+        }
+    };
+    let options = subjects.iter().enumerate();
+    let options = options.map(|(place, it)| (place.to_string().into(), label(it).into()));
+    let options: Vec<_> = [("".into(), "nothing".into())]
+        .into_iter()
+        .chain(options)
+        .collect();
+    let place = subjects.iter().position(|it| Some(it) == current);
+    let value = place.map_or(String::new(), |place| place.to_string());
+    let dispatch = dispatch.clone();
+    let onchoose = Callback::from(move |chosen: String| {
+        let subject = chosen
+            .parse()
+            .ok()
+            .and_then(|place: usize| subjects.get(place));
+        dispatch.dispatch(Action::Narrate(NarrateAction::Point(
+            index,
+            subject.cloned(),
+        )));
+    });
+    html! { <Choice label="Points at" {options} {value} {onchoose} /> }
+}

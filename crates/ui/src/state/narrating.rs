@@ -1,0 +1,199 @@
+//! Writing notes on a run, and preparing a run to be told by them.
+
+use std::sync::Arc;
+
+use crate::history::Run;
+use crate::scenario::{Narration, limits};
+use crate::view::address::Controls;
+
+use super::undo_step::Target;
+use super::{Mode, NarrateAction, Page};
+
+impl Page {
+    /// Whether an author's notes or the key events tell the run, instead of a lesson.
+    pub fn is_narrated(&self) -> bool {
+        self.session.borrow().run().narration().is_some()
+    }
+
+    /// The narration of the run that is shown.
+    pub fn narration(&self) -> Option<Narration> {
+        self.session.borrow().run().narration().cloned()
+    }
+
+    pub(super) fn set_narration(&mut self, narration: Option<Narration>) {
+        self.session.borrow_mut().run_mut().set_narration(narration);
+        (self.notes.shown, self.notes.next_stop) = (None, None);
+    }
+
+    pub(super) fn reduce_narrate(&mut self, action: NarrateAction) {
+        if let NarrateAction::Edit(is_open) = action {
+            self.notes.is_editing = is_open;
+            if !is_open {
+                return;
+            }
+        }
+        self.time.mode = Mode::Paused;
+        let (mut narration, here, moments, is_reversed) = {
+            let session = self.session.borrow();
+            let run = session.run();
+            let (stops, now) = (run.stops(), run.cursor().steps);
+            let is_reversed = (
+                stops.end.is_some_and(|end| end.steps <= now),
+                stops.start.is_some_and(|start| now <= start.steps),
+            );
+            let moments = stops.moments.clone();
+            (
+                run.editable_narration(),
+                run.note_here(),
+                moments,
+                is_reversed,
+            )
+        };
+        let is_typing = matches!(
+            action,
+            NarrateAction::SetText(..) | NarrateAction::SetHeading(..) | NarrateAction::SetTitle(_)
+        );
+        let notes = &mut narration.notes;
+        let inherited = notes.iter().position(|note| note.event == here.event);
+        let inherited = inherited.filter(|_| !self.is_narrated());
+        let what = match action {
+            NarrateAction::Edit(_) => "start narrating".into(),
+            NarrateAction::Add if notes.len() >= limits::NOTES => {
+                return self.notify(format!("A run can have {} notes.", limits::NOTES), true);
+            }
+            // A lesson or a counterexample brings its own note for this moment.
+            NarrateAction::Add if inherited.is_some() => {
+                (self.notes.is_editing, self.notes.selected) = (true, inherited);
+                "start narrating".into()
+            }
+            NarrateAction::Add => {
+                (self.notes.is_editing, self.notes.selected) = (true, Some(notes.len()));
+                notes.push(here);
+                "add a note".into()
+            }
+            NarrateAction::Select(index) => {
+                self.notes.selected = Some(index);
+                let moment = moments.get(index).copied().flatten();
+                return self.seek_with(|run| moment.into_iter().for_each(|it| run.play_to(it)));
+            }
+            NarrateAction::SetText(_, text) if self.refuses(&text, limits::TEXT) => return,
+            NarrateAction::SetHeading(_, text) | NarrateAction::SetTitle(text)
+                if self.refuses(&text, limits::TITLE) =>
+            {
+                return;
+            }
+            NarrateAction::SetText(index, _)
+            | NarrateAction::SetHeading(index, _)
+            | NarrateAction::Point(index, _)
+            | NarrateAction::Move(index)
+            | NarrateAction::Delete(index)
+                if index >= notes.len() =>
+            {
+                return;
+            }
+            NarrateAction::SetText(index, text) => {
+                notes[index].text = text;
+                format!("edit note {}", index + 1)
+            }
+            NarrateAction::SetHeading(index, text) => {
+                notes[index].title = text;
+                format!("edit the heading of note {}", index + 1)
+            }
+            NarrateAction::Point(index, subject) => {
+                notes[index].about = Vec::from_iter(subject);
+                "point a note".into()
+            }
+            NarrateAction::Move(index) => {
+                notes[index].event = here.event;
+                "move a note".into()
+            }
+            NarrateAction::Delete(index) => {
+                notes.remove(index);
+                self.notes.selected = None;
+                "delete a note".into()
+            }
+            NarrateAction::SetTitle(title) => {
+                narration.title = title;
+                "edit the title".into()
+            }
+            NarrateAction::TrimStart(true) if is_reversed.0 => {
+                return self.notify("The start must come before the end.".into(), false);
+            }
+            NarrateAction::TrimEnd(true) if is_reversed.1 || here.event.is_none() => {
+                return self.notify("The end must come after the start.".into(), false);
+            }
+            NarrateAction::TrimStart(trims) => {
+                narration.start = here.event.filter(|_| trims);
+                "change the start".into()
+            }
+            NarrateAction::TrimEnd(trims) => {
+                narration.end = here.event.filter(|_| trims);
+                "change the end".into()
+            }
+        };
+        self.commit_narration(what, narration, is_typing);
+    }
+
+    /// Says so if a text is longer than a file allows.
+    fn refuses(&mut self, text: &str, limit: usize) -> bool {
+        let length = text.chars().count();
+        if length > limit {
+            let why = format!("That text has {length} characters, but the limit is {limit}.");
+            self.notify(why, true);
+        }
+        length > limit
+    }
+
+    /// Makes an edit the next thing to undo. Typing on in one field is a single edit.
+    fn commit_narration(&mut self, what: String, narration: Narration, is_typing: bool) {
+        let before = self.narration();
+        if before.as_ref() == Some(&narration) {
+            return;
+        }
+        let continues = is_typing && self.undoable().as_ref() == Some(&what);
+        self.set_narration(Some(narration));
+        if continues {
+            return self.history.redo_stack.clear();
+        }
+        let run = self.session.borrow().run().id();
+        self.record_edit(what, Target::Narrated(run, before.into()));
+    }
+
+    /// Lets the key events tell a run without notes. Returns whether the run is narrated now.
+    pub(super) fn narrate_itself(&mut self) -> bool {
+        let mut session = self.session.borrow_mut();
+        let run = session.run_mut();
+        if run.narrate_itself() && run.beats().is_empty() {
+            run.set_narration(None);
+        }
+        run.narration().is_some()
+    }
+
+    /// Shows the start of the part that the author has kept.
+    pub(super) fn go_to_start(&mut self) {
+        self.notes.shown = None;
+        self.seek_with(|run| run.play_to(run.stops().start.unwrap_or_default()));
+    }
+
+    /// Prepares the run that an embed has just opened.
+    pub(super) fn narrate_embed(&mut self) {
+        let scenario = self.scenario();
+        let is_live = scenario.setup.workload.is_some() && scenario.commands().next().is_none();
+        if self.embed.is_none() || !self.is_narrated() {
+            if self.embed == Some(Controls::Minimal) && !is_live {
+                self.narrate_itself();
+            }
+            return;
+        }
+        // The author's commands become part of the scenario, so that Replay repeats them.
+        let mut scenario = self.as_scenario();
+        if let Some(end) = self.session.borrow().run().stops().end {
+            scenario.until = end.time;
+        }
+        if let Ok(mut run) = Run::new(Arc::new(scenario)) {
+            run.set_narration(self.narration());
+            *self.session.borrow_mut().run_mut() = run;
+        }
+        self.go_to_start();
+    }
+}

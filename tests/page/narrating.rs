@@ -1,0 +1,302 @@
+//! An author writes notes on a run, and they travel with it.
+
+use paxos_playground::export::{Format, export, figure};
+use paxos_playground::history::{Run, Session};
+use paxos_playground::scenario::{Subject, limits};
+use paxos_playground::simulation::Millis;
+use paxos_ui::state::{Action, NarrateAction, OpenAction, StoryAction, TeachAction, TimeAction};
+
+use crate::user::User;
+
+fn narrate(user: &mut User, action: NarrateAction) {
+    user.act(Action::Narrate(action));
+}
+
+fn seek(user: &mut User, time: u64) {
+    user.act(Action::Time(TimeAction::RunTo(Millis(time))));
+}
+
+fn seek_to_choice(user: &mut User) {
+    seek(user, 0);
+    while user.run().cluster().chosen().is_none() {
+        user.step();
+    }
+}
+
+fn add(user: &mut User, text: &str) {
+    narrate(user, NarrateAction::Add);
+    let index = user.page.notes.selected.unwrap();
+    narrate(user, NarrateAction::SetText(index, text.into()));
+}
+
+fn captions(run: &Run) -> Vec<String> {
+    let beats = run.beats().iter();
+    beats
+        .map(|beat| run.stops().captions[beat.note][1].clone())
+        .collect()
+}
+
+/// The user's own run: C crashes, and "Hello" is chosen all the same.
+fn own_run() -> User {
+    let mut user = User::open("scenario=hello");
+    seek(&mut user, 10);
+    user.crash("C");
+    user.play();
+    user
+}
+
+fn narrated_run() -> User {
+    let mut user = own_run();
+    seek_to_choice(&mut user);
+    add(&mut user, "Two of three suffice.");
+    seek(&mut user, 10);
+    add(&mut user, "C is gone.");
+    narrate(&mut user, NarrateAction::SetTitle("One crash".into()));
+    user
+}
+
+const NOTES: [&str; 2] = ["C is gone.", "Two of three suffice."];
+
+#[test]
+fn a_note_starts_with_the_sentence_of_its_event() {
+    let mut user = own_run();
+    seek_to_choice(&mut user);
+    narrate(&mut user, NarrateAction::Add);
+    let captions = captions(&user.run());
+    assert!(captions[0].contains("“Hello” is chosen"), "{captions:?}");
+    assert_eq!(user.run().beats()[0].steps, user.run().cursor().steps);
+}
+
+#[test]
+fn every_edit_is_undone_and_redone() {
+    let mut user = narrated_run();
+    seek(&mut user, 100);
+    for action in [
+        NarrateAction::Add,
+        NarrateAction::SetText(0, "Other words".into()),
+        NarrateAction::SetHeading(0, "Heading".into()),
+        NarrateAction::Point(0, Some(Subject::Process("A".into()))),
+        NarrateAction::Move(1),
+        NarrateAction::TrimStart(true),
+        NarrateAction::TrimStart(false),
+        NarrateAction::TrimEnd(true),
+        NarrateAction::SetTitle("Another title".into()),
+        NarrateAction::Delete(0),
+    ] {
+        let before = user.page.narration();
+        narrate(&mut user, action.clone());
+        let after = user.page.narration();
+        assert_ne!(before, after, "{action:?}");
+        user.undo();
+        assert_eq!(user.page.narration(), before, "{action:?}");
+        user.redo();
+        assert_eq!(user.page.narration(), after, "{action:?}");
+    }
+}
+
+#[test]
+fn typing_in_one_field_is_one_edit() {
+    let mut user = narrated_run();
+    for text in ["a", "ab", "abc"] {
+        narrate(&mut user, NarrateAction::SetText(1, text.into()));
+    }
+    user.undo();
+    assert_eq!(captions(&user.run()), NOTES);
+}
+
+#[test]
+fn a_text_beyond_the_limit_is_refused() {
+    let mut user = narrated_run();
+    let long = "x".repeat(limits::TEXT + 1);
+    narrate(&mut user, NarrateAction::SetText(0, long));
+    assert_eq!(captions(&user.run()), NOTES);
+    assert!(user.page.feedback.notices[0].text.contains("limit is 2000"));
+}
+
+#[test]
+fn a_note_whose_event_no_longer_happens_is_flagged_and_returns() {
+    let mut user = narrated_run();
+    seek(&mut user, 20);
+    user.crash("B");
+    assert_eq!(captions(&user.run()), NOTES[..1]);
+    assert_eq!(user.run().story().left_out.len(), 1);
+    assert_eq!(user.page.narration().unwrap().notes.len(), 2);
+    user.undo();
+    assert_eq!(captions(&user.run()), NOTES);
+}
+
+#[test]
+fn a_note_follows_its_event_through_a_rename_and_another_cluster() {
+    let mut user = narrated_run();
+    let before = user.run().beats()[1].steps;
+    user.rename("C", "third");
+    assert_eq!(captions(&user.run()), NOTES);
+    user.add(paxos_playground::simulation::Roles::ACCEPTOR);
+    user.play();
+    let run = user.run();
+    let choice = run.beats().iter().find(|beat| beat.note == 0).unwrap();
+    assert!(choice.steps > before, "a larger quorum takes more steps");
+}
+
+#[test]
+fn notes_travel_in_links_sessions_and_files() {
+    let mut user = narrated_run();
+    narrate(&mut user, NarrateAction::TrimStart(true));
+    let run = user.run().clone();
+    let linked = Run::from_link(&run.to_link()).unwrap();
+    let saved = Session::restore(&user.page.session.borrow().save()).unwrap();
+    let file = export(Format::Scenario, &run.played().unwrap()).unwrap();
+    let mut other = User::open("");
+    let files = vec![("run.json".into(), Ok(file[0].text.clone()))];
+    other.act(Action::Open(OpenAction::Files { files, left: 0 }));
+    for copy in [&linked, saved.run(), &other.run()] {
+        assert_eq!(captions(copy), NOTES);
+        assert_eq!(
+            (copy.title(), copy.stops().start),
+            ("One crash", run.stops().start)
+        );
+    }
+}
+
+#[test]
+fn opening_something_else_keeps_the_notes() {
+    let mut user = User::open("scenario=hello");
+    add(&mut user, "Mine");
+    user.open_scenario("duel");
+    assert_eq!(user.page.narration(), None);
+    user.undo();
+    assert!(captions(&user.run()).contains(&"Mine".into()));
+}
+
+#[test]
+fn the_notes_of_every_lesson_become_editable() {
+    for (id, _) in paxos_playground::scenario::BUILT_IN {
+        let mut user = User::open(&format!("scenario={id}"));
+        let steps = |run: &Run| Vec::from_iter(run.beats().iter().map(|beat| beat.steps));
+        let mut before = (captions(&user.run()), steps(&user.run()));
+        if user.run().ends_with_suggestion() {
+            before.0.pop();
+            before.1.pop();
+        }
+        narrate(&mut user, NarrateAction::SetTitle("Mine".into()));
+        if !before.0.is_empty() {
+            assert_eq!((captions(&user.run()), steps(&user.run())), before, "{id}");
+        }
+    }
+}
+
+fn present(user: &mut User) -> Vec<String> {
+    user.act(Action::Teach(TeachAction::AskFirst(false)));
+    user.act(Action::Teach(TeachAction::Present(true)));
+    let mut read = Vec::new();
+    while let Some(action) = user.page.clicker_key("PageDown") {
+        user.act(action);
+        user.settle();
+        let run = user.run();
+        read.push(captions(&run)[user.page.shown_note(&run).unwrap()].clone());
+    }
+    read
+}
+
+#[test]
+fn a_clicker_advances_the_users_own_run() {
+    assert_eq!(present(&mut narrated_run()), NOTES);
+    let mut user = own_run();
+    let read = present(&mut user).join(" ");
+    assert!(
+        read.contains("C crashes") && read.contains("is chosen"),
+        "{read}"
+    );
+    user.act(Action::Teach(TeachAction::Present(false)));
+    assert_eq!(user.page.narration(), None);
+}
+
+#[test]
+fn a_quiz_asks_about_the_users_own_run() {
+    let mut user = User::open("scenario=late-proposer");
+    seek(&mut user, 400);
+    user.crash("L");
+    user.play();
+    user.act(Action::Teach(TeachAction::Present(true)));
+    while user.page.teaching.asked.is_none() {
+        user.act(
+            user.page
+                .clicker_key("PageDown")
+                .expect("a question comes before the end"),
+        );
+        user.settle();
+    }
+    assert!(user.page.is_narrated());
+}
+
+#[test]
+fn an_embed_plays_the_trimmed_run_and_replays_it() {
+    let mut author = narrated_run();
+    narrate(&mut author, NarrateAction::TrimStart(true));
+    seek_to_choice(&mut author);
+    narrate(&mut author, NarrateAction::TrimEnd(true));
+    let (start, end) = (author.run().stops().start, author.run().stops().end);
+    let mut reader = User::open("embed");
+    reader.act(Action::Open(OpenAction::Link(author.run().to_link())));
+    for _ in 0..2 {
+        assert_eq!(Some(reader.run().cursor()), start);
+        assert_eq!(captions(&reader.run()), NOTES);
+        reader.act(Action::Story(StoryAction::Begin));
+        reader.settle();
+        assert_eq!(Some(reader.run().cursor()), end);
+        reader.act(Action::Time(TimeAction::Restart));
+    }
+}
+
+#[test]
+fn a_live_cluster_is_too_long_for_a_figure_until_it_is_trimmed() {
+    let mut user = User::open("scenario=live-cluster");
+    seek(&mut user, 30_000);
+    let export = |user: &User| figure(&user.run().completed().played().unwrap(), None);
+    assert!(export(&user).unwrap_err().to_string().contains("too long"));
+    add(&mut user, "The end");
+    seek(&mut user, 29_500);
+    narrate(&mut user, NarrateAction::TrimStart(true));
+    assert!(export(&user).unwrap().text.contains("The end</li>"));
+}
+
+#[test]
+fn in_the_editor_a_pointer_applies_only_at_its_own_moment() {
+    let mut user = narrated_run();
+    narrate(
+        &mut user,
+        NarrateAction::Point(1, Some(Subject::Process("C".into()))),
+    );
+    assert_eq!(user.page.subject_of_caption(&user.run()).len(), 1);
+    user.step();
+    assert_eq!(user.page.subject_of_caption(&user.run()), []);
+}
+
+#[test]
+fn a_figure_warns_of_a_long_wait_for_its_first_caption() {
+    let mut user = User::open("scenario=duel");
+    seek(&mut user, 10);
+    user.crash("C");
+    seek(&mut user, 1_500);
+    add(&mut user, "Late.");
+    let note = |user: &User| figure(&user.run().played().unwrap(), None).unwrap().note;
+    assert!(
+        note(&user)
+            .unwrap()
+            .starts_with("the first caption appears after")
+    );
+    narrate(&mut user, NarrateAction::TrimStart(true));
+    assert_eq!(note(&user), None);
+}
+
+#[test]
+fn add_note_selects_a_lessons_own_note_for_the_moment() {
+    let mut user = User::open("scenario=hello");
+    let first = captions(&user.run())[0].clone();
+    narrate(&mut user, NarrateAction::Add);
+    let narration = user.page.narration().unwrap();
+    assert_eq!(
+        narration.notes[user.page.notes.selected.unwrap()].text,
+        first
+    );
+}

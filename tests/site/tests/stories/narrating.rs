@@ -1,0 +1,116 @@
+//! An author narrates a run, and a reader plays its figure.
+
+use std::time::Duration;
+
+use site_tests::{Page, story};
+
+use crate::taking_along::{CATCH, choose_destination, says};
+
+const FIGURE: &str = "const root = document.querySelector('.paxos-figure')?.shadowRoot;";
+
+async fn caption(page: &Page) -> Option<String> {
+    page.ask(&format!(
+        "{FIGURE} return root?.querySelector('.captions p:not([aria-hidden])')?.textContent ?? null"
+    ))
+    .await
+}
+
+async fn press_in_figure(page: &Page, index: usize) {
+    page.ask::<()>(&format!(
+        "{FIGURE} root.querySelectorAll('button')[{index}].click(); return null"
+    ))
+    .await;
+}
+
+/// Adds a note to a lesson, after its first event.
+async fn narrate(page: &Page) {
+    page.use_screen(1280, 800).await;
+    page.open("?scenario=hello").await;
+    page.step().await;
+    page.press("Add note").await;
+    page.wait_until("the note has the focus", async |page| {
+        page.focused_name().await == "Note"
+    })
+    .await;
+    for letter in "</script>Mine".chars() {
+        page.strike(&letter.to_string()).await;
+    }
+}
+
+#[test]
+fn typing_replaces_the_sentence_and_survives_a_reload() {
+    story(async |page| {
+        narrate(&page).await;
+        assert_eq!(page.accessibility_complaints().await, Vec::<String>::new());
+        page.reload().await;
+        page.press("Edit notes").await;
+        let notes =
+            "return [...document.querySelectorAll('.narration li span')].map(it => it.textContent)";
+        let notes: Vec<String> = page.ask(notes).await;
+        assert!(notes.contains(&"</script>Mine".into()), "{notes:?}");
+    });
+}
+
+#[test]
+fn the_preview_is_the_figure_and_rests_while_it_is_paused() {
+    story(async |page| {
+        page.prefer("prefers-reduced-motion", "reduce").await;
+        narrate(&page).await;
+        page.ask::<()>(CATCH).await;
+        page.press("Preview and share").await;
+        page.wait_until("the figure shows its first caption", async |page| {
+            caption(page).await.is_some()
+        })
+        .await;
+        page.wait_until("Next has led to the author's note", async |page| {
+            press_in_figure(page, 2).await;
+            caption(page).await.as_deref() == Some("</script>Mine")
+        })
+        .await;
+        let states = "return [...new Set(root.getAnimations().map(it => it.playState))]";
+        let states: Vec<String> = page.ask(&format!("{FIGURE} {states}")).await;
+        assert_eq!(states, ["paused"]);
+        page.press("Download figure").await;
+        says(&page, ".html: ").await;
+    });
+}
+
+#[test]
+fn a_run_is_saved_as_a_gif() {
+    story(async |page| {
+        narrate(&page).await;
+        page.press("End here").await;
+        page.ask::<()>(CATCH).await;
+        page.press("Preview and share").await;
+        choose_destination(&page, "platform").await;
+        page.press("Save as GIF").await;
+        let page = page.with_patience(Duration::from_secs(60));
+        page.wait_until("the file is there", async |page| {
+            page.ask::<usize>("return saved.length").await == 1
+        })
+        .await;
+        let width: u32 = page
+            .ask_later(
+                "const done = arguments[arguments.length - 1], image = new Image();
+                image.onload = () => done(image.naturalWidth);
+                image.onerror = () => done(0);
+                image.src = URL.createObjectURL(new Blob([saved[0].bytes], { type: 'image/gif' }));",
+            )
+            .await;
+        assert_eq!(width, 960);
+    });
+}
+
+#[test]
+fn the_scenario_menu_leads_back_to_a_narrated_run_after_a_reload() {
+    story(async |page| {
+        narrate(&page).await;
+        page.press("Scenarios: Hello").await;
+        page.ask::<()>("document.querySelector('[data-scenario=duel]').click(); return null")
+            .await;
+        page.reload().await;
+        page.press("Scenarios: Lessons").await;
+        page.press("Run 1: Hello").await;
+        page.press("Edit notes").await;
+    });
+}

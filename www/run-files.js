@@ -1,0 +1,81 @@
+// @ts-check
+// Asks the page for its run, and has the core export it. The core is loaded on first use.
+
+/** @typedef {{name: string, mediaType: string, text: string, note: string | null}} File */
+/** @typedef {{stem: string, duration: number, description: string, still: (at: number) => string}} Film */
+
+/**
+ * @param {string} name
+ * @param {Record<string, string>} attributes
+ * @param {(Node | string)[]} children
+ */
+export function make(name, attributes = {}, ...children) {
+  const node = document.createElement(name);
+  for (const [key, value] of Object.entries(attributes)) node.setAttribute(key, value);
+  node.append(...children);
+  return node;
+}
+
+/** The page's session as text, and what there is to know about the run that is shown. */
+export function shown() {
+  const detail = { session: '', protocol: '', title: '', narrated: '' };
+  window.dispatchEvent(new CustomEvent('paxos:author', { detail }));
+  return detail;
+}
+
+async function loadCore() {
+  // @ts-expect-error The build generates this module.
+  const [{ load, guarded }, core] = await Promise.all([import('./core.js'), import('./paxos_core.js')]);
+  await load();
+  return { guarded, core };
+}
+
+/**
+ * The run that is shown, in this format.
+ * @param {string} format
+ * @returns {Promise<File[]>}
+ */
+export async function exported(format) {
+  const { guarded, core } = await loadCore();
+  // Readers of a post cannot reach the author's own computer.
+  const isLocal = /^(localhost|127\.|\[::1\]|$)/.test(location.hostname);
+  return guarded(() => core.export_session(shown().session, format, isLocal ? undefined : location.href));
+}
+
+/**
+ * Lends the animation of the run to a task: all of it, or only up to the moment that is shown.
+ * @template T
+ * @param {(film: Film) => Promise<T>} task
+ */
+export async function withFilm(task, whole = true) {
+  const { guarded, core } = await loadCore();
+  const film = guarded(() => new core.Film(shown().session, whole));
+  try {
+    const { stem, duration, description } = film;
+    return await task({ stem, duration, description, still: at => guarded(() => film.still(at)) });
+  } finally {
+    film.free();
+  }
+}
+
+/**
+ * Paints an SVG. An image loads even in a hidden tab, where it would not be decoded.
+ * @param {CanvasDrawImage} context
+ * @param {string} svg
+ * @param {number} width
+ * @param {number} height
+ */
+export async function paint(context, svg, width, height) {
+  const address = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+  try {
+    const image = new Image(width, height);
+    await new Promise((loaded, failed) => {
+      image.onload = loaded;
+      image.onerror = () => failed(new Error('the browser cannot draw the run'));
+      image.src = address;
+    });
+    context.drawImage(image, 0, 0, width, height);
+  } finally {
+    URL.revokeObjectURL(address);
+  }
+}
