@@ -90,6 +90,7 @@ const LINES = {
       ([, none, one, ten, each]) => row('memory of the browser without, with one, with ten; each further one',
         { measured: `${none}, ${one}, ${ten} MiB; ${each} MiB` })],
   ],
+  figures: [[/^(.+): ([\d.]+) (bytes|ms)$/, ([, what, number, unit]) => row(what, { measured: `${grouped(number)} ${unit}` })]],
   lighthouse: [
     [/^(phone|desk|article) +(\d+) (\d+) (\d+) (\d+) +largest thing seen ([\d.]+)\s*s, blocked ([\d.,]+)\s*ms, shift ([\d.]+)/,
       ([, what, performance, accessibility, practices, seo, largest, blocked, shift]) => row(what, {
