@@ -3,7 +3,10 @@
 use crate::scenario::{LIVE, built_in};
 
 use super::history::OPEN;
-use super::{Action, GoalAction, LogAction, Mode, OpenAction, Page, Screen, ScreenAction, Stop};
+use super::{
+    Action, GoalAction, LogAction, Mode, NarrateAction, OpenAction, Page, Screen, ScreenAction,
+    Stop,
+};
 
 impl Page {
     /// The screen on which this is done.
@@ -22,6 +25,7 @@ impl Page {
                 | OpenAction::Files { .. }
                 | OpenAction::Log(_),
             )
+            | Action::Narrate(NarrateAction::Edit(true))
             | Action::Goal(GoalAction::Pursue(Some(_))) => Screen::Build,
             _ => self.screen,
         }

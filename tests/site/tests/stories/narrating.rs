@@ -64,7 +64,7 @@ fn the_preview_is_the_figure_and_rests_while_it_is_paused() {
         .await;
         page.wait_until("Next has led to the author's note", async |page| {
             press_in_figure(page, 2).await;
-            caption(page).await.as_deref() == Some("</script>Mine")
+            caption(page).await.as_deref() == Some("P asks </script>Mine")
         })
         .await;
         let states = "return [...new Set(root.getAnimations().map(it => it.playState))]";
@@ -111,6 +111,6 @@ fn the_scenario_menu_leads_back_to_a_narrated_run_after_a_reload() {
         page.reload().await;
         page.press("Scenarios: Lessons").await;
         page.press("Run 1: Hello").await;
-        page.press("Edit notes").await;
+        page.press("Close the notes").await;
     });
 }

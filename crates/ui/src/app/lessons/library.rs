@@ -13,8 +13,9 @@ use crate::app::import::file_picker::OpenFiles;
 use crate::app::session::file::to_json;
 use crate::app::session::file::{of_run, save};
 use crate::app::session::storage;
-use crate::app::state::{Action, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page};
-use crate::app::widgets::buttons::press;
+use crate::app::state::{
+    Action, Dialog, Dispatch, HistoryAction, NarrateAction, NoticeAction, OpenAction, Page,
+};
 use crate::app::widgets::dialog::{self, dialog};
 use crate::simulation::shorten;
 
@@ -134,18 +135,18 @@ pub fn Library(props: &LibraryProps) -> Html {
     }
 }
 
-/// Buttons that return to the other runs of the session that have an author's notes.
+/// Buttons that open the editor on the other runs of the session that have an author's notes.
 fn narrated_runs(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let has_notes = |run: &&Run| run.narration().is_some_and(|it| !it.notes.is_empty());
     let others = session.runs().iter().zip(1..);
     let others = others.filter(|(run, _)| has_notes(run) && run.id() != session.run().id());
     let buttons = Vec::from_iter(others.map(|(run, number): (&Run, u32)| {
-        let onclick = press(
-            dispatch,
-            Action::History(HistoryAction::ShowRun(run.id())),
-            None,
-        );
+        let (id, dispatch) = (run.id(), dispatch.clone());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            dispatch.dispatch(Action::History(HistoryAction::ShowRun(id)));
+            dispatch.dispatch(Action::Narrate(NarrateAction::Edit(true)));
+        });
         let label = format!("Run {number}: {}", shorten(shown_title(page, run), 40));
         html! { <button type="button" {onclick}>{ label }</button> }
     }));

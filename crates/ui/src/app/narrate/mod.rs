@@ -47,19 +47,19 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
                 <input type="text" dir="auto" autocomplete="off" value={narration.title.clone()}
                     placeholder={run.scenario().title.clone()} {oninput} />
             </label>
+            <div class="actions">
+                <button type="button" class="primary" onclick={press(dispatch, open(Dialog::Share), None)}>{ "Preview and share" }</button>
+                <button type="button" onclick={press(dispatch, Action::Teach(TeachAction::Present(true)), None)}>{ "Present" }</button>
+            </div>
+            <div class="actions">
+                { trim(["Start here", "start"], narration.start.as_ref(), stops.start, NarrateAction::TrimStart) }
+                { trim(["End here", "end"], narration.end.as_ref(), stops.end, NarrateAction::TrimEnd) }
+            </div>
             if order.is_empty() {
                 <p>{ "Without notes, the key events narrate this run. Go to a moment and choose Add note." }</p>
             } else {
                 <ol>{ for order.into_iter().map(|index| note(page, run, dispatch, index)) }</ol>
             }
-            <div class="actions">
-                { trim(["Start here", "start"], narration.start.as_ref(), stops.start, NarrateAction::TrimStart) }
-                { trim(["End here", "end"], narration.end.as_ref(), stops.end, NarrateAction::TrimEnd) }
-            </div>
-            <div class="actions">
-                <button type="button" class="primary" onclick={press(dispatch, open(Dialog::Share), None)}>{ "Preview and share" }</button>
-                <button type="button" onclick={press(dispatch, Action::Teach(TeachAction::Present(true)), None)}>{ "Present" }</button>
-            </div>
         </section>
     }
 }
