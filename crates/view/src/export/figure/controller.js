@@ -124,6 +124,7 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   const themes = new MutationObserver(onThemeChanged);
   for (const node of [page, body]) themes.observe(node, { attributes: true });
   matchMedia('(prefers-color-scheme:dark)').addEventListener('change', onThemeChanged);
+  addEventListener('load', matchTheme);
   matchTheme();
 
   section.classList.add('live');
