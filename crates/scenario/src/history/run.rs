@@ -129,8 +129,19 @@ impl<P: Protocol> Run<P> {
 
     fn start(scenario: Arc<Scenario>, policy: KeyframePolicy) -> Result<Self, SetupError> {
         let cluster = scenario.cluster_of()?;
+        Ok(Self::of_scripted(scenario, cluster, policy))
+    }
+
+    /// A run of the scenario's script in a new cluster of its setup.
+    #[doc(hidden)]
+    pub fn with_cluster(scenario: Arc<Scenario>, cluster: Cluster<P>) -> Self {
+        let cluster = scenario.scripted(cluster);
+        Self::of_scripted(scenario, cluster, KeyframePolicy::default())
+    }
+
+    fn of_scripted(scenario: Arc<Scenario>, cluster: Cluster<P>, policy: KeyframePolicy) -> Self {
         let script = scenario.commands().count();
-        Ok(Self {
+        Self {
             id: RunId::next(),
             line: Line::new(&cluster, script, policy),
             scenario,
@@ -144,7 +155,7 @@ impl<P: Protocol> Run<P> {
             cluster,
             undone: Vec::new(),
             next_branch: 1,
-        })
+        }
     }
 
     /// Returns what the run started from, with its processes where they stand now.

@@ -1,10 +1,16 @@
 //! The names of what can happen: for programs, which rely on them, so they stay; and for the looks of
 //! the page's log.
 
+use crate::protocol::Protocol;
 use crate::simulation::{Fact, LossReason};
 
 /// Returns what kind of event it is, as [`Record::event`](super::Record::event) has it.
 pub fn event_kind(fact: &Fact) -> &'static str {
+    event_name(fact)
+}
+
+/// The same for any protocol.
+pub fn event_name<P: Protocol>(fact: &Fact<P>) -> &'static str {
     match fact {
         Fact::Sent(_) => "sent",
         Fact::Delivered(_) => "delivered",
@@ -14,7 +20,7 @@ pub fn event_kind(fact: &Fact) -> &'static str {
         Fact::Released { .. } => "released",
         Fact::Delayed { .. } => "delayed",
         // Programs want to know what a process did, not only that it did something.
-        Fact::Step { step, .. } => step.summary().name,
+        Fact::Step { step, .. } => P::summary(step).name,
         Fact::Chosen { .. } => "chosen",
         Fact::TimedOut { .. } => "timed-out",
         Fact::BacksOff { .. } => "backs-off",

@@ -18,6 +18,8 @@ use crate::simulation::{Cluster, Event, Fact, Names, Setup};
 pub use configuration::CONFIGURATION_MARK;
 pub use configuration::{Configuration, QuorumShape};
 pub use kinds::event_kind;
+#[doc(hidden)]
+pub use kinds::{event_name, loss as loss_name};
 pub use log::{ClientCommand, ConfigurationState, LogState, Number, ServerState};
 pub use shapes::{Flight, LinkShape, SlotVoteShape, VoteShape};
 pub use snapshot::{

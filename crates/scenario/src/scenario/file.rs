@@ -69,6 +69,12 @@ impl Scenario {
         read(text, Demand::Unfinished)
     }
 
+    /// Reads a scenario from JSON that is already parsed.
+    #[doc(hidden)]
+    pub fn from_field(root: &Field) -> Result<Self, ScenarioError> {
+        scenario(root, Demand::Complete)
+    }
+
     /// Reads a scenario from the bytes of a file.
     ///
     /// # Errors
@@ -142,6 +148,9 @@ fn scenario(root: &Field, demand: Demand) -> Read<Scenario> {
     // Looked at before anything else: another version may have other fields, and the same may mean
     // something else in it.
     root.peek("version")?.whole(1..=1)?;
+    if let Ok(program) = root.peek("program") {
+        return program.wrong("needs the paxos command or the module paxos-playground/program");
+    }
     let file = root.object(&FIELDS)?;
     // For editors; the scenario is the same without it.
     if let Some(schema) = file.get("$schema") {

@@ -136,12 +136,16 @@ impl Scenario {
 
     /// The same with the protocol `P`, whichever one the scenario names.
     pub(crate) fn cluster_of<P: Protocol>(&self) -> Result<Cluster<P>, SetupError> {
-        let mut cluster = Cluster::of_protocol(&self.setup)?;
+        Ok(self.scripted(Cluster::of_protocol(&self.setup)?))
+    }
+
+    /// Schedules the script in a new cluster.
+    pub(crate) fn scripted<P: Protocol>(&self, mut cluster: Cluster<P>) -> Cluster<P> {
         cluster.schedule_all(self.script.iter().cloned());
         for asked in &self.asked {
             cluster.schedule_after(asked.clone());
         }
-        Ok(cluster)
+        cluster
     }
 
     /// All commands of the script, and then all that was asked for.

@@ -33,6 +33,7 @@ mod summary;
 mod tally;
 
 use std::fmt::Debug;
+use std::sync::Arc;
 
 use crate::base::{Durable, Phrase, Roles, Token, Vocabulary};
 
@@ -89,6 +90,35 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
     /// # Errors
     /// Why it cannot try.
     fn propose(config: &Self::Config, node: &mut Self::Node, value: Value) -> Tried<Self::Step>;
+
+    /// The same for a protocol whose handlers read the value's text.
+    #[doc(hidden)]
+    fn propose_text(
+        config: &Self::Config,
+        node: &mut Self::Node,
+        value: Value,
+        _text: &Arc<str>,
+    ) -> Tried<Self::Step> {
+        Self::propose(config, node, value)
+    }
+
+    /// The step that a process takes when it restarts, if it takes one.
+    #[doc(hidden)]
+    fn on_restart(_: &Self::Config, _: &mut Self::Node) -> Option<Self::Step> {
+        None
+    }
+
+    /// Whether a process's messages to itself bypass the network.
+    #[doc(hidden)]
+    fn has_loopback() -> bool {
+        true
+    }
+
+    /// What sentences call the messages of a kind.
+    #[doc(hidden)]
+    fn kind_name(_: &Self::Config, kind: Kind) -> &str {
+        kind.name()
+    }
 
     /// Its time is over. What it was asked for is not finished, and it tries again; or its next heartbeat is due.
     ///

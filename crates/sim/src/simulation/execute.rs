@@ -86,7 +86,7 @@ impl<P: Protocol> Cluster<P> {
             } => require(self.check_foreign(message)?.held, Refusal::NotHeld),
             Command::Hold { message: None } => {
                 // Where all are held, some may have been let go one by one since.
-                let loose = self.in_flight().any(|envelope| !envelope.is_own());
+                let loose = self.in_flight().any(|it| !Self::is_local(it.from, it.to));
                 require(!self.network.hold || loose, Refusal::AlreadyHeld)
             }
             Command::Release { message: None } => {
@@ -131,6 +131,10 @@ impl<P: Protocol> Cluster<P> {
                 // What the crash has left matters from now on, so the event says it again.
                 let stored = machine.stored.clone();
                 self.record(events, Fact::Restarted { process, stored });
+                let node = &mut self.processes[usize::from(process.0)].node;
+                if let Some(step) = P::on_restart(&self.setup.protocol, node) {
+                    self.did(process, step, events);
+                }
                 self.start(process, events);
             }
             Command::Join { process } => self.join(process, events),
@@ -207,10 +211,10 @@ impl<P: Protocol> Cluster<P> {
             self.notify_all(&Notice::Read(value));
         }
         let text = self.text(value).clone();
-        P::saw_notice(&mut self.observer, &Notice::Text(value, text));
+        P::saw_notice(&mut self.observer, &Notice::Text(value, text.clone()));
         self.show_clock(process);
         let machine = &mut self.processes[usize::from(process.0)];
-        let step = P::propose(&self.setup.protocol, &mut machine.node, value)?;
+        let step = P::propose_text(&self.setup.protocol, &mut machine.node, value, &text)?;
         // A new request is no retry: its back-off begins at the shortest.
         machine.retries = 0;
         // The observer has to know first that somebody wants this: a value that nobody wants is not valid.
@@ -283,7 +287,9 @@ impl<P: Protocol> Cluster<P> {
                 // What is sent from now on is held too, until all are let go.
                 self.network.hold = true;
                 self.record(events, Fact::AllHeld);
-                let others = self.in_flight().filter(|envelope| !envelope.is_own());
+                let others = self
+                    .in_flight()
+                    .filter(|it| !Self::is_local(it.from, it.to));
                 others.map(|envelope| envelope.id).collect()
             }
         };
@@ -369,10 +375,13 @@ impl<P: Protocol> Cluster<P> {
         if let Selector::Nth(nth) = message {
             // Before it is looked for: if it is not sent yet, the command would wait for it, and in
             // vain.
-            require(nth.from != nth.to, Refusal::OwnMessage)?;
+            require(!Self::is_local(nth.from, nth.to), Refusal::OwnMessage)?;
         }
         let envelope = self.find(message)?;
-        require(!envelope.is_own(), Refusal::OwnMessage)?;
+        require(
+            !Self::is_local(envelope.from, envelope.to),
+            Refusal::OwnMessage,
+        )?;
         Ok(envelope)
     }
 

@@ -33,6 +33,11 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
+    /// Whether a message bypasses the network.
+    pub(super) fn is_local(from: ProcessId, to: ProcessId) -> bool {
+        from == to && P::has_loopback()
+    }
+
     /// Sends a message to everybody whom it concerns.
     fn send(&mut self, from: ProcessId, message: P::Message, events: &mut Vec<Event<P>>) {
         for index in 0.. {
@@ -58,7 +63,7 @@ impl<P: Protocol> Cluster<P> {
         events: &mut Vec<Event<P>>,
     ) {
         // A process that is proposer and acceptor talks to itself without the network.
-        let own = from == to;
+        let own = Self::is_local(from, to);
         let kind = message.kind();
         // In hand the network does nothing by itself.
         let fate = if own || self.network.hand {
@@ -106,7 +111,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Puts a message on its way; if all are held, it stands at once.
     fn put(&mut self, mut envelope: Envelope<P::Message>, events: &mut Vec<Event<P>>) {
-        if self.network.hold && !envelope.is_own() {
+        if self.network.hold && !Self::is_local(envelope.from, envelope.to) {
             envelope.stop(self.now);
             let held = envelope.clone();
             self.record(events, Fact::Held { envelope: held });

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::base::{ProcessId, Quorums, Roles, Value, Vote};
-use crate::protocol::{Any, Extensions, Mutations, Obstacle, Protocol, Sent, Tally, TimerName};
+use crate::protocol::{
+    Any, Extensions, Mutations, Obstacle, Parameters, Protocol, Sent, Tally, TimerName,
+};
 
 use super::links::Links;
 use super::plan::{Plan, Scheduled};
@@ -107,11 +109,20 @@ impl<P: Protocol> Cluster<P> {
     /// # Errors
     /// As [`Cluster::new`].
     pub fn of_protocol(setup: &Setup) -> Result<Self, SetupError> {
+        Self::with_config(setup, P::config)
+    }
+
+    /// The same for a protocol whose configuration holds more than a setup says.
+    #[doc(hidden)]
+    pub fn with_config(
+        setup: &Setup,
+        config: impl FnOnce(Parameters) -> P::Config,
+    ) -> Result<Self, SetupError> {
         // Here and nowhere else: what follows relies on it.
         setup.validate()?;
         let parameters = setup.parameters()?;
         let quorums = parameters.quorums.clone();
-        let protocol = P::config(parameters);
+        let protocol = config(parameters);
         let process = |id| Process {
             joined: !setup.late.contains(id),
             ..Process::new(P::node(&protocol, id, setup.spec(id).roles))
@@ -175,6 +186,12 @@ impl<P: Protocol> Cluster<P> {
             setup,
             ..self.clone()
         }
+    }
+
+    /// What the protocol's observer has seen.
+    #[doc(hidden)]
+    pub fn observer(&self) -> &P::Observer {
+        &self.observer
     }
 
     /// The virtual time.

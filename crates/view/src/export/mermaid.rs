@@ -9,14 +9,15 @@ use crate::protocol::Milestone;
 use crate::simulation::{Envelope, Event, Fact, Millis};
 
 use super::names::{one_line, visible};
-use crate::scenario::Played;
+use super::transcript::Transcript;
+use crate::view::description::Described;
 
 /// How many characters Mermaid reads unless it is told otherwise, as JavaScript counts them.
 const LIMIT: usize = 50_000;
 
 /// The diagram, and what there is to know about it.
 #[inline(never)]
-pub fn write(played: &Played) -> (String, Option<String>) {
+pub fn write<P: Described>(played: &Transcript<P>) -> (String, Option<String>) {
     let diagram = diagram(played);
     let long = diagram.encode_utf16().count();
     if long <= LIMIT {
@@ -31,8 +32,8 @@ pub fn write(played: &Played) -> (String, Option<String>) {
     (format!("%% Note: {note}.\n{diagram}"), Some(note))
 }
 
-fn diagram(played: &Played) -> String {
-    let setup = &played.scenario().setup;
+fn diagram<P: Described>(played: &Transcript<P>) -> String {
+    let setup = played.setup();
     let mut out = Diagram {
         played,
         text: String::from("sequenceDiagram\n"),
@@ -42,8 +43,8 @@ fn diagram(played: &Played) -> String {
         },
     };
     out.heading();
-    let (from, to) = (played.shown_part().start(), played.shown_part().end());
-    let now = played.cluster().now();
+    let (from, to) = (played.part.start(), played.part.end());
+    let now = played.cluster.now();
     if *from != Millis(0) || *to < now {
         out.note_over_all(format!(
             "from {} to {} of the run",
@@ -51,12 +52,12 @@ fn diagram(played: &Played) -> String {
             played.moment(to.min(&now).0)
         ));
     }
-    let seen = |event: &&Event| played.shown_part().contains(&event.at);
-    for event in played.events().iter().filter(seen) {
+    let seen = |event: &&Event<P>| played.part.contains(&event.at);
+    for event in played.events.iter().filter(seen) {
         out.event(event);
     }
     // What is under way is so at the end of the run, which may not be shown.
-    let open = played.cluster().under_way();
+    let open = played.cluster.under_way();
     for envelope in open.filter(|_| *to >= now) {
         let held = if envelope.held { "held" } else { "in flight" };
         let message = played.message(&envelope.message);
@@ -73,18 +74,18 @@ fn one(id: ProcessId) -> String {
 }
 
 /// A diagram in the making.
-struct Diagram<'a> {
-    played: &'a Played,
+struct Diagram<'a, P: Described> {
+    played: &'a Transcript<'a, P>,
     text: String,
     /// What a note stands over that is about everybody.
     all: String,
 }
 
-impl Diagram<'_> {
+impl<P: Described> Diagram<'_, P> {
     fn heading(&mut self) {
-        let title = safe(&visible(self.played.title()));
+        let title = safe(&visible(self.played.title));
         let _ = writeln!(self.text, "    title {title}");
-        let setup = &self.played.scenario().setup;
+        let setup = self.played.setup();
         // All of them, and first: else Mermaid puts them in the order in which they speak.
         for id in setup.ids() {
             let spec = setup.spec(id);
@@ -94,7 +95,7 @@ impl Diagram<'_> {
         }
     }
 
-    fn arrow(&mut self, arrow: &str, at: Millis, envelope: &Envelope, more: &str) {
+    fn arrow(&mut self, arrow: &str, at: Millis, envelope: &Envelope<P::Message>, more: &str) {
         let Envelope { from, to, .. } = envelope;
         let message = self.played.message(&envelope.message);
         let label = safe(&format!("{message}{more}, {}", self.played.moment(at.0)));
@@ -110,7 +111,7 @@ impl Diagram<'_> {
         self.note(&all, &says);
     }
 
-    fn event(&mut self, Event { at, fact }: &Event) {
+    fn event(&mut self, Event { at, fact }: &Event<P>) {
         let says = || {
             format!(
                 "{}: {}",
@@ -120,7 +121,7 @@ impl Diagram<'_> {
         };
         match fact {
             Fact::Delivered(envelope) => {
-                let line = if envelope.message.kind().is_answer() {
+                let line = if P::style_of(self.played.setup(), envelope).is_answer {
                     "--)"
                 } else {
                     "-)"
@@ -128,7 +129,7 @@ impl Diagram<'_> {
                 self.arrow(line, *at, envelope, "");
             }
             Fact::Lost { envelope, .. } => {
-                let line = if envelope.message.kind().is_answer() {
+                let line = if P::style_of(self.played.setup(), envelope).is_answer {
                     "--x"
                 } else {
                     "-x"
@@ -143,7 +144,7 @@ impl Diagram<'_> {
             | Fact::BacksOff { process, .. } => self.note(&one(*process), &says()),
             Fact::Step { process, step }
                 if matches!(
-                    step.milestone(),
+                    P::summary(step).milestone,
                     Some(Milestone::Learned | Milestone::Contradicted)
                 ) =>
             {

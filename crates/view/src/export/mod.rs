@@ -17,13 +17,17 @@ mod style;
 mod svg;
 mod tla;
 mod told;
+mod transcript;
 
 use paxos_sim::with_protocol;
 
 use crate::question::{Checkable, LogQuestion, Query, Question};
+use crate::record::Configuration;
 use crate::scenario::{Narration, Played, Scenario, limits};
 
 pub use figure::figure;
+#[doc(hidden)]
+pub use figure::figure_of_run;
 pub use film::Film;
 pub use format::{ExportError, ExportFile, Format};
 pub use names::stem;
@@ -31,6 +35,8 @@ pub use names::stem;
 pub use names::stem_of;
 use specified::Specified;
 pub use svg::space_time_diagram;
+#[doc(hidden)]
+pub use transcript::Transcript;
 
 impl tla::Module {
     fn files(self) -> Vec<ExportFile> {
@@ -63,7 +69,7 @@ pub fn export(format: Format, played: &Played) -> Result<Vec<ExportFile>, Export
     };
     match format {
         Format::Mermaid => {
-            let (text, note) = mermaid::write(played);
+            let (text, note) = Transcript::of(played).mermaid();
             let mut files = one(".mmd", "text/vnd.mermaid", text)?;
             files
                 .iter_mut()
@@ -80,7 +86,15 @@ pub fn export(format: Format, played: &Played) -> Result<Vec<ExportFile>, Export
             "application/json",
             with_protocol!(played.scenario().setup.protocol, P => P::trace(played))?,
         ),
-        Format::ShiViz => one(".log", "text/plain", shiviz::write(played)?),
+        Format::ShiViz => {
+            let setup = &played.scenario().setup;
+            let configuration = Configuration::of(setup).filter(|_| setup.protocol.has_ballots());
+            one(
+                ".log",
+                "text/plain",
+                Transcript::of(played).shiviz(configuration)?,
+            )
+        }
         Format::Scenario => one(
             ".json",
             "application/json",

@@ -13,7 +13,8 @@ use crate::simulation::{Envelope, Fact, MessageId};
 
 use super::format::{ExportError, LIMIT};
 use super::names::{one_line, put, unique};
-use crate::scenario::Played;
+use super::transcript::Transcript;
+use crate::view::description::Described;
 
 /// How ShiViz finds an event: its usual expression, the other way round.
 const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
@@ -22,8 +23,11 @@ const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 type Clock = Vec<(ProcessId, u64)>;
 
 #[inline(never)]
-pub fn write(played: &Played) -> Result<String, ExportError> {
-    let setup = &played.scenario().setup;
+pub fn write<P: Described>(
+    played: &Transcript<P>,
+    first: Option<Configuration>,
+) -> Result<String, ExportError> {
+    let setup = played.setup();
     let hosts = unique(setup.processes.iter().map(|spec| host(&spec.name)));
     let mut clocks: Vec<Clock> = vec![Clock::new(); hosts.len()];
     // By the number of each message, what its sender knew when it sent it, until it ends.
@@ -32,9 +36,8 @@ pub fn write(played: &Played) -> Result<String, ExportError> {
     // What all clocks of messages under way take, in bytes.
     let mut kept = 0;
     // The format has no header, so the lines that `paxos conform` needs ride on the next events.
-    let first = Configuration::of(setup).filter(|_| setup.protocol.has_ballots());
     let mut headers: VecDeque<String> = first.iter().map(Configuration::to_json).collect();
-    for event in played.events() {
+    for event in played.events {
         match &event.fact {
             Fact::Duplicated { envelope, of, .. } => {
                 // A copy tells what the sender knew, not what was known where it was made.

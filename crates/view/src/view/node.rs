@@ -1,6 +1,8 @@
 //! A process as its protocol describes it: a role, named fields and badges.
 
-use crate::base::Phrase;
+use std::borrow::Cow;
+
+use crate::base::{Phrase, phrase};
 
 use super::face::parts::Tint;
 
@@ -26,13 +28,23 @@ impl Node {
     pub fn has(&self, badge: Badge) -> bool {
         self.badges.contains(&badge)
     }
+
+    /// A line for each field that is not empty, after one that says if the process is down.
+    pub fn lines(self, is_up: bool) -> Vec<Phrase> {
+        let line =
+            |mut field: Field| Some(phrase![field.name.into_owned(), " "].and(field.texts.pop()?));
+        let down = (!is_up).then(|| phrase!["down"]);
+        down.into_iter()
+            .chain(self.fields.into_iter().filter_map(line))
+            .collect()
+    }
 }
 
 /// A named part of a process's state.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Field {
     /// Its name, such as "promised".
-    pub name: &'static str,
+    pub name: Cow<'static, str>,
     /// Its color.
     pub tint: Tint,
     /// Its value. There is no text if the field is empty.
@@ -46,7 +58,7 @@ impl Field {
     pub fn new(name: &'static str, content: Option<(Tint, Vec<Phrase>)>) -> Self {
         let (tint, texts) = content.unwrap_or((Tint::Nobody, Vec::new()));
         Self {
-            name,
+            name: name.into(),
             tint,
             texts,
             displaced: None,

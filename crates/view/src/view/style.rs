@@ -1,6 +1,10 @@
 //! How a protocol wants its messages and steps to look.
 
+use crate::base::ProcessId;
 use crate::protocol::Kind;
+use crate::simulation::Setup;
+
+use super::hues::Hues;
 
 /// The outline of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,6 +45,22 @@ pub struct Style {
     pub is_quiet: bool,
     /// The slot of a replicated log that it concerns.
     pub slot: Option<u32>,
+}
+
+impl Style {
+    /// The look of a message in a user's protocol. It has its sender's color, and is hollow if that is a proposer.
+    pub fn of_sender(setup: &Setup, from: ProcessId) -> Self {
+        let is_answer = !setup.spec(from).roles.proposer;
+        Self {
+            kind: "message",
+            outline: Outline::Round,
+            hue: Hues(setup).of(from),
+            is_filled: is_answer,
+            is_answer,
+            is_quiet: false,
+            slot: None,
+        }
+    }
 }
 
 /// How prominent a step is in the event list.

@@ -34,8 +34,8 @@ pub(super) fn importance<P: Protocol>(fact: &Fact<P>) -> Option<Importance> {
             match (step.milestone, step.name) {
                 (Some(Milestone::Contradicted), _) => Importance::Violation,
                 (Some(Milestone::Adopted), _) => Importance::Adoption,
-                (_, "ballot-started" | "suggested") => Importance::Proposal,
-                (_, "command-asked" | "narrated") => Importance::Progress,
+                (_, "ballot-started" | "suggested" | "proposed") => Importance::Proposal,
+                (_, "command-asked" | "narrated" | "handled") => Importance::Progress,
                 // The table shows what each server knows of each slot.
                 _ if step.slot.is_some() => return None,
                 (Some(Milestone::Learned), _) => Importance::Learning,

@@ -65,7 +65,11 @@ impl<P: Protocol> Names<'_, P> {
                 to,
                 nth,
             }) => phrase![
-                format!("the {nth}{} {} from ", ordinal_suffix(nth), kind.name()),
+                format!(
+                    "the {nth}{} {} from ",
+                    ordinal_suffix(nth),
+                    P::kind_name(self.cluster.config(), kind)
+                ),
                 self.process(from),
                 " to ",
                 self.process(to)

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use crate::base::visible;
 use crate::history::{LINK_LIMIT, Run};
 use crate::scenario::{Played, Scenario, built_in};
+use crate::view::description::Described;
 
 use super::film::{DARK, STYLE, Script, Shot, Size, TIMING, animate};
 use super::format::{ExportError, ExportFile};
@@ -34,7 +35,47 @@ const CONTROLS: &str = "<div class=\"bar\" role=\"group\" aria-label=\"Playback\
 /// If the run is too long, even as its author has trimmed it.
 pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, ExportError> {
     let script = Script::of("html", played, usize::MAX)?;
-    let title = text(played.title());
+    let (link, note) = match playground.map(|playground| link(played, playground)) {
+        Some(Ok(url)) => (
+            format!(
+                "<a href=\"{}\" target=\"_blank\" rel=\"noopener\">Open the live run</a>",
+                text(&url)
+            ),
+            None,
+        ),
+        Some(Err(why)) => (String::new(), Some(why.to_owned())),
+        None => Default::default(),
+    };
+    let (text, first_caption) = html(&script, played.title(), &link);
+    let silence = first_caption / 1_000;
+    let silence = (silence >= 10).then(|| {
+        format!(
+            "the first caption appears after {silence} seconds, so trim the start or add a note"
+        )
+    });
+    let note = [script.warning(), silence, note]
+        .into_iter()
+        .flatten()
+        .reduce(|one, other| format!("{one}; {other}"));
+    Ok(ExportFile {
+        name: format!("{}.html", stem_of(played)),
+        media_type: "text/html",
+        text,
+        note,
+    })
+}
+
+/// The figure of a run of any protocol, narrated by its key events.
+///
+/// # Errors
+/// If the run is too long.
+pub fn figure_of_run<P: Described>(run: &Run<P>) -> Result<String, ExportError> {
+    Ok(html(&Script::of_run("html", run)?, run.title(), "").0)
+}
+
+/// The figure's file, and when its first caption appears, in milliseconds.
+fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> (String, u32) {
+    let title = text(title);
     let (mut stages, mut keyframes, mut shot) = (String::new(), Vec::new(), Shot::default());
     for (class, size) in LAYOUTS {
         shot = script.shoot(size, 0);
@@ -71,27 +112,6 @@ pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, E
         }
         put(&mut captions, &[&says, "</li>"]);
     }
-    let (link, note) = match playground.map(|playground| link(played, playground)) {
-        Some(Ok(url)) => (
-            format!(
-                "<a href=\"{}\" target=\"_blank\" rel=\"noopener\">Open the live run</a>",
-                text(&url)
-            ),
-            None,
-        ),
-        Some(Err(why)) => (String::new(), Some(why.to_owned())),
-        None => Default::default(),
-    };
-    let silence = shot.cues.first().map_or(0, |cue| cue.from / 1_000);
-    let silence = (silence >= 10).then(|| {
-        format!(
-            "the first caption appears after {silence} seconds, so trim the start or add a note"
-        )
-    });
-    let note = [script.warning(), silence, note]
-        .into_iter()
-        .flatten()
-        .reduce(|one, other| format!("{one}; {other}"));
     let (dark, controller) = (
         compact(include_str!("dark.css")),
         compact(include_str!("controller.js")),
@@ -103,17 +123,13 @@ pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, E
          <div class=\"captions\"><slot></slot></div>{CONTROLS}</section></template>\
          <b slot=\"title\" dir=\"auto\">{title}</b><ol>{captions}</ol><script>{controller}</script></div>"
     );
-    Ok(ExportFile {
-        name: format!("{}.html", stem_of(played)),
-        media_type: "text/html",
-        // Markdown leaves a line alone that starts with `<div`. Hugo's parser knows only an uppercase DOCTYPE.
-        text: format!(
-            "<!DOCTYPE html><html lang=\"en\"><meta charset=\"utf-8\">\
-             <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>{title}</title>\n{}\n",
-            html.replace('\n', "")
-        ),
-        note,
-    })
+    // Markdown leaves a line alone that starts with `<div`. Hugo's parser knows only an uppercase DOCTYPE.
+    let file = format!(
+        "<!DOCTYPE html><html lang=\"en\"><meta charset=\"utf-8\">\
+         <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>{title}</title>\n{}\n",
+        html.replace('\n', "")
+    );
+    (file, shot.cues.first().map_or(0, |cue| cue.from))
 }
 
 /// A user's text as HTML. Hugo and Jekyll would treat some uses of `{` as commands.

@@ -85,7 +85,7 @@ impl Film {
     /// # Errors
     /// If it has too many events.
     pub fn of_run<P: Described>(run: &Run<P>) -> Result<Self, ExportError> {
-        let script = Script::of_run(run)?;
+        let script = Script::of_run("svg-animated", run)?;
         Ok(Self::of_script(&script, run.title(), DESCRIPTION.into()))
     }
 

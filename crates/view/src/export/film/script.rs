@@ -53,8 +53,8 @@ impl Script {
 
 impl<P: Described> Script<P> {
     /// All that is recorded of a run, with a stop at each key event.
-    pub fn of_run(run: &Run<P>) -> Result<Self, ExportError> {
-        check_length("svg-animated", run.recorded().len())?;
+    pub fn of_run(format: &'static str, run: &Run<P>) -> Result<Self, ExportError> {
+        check_length(format, run.recorded().len())?;
         let mut run = run.clone();
         run.seek_to(run.end());
         let names = P::names(&run.scenario().setup, run.cluster());

@@ -136,7 +136,7 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
     let filled = node
         .fields
         .iter()
-        .find_map(|its| Some((its.name, its.texts.last()?)));
+        .find_map(|its| Some((&*its.name, its.texts.last()?)));
     let says = match filled {
         Some((name, text)) => {
             let name = fitting_label(name, reach / cards.scale) + " ";
@@ -305,7 +305,7 @@ impl Writer {
                 }
                 None => (
                     "label",
-                    phrase![fitting_label(field.name, room)],
+                    phrase![fitting_label(&field.name, room)],
                     self.value(field, room),
                 ),
             };
@@ -336,7 +336,7 @@ impl Writer {
             );
         }
         // A long name leaves room for a few letters of the value.
-        let name = fitting_label(field.name, 2.0 * reach - 48.0);
+        let name = fitting_label(&field.name, 2.0 * reach - 48.0);
         let label = width(&name, LABEL) + BETWEEN;
         let says = self.value(field, 2.0 * reach - if requires_name { label } else { 0.0 });
         if requires_name || label + phrase_width(&says, size) <= 2.0 * reach {

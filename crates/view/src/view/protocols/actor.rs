@@ -5,9 +5,8 @@ use crate::protocol::actor::{Actor, Actors};
 use crate::simulation::{Names, Process, Setup};
 use crate::view::description::{Described, Moment};
 use crate::view::face::parts::Tint;
-use crate::view::hues::Hues;
 use crate::view::node::{Field, Node};
-use crate::view::style::{Outline, Style};
+use crate::view::style::Style;
 
 /// The most characters of a field or a label, in full and in brief.
 const LONG: usize = 40;
@@ -27,24 +26,11 @@ impl<A: Actor> Described for Actors<A> {
     }
 
     fn lines(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Vec<Phrase> {
-        let fields = Self::describe_node(moment, id, process).fields.into_iter();
-        let lines = fields.filter_map(|mut its| Some(phrase![its.name, " "].and(its.texts.pop()?)));
-        let down = (!process.up).then(|| phrase!["down"]);
-        down.into_iter().chain(lines).collect()
+        Self::describe_node(moment, id, process).lines(process.up)
     }
 
-    /// A message has its sender's color. What a proposer sends is hollow, and everything else is filled.
     fn style(setup: &Setup, _: &Self::Message, from: ProcessId, _: ProcessId) -> Style {
-        let is_answer = !setup.spec(from).roles.proposer;
-        Style {
-            kind: "message",
-            outline: Outline::Round,
-            hue: Hues(setup).of(from),
-            is_filled: is_answer,
-            is_answer,
-            is_quiet: false,
-            slot: None,
-        }
+        Style::of_sender(setup, from)
     }
 
     fn label(names: &Names<Self>, message: &Self::Message, is_brief: bool) -> Phrase {

@@ -1,0 +1,85 @@
+//! A run as the text formats see it, whatever its protocol.
+
+use std::ops::RangeInclusive;
+
+use crate::base::Phrase;
+use crate::protocol::Any;
+use crate::record::Configuration;
+use crate::scenario::Played;
+use crate::simulation::{Cluster, Event, Fact, Millis, Names, Setup};
+use crate::view::description::Described;
+
+use super::format::ExportError;
+use super::{mermaid, shiviz};
+
+/// The events of a run, and the cluster at its end.
+pub struct Transcript<'a, P: Described = Any> {
+    pub(super) title: &'a str,
+    names: Names<'a, P>,
+    pub(super) cluster: &'a Cluster<P>,
+    pub(super) events: &'a [Event<P>],
+    /// The part that a sequence diagram shows.
+    pub(super) part: RangeInclusive<Millis>,
+}
+
+impl<'a> Transcript<'a> {
+    pub(super) fn of(played: &'a Played) -> Self {
+        Self {
+            part: played.shown_part().clone(),
+            ..Self::new(
+                played.title(),
+                played.names(),
+                played.cluster(),
+                played.events(),
+            )
+        }
+    }
+}
+
+impl<'a, P: Described> Transcript<'a, P> {
+    /// The whole of a run.
+    pub fn new(
+        title: &'a str,
+        names: Names<'a, P>,
+        cluster: &'a Cluster<P>,
+        events: &'a [Event<P>],
+    ) -> Self {
+        let part = Millis(0)..=Millis(u64::MAX);
+        Self {
+            title,
+            names,
+            cluster,
+            events,
+            part,
+        }
+    }
+
+    /// A Mermaid sequence diagram, and a warning if it is too long for Mermaid.
+    pub fn mermaid(&self) -> (String, Option<String>) {
+        mermaid::write(self)
+    }
+
+    /// A log for ShiViz. With a configuration, `paxos conform` can validate it.
+    ///
+    /// # Errors
+    /// If it would be too long.
+    pub fn shiviz(&self, configuration: Option<Configuration>) -> Result<String, ExportError> {
+        shiviz::write(self, configuration)
+    }
+
+    pub(super) fn setup(&self) -> &'a Setup {
+        self.names.setup()
+    }
+
+    pub(super) fn moment(&self, at: u64) -> String {
+        self.cluster.moment(Millis(at))
+    }
+
+    pub(super) fn describe(&self, fact: &Fact<P>) -> String {
+        self.names.fact(fact).to_string()
+    }
+
+    pub(super) fn message(&self, message: &P::Message) -> String {
+        Phrase(vec![self.names.message(message)]).to_string()
+    }
+}
