@@ -9,6 +9,7 @@ mod export;
 mod extensions;
 mod install;
 mod logs;
+mod programs;
 mod questions;
 mod run;
 mod seeds;

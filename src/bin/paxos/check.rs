@@ -4,15 +4,15 @@ mod duel;
 mod explore;
 mod extension;
 mod help;
+mod program;
 mod request;
 mod words;
 
 use std::time::Instant;
 
 use paxos_playground::checker::ModelError;
-use paxos_playground::question::Report;
 
-use super::file::{read, save_scenario};
+use super::file::{Source, read, save_scenario};
 use super::options::option;
 use super::screen::print;
 use super::status::Status;
@@ -24,6 +24,22 @@ pub use request::Request;
 
 /// Checks the model that the arguments select.
 pub fn command(request: &Request) -> Result<Status, String> {
+    let scenario = match request
+        .source
+        .as_deref()
+        .filter(|_| !matches!(request.named, Some(NamedModel::Duel(_))))
+        .map(read)
+        .transpose()?
+    {
+        Some(Source::Program(file)) => return program::check(*file, request),
+        Some(Source::Scenario(file)) => Some(file.0),
+        None => None,
+    };
+    if let Some(option) = request.program.given().next() {
+        return Err(format!(
+            "--{option} requires a program, as in `paxos check my.js`"
+        ));
+    }
     if let Some(NamedModel::Duel(patience)) = request.named {
         if let Some(protocol) = request.protocol.filter(|protocol| protocol.has_log()) {
             return Err(option(ModelError::Inapplicable {
@@ -47,7 +63,6 @@ pub fn command(request: &Request) -> Result<Status, String> {
             request.json,
         );
     }
-    let scenario = request.source.as_deref().map(read).transpose()?;
     let mut query = request.model.query()?;
     query.protocol = request.protocol;
     query.acceptors = request.acceptors;
@@ -62,7 +77,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
         .map_err(option)?;
     check.about().read_from(request.source());
     let begun = Instant::now();
-    explore(&mut *check, how)?;
+    explore(&mut check, how)?;
     let report = check.report(begun.elapsed().as_secs_f64());
     let report = report.expect("explore ends the check");
     let saved = request.save.as_deref().and_then(|path| {
@@ -82,12 +97,12 @@ pub fn command(request: &Request) -> Result<Status, String> {
     // The result of a long search is printed even if it could not be saved.
     print(&text)?;
     saved.transpose()?;
-    Ok(status(&report))
+    Ok(status(report.verdict, report.vacuous.is_some()))
 }
 
-fn status(report: &Report) -> Status {
-    match report.verdict {
-        _ if report.vacuous.is_some() => Status::Incomplete,
+fn status(verdict: &str, is_vacuous: bool) -> Status {
+    match verdict {
+        _ if is_vacuous => Status::Incomplete,
         "holds" | "reachable" => Status::AsExpected,
         "violated" | "unreachable" => Status::NotAsExpected,
         _ => Status::Incomplete,

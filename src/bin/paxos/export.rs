@@ -8,9 +8,10 @@ use paxos_playground::scenario::Played;
 use paxos_playground::scenario::{Limit, PlayError};
 use paxos_playground::simulation::Millis;
 
-use super::file::read_narrated;
+use super::file::{Source, read};
 use super::model::ModelOptions;
 use super::options::{Parser, one_of, option, path, seed, time};
+use super::program;
 use super::run::{limited, max_events};
 use super::screen::{errors, print_file};
 use super::status::Status;
@@ -71,7 +72,7 @@ impl Target {
 #[command(override_usage = "paxos export <file or id> --as <format> [options]")]
 #[command(after_help = notes(), mut_args = describe_for_tla)]
 pub struct Request {
-    /// a scenario file, `-` for standard input, or the id of a built-in scenario
+    /// a scenario file, a program (.js), `-` for standard input, or a built-in id
     #[arg(id = "scenario", value_name = "file or id", value_parser = path())]
     source: PathBuf,
     /// one of the formats listed below
@@ -178,7 +179,25 @@ pub fn command(request: &Request) -> Result<Status, String> {
         ));
     }
     let part = request.part(format)?;
-    let (mut scenario, narration) = read_narrated(&request.source)?;
+    let (mut scenario, narration) = match read(&request.source)? {
+        Source::Scenario(file) => *file,
+        Source::Program(_) if part.is_some() || request.playground.is_some() => {
+            return Err("--from, --to and --playground do not support programs".into());
+        }
+        Source::Program(file) => {
+            let mut playback = program::start(*file, request.seed, request.max_events)?;
+            let summary = playback.finish().map_err(|why| why.to_string())?;
+            return match summary.limit {
+                Some(limit) => program::limited(&limit),
+                None => deliver(
+                    request,
+                    &[playback
+                        .export(format.name())
+                        .map_err(|why| why.to_string())?],
+                ),
+            };
+        }
+    };
     if let Some(seed) = request.seed {
         scenario.setup.seed = seed;
     }
@@ -197,12 +216,17 @@ pub fn command(request: &Request) -> Result<Status, String> {
             vec![file.map_err(|error| error.to_string())?]
         }
     };
+    deliver(request, &files)
+}
+
+/// Writes or prints the files.
+fn deliver(request: &Request, files: &[ExportFile]) -> Result<Status, String> {
     for note in files.iter().filter_map(|file| file.note.as_ref()) {
         // Beside the export and not in it, since that may go into a file or another program.
         errors().line(format_args!("paxos: {note}"))?;
     }
     match &request.out {
-        Some(path) => write(path, &files),
+        Some(path) => write(path, files),
         None => print_file(files.first().map_or("", |file| &file.text)),
     }
 }

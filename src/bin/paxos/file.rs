@@ -8,17 +8,21 @@ use encoding_rs::{UTF_16BE, UTF_16LE};
 use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::read::MultiGzDecoder;
 use paxos_playground::scenario::{BUILT_IN, Narration, Scenario, built_in, limits};
+use paxos_program::{ProgramFile, is_program};
 
 use super::suggest::hint;
 
-/// A file of this name, or else the built-in scenario with this id.
-pub fn read(source: &Path) -> Result<Scenario, String> {
-    read_narrated(source).map(|(scenario, _)| scenario)
+/// What a file argument holds.
+pub enum Source {
+    /// A scenario of a built-in protocol, with the author's notes if it has any.
+    Scenario(Box<(Scenario, Option<Narration>)>),
+    /// A program, alone or in a scenario.
+    Program(Box<ProgramFile>),
 }
 
-/// The same with the author's notes, if the file has any.
-pub fn read_narrated(source: &Path) -> Result<(Scenario, Option<Narration>), String> {
-    let name = source.display();
+/// A file of this name, or else the built-in scenario with this id.
+pub fn read(source: &Path) -> Result<Source, String> {
+    let name = source.display().to_string();
     let said = |why: &dyn std::fmt::Display| format!("{name}: {why}");
     let known = source.to_str().and_then(built_in);
     // One byte more than allowed is enough to see that it is too much.
@@ -27,14 +31,23 @@ pub fn read_narrated(source: &Path) -> Result<(Scenario, Option<Narration>), Str
     match open(source).and_then(|input| input.take(limit).read_to_end(&mut bytes)) {
         Ok(_) => {}
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            return known.map(|scenario| (scenario, None)).ok_or_else(|| {
-                let ids = BUILT_IN.iter().map(|(id, _)| *id);
-                let hint = hint(&source.to_string_lossy(), ids);
-                said(&format_args!("no such file or built-in scenario{hint}"))
-            });
+            return known
+                .map(|scenario| Source::Scenario(Box::new((scenario, None))))
+                .ok_or_else(|| {
+                    let ids = BUILT_IN.iter().map(|(id, _)| *id);
+                    let hint = hint(&source.to_string_lossy(), ids);
+                    said(&format_args!("no such file or built-in scenario{hint}"))
+                });
         }
         // An unreadable file still takes precedence over the built-in scenario.
         Err(error) => return Err(said(&read_error(&error))),
+    }
+    let text = String::from_utf8_lossy(&bytes);
+    if is_program(&name, &text) {
+        let file = ProgramFile::parse(if name == "-" { "program" } else { &name }, &text);
+        return Ok(Source::Program(Box::new(
+            file.map_err(|why| why.to_string())?,
+        )));
     }
     if bytes.len() > limits::FILE {
         let limit = limits::FILE;
@@ -43,8 +56,8 @@ pub fn read_narrated(source: &Path) -> Result<(Scenario, Option<Narration>), Str
         )));
     }
     let scenario = Scenario::from_bytes(&bytes).map_err(|why| said(&why))?;
-    let narration = Narration::parse(&String::from_utf8_lossy(&bytes));
-    Ok((scenario, narration.map_err(|why| said(&why))?))
+    let narration = Narration::parse(&text).map_err(|why| said(&why))?;
+    Ok(Source::Scenario(Box::new((scenario, narration))))
 }
 
 /// Returns a file's text as UTF-8. `-` is standard input.
@@ -87,6 +100,11 @@ pub fn read_error(error: &io::Error) -> String {
 
 /// Writes a scenario to where `--save` says.
 pub fn save_scenario(path: &Path, scenario: &Scenario) -> Result<(), String> {
-    let written = std::fs::write(path, scenario.to_json());
+    save(path, &scenario.to_json())
+}
+
+/// Writes a file to where `--save` says.
+pub fn save(path: &Path, text: &str) -> Result<(), String> {
+    let written = std::fs::write(path, text);
     written.map_err(|why| format!("--save: {}: {why}", path.display()))
 }

@@ -68,8 +68,8 @@ pub struct ModelOptions {
     /// (default: the one the scenario expects to fail, or else agreement).
     /// In Multi-Paxos, a broken rule selects the property that it threatens
     #[arg(long, value_name = "name", verbatim_doc_comment)]
-    #[arg(value_parser = text().offering(of_all(property_names)).offering(of_extensions(Extension::properties)))]
-    property: Option<String>,
+    #[arg(value_parser = text().offering(of_all(property_names)).offering(of_extensions(Extension::properties)).offering(of_programs()))]
+    pub property: Option<String>,
     /// find the shortest path to a state, or to an event listed below. A state
     /// is a comma-separated list of terms that must all hold: A=1:x (A's latest
     /// vote is for x in ballot 1), A=- (A has no vote), A^2 (A has promised
@@ -156,6 +156,13 @@ fn property_names(protocol: ProtocolName) -> Vec<&'static str> {
         .into_iter()
         .map(|(name, _)| name)
         .collect()
+}
+
+/// The properties that only programs have.
+fn of_programs() -> Vec<&'static str> {
+    let shared = of_all(property_names);
+    let names = paxos_program::Property::ALL.iter().map(|it| it.name());
+    names.filter(|name| !shared.contains(name)).collect()
 }
 
 /// The names that an extension has and no protocol does.

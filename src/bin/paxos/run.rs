@@ -11,12 +11,12 @@ use paxos_playground::record::Record;
 use paxos_playground::scenario::{LeftOut, Limit, Reached, Scenario, Watch};
 use paxos_playground::simulation::{Cluster, Event, Fact, Millis, Names, shorten_value};
 
-use super::file::read;
+use super::file::{Source, read};
 use super::options::{Parser, number, path, seed, threads};
 use super::screen::{ASIDE, BAD, GOOD, PLAIN, Screen, WARNING, errors, output};
 use super::status::Status;
 use super::summary::{Summary, in_words, log_lines, names_one};
-use super::{scenarios, seeds};
+use super::{program, scenarios, seeds};
 
 const NOTES: &str = "\
 Without --json, each line shows an event's time in milliseconds and describes the event.
@@ -36,6 +36,9 @@ depend on each other, so the run may violate others too. They are listed as `als
 Three things are reported but do not fail a run: a script entry whose message is never
 sent, a note that refers to something missing from the run, and reaching the scenario's `until` time.
 
+A program is your own algorithm in JavaScript; `paxos check --help` shows how to write one. By itself, it
+runs on three acceptors and a learner, with proposals by P at 0 ms and Q at 100 ms.
+
 Built-in scenarios:
 ";
 
@@ -44,7 +47,7 @@ Built-in scenarios:
 #[command(before_help = "Run a scenario in the deterministic simulator and print its events.")]
 #[command(override_usage = "paxos run [options] <file or id>", after_help = notes())]
 pub struct Request {
-    /// a scenario file, `-` for standard input, or the id of a built-in scenario
+    /// a scenario file, a program (.js), `-` for standard input, or a built-in id
     #[arg(id = "scenario", value_name = "file or id", value_parser = path())]
     source: PathBuf,
     /// use this random seed instead of the scenario's
@@ -58,8 +61,9 @@ pub struct Request {
     /// number of threads for --seeds (default: one per core)
     #[arg(long, value_name = "n", value_parser = threads())]
     threads: Option<usize>,
-    /// stop a run after this many events, since it may never end (default: 1000000)
-    #[arg(long, value_name = "n", value_parser = max_events())]
+    /// stop a run after this many events, since it may never end (default: 1000000,
+    /// or 100000 for a program)
+    #[arg(long, value_name = "n", verbatim_doc_comment, value_parser = max_events())]
     max_events: Option<Limit>,
     /// print one JSON object per event, then a summary; with --seeds, print only
     /// a summary of all runs
@@ -76,7 +80,18 @@ pub fn command(request: Request) -> Result<Status, String> {
     if request.threads.is_some() && request.seeds.is_none() {
         return Err("--threads requires --seeds: a single run uses one thread".into());
     }
-    let mut scenario = read(&source)?;
+    let mut scenario = match read(&source)? {
+        Source::Scenario(file) => file.0,
+        Source::Program(_) if request.seeds.is_some() => {
+            return Err(
+                "--seeds does not support programs: `paxos check` covers every schedule".into(),
+            );
+        }
+        Source::Program(file) => {
+            let playback = program::start(*file, request.seed, request.max_events)?;
+            return program::run(playback, request.json);
+        }
+    };
     if let Some(seed) = request.seed {
         scenario.setup.seed = seed;
     }

@@ -6,6 +6,7 @@ use crate::model::{protocols, rules};
 
 pub const USAGE: &str = "paxos check --acceptors <n> --values <n> --ballots <n> [options]
        paxos check <file or id> [options]
+       paxos check <program.js> [options]
        paxos check --model <name> [options]";
 
 pub const INTRODUCTION: &str = "\
@@ -19,7 +20,12 @@ Without a scenario, any ballot may propose any value. With a scenario, the model
 quorums and broken rules, and assigns its proposals to ballots in order. If the scenario proposes
 only one value, the checker adds a proposer with a second value and says so. A scenario that uses
 another protocol is checked against a model of that protocol. If the protocol can get stuck with
-nothing chosen, the shortest such schedule is printed too.";
+nothing chosen, the shortest such schedule is printed too.
+
+A program is your own algorithm in one JavaScript file, which every process runs. Top-level variables
+are its state, and the object `disk` survives a crash. It defines propose(value), and receiveName(...args)
+for each message. It calls send(to, \"Name\", ...args), learn(value) and assert(condition, text), and
+reads me, sender, proposers, acceptors and learners. See docs/programs.md.";
 
 const NOTES: &str = "\
 Ctrl-C stops the search and reports what was covered. A second Ctrl-C exits immediately.
@@ -65,5 +71,10 @@ pub fn notes() -> String {
             extension.properties(),
         );
     }
+    let of_programs = paxos_program::Property::ALL.iter();
+    section(
+        "Properties of programs".into(),
+        of_programs.map(|it| (it.name(), it.meaning())).collect(),
+    );
     text
 }

@@ -9,6 +9,7 @@ use paxos_playground::protocol::ProtocolName;
 use super::explore::How;
 use super::extension::{ExtensionOptions, NamedModel, named_model};
 use super::help;
+use super::program::ProgramOptions;
 use crate::model::{ModelOptions, protocols};
 use crate::options::{Parser, one_of, path, small};
 
@@ -17,7 +18,7 @@ use crate::options::{Parser, one_of, path, small};
 #[command(before_help = help::INTRODUCTION, override_usage = help::USAGE)]
 #[command(after_help = help::notes())]
 pub struct Request {
-    /// a scenario file, `-` for standard input, or the id of a built-in scenario
+    /// a scenario file, a program (.js), `-` for standard input, or a built-in id
     #[arg(id = "scenario", value_name = "file or id", value_parser = path())]
     pub(super) source: Option<PathBuf>,
     /// paxos (single-decree) or multi-paxos (a replicated log, with its own
@@ -51,6 +52,8 @@ pub struct Request {
     /// print the result as one line of JSON
     #[arg(long)]
     pub(super) json: bool,
+    #[command(flatten, next_help_heading = "Options for programs")]
+    pub(super) program: ProgramOptions,
 }
 
 impl Request {

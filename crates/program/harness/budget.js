@@ -1,0 +1,89 @@
+// @ts-check
+// The budgets of one handler call, and the errors that reject a program. docs/limits.md states these numbers.
+
+const ITERATIONS = 20_000;
+const ELEMENTS = 2_000_000;
+
+/** An error in the program itself, as opposed to a property that it violates. */
+export class Refusal {
+  /**
+   * @param {string} message
+   * @param {number | undefined} line
+   */
+  constructor(message, line) {
+    this.message = message;
+    this.line = line;
+    /** @type {string | undefined} The variable that has grown too large, if that is the cause. */
+    this.oversized = undefined;
+  }
+}
+
+/** What the current call has used. `refusal` outlasts the program's own `catch`. */
+export const usage = {
+  iterations: 0,
+  elements: 0,
+  /** @type {number | undefined} */
+  loopLine: undefined,
+  /** @type {Refusal | undefined} */
+  refusal: undefined,
+};
+
+export function resetUsage() {
+  usage.iterations = usage.elements = 0;
+  usage.loopLine = usage.refusal = undefined;
+}
+
+/**
+ * The innermost line of the program in an error's stack trace.
+ * @param {any} error
+ * @returns {number | undefined}
+ */
+export function lineOf(error = new Error()) {
+  const frame = /<input>:(\d+)/.exec(error instanceof Error ? String(error.stack) : '');
+  return frame ? Number(frame[1]) : undefined;
+}
+
+/**
+ * @param {string} message
+ * @param {number | undefined} line
+ * @returns {never}
+ */
+export function refuse(message, line = lineOf()) {
+  throw usage.refusal ??= new Refusal(message, line);
+}
+
+/**
+ * Runs at the start of each iteration of the program's loops.
+ * @param {number} line
+ */
+export function countIteration(line) {
+  usage.loopLine = line;
+  if (++usage.iterations <= ITERATIONS) return;
+  refuse(`this loop does not end within ${ITERATIONS} iterations. A handler cannot wait: store what you have, return, and continue when the next message arrives`, line);
+}
+
+/**
+ * Charges for the work of a built-in method, which the engine cannot interrupt.
+ * @param {unknown} count
+ */
+export function countElements(count) {
+  usage.elements += Math.max(Number(count) || 0, 0);
+  if (usage.elements <= ELEMENTS) return;
+  refuse(`this call creates or visits more than ${ELEMENTS} array elements or characters. Keep only the data that the protocol needs`);
+}
+
+/**
+ * Refuses the program if an exception means that it has exhausted the engine.
+ * @param {any} error
+ * @param {number} line where the handler starts
+ */
+export function refuseIfExhausted(error, line) {
+  const message = error instanceof Error ? `${error.name}: ${error.message}` : '';
+  if (/^(RangeError: Maximum call stack|InternalError: stack overflow)/.test(message)) {
+    refuse('the recursion is too deep. Give it a base case, or use a loop', lineOf(error) ?? line);
+  }
+  // The engine throws null if it has no memory left for an error.
+  if (error === null || /^(InternalError: (out of memory|string too long)|RangeError: invalid string length)/.test(message)) {
+    refuse('the program ran out of memory. Keep only the data that the protocol needs', usage.loopLine ?? lineOf(error) ?? line);
+  }
+}

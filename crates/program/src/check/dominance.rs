@@ -1,0 +1,84 @@
+//! Replaces a process's moves with ones that end in the same state but have sent more.
+//!
+//! Messages may be lost, so having sent more only adds possibilities. A search over such moves therefore finds a violation
+//! if there is one, and needs far fewer states, but its runs are not the shortest.
+
+use hashbrown::HashSet;
+
+use super::machine::{CRASH, Halt, Machine};
+
+/// The most outcomes that are compared. Any number is sound.
+const OUTCOMES: usize = 200;
+
+/// A process after a sequence of deliveries.
+#[derive(Clone)]
+pub struct Outcome {
+    pub state: u32,
+    pub learned: u32,
+    /// Sorted.
+    pub sent: Vec<u32>,
+    pub path: Vec<u32>,
+}
+
+impl Outcome {
+    /// The outcome after one more delivery, unless that fails, learns or changes nothing.
+    fn after(&self, machine: &mut Machine, input: u32) -> Result<Option<Self>, Halt> {
+        let effect = match machine.step(self.state, input) {
+            // The search itself meets this error, and knows what to make of it.
+            Err(Halt::Rejected(_)) => return Ok(None),
+            result => result?,
+        };
+        let is_new = |id: &&u32| self.sent.binary_search(id).is_err();
+        let is_idle = effect.state == self.state && !effect.sends.iter().any(|id| is_new(&id));
+        if is_idle || effect.failure.is_some() || effect.learns.iter().any(|it| *it != self.learned)
+        {
+            return Ok(None);
+        }
+        let mut next = self.clone();
+        next.state = effect.state;
+        next.path.push(input);
+        next.sent.extend(effect.sends.iter().filter(is_new));
+        next.sent.sort_unstable();
+        next.sent.dedup();
+        Ok(Some(next))
+    }
+
+    /// Adds every delivery that only sends, such as one that is answered with a rejection.
+    pub fn saturated(mut self, machine: &mut Machine, inputs: &[u32]) -> Result<Self, Halt> {
+        for &input in inputs.iter().filter(|input| **input < CRASH) {
+            if let Some(next) = self
+                .after(machine, input)?
+                .filter(|next| next.state == self.state)
+            {
+                self = next;
+            }
+        }
+        Ok(self)
+    }
+
+    /// This outcome and those that further deliveries reach, the nearest first.
+    pub fn reachable(self, machine: &mut Machine, inputs: &[u32]) -> Result<Vec<Self>, Halt> {
+        let (mut all, mut seen, mut index) = (vec![self], HashSet::new(), 0);
+        while index < all.len() && all.len() < OUTCOMES {
+            for &input in inputs.iter().filter(|input| **input < CRASH) {
+                let Some(next) = all[index].after(machine, input)? else {
+                    continue;
+                };
+                let next = next.saturated(machine, inputs)?;
+                if seen.insert((next.state, next.sent.clone())) {
+                    all.push(next);
+                }
+            }
+            index += 1;
+        }
+        Ok(all)
+    }
+
+    /// Whether this outcome is a node's row with the same or more messages.
+    pub fn dominates(&self, row: &[u32]) -> bool {
+        [self.state, self.learned] == row[..2]
+            && row[2..]
+                .iter()
+                .all(|id| self.sent.binary_search(id).is_ok())
+    }
+}

@@ -1,0 +1,100 @@
+//! Looks for a run in which a process sends ever new messages, as proposers do that retry by themselves.
+//!
+//! A search by distance never gets deep enough to see that. This one is greedy: whenever a process has sent more
+//! versions of one message to one recipient than any before, it starts again from there.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use paxos_sim::base::ProcessId;
+
+use super::machine::{Halt, PROPOSE};
+use super::search::{Rules, Search};
+use super::space::Space;
+
+/// So many versions, beyond those that the proposals explain, count as unbounded.
+const VERSIONS: usize = 6;
+/// The most states in the search for the next version.
+const STATES: u64 = 30_000;
+
+/// How far a run has got. Every proposer's versions count, because they take turns in a duel. Of the other processes only
+/// the foremost counts, so that the search does not wait for all replies.
+fn score(space: &Space, nodes: &[u32]) -> usize {
+    let others = space
+        .machine
+        .program
+        .ids()
+        .zip(nodes)
+        .filter(|(id, _)| !space.machine.proposers.contains(id));
+    let others = others.map(|(_, node)| space.versions[*node as usize].0);
+    space.attempts(nodes) + others.max().unwrap_or(0)
+}
+
+/// The nodes after every proposer has proposed once, as far as the bound allows.
+fn start(space: &mut Space, proposals: u32) -> Result<Vec<u32>, Halt> {
+    let mut nodes =
+        Vec::from_iter((0..space.processes() as u32).map(|state| space.node((state, 0), &[])));
+    for ProcessId(id) in Vec::from_iter(
+        space
+            .machine
+            .proposers
+            .iter()
+            .copied()
+            .take(proposals as usize),
+    ) {
+        let effect = space.machine.step(id.into(), PROPOSE)?;
+        let sent = Vec::from_iter(BTreeSet::from_iter(effect.sends.iter().copied()));
+        nodes[usize::from(id)] = space.node((effect.state, 0), &sent);
+    }
+    Ok(nodes)
+}
+
+/// What grows without bound, if this search finds such a run.
+pub fn find(space: &mut Space, proposals: u32) -> Result<Option<String>, Halt> {
+    let rules = Rules {
+        active: u32::MAX,
+        proposers: 0,
+        proposals: 0,
+        crashes: 0,
+        attempts: None,
+        is_greedy: false,
+    };
+    let mut nodes = start(space, proposals)?;
+    let mut history = Vec::new();
+    loop {
+        let (mut search, record) = (Search::new(&nodes, rules), score(space, &nodes));
+        nodes = loop {
+            let visit = search.peek(space)?;
+            let Some(visit) = visit.filter(|_| search.progress().distinct < STATES) else {
+                return Ok(None);
+            };
+            if score(space, search.nodes(visit.id)) > record {
+                break search.nodes(visit.id).to_vec();
+            }
+            search.expand(&visit, space);
+        };
+        history.push(nodes.clone());
+        let all = nodes
+            .iter()
+            .map(|node| space.versions[*node as usize])
+            .zip(0..);
+        let ((count, handler), process) = all
+            .max_by_key(|((count, _), process)| (*count, Reverse(*process)))
+            .unwrap_or_default();
+        if count > VERSIONS + (proposals * proposals) as usize {
+            let message = space.machine.program.handlers[handler]
+                .message()
+                .unwrap_or_default();
+            let states = history
+                .iter()
+                .map(|nodes: &Vec<u32>| space.nodes.row(nodes[process])[0]);
+            let name = space
+                .machine
+                .most_varied(states)
+                .map(|name| format!("`{name}`"));
+            return Ok(Some(name.unwrap_or_else(|| {
+                format!("an argument of the message {message}")
+            })));
+        }
+    }
+}

@@ -1,0 +1,160 @@
+//! A program's handlers as a memoized function on small integers.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use hashbrown::{DefaultHashBuilder, HashMap};
+use indexmap::{IndexMap, IndexSet};
+use paxos_sim::base::ProcessId;
+
+use crate::error::ProgramError;
+use crate::file::VALUES;
+use crate::harness::{Input, Payload, Program, State, Variable};
+use crate::property::Property;
+
+/// The inputs that are not messages. Any other input is an index into [`Machine::messages`].
+pub const PROPOSE: u32 = u32::MAX;
+pub const CRASH: u32 = u32::MAX - 1;
+
+/// Why a computation has not finished. It has changed nothing that would make starting it again wrong.
+#[derive(Debug)]
+pub enum Halt {
+    /// The current slice has no engine calls left.
+    Pause,
+    /// It has exceeded a budget of its own.
+    Limit,
+    Rejected(ProgramError),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Message {
+    pub from: ProcessId,
+    pub to: ProcessId,
+    pub payload: Payload,
+}
+
+/// The result of a step.
+#[derive(Debug)]
+pub struct Effect {
+    pub state: u32,
+    /// The messages, in the order in which they were sent.
+    pub sends: Box<[u32]>,
+    /// The learned values. Those of the proposers come first, in their order, counted from 1.
+    pub learns: Box<[u32]>,
+    pub failure: Option<Property>,
+}
+
+pub struct Machine {
+    pub program: Rc<Program>,
+    pub proposers: Vec<ProcessId>,
+    pub messages: IndexSet<Message, DefaultHashBuilder>,
+    states: IndexMap<State, ProcessId, DefaultHashBuilder>,
+    values: IndexSet<String, DefaultHashBuilder>,
+    effects: HashMap<(u32, u32), Rc<Effect>>,
+    /// How many more engine calls the current slice may make.
+    pub fuel: usize,
+    pub bytes: u64,
+}
+
+impl Machine {
+    pub fn new(program: Rc<Program>) -> Self {
+        let proposers = Vec::from_iter(program.ids().filter(|id| program.roles(*id).proposer));
+        let values = VALUES.iter().take(proposers.len());
+        Self {
+            // The initial state of each process has the process's number.
+            states: program
+                .ids()
+                .map(|id| (program.initial(id).clone(), id))
+                .collect(),
+            values: values.map(|value| format!("\"{value}\"")).collect(),
+            messages: IndexSet::default(),
+            effects: HashMap::new(),
+            program,
+            proposers,
+            fuel: 0,
+            bytes: 0,
+        }
+    }
+
+    /// How many calls the engine has answered.
+    pub fn calls(&self) -> u64 {
+        self.effects.len() as u64
+    }
+
+    pub fn state_count(&self) -> u32 {
+        self.states.len() as u32
+    }
+
+    /// The place of a process among the proposers.
+    pub fn rank(&self, process: ProcessId) -> usize {
+        self.proposers
+            .iter()
+            .position(|it| *it == process)
+            .unwrap_or_default()
+    }
+
+    pub fn step(&mut self, state: u32, input: u32) -> Result<Rc<Effect>, Halt> {
+        match self.effects.get(&(state, input)) {
+            Some(effect) => Ok(effect.clone()),
+            None => self.call(state, input),
+        }
+    }
+
+    fn call(&mut self, id: u32, input: u32) -> Result<Rc<Effect>, Halt> {
+        self.fuel = self.fuel.checked_sub(1).ok_or(Halt::Pause)?;
+        let (state, &process) = self.states.get_index(id as usize).expect("it was numbered");
+        let cause = match input {
+            PROPOSE => Input::Propose(VALUES[self.rank(process)]),
+            CRASH => Input::Restart,
+            _ => {
+                let message = &self.messages[input as usize];
+                Input::Deliver(message.from, &message.payload)
+            }
+        };
+        let outcome = self
+            .program
+            .step(state, cause, false)
+            .map_err(Halt::Rejected)?;
+        let size = outcome.state.bytes();
+        let (after, known) = self.states.insert_full(outcome.state, process);
+        self.bytes += 128 + known.map_or(size as u64 + 64, |_| 0);
+        let sends = outcome.sends.into_iter().map(|sent| {
+            let size = sent.payload.args.len() as u64 + 64;
+            let (id, is_new) = self.messages.insert_full(Message {
+                from: process,
+                to: sent.to,
+                payload: sent.payload,
+            });
+            self.bytes += 4 + u64::from(is_new) * size;
+            id as u32
+        });
+        let learns = outcome.learns.into_iter();
+        let effect = Rc::new(Effect {
+            state: after as u32,
+            sends: sends.collect(),
+            learns: learns
+                .map(|it| self.values.insert_full(it.json).0 as u32 + 1)
+                .collect(),
+            failure: outcome.failure.map(|it| it.property),
+        });
+        self.effects.insert((id, input), effect.clone());
+        Ok(effect)
+    }
+
+    /// The variable that has the most values among these states, if any has several.
+    pub fn most_varied(&self, states: impl IntoIterator<Item = u32>) -> Option<String> {
+        let mut values = IndexMap::<_, BTreeSet<String>>::new();
+        for id in states {
+            let (state, process) = self.states.get_index(id as usize)?;
+            for Variable { name, text, .. } in self.program.variables(state).ok()? {
+                values.entry((*process, name)).or_default().insert(text);
+            }
+        }
+        // Of equals, the one that is declared first is the likeliest cause.
+        let ((_, name), texts) = values
+            .into_iter()
+            .rev()
+            .max_by_key(|(_, texts)| texts.len())?;
+        (texts.len() > 2).then_some(name)
+    }
+}

@@ -1,0 +1,220 @@
+//! Progress: from every reachable state, with any minority of acceptors down, each proposer can get a value learned by
+//! retrying alone.
+//!
+//! Any message may have been lost, so an attempt starts with an empty network. It then depends only on the states of the
+//! processes that take part.
+
+use std::collections::VecDeque;
+
+use paxos_checker::checker::Progress;
+use paxos_sim::base::ProcessId;
+
+use super::machine::{Halt, Machine, PROPOSE};
+use super::search::{Rules, Search, Trace, Visit};
+use super::space::Space;
+use super::table::Table;
+use super::task::{Counterexample, Finding, Stall, Task};
+use crate::property::Property;
+
+/// The most deliveries after each retry of an attempt in order.
+const DELIVERIES: usize = 200;
+/// The most states of the search for another attempt.
+const STATES: u64 = 500_000;
+
+pub struct Recovery {
+    search: Search,
+    /// Each proposer with each largest minority.
+    cases: Vec<Stall>,
+    /// The combinations of a case and closures that have been judged, and those of a case and states that recover.
+    judged: Table,
+    recovers: Table,
+    best: Option<(Finding, Stall)>,
+}
+
+impl Stall {
+    pub fn is_active(&self, id: ProcessId) -> bool {
+        self.active >> id.0 & 1 == 1
+    }
+
+    /// Retries from these states, and delivers all messages in order. Returns the steps, and whether a value is learned.
+    pub fn attempt(&self, machine: &mut Machine, states: &[u32]) -> Result<(Trace, bool), Halt> {
+        let (mut states, mut trace) = (states.to_vec(), Trace::new());
+        for _ in 0..self.retries {
+            let (mut queue, end) = (
+                VecDeque::from([(self.proposer, PROPOSE)]),
+                trace.len() + DELIVERIES,
+            );
+            while let Some((process, input)) = queue.pop_front().filter(|_| trace.len() < end) {
+                trace.push((process, input));
+                if !self.is_active(process) {
+                    continue;
+                }
+                let state = &mut states[usize::from(process.0)];
+                let effect = machine.step(*state, input)?;
+                if !effect.learns.is_empty() {
+                    return Ok((trace, true));
+                }
+                *state = effect.state;
+                queue.extend(
+                    effect
+                        .sends
+                        .iter()
+                        .map(|&id| (machine.messages[id as usize].to, id)),
+                );
+            }
+        }
+        Ok((trace, false))
+    }
+
+    fn can_recover(&self, space: &mut Space, states: &[u32]) -> Result<bool, Halt> {
+        if self.attempt(&mut space.machine, states)?.1 {
+            return Ok(true);
+        }
+        let nodes = Vec::from_iter(states.iter().map(|state| space.node((*state, 0), &[])));
+        let rules = Rules {
+            active: self.active,
+            proposers: 1 << self.proposer.0,
+            proposals: self.retries,
+            crashes: 0,
+            attempts: None,
+            is_greedy: true,
+        };
+        let mut search = Search::new(&nodes, rules);
+        while let Some(visit) = search.peek(space)? {
+            if visit.closures.iter().any(|(_, it)| !it.learns.is_empty()) {
+                return Ok(true);
+            }
+            if search.progress().distinct > STATES {
+                return Err(Halt::Limit);
+            }
+            search.expand(&visit, space);
+        }
+        Ok(false)
+    }
+}
+
+impl Recovery {
+    pub fn new(search: Search, space: &Space, retries: u32) -> Self {
+        let program = &space.machine.program;
+        let mask = |has: &dyn Fn(ProcessId) -> bool| {
+            program
+                .ids()
+                .filter(|id| has(*id))
+                .map(|id| 1 << id.0)
+                .sum::<u32>()
+        };
+        let acceptors = mask(&|id| program.roles(id).acceptor);
+        let helpers = acceptors | mask(&|id| program.roles(id).learner);
+        let minority = (acceptors.count_ones() - 1) / 2;
+        let sets =
+            (0..=acceptors).filter(|set| set & !acceptors == 0 && set.count_ones() == minority);
+        let cases = sets.flat_map(|down| {
+            let proposers = space
+                .machine
+                .proposers
+                .iter()
+                .filter(move |id| down >> id.0 & 1 == 0);
+            proposers.map(move |&proposer| Stall {
+                proposer,
+                down: program.ids().filter(|id| down >> id.0 & 1 == 1).collect(),
+                active: helpers & !down | 1 << proposer.0,
+                retries,
+            })
+        });
+        Self {
+            search,
+            cases: cases.collect(),
+            judged: Table::default(),
+            recovers: Table::default(),
+            best: None,
+        }
+    }
+
+    /// Tries a case from every state that the active processes can reach silently.
+    fn judge(&mut self, index: usize, visit: &Visit, space: &mut Space) -> Result<(), Halt> {
+        let case = &self.cases[index];
+        let active = Vec::from_iter(visit.closures.iter().filter(|(id, _)| case.is_active(*id)));
+        let key = Vec::from_iter(
+            active
+                .iter()
+                .map(|(_, it)| it.waiting_id)
+                .chain([index as u32]),
+        );
+        if self.judged.find(&key).is_some() {
+            return Ok(());
+        }
+        // A process that is not active keeps its initial state, which has its number.
+        let mut row = Vec::from_iter((0..space.processes() as u32).chain([index as u32]));
+        let mut tails = Vec::new();
+        for mut choice in 0..active
+            .iter()
+            .map(|(_, it)| it.waiting.len())
+            .fold(1, usize::saturating_mul)
+        {
+            tails.clear();
+            for (process, closure) in &active {
+                let (state, path) = &closure.waiting[choice % closure.waiting.len()];
+                choice /= closure.waiting.len();
+                row[usize::from(process.0)] = *state;
+                tails.push((*process, path));
+            }
+            let is_shorter = self
+                .best
+                .as_ref()
+                .is_none_or(|(best, _)| Finding::cost_of(visit, &tails) < best.cost);
+            if !is_shorter || self.recovers.find(&row).is_some() {
+                continue;
+            }
+            if case.can_recover(space, &row[..row.len() - 1])? {
+                self.recovers.add(&row);
+            } else {
+                self.best = Some((
+                    Finding::new(Property::Progress, visit, &tails),
+                    case.clone(),
+                ));
+            }
+        }
+        self.judged.add(&key);
+        Ok(())
+    }
+}
+
+impl Task for Recovery {
+    fn step(&mut self, space: &mut Space) -> Result<bool, Halt> {
+        let visit = self.search.peek(space)?;
+        let Some(visit) = visit.filter(|it| {
+            self.best
+                .as_ref()
+                .is_none_or(|(best, _)| it.cost < best.cost)
+        }) else {
+            return Ok(true);
+        };
+        if visit.closures.iter().all(|(_, it)| !it.waiting.is_empty()) {
+            (0..self.cases.len()).try_for_each(|index| self.judge(index, &visit, space))?;
+        }
+        self.search.expand(&visit, space);
+        Ok(false)
+    }
+
+    fn progress(&self) -> Progress {
+        let mut progress = self.search.progress();
+        progress.bytes += self.judged.bytes() + self.recovers.bytes();
+        progress
+    }
+
+    fn has_found(&self) -> bool {
+        self.best.is_some()
+    }
+
+    fn counterexample(&self, space: &mut Space) -> Option<Counterexample> {
+        let (finding, stall) = self.best.as_ref()?;
+        Some(Counterexample {
+            stall: Some(stall.clone()),
+            ..finding.counterexample(&self.search, space)
+        })
+    }
+
+    fn has_learned(&self) -> bool {
+        self.recovers.len() > 0
+    }
+}

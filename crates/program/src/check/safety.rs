@@ -1,0 +1,91 @@
+//! Agreement, validity, exceptions and assertions.
+
+use paxos_checker::checker::Progress;
+use paxos_sim::base::ProcessId;
+
+use super::machine::Halt;
+use super::search::{Search, Visit};
+use super::space::{Path, Space};
+use super::task::{Counterexample, Finding, Task};
+use crate::property::Property;
+
+pub struct Safety {
+    search: Search,
+    properties: Vec<Property>,
+    best: Option<Finding>,
+    has_learned: bool,
+}
+
+impl Safety {
+    pub fn new(search: Search, properties: &[Property]) -> Self {
+        Self {
+            search,
+            properties: properties.to_vec(),
+            best: None,
+            has_learned: false,
+        }
+    }
+
+    fn offer(&mut self, property: Property, visit: &Visit, tails: &[(ProcessId, &Path)]) {
+        let is_shorter = self
+            .best
+            .as_ref()
+            .is_none_or(|best| Finding::cost_of(visit, tails) < best.cost);
+        if is_shorter && self.properties.contains(&property) {
+            self.best = Some(Finding::new(property, visit, tails));
+        }
+    }
+
+    fn judge(&mut self, visit: &Visit) {
+        for (index, (process, closure)) in visit.closures.iter().enumerate() {
+            for (value, path) in &closure.learns {
+                self.has_learned = true;
+                if visit.proposed.checked_shr(value - 1).unwrap_or(0) & 1 == 0 {
+                    self.offer(Property::Validity, visit, &[(*process, path)]);
+                }
+                for (other, its) in &visit.closures[..index] {
+                    for (_, earlier) in its.learns.iter().filter(|(learned, _)| learned != value) {
+                        self.offer(
+                            Property::Agreement,
+                            visit,
+                            &[(*other, earlier), (*process, path)],
+                        );
+                    }
+                }
+            }
+            for (property, path) in &closure.failures {
+                self.offer(*property, visit, &[(*process, path)]);
+            }
+        }
+    }
+}
+
+impl Task for Safety {
+    fn step(&mut self, space: &mut Space) -> Result<bool, Halt> {
+        let visit = self.search.peek(space)?;
+        let Some(visit) =
+            visit.filter(|it| self.best.as_ref().is_none_or(|best| it.cost < best.cost))
+        else {
+            return Ok(true);
+        };
+        self.judge(&visit);
+        self.search.expand(&visit, space);
+        Ok(false)
+    }
+
+    fn progress(&self) -> Progress {
+        self.search.progress()
+    }
+
+    fn has_found(&self) -> bool {
+        self.best.is_some()
+    }
+
+    fn counterexample(&self, space: &mut Space) -> Option<Counterexample> {
+        Some(self.best.as_ref()?.counterexample(&self.search, space))
+    }
+
+    fn has_learned(&self) -> bool {
+        self.has_learned
+    }
+}

@@ -1,0 +1,224 @@
+//! Visits the states of a cluster in the order of their distance in steps.
+
+use std::rc::Rc;
+
+use paxos_checker::checker::Progress;
+use paxos_sim::base::ProcessId;
+
+use super::PROCESSES;
+use super::machine::{CRASH, Halt, PROPOSE};
+use super::space::{Closure, Move, Space};
+use super::table::Table;
+
+/// The steps of a run: who takes each, and its input.
+pub type Trace = Vec<(ProcessId, u32)>;
+
+/// What may happen. Sets of processes are bit masks.
+#[derive(Clone, Copy)]
+pub struct Rules {
+    /// The processes that take steps.
+    pub active: u32,
+    /// Those that may propose.
+    pub proposers: u32,
+    pub proposals: u32,
+    pub crashes: u32,
+    /// If there is such a bound, states with more [`Space::attempts`] are left out.
+    pub attempts: Option<usize>,
+    /// Whether moves send as much as possible, as [`dominance`](super::dominance) explains.
+    pub is_greedy: bool,
+}
+
+/// A state of the search, and the closure of each active process.
+pub struct Visit {
+    pub id: u32,
+    pub cost: u32,
+    /// The values that have been proposed, as a bit for each proposer's rank.
+    pub proposed: u32,
+    pub closures: Vec<(ProcessId, Rc<Closure>)>,
+}
+
+/// Dijkstra's algorithm with a queue for each distance.
+pub struct Search {
+    rules: Rules,
+    /// Rows of a node for each process, and then the proposals, the crashes and [`Visit::proposed`] in a byte each.
+    states: Table,
+    costs: Vec<u32>,
+    parents: Vec<u32>,
+    queues: Vec<Vec<u32>>,
+    level: usize,
+    position: usize,
+    visited: u64,
+    generated: u64,
+}
+
+impl Search {
+    /// A search from these nodes, with no proposal or crash used.
+    pub fn new(nodes: &[u32], rules: Rules) -> Self {
+        let mut states = Table::default();
+        states.add(&[nodes, &[0]].concat());
+        Self {
+            rules,
+            states,
+            costs: vec![0],
+            parents: vec![0],
+            queues: vec![vec![0]],
+            level: 0,
+            position: 0,
+            visited: 0,
+            generated: 1,
+        }
+    }
+
+    /// A search of the whole cluster from its initial state.
+    pub fn from_start(space: &mut Space, rules: Rules) -> Self {
+        let nodes =
+            Vec::from_iter((0..space.processes() as u32).map(|state| space.node((state, 0), &[])));
+        Self::new(&nodes, rules)
+    }
+
+    pub fn nodes(&self, id: u32) -> &[u32] {
+        self.states
+            .row(id)
+            .split_last()
+            .map_or(&[], |(_, nodes)| nodes)
+    }
+
+    /// The nearest state that has not been expanded.
+    pub fn peek(&mut self, space: &mut Space) -> Result<Option<Visit>, Halt> {
+        while let Some(queue) = self.queues.get_mut(self.level) {
+            match queue.get(self.position) {
+                Some(&id) if self.costs[id as usize] as usize == self.level => {
+                    return self.visit(id, space).map(Some);
+                }
+                // A shorter way to this state was found after it was queued.
+                Some(_) => self.position += 1,
+                None => (*queue, self.level, self.position) = (Vec::new(), self.level + 1, 0),
+            }
+        }
+        Ok(None)
+    }
+
+    fn visit(&self, id: u32, space: &mut Space) -> Result<Visit, Halt> {
+        let (nodes, rules) = (self.nodes(id), self.rules);
+        let [proposals, crashes, proposed, _] = self.states.row(id)[nodes.len()]
+            .to_le_bytes()
+            .map(u32::from);
+        let mut closures = Vec::with_capacity(nodes.len());
+        for process in space
+            .machine
+            .program
+            .ids()
+            .filter(|id| rules.active >> id.0 & 1 == 1)
+        {
+            let may_propose = rules.proposers >> process.0 & 1 == 1 && proposals < rules.proposals;
+            closures.push((
+                process,
+                space.closure(
+                    nodes,
+                    process,
+                    [may_propose, crashes < rules.crashes, rules.is_greedy],
+                )?,
+            ));
+        }
+        let cost = self.costs[id as usize];
+        Ok(Visit {
+            id,
+            cost,
+            proposed,
+            closures,
+        })
+    }
+
+    /// The row after a move, padded to the most processes.
+    fn successor(
+        &self,
+        id: u32,
+        process: ProcessId,
+        step: &Move,
+        space: &Space,
+    ) -> [u32; PROCESSES + 1] {
+        let (before, mut row) = (self.states.row(id), [0; PROCESSES + 1]);
+        row[..before.len()].copy_from_slice(before);
+        row[usize::from(process.0)] = step.node;
+        let used = &mut row[before.len() - 1];
+        match step.path.last() {
+            Some(&PROPOSE) => *used = (*used + 1) | 1 << (16 + space.machine.rank(process)),
+            Some(&CRASH) => *used += 1 << 8,
+            _ => {}
+        }
+        row
+    }
+
+    /// Queues the successors of the state that [`Search::peek`] has returned.
+    pub fn expand(&mut self, visit: &Visit, space: &Space) {
+        let width = space.processes() + 1;
+        let urgent = visit.closures.iter().position(|(_, it)| it.is_urgent);
+        for (process, closure) in
+            urgent.map_or(&visit.closures[..], |index| &visit.closures[index..=index])
+        {
+            for step in &closure.moves {
+                let row = self.successor(visit.id, *process, step, space);
+                if self
+                    .rules
+                    .attempts
+                    .is_some_and(|most| space.attempts(&row) > most)
+                {
+                    continue;
+                }
+                let (id, is_new) = self.states.add(&row[..width]);
+                let cost = visit.cost + step.path.len() as u32;
+                self.generated += 1;
+                if is_new {
+                    self.costs.push(cost);
+                    self.parents.push(visit.id);
+                } else if cost < self.costs[id as usize] {
+                    (self.costs[id as usize], self.parents[id as usize]) = (cost, visit.id);
+                } else {
+                    continue;
+                }
+                if self.queues.len() <= cost as usize {
+                    self.queues.resize(cost as usize + 1, Vec::new());
+                }
+                self.queues[cost as usize].push(id);
+            }
+        }
+        self.position += 1;
+        self.visited += 1;
+    }
+
+    /// A shortest run to a state that has been visited.
+    pub fn trace(&self, mut id: u32, space: &mut Space) -> Trace {
+        let mut trace = Trace::new();
+        while id != 0 {
+            let parent = self.parents[id as usize];
+            let visit = self.visit(parent, space).expect("its closures are known");
+            let moves = visit
+                .closures
+                .iter()
+                .flat_map(|(process, it)| it.moves.iter().map(|step| (*process, step)));
+            let moves = moves.filter(|(process, step)| {
+                self.successor(parent, *process, step, space)
+                    .starts_with(self.states.row(id))
+            });
+            let (process, step) = moves
+                .min_by_key(|(_, step)| step.path.len())
+                .expect("a move led here");
+            trace.extend(step.path.iter().rev().map(|input| (process, *input)));
+            id = parent;
+        }
+        trace.reverse();
+        trace
+    }
+
+    pub fn progress(&self) -> Progress {
+        let distinct = self.states.len() as u64;
+        Progress {
+            distinct,
+            generated: self.generated,
+            depth: (self.level + 1).min(self.queues.len()) as u32,
+            frontier: distinct - self.visited,
+            bytes: self.states.bytes() + 12 * distinct,
+            expected: None,
+        }
+    }
+}

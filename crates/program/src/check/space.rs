@@ -1,0 +1,374 @@
+//! What one process can do next, given the messages that have been sent.
+//!
+//! A sent message stays deliverable, so a delivery that sends nothing new is *silent*: no other process can tell whether
+//! it has happened, and it can wait until just before its process's next other step. A [`Closure`] lists those next
+//! steps, each with the shortest sequence of silent deliveries that leads to it, and what can be learned or violated on
+//! the way. A search over closures finds the same violations as one over single steps, at the same lengths.
+
+use std::rc::Rc;
+
+use hashbrown::HashSet;
+use paxos_sim::base::ProcessId;
+
+use super::dominance::Outcome;
+use super::machine::{CRASH, Halt, Machine, PROPOSE};
+use super::table::Table;
+use crate::property::Property;
+
+/// A variable counts as unbounded if repeating the same deliveries changes it this often.
+const REPEATS: usize = 32;
+/// The most states of a closure once a variable is unbounded. Further steps are left to the search, which is lazy.
+const CLOSURE_WITH_GROWTH: usize = 32;
+
+/// The inputs of consecutive steps of one process.
+pub type Path = Box<[u32]>;
+
+/// A process's state, and the first value that it has learned, or 0.
+type Local = (u32, u32);
+
+/// A sequence of silent deliveries and one other step.
+pub struct Move {
+    /// The process afterward, as a row of [`Space::nodes`].
+    pub node: u32,
+    pub path: Path,
+}
+
+#[derive(Default)]
+pub struct Closure {
+    pub moves: Vec<Move>,
+    /// Whether its one move only sends, so that a greedy search need not try any other move first.
+    pub is_urgent: bool,
+    /// Each value that the process has learned or can learn without a proposal or a crash.
+    pub learns: Vec<(u32, Path)>,
+    pub failures: Vec<(Property, Path)>,
+    /// The states that silent deliveries reach without learning, if they are wanted.
+    pub waiting: Vec<(u32, Path)>,
+    /// The same number for all closures whose `waiting` has the same states at the same distances.
+    pub waiting_id: u32,
+}
+
+pub struct Space {
+    pub machine: Machine,
+    /// Rows of a state, the learned value, and the sorted messages that the process has sent.
+    pub nodes: Table,
+    /// For each node and each recipient, the messages between them, as a row of `lists`.
+    outboxes: Vec<u32>,
+    /// For each node, the most versions of one message that it has sent to one recipient, and that message's handler.
+    pub versions: Vec<(usize, usize)>,
+    lists: Table,
+    keys: Table,
+    closures: Vec<Rc<Closure>>,
+    /// What has been seen to grow without bound, as the subject of a sentence.
+    pub growth: Option<String>,
+    /// Whether a step was left out because its state is too large.
+    pub is_truncated: bool,
+    keeps_waiting: bool,
+    bytes: u64,
+}
+
+/// A state in the search for a closure.
+struct Entry {
+    local: Local,
+    parent: usize,
+    input: u32,
+}
+
+/// The entries from the root's child to this one.
+fn ancestry(tree: &[Entry], last: usize) -> Vec<&Entry> {
+    let indices = std::iter::successors(Some(last), |&index| Some(tree[index].parent));
+    let mut entries = Vec::from_iter(
+        indices
+            .take_while(|&index| index > 0)
+            .map(|index| &tree[index]),
+    );
+    entries.reverse();
+    entries
+}
+
+fn path(tree: &[Entry], last: usize, then: Option<u32>) -> Path {
+    ancestry(tree, last)
+        .iter()
+        .map(|it| it.input)
+        .chain(then)
+        .collect()
+}
+
+impl Space {
+    pub fn new(machine: Machine, keeps_waiting: bool) -> Self {
+        Self {
+            machine,
+            nodes: Table::default(),
+            outboxes: Vec::new(),
+            versions: Vec::new(),
+            lists: Table::default(),
+            keys: Table::default(),
+            closures: Vec::new(),
+            growth: None,
+            is_truncated: false,
+            keeps_waiting,
+            bytes: 0,
+        }
+    }
+
+    pub fn processes(&self) -> usize {
+        self.machine.program.processes.len()
+    }
+
+    pub fn bytes(&self) -> u64 {
+        let tables = self.nodes.bytes() + self.lists.bytes() + self.keys.bytes();
+        self.bytes + self.machine.bytes + tables + 4 * self.outboxes.len() as u64
+    }
+
+    /// The node of a process that has sent these messages, which are sorted.
+    pub fn node(&mut self, (state, learned): Local, sent: &[u32]) -> u32 {
+        let (node, is_new) = self.nodes.add(&[&[state, learned], sent].concat());
+        if !is_new {
+            return node;
+        }
+        let mut most = (0, 0);
+        for to in self.machine.program.ids() {
+            let message = |id: &u32| &self.machine.messages[*id as usize];
+            let list = Vec::from_iter(sent.iter().filter(|id| message(id).to == to).copied());
+            let mut counts = vec![0; self.machine.program.handlers.len()];
+            list.iter()
+                .for_each(|id| counts[message(id).payload.handler] += 1);
+            most = counts.into_iter().zip(0..).fold(most, Ord::max);
+            self.outboxes.push(self.lists.add(&list).0);
+        }
+        self.versions.push(most);
+        node
+    }
+
+    /// How many ballots the proposers have started in all, judging by the versions of their messages.
+    pub fn attempts(&self, nodes: &[u32]) -> usize {
+        let proposers = self.machine.proposers.iter();
+        proposers
+            .map(|id| self.versions[nodes[usize::from(id.0)] as usize].0)
+            .sum()
+    }
+
+    /// The closure of a process among these nodes, given whether it may also propose or crash, and whether its moves
+    /// are to send as much as possible.
+    pub fn closure(
+        &mut self,
+        nodes: &[u32],
+        process: ProcessId,
+        [may_propose, may_crash, is_greedy]: [bool; 3],
+    ) -> Result<Rc<Closure>, Halt> {
+        let (count, index) = (nodes.len(), usize::from(process.0));
+        let mut key = [0; super::PROCESSES + 2];
+        (key[0], key[1]) = (
+            nodes[index],
+            u32::from(may_propose) + 2 * u32::from(may_crash) + 4 * u32::from(is_greedy),
+        );
+        for (cell, node) in key[2..].iter_mut().zip(nodes) {
+            *cell = self.outboxes[*node as usize * count + index];
+        }
+        let key = &key[..count + 2];
+        if let Some(id) = self.keys.find(key) {
+            return Ok(self.closures[id as usize].clone());
+        }
+        let inbox = key[2..]
+            .iter()
+            .flat_map(|list| self.lists.row(*list))
+            .copied();
+        let others = [may_propose.then_some(PROPOSE), may_crash.then_some(CRASH)];
+        let inputs = Vec::from_iter(inbox.chain(others.into_iter().flatten()));
+        let mut closure = self.explore(key[0], &inputs)?;
+        if is_greedy
+            && closure
+                .moves
+                .iter()
+                .any(|step| step.path.last() < Some(&CRASH))
+        {
+            self.make_greedy(&mut closure, key[0], &inputs)?;
+        }
+        let closure = Rc::new(closure);
+        let paths = closure.moves.len() + closure.learns.len() + closure.waiting.len();
+        self.bytes += 128 + 56 * paths as u64;
+        self.keys.add(key);
+        self.closures.push(closure.clone());
+        Ok(closure)
+    }
+
+    fn make_greedy(
+        &mut self,
+        closure: &mut Closure,
+        node: u32,
+        inputs: &[u32],
+    ) -> Result<(), Halt> {
+        let row = self.nodes.row(node);
+        let root = Outcome {
+            state: row[0],
+            learned: row[1],
+            sent: row[2..].to_vec(),
+            path: Vec::new(),
+        };
+        let root = root.saturated(&mut self.machine, inputs)?;
+        if !root.path.is_empty() {
+            (closure.moves, closure.is_urgent) = (vec![self.move_to(&root)], true);
+            return Ok(());
+        }
+        let outcomes = root.reachable(&mut self.machine, inputs)?;
+        for step in closure
+            .moves
+            .iter_mut()
+            .filter(|step| step.path.last() < Some(&CRASH))
+        {
+            let better = outcomes
+                .iter()
+                .filter(|it| it.dominates(self.nodes.row(step.node)));
+            if let Some(best) = better.max_by_key(|it| it.sent.len()) {
+                *step = self.move_to(best);
+            }
+        }
+        Ok(())
+    }
+
+    fn move_to(&mut self, outcome: &Outcome) -> Move {
+        let node = self.node((outcome.state, outcome.learned), &outcome.sent);
+        Move {
+            node,
+            path: outcome.path.as_slice().into(),
+        }
+    }
+
+    /// Searches the silent deliveries of one process breadth-first.
+    fn explore(&mut self, node: u32, inputs: &[u32]) -> Result<Closure, Halt> {
+        let row = self.nodes.row(node).to_vec();
+        let (root, sent) = ((row[0], row[1]), &row[2..]);
+        let mut tree = vec![Entry {
+            local: root,
+            parent: 0,
+            input: 0,
+        }];
+        let (mut seen, mut targets) =
+            (HashSet::<Local>::from([root]), HashSet::<(u32, u32)>::new());
+        let mut closure = Closure::default();
+        closure
+            .learns
+            .extend((root.1 != 0).then(|| (root.1, Path::default())));
+        let mut index = 0;
+        while let Some(&Entry {
+            local: (state, learned),
+            ..
+        }) = tree.get(index)
+        {
+            for &input in inputs {
+                let effect = match self.machine.step(state, input) {
+                    Err(Halt::Rejected(error))
+                        if error.oversized.is_some() && self.growth.is_some() =>
+                    {
+                        self.is_truncated = true;
+                        continue;
+                    }
+                    result => result?,
+                };
+                let is_delivery = input < CRASH;
+                let local = (
+                    effect.state,
+                    Some(learned)
+                        .filter(|it| *it != 0)
+                        .or(effect.learns.first().copied())
+                        .unwrap_or(0),
+                );
+                let disagrees = effect.learns.iter().any(|value| *value != local.1);
+                if let Some(property) = effect.failure.or(disagrees.then_some(Property::Agreement))
+                    && closure.failures.iter().all(|(known, _)| *known != property)
+                {
+                    closure
+                        .failures
+                        .push((property, path(&tree, index, Some(input))));
+                }
+                for &value in effect.learns.iter().filter(|_| is_delivery) {
+                    if closure.learns.iter().all(|(known, _)| *known != value) {
+                        closure
+                            .learns
+                            .push((value, path(&tree, index, Some(input))));
+                    }
+                }
+                let is_silent =
+                    is_delivery && effect.sends.iter().all(|id| sent.binary_search(id).is_ok());
+                if effect.failure.is_some() || (is_silent && seen.contains(&local)) {
+                    continue;
+                }
+                if is_silent && !self.ends_closure(&tree, index, input, local.0)? {
+                    seen.insert(local);
+                    tree.push(Entry {
+                        local,
+                        parent: index,
+                        input,
+                    });
+                    continue;
+                }
+                let mut all = [sent, &effect.sends].concat();
+                all.sort_unstable();
+                all.dedup();
+                let node = self.node(local, &all);
+                if targets.insert((node, input.max(CRASH - 1))) {
+                    closure.moves.push(Move {
+                        node,
+                        path: path(&tree, index, Some(input)),
+                    });
+                }
+            }
+            index += 1;
+        }
+        if self.keeps_waiting {
+            let unlearned = tree.iter().enumerate().filter(|(_, it)| it.local.1 == 0);
+            closure.waiting = unlearned
+                .map(|(index, it)| (it.local.0, path(&tree, index, None)))
+                .collect();
+            let summary = closure
+                .waiting
+                .iter()
+                .flat_map(|(state, path)| [*state, path.len() as u32]);
+            closure.waiting_id = self.lists.add(&Vec::from_iter(summary)).0;
+        }
+        Ok(closure)
+    }
+
+    /// Whether a silent delivery counts as a move. Any delivery may; one that repeats an earlier one must, because a
+    /// closure with a counter in it would have no end.
+    fn ends_closure(
+        &mut self,
+        tree: &[Entry],
+        parent: usize,
+        input: u32,
+        state: u32,
+    ) -> Result<bool, Halt> {
+        let earlier = ancestry(tree, parent);
+        let repeated = earlier.iter().rposition(|it| it.input == input);
+        if let (Some(first), None) = (repeated, &self.growth) {
+            let cycle = earlier[first + 1..]
+                .iter()
+                .map(|it| it.input)
+                .chain([input]);
+            self.growth = self.pump(state, &Vec::from_iter(cycle))?;
+        }
+        Ok(repeated.is_some() || (self.growth.is_some() && tree.len() >= CLOSURE_WITH_GROWTH))
+    }
+
+    /// The variable that keeps changing while these deliveries repeat, if there is one.
+    fn pump(&mut self, mut state: u32, cycle: &[u32]) -> Result<Option<String>, Halt> {
+        let mut states = Vec::new();
+        while !states.contains(&state) {
+            states.push(state);
+            if states.len() > REPEATS {
+                let name = self.machine.most_varied(states);
+                return Ok(Some(
+                    name.map_or("the state".into(), |name| format!("`{name}`")),
+                ));
+            }
+            for &input in cycle {
+                state = match self.machine.step(state, input) {
+                    Err(Halt::Rejected(error)) if error.oversized.is_some() => {
+                        return Ok(error.oversized.map(|name| format!("`{name}`")));
+                    }
+                    result => result?.state,
+                };
+            }
+        }
+        Ok(None)
+    }
+}

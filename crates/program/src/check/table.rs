@@ -1,0 +1,69 @@
+//! Numbers rows of integers, so that a search compares and stores only those numbers.
+
+use hashbrown::HashTable;
+
+/// A set of rows, numbered in the order in which they were added.
+#[derive(Default)]
+pub struct Table {
+    /// Each row follows its number and its length, so that a lookup reads one place.
+    cells: Vec<u32>,
+    /// Where each row's number is, by that number and by the row's hash.
+    starts: Vec<usize>,
+    index: HashTable<usize>,
+}
+
+#[inline]
+fn row_at(cells: &[u32], start: usize) -> &[u32] {
+    &cells[start + 2..][..cells[start + 1] as usize]
+}
+
+/// Rows are a few small integers, for which this is several times faster than hashing their bytes.
+#[inline]
+fn hash(row: &[u32]) -> u64 {
+    let mix = |hash: u64, cell: &u32| {
+        (hash ^ u64::from(*cell))
+            .wrapping_mul(0x9e37_79b9_7f4a_7c15)
+            .rotate_left(26)
+    };
+    row.iter()
+        .fold(1, mix)
+        .wrapping_mul(0x9e37_79b9_7f4a_7c15)
+        .rotate_left(32)
+}
+
+impl Table {
+    pub fn len(&self) -> usize {
+        self.starts.len()
+    }
+
+    pub fn row(&self, id: u32) -> &[u32] {
+        row_at(&self.cells, self.starts[id as usize])
+    }
+
+    #[inline]
+    pub fn find(&self, row: &[u32]) -> Option<u32> {
+        let start = self.index.find(hash(row), |&start| {
+            row_at(&self.cells, start).iter().eq(row)
+        });
+        start.map(|&start| self.cells[start])
+    }
+
+    /// The number of a row, and whether the row is new.
+    pub fn add(&mut self, row: &[u32]) -> (u32, bool) {
+        if let Some(id) = self.find(row) {
+            return (id, false);
+        }
+        let (id, start) = (self.starts.len() as u32, self.cells.len());
+        self.starts.push(start);
+        self.cells.extend([id, row.len() as u32]);
+        self.cells.extend_from_slice(row);
+        self.index
+            .insert_unique(hash(row), start, |&start| hash(row_at(&self.cells, start)));
+        (id, true)
+    }
+
+    /// The memory in use, counted alike on every platform.
+    pub fn bytes(&self) -> u64 {
+        4 * self.cells.len() as u64 + 20 * self.len() as u64
+    }
+}

@@ -1,0 +1,78 @@
+//! One search within a check.
+
+use paxos_checker::checker::Progress;
+use paxos_sim::base::ProcessId;
+
+use super::machine::Halt;
+use super::search::{Search, Trace, Visit};
+use super::space::{Path, Space};
+use crate::property::Property;
+
+/// A run that violates a property.
+pub struct Counterexample {
+    pub property: Property,
+    pub trace: Trace,
+    /// For `progress`, what fails after the trace.
+    pub stall: Option<Stall>,
+}
+
+/// A proposer that cannot get a value learned alone.
+#[derive(Clone)]
+pub struct Stall {
+    pub proposer: ProcessId,
+    /// The acceptors that are down.
+    pub down: Vec<ProcessId>,
+    /// The processes that take steps, as a bit mask.
+    pub active: u32,
+    pub retries: u32,
+}
+
+pub trait Task {
+    /// Visits one state, and returns whether the task has ended.
+    fn step(&mut self, space: &mut Space) -> Result<bool, Halt>;
+
+    fn progress(&self) -> Progress;
+
+    /// Whether [`Task::counterexample`] has one.
+    fn has_found(&self) -> bool;
+
+    /// The shortest counterexample so far.
+    fn counterexample(&self, space: &mut Space) -> Option<Counterexample>;
+
+    /// Whether the task has seen a run in which the program learns.
+    fn has_learned(&self) -> bool;
+}
+
+/// A violation that a state of a [`Search`] reaches by further steps of single processes.
+pub struct Finding {
+    pub property: Property,
+    pub cost: u32,
+    state: u32,
+    tails: Trace,
+}
+
+impl Finding {
+    pub fn cost_of(visit: &Visit, tails: &[(ProcessId, &Path)]) -> u32 {
+        visit.cost + tails.iter().map(|(_, path)| path.len() as u32).sum::<u32>()
+    }
+
+    pub fn new(property: Property, visit: &Visit, tails: &[(ProcessId, &Path)]) -> Self {
+        let steps = tails
+            .iter()
+            .flat_map(|(process, path)| path.iter().map(|input| (*process, *input)));
+        Self {
+            property,
+            cost: Self::cost_of(visit, tails),
+            state: visit.id,
+            tails: steps.collect(),
+        }
+    }
+
+    pub fn counterexample(&self, search: &Search, space: &mut Space) -> Counterexample {
+        Counterexample {
+            property: self.property,
+            trace: [search.trace(self.state, space), self.tails.clone()].concat(),
+            stall: None,
+        }
+    }
+}

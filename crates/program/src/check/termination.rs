@@ -1,0 +1,138 @@
+//! Termination: with one proposal, and each message delivered exactly once in any order, every learner learns.
+
+use paxos_checker::checker::Progress;
+use paxos_sim::base::ProcessId;
+
+use super::machine::{Halt, PROPOSE};
+use super::space::Space;
+use super::table::Table;
+use super::task::{Counterexample, Task};
+use crate::property::Property;
+
+/// With more messages in flight than this, a run counts as endless.
+const IN_FLIGHT: usize = 1_000;
+
+/// A breadth-first search over single steps.
+pub struct Termination {
+    /// Rows of the processes that have learned, as a bit mask, the state of each process, and the sorted messages.
+    states: Table,
+    /// The state before each one, and the step from there.
+    parents: Vec<(u32, ProcessId, u32)>,
+    next: u32,
+    generated: u64,
+    has_learned: bool,
+    stuck: Option<u32>,
+}
+
+impl Termination {
+    pub fn new(space: &Space) -> Self {
+        let mut states = Table::default();
+        // The highest bit sets the state before the proposal apart from one in which the proposal has done nothing.
+        states.add(&Vec::from_iter(
+            [1 << 31].into_iter().chain(0..space.processes() as u32),
+        ));
+        Self {
+            states,
+            parents: vec![(0, ProcessId(0), 0)],
+            next: 0,
+            generated: 1,
+            has_learned: false,
+            stuck: None,
+        }
+    }
+
+    fn trace(&self, last: u32) -> Vec<(ProcessId, u32)> {
+        let ids = std::iter::successors(Some(last), |&id| Some(self.parents[id as usize].0));
+        let steps = ids
+            .take_while(|id| *id != 0)
+            .map(|id| self.parents[id as usize]);
+        let mut trace = Vec::from_iter(steps.map(|(_, process, input)| (process, input)));
+        trace.reverse();
+        trace
+    }
+}
+
+impl Task for Termination {
+    fn step(&mut self, space: &mut Space) -> Result<bool, Halt> {
+        if self.next as usize == self.states.len() {
+            return Ok(true);
+        }
+        let (row, start) = (self.states.row(self.next).to_vec(), space.processes() + 1);
+        let (machine, in_flight) = (&mut space.machine, &row[start..]);
+        let program = &machine.program;
+        let learners: u32 = program
+            .ids()
+            .filter(|id| program.roles(*id).learner)
+            .map(|id| 1 << id.0)
+            .sum();
+        let is_done = self.next != 0 && row[0] != 0 && row[0] & learners == learners;
+        self.has_learned |= is_done;
+        let mut steps = Vec::from_iter(
+            in_flight
+                .iter()
+                .map(|&id| (machine.messages[id as usize].to, id)),
+        );
+        steps.dedup();
+        if self.next == 0 {
+            steps.extend(machine.proposers.iter().map(|id| (*id, PROPOSE)));
+        } else if is_done {
+            steps.clear();
+        } else if steps.is_empty() {
+            self.stuck = Some(self.next);
+            return Ok(true);
+        } else if in_flight.len() > IN_FLIGHT {
+            space
+                .growth
+                .get_or_insert_with(|| "the number of messages in flight".into());
+            return Err(Halt::Limit);
+        }
+        let effects = steps
+            .iter()
+            .map(|&(process, input)| machine.step(row[usize::from(process.0) + 1], input));
+        let effects: Vec<_> = effects.collect::<Result<_, _>>()?;
+        for ((process, input), effect) in steps.into_iter().zip(effects) {
+            let mut after = row.clone();
+            after[0] = after[0] & !(1 << 31) | u32::from(!effect.learns.is_empty()) << process.0;
+            after[usize::from(process.0) + 1] = effect.state;
+            if let Ok(place) = in_flight.binary_search(&input) {
+                after.remove(start + place);
+            }
+            after.extend(&effect.sends);
+            after[start..].sort_unstable();
+            self.generated += 1;
+            if self.states.add(&after).1 {
+                self.parents.push((self.next, process, input));
+            }
+        }
+        self.next += 1;
+        Ok(false)
+    }
+
+    fn progress(&self) -> Progress {
+        let distinct = self.states.len() as u64;
+        Progress {
+            distinct,
+            generated: self.generated,
+            depth: self.trace(self.next.min(distinct as u32 - 1)).len() as u32 + 1,
+            frontier: distinct - u64::from(self.next),
+            bytes: self.states.bytes() + 12 * distinct,
+            expected: None,
+        }
+    }
+
+    fn has_found(&self) -> bool {
+        self.stuck.is_some()
+    }
+
+    fn counterexample(&self, _: &mut Space) -> Option<Counterexample> {
+        Some(Counterexample {
+            property: Property::Termination,
+            trace: self.trace(self.stuck?),
+            stall: None,
+        })
+    }
+
+    fn has_learned(&self) -> bool {
+        self.has_learned
+    }
+}

@@ -1,0 +1,42 @@
+//! Why a program or its scenario is rejected.
+
+use std::fmt;
+
+use paxos_sim::base::shorten;
+
+/// An error in a program, as opposed to a property that it violates.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ProgramError {
+    /// The file's name, or empty if the error concerns an option.
+    pub file: String,
+    /// The line of the program, counted from 1.
+    pub line: Option<u32>,
+    /// What is wrong, and what to write instead.
+    pub cause: String,
+    /// The variable that has exceeded the size limit, if that is the cause.
+    pub(crate) oversized: Option<String>,
+}
+
+impl ProgramError {
+    pub(crate) fn new(file: &str, line: Option<u32>, cause: impl fmt::Display) -> Self {
+        Self {
+            file: file.to_owned(),
+            line,
+            cause: shorten(&cause.to_string(), 600),
+            oversized: None,
+        }
+    }
+}
+
+impl fmt::Display for ProgramError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match (&*self.file, self.line) {
+            ("", _) => f.write_str(&self.cause),
+            (file, Some(line)) => write!(f, "{file}:{line}: {}", self.cause),
+            (file, None) => write!(f, "{file}: {}", self.cause),
+        }
+    }
+}
+
+impl std::error::Error for ProgramError {}

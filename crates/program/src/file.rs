@@ -1,0 +1,331 @@
+//! A program with its cluster and its script: a `.js` file, or a scenario file with a `program` field.
+
+use std::rc::Rc;
+
+use paxos_scenario::scenario::fields::{Field, Read, one_of, quoted};
+use paxos_scenario::scenario::json::{self, Json, Node};
+use paxos_scenario::scenario::{Scenario, ScenarioError, limits};
+use paxos_sim::base::Roles;
+use paxos_sim::protocol::Kind;
+use paxos_sim::simulation::ProcessSpec;
+use serde_json::{Value, json};
+
+use crate::engine::Engine;
+use crate::error::ProgramError;
+use crate::harness::Program;
+use crate::property::Property;
+use crate::protocol::kind_of;
+use crate::source;
+
+/// The most processes that run a program.
+const PROCESSES: usize = 64;
+
+/// The fields of a scenario that describe Paxos's own rules, or that refer to its events.
+const BUILT_IN_ONLY: [&str; 10] = [
+    "protocol",
+    "quorum",
+    "rules",
+    "retry",
+    "heartbeat",
+    "workload",
+    "window",
+    "lease",
+    "notes",
+    "narration",
+];
+
+/// The values of the proposers, in their order.
+pub const VALUES: [&str; 4] = ["x", "y", "z", "w"];
+
+/// Whether a file is a program, or a scenario that has one.
+pub fn is_program(name: &str, text: &str) -> bool {
+    let ending = name.rsplit_once('.').map(|(_, it)| it.to_ascii_lowercase());
+    match json::parse(text).map(|tree| tree.json) {
+        _ if matches!(ending.as_deref(), Some("js" | "mjs" | "cjs" | "ts")) => true,
+        Ok(Json::Object(fields)) => fields.iter().any(|(name, _)| name == "program"),
+        _ => !is_json(text) && text.contains("propose") && text.contains("send("),
+    }
+}
+
+fn is_json(text: &str) -> bool {
+    let rest = text
+        .trim_start_matches('\u{feff}')
+        .trim_start()
+        .strip_prefix('{');
+    rest.is_some_and(|rest| rest.trim_start().starts_with(['"', '}']))
+}
+
+/// What a scenario expects. `Some(None)` expects no value.
+#[derive(Clone, Debug, Default)]
+pub struct Expect {
+    pub chosen: Option<Option<String>>,
+    pub learned: Option<Option<String>>,
+    pub violation: Option<Property>,
+}
+
+/// A program's source, and the scenario that it runs in.
+#[derive(Clone, Debug)]
+pub struct ProgramFile {
+    /// What errors call the program.
+    pub(crate) name: String,
+    pub(crate) source: String,
+    /// The scenario, in which messages do not have their kinds yet.
+    pub(crate) scenario: Scenario,
+    pub(crate) expect: Expect,
+    /// The scenario's JSON.
+    pub(crate) text: String,
+    /// Whether the user wrote the scenario too.
+    pub(crate) has_scenario: bool,
+}
+
+impl ProgramFile {
+    /// Reads a program, or a scenario that has one. By itself, a program gets three acceptors, a learner, and two
+    /// proposers that compete.
+    ///
+    /// # Errors
+    /// If the text is too long, or the scenario is invalid. The program is not parsed yet.
+    pub fn parse(name: &str, text: &str) -> Result<Self, ProgramError> {
+        let error = |why: ScenarioError| ProgramError::new(name, None, why);
+        let limit = if is_json(text) {
+            limits::FILE
+        } else {
+            source::LIMIT
+        };
+        if text.len() > limit {
+            let why = format!("the file exceeds the limit of {limit} bytes");
+            return Err(error(ScenarioError(why)));
+        }
+        if is_json(text) {
+            return Self::read(&format!("{name} (program)"), text.into(), None).map_err(error);
+        }
+        let script = [(0, "P", VALUES[0]), (100, "Q", VALUES[1])].map(|(at, process, value)| {
+            json!({"at": at, "do": "propose", "process": process, "value": value})
+        });
+        let stem = name.rsplit(['/', '\\']).next().unwrap_or(name);
+        let title = String::from_iter(stem.chars().take(limits::ID));
+        let fields = [
+            ("id", json!(title.split('.').next())),
+            ("title", json!(title)),
+            ("script", json!(script)),
+        ];
+        let text = write(&cluster(2, 3, 1), &source::clean(text), &fields);
+        let mut file = Self::read(name, text, None).map_err(error)?;
+        file.has_scenario = false;
+        Ok(file)
+    }
+
+    /// Uses another random seed.
+    pub fn set_seed(&mut self, seed: u64) {
+        self.scenario.setup.seed = seed;
+    }
+
+    /// Loads the program for the scenario's processes.
+    ///
+    /// # Errors
+    /// If the program breaks the contract, or its top-level code fails.
+    pub fn load(&self, engine: Box<dyn Engine>) -> Result<Rc<Program>, ProgramError> {
+        let processes = &self.scenario.setup.processes;
+        Program::load(&self.name, &self.source, processes, engine).map(Rc::new)
+    }
+
+    /// The scenario, with the messages in its script resolved to those of the loaded program.
+    pub(crate) fn resolved(&self, program: &Program) -> Result<Scenario, ProgramError> {
+        let file = Self::read(&self.name, self.text.clone(), Some(program));
+        let name = self.name.trim_end_matches(" (program)");
+        let mut scenario = file
+            .map_err(|why| ProgramError::new(name, None, why))?
+            .scenario;
+        scenario.setup.seed = self.scenario.setup.seed;
+        Ok(scenario)
+    }
+
+    /// The scenario's JSON, with the current seed.
+    pub(crate) fn to_json(&self) -> String {
+        let text = self.text.trim_start_matches('\u{feff}');
+        let Ok(Value::Object(mut fields)) = serde_json::from_str(text) else {
+            return self.text.clone();
+        };
+        fields.insert("seed".into(), self.scenario.setup.seed.into());
+        fields.remove("version");
+        fields.remove("program");
+        let fields = Vec::from_iter(fields.iter().map(|(name, it)| (&**name, it.clone())));
+        write(&[], &self.source, &fields)
+    }
+
+    pub(crate) fn read(name: &str, text: String, program: Option<&Program>) -> Read<Self> {
+        let tree =
+            json::parse(&text).map_err(|_| Scenario::parse(&text).expect_err("it is not JSON"))?;
+        let root = Field::root(&text, &tree);
+        let source = read_source(&root.peek("program")?)?;
+        if let Some(field) = BUILT_IN_ONLY.iter().find_map(|name| root.peek(name).ok()) {
+            return field
+                .wrong("is only for the built-in protocols, but this scenario has a program");
+        }
+        let expect = root.peek("expect").ok().map(|it| read_expect(&it));
+        let expect = expect.transpose()?.unwrap_or_default();
+        let mut plain = tree.clone();
+        if let Json::Object(fields) = &mut plain.json {
+            fields.retain(|(name, _)| name != "program" && name != "expect");
+            for (_, list) in fields.iter_mut() {
+                translate_kinds(list, &text, program)?;
+            }
+        }
+        let scenario = Scenario::from_field(&Field::root(&text, &plain))?;
+        check_supported(&scenario).map_err(ScenarioError)?;
+        Ok(Self {
+            name: name.to_owned(),
+            source,
+            scenario,
+            expect,
+            text,
+            has_scenario: true,
+        })
+    }
+}
+
+/// A program is a string, or a list of its lines.
+fn read_source(field: &Field) -> Read<String> {
+    let mut lines = Vec::new();
+    if field.is_list() {
+        for item in field.items(source::LIMIT)? {
+            lines.push(item.of(field).text(source::LIMIT)?.to_owned());
+        }
+    } else {
+        lines.push(field.text(source::LIMIT)?.to_owned());
+    }
+    let text = lines.join("\n");
+    match text.len() > source::LIMIT {
+        true => field.wrong(format_args!("exceeds the limit of {} bytes", source::LIMIT)),
+        false => Ok(source::clean(&text)),
+    }
+}
+
+fn read_expect(field: &Field) -> Read<Expect> {
+    let expect = field.object(&["chosen", "learned", "violation"])?;
+    let value = |name| {
+        let text = |it: Field| {
+            (!it.is_null())
+                .then(|| it.text(limits::VALUE).map(String::from))
+                .transpose()
+        };
+        expect.get(name).map(text).transpose()
+    };
+    let names = Vec::from_iter(Property::ALL.iter().map(|&it| (it.name(), it)));
+    let violation = expect.get("violation").filter(|it| !it.is_null());
+    Ok(Expect {
+        chosen: value("chosen")?,
+        learned: value("learned")?,
+        violation: violation.map(|it| it.word(&names)).transpose()?,
+    })
+}
+
+/// Replaces the name of each message in a script with the [`Kind`] that stands for it. Without a program, any name passes.
+fn translate_kinds(node: &mut Node, text: &str, program: Option<&Program>) -> Read<()> {
+    let fields = match &mut node.json {
+        Json::List(items) => {
+            return items
+                .iter_mut()
+                .try_for_each(|it| translate_kinds(it, text, program));
+        }
+        Json::Object(fields) => fields,
+        _ => return Ok(()),
+    };
+    for (name, value) in fields {
+        let (Json::Text(wanted), "kind") = (&value.json, &**name) else {
+            translate_kinds(value, text, program)?;
+            continue;
+        };
+        let kind = program.map_or(Ok(Kind::ALL[0]), |program| {
+            let names = Vec::from_iter(program.handlers.iter().filter_map(|it| it.message()));
+            let exact = names.iter().position(|it| it == wanted);
+            let found =
+                exact.or_else(|| names.iter().position(|it| it.eq_ignore_ascii_case(wanted)));
+            let why = match found.map(|index| kind_of(program, index + 1)) {
+                Some((kind, true)) => return Ok(kind),
+                Some(_) => {
+                    "the program has too many handlers to name this one: use the message's id"
+                        .into()
+                }
+                None => format!("the program's messages are {}", names.join(", ")),
+            };
+            let field = Field::root(text, value);
+            field
+                .called("kind")
+                .wrong(format_args!("is {}, but {why}", quoted(wanted)))
+        })?;
+        value.json = Json::Text(kind.name().into());
+    }
+    Ok(())
+}
+
+fn check_supported(scenario: &Scenario) -> Result<(), String> {
+    use paxos_sim::simulation::Command;
+    let setup = &scenario.setup;
+    if setup.processes.len() > PROCESSES {
+        return Err(format!("a program can have at most {PROCESSES} processes"));
+    }
+    if !setup.late.is_empty() || setup.processes.iter().any(|it| it.roles.client) {
+        let roles = one_of(["proposers", "acceptors", "learners"].into_iter());
+        return Err(format!(
+            "the processes of a program are {roles}, and none joins late"
+        ));
+    }
+    for (_, command) in scenario.commands() {
+        match command {
+            Command::Crash { amnesia, .. } if !amnesia.is_none() => {
+                return Err("amnesia is only for the built-in protocols: a program loses whatever is not on `disk`".into());
+            }
+            Command::Reconfigure { .. } | Command::Clock { .. } | Command::Join { .. } => {
+                return Err(format!(
+                    "{} is only for the built-in protocols",
+                    command.name()
+                ));
+            }
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
+/// So many proposers, acceptors and learners, with their usual names.
+pub fn cluster(proposers: u32, acceptors: u32, learners: u32) -> Vec<ProcessSpec> {
+    let groups = [
+        ('P', proposers, Roles::PROPOSER),
+        ('A', acceptors, Roles::ACCEPTOR),
+        ('L', learners, Roles::LEARNER),
+    ];
+    let group = |(first, count, roles): (char, u32, Roles)| {
+        (first..)
+            .take(count as usize)
+            .map(move |letter| ProcessSpec {
+                name: letter.to_string().into(),
+                roles,
+            })
+    };
+    groups.into_iter().flat_map(group).collect()
+}
+
+/// A scenario file with one item of each list on a line. Without `processes`, one of the fields must have them.
+pub fn write(processes: &[ProcessSpec], source: &str, fields: &[(&str, Value)]) -> String {
+    let process =
+        |it: &ProcessSpec| json!({"id": &*it.name, "roles": Vec::from_iter(it.roles.names())});
+    let processes =
+        (!processes.is_empty()).then(|| ("processes", processes.iter().map(process).collect()));
+    let program = ("program", source.trim_end().split('\n').collect());
+    let (lists, settings): (Vec<_>, Vec<_>) =
+        fields.iter().cloned().partition(|(_, it)| it.is_array());
+    let all = [("version", json!(1))]
+        .into_iter()
+        .chain(settings)
+        .chain(processes)
+        .chain(lists)
+        .chain([program]);
+    let lines = all.map(|(name, value)| match value {
+        Value::Array(items) if !items.is_empty() => {
+            let items = Vec::from_iter(items.iter().map(Value::to_string)).join(",\n    ");
+            format!("  \"{name}\": [\n    {items}\n  ]")
+        }
+        _ => format!("  \"{name}\": {value}"),
+    });
+    format!("{{\n{}\n}}\n", Vec::from_iter(lines).join(",\n"))
+}

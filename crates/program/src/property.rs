@@ -1,0 +1,58 @@
+//! What a program is checked for.
+
+use serde::Serialize;
+
+/// A property of a program.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Property {
+    /// All calls of `learn` have the same value.
+    Agreement,
+    /// Every learned value was proposed.
+    Validity,
+    /// No handler throws.
+    Exception,
+    /// No `assert` fails.
+    Assertion,
+    /// With one proposal and no fault, every learner learns.
+    Termination,
+    /// With a minority of acceptors down, a proposer that retries alone can get a value learned.
+    Progress,
+}
+
+impl Property {
+    /// All properties, starting with those of safety.
+    pub const ALL: &[Self] = &[
+        Self::Agreement,
+        Self::Validity,
+        Self::Exception,
+        Self::Assertion,
+        Self::Termination,
+        Self::Progress,
+    ];
+
+    /// Its name in options, files and reports.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Agreement => "agreement",
+            Self::Validity => "validity",
+            Self::Exception => "exception",
+            Self::Assertion => "assertion",
+            Self::Termination => "termination",
+            Self::Progress => "progress",
+        }
+    }
+
+    /// What it demands.
+    pub fn meaning(self) -> &'static str {
+        match self {
+            Self::Agreement => "All calls of learn have the same value.",
+            Self::Validity => "Every learned value was proposed.",
+            Self::Exception => "No handler throws.",
+            Self::Assertion => "No assert fails.",
+            Self::Termination => "With one proposal and no fault, every learner learns.",
+            Self::Progress => "A proposer that retries alone succeeds with a minority down.",
+        }
+    }
+}

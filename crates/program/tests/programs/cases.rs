@@ -1,0 +1,127 @@
+//! The cases of `tests/programs`, which the JavaScript module must pass too.
+
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::{PAXOS, check, edited, playback};
+
+/// A program, as its own source or as edits of Paxos, and what its check must give.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Case {
+    name: String,
+    source: Option<Vec<String>>,
+    #[serde(default)]
+    edits: Vec<(String, String)>,
+    bounds: Option<Value>,
+    /// Fields of the report.
+    report: Option<Value>,
+    /// The line of an error, and part of its text.
+    error: Option<(u32, String)>,
+}
+
+fn run_all(cases: &str) {
+    let mut wrong = Vec::new();
+    for case in serde_json::from_str::<Vec<Case>>(cases).unwrap() {
+        let edits = Vec::from_iter(case.edits.iter().map(|(old, new)| (&**old, &**new)));
+        let source = case
+            .source
+            .map_or_else(|| edited(&edits), |lines| lines.join("\n"));
+        let result = check(&source, &case.bounds.unwrap_or(json!({"proposals": 2})));
+        let (is_right, got) = match (result, case.report, case.error) {
+            (Ok(report), Some(Value::Object(fields)), _) => {
+                let report = json!(report);
+                let shown = [
+                    "verdict",
+                    "property",
+                    "steps",
+                    "limitSays",
+                    "vacuous",
+                    "cause",
+                ]
+                .map(|it| report[it].to_string());
+                (
+                    fields.iter().all(|(name, value)| report[name] == *value),
+                    shown.join(" "),
+                )
+            }
+            (Err(error), _, Some((line, part))) => (
+                error.line == Some(line) && error.cause.contains(&part),
+                error.to_string(),
+            ),
+            (result, ..) => (
+                false,
+                format!("{:?}", result.map(|it| (it.verdict, it.cause))),
+            ),
+        };
+        wrong.extend((!is_right).then(|| format!("{}: {got}", case.name)));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn each_program_gets_its_verdict_and_length() {
+    run_all(include_str!("../../../../tests/programs/verdicts.json"));
+}
+
+#[test]
+fn state_is_preserved_or_refused() {
+    run_all(include_str!("../../../../tests/programs/state.json"));
+}
+
+#[test]
+fn bad_input_is_refused_with_its_line_and_cause() {
+    run_all(include_str!("../../../../tests/programs/errors.json"));
+}
+
+#[test]
+fn a_mark_line_endings_and_a_fence_make_no_difference() {
+    let events = |text: &str| {
+        let mut run = playback(text).unwrap();
+        let records = std::iter::from_fn(|| run.step().unwrap()).flatten();
+        Vec::from_iter(records.map(|it| it.text))
+    };
+    let expected = events(&format!("\n{PAXOS}"));
+    for text in [
+        format!("\u{feff}\n{PAXOS}").replace('\n', "\r\n"),
+        format!("```js\n{PAXOS}```\n"),
+        format!("#!/usr/bin/env node\n{PAXOS}"),
+    ] {
+        assert_eq!(events(&text), expected);
+    }
+}
+
+#[test]
+fn a_limit_leaves_the_check_incomplete_and_says_what_was_covered() {
+    let report = check(PAXOS, &json!({"maxStates": 20_000})).unwrap();
+    assert_eq!(
+        (report.verdict, report.limit),
+        ("incomplete", Some("max-states"))
+    );
+    assert!(report.about.covered[0].contains("up to 2 proposals and no crash"));
+    assert_eq!((report.about.covered.len(), report.about.proposals), (2, 3));
+}
+
+#[test]
+fn a_line_that_may_rely_on_the_order_of_insertion_gets_a_warning() {
+    let warning = |code: &str| {
+        check(&format!("function propose(seen) {{\n{code} }}"), &json!({}))
+            .unwrap()
+            .about
+            .warning
+    };
+    for code in [
+        "const [first] = seen",
+        "[...seen][0]",
+        "JSON.stringify(seen)",
+        "const [a, b] = Object.values(seen)",
+    ] {
+        assert!(
+            warning(code)
+                .unwrap()
+                .starts_with("Line 2 may rely on the order"),
+            "{code}"
+        );
+    }
+    assert_eq!(warning("[...seen].sort()[0]; [...seen].length"), None);
+}

@@ -1,0 +1,192 @@
+//! The reduced search agrees with a plain one, which takes every step by itself.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use paxos_program::{Input, Outcome, Payload, Program, ProgramFile, QuickJs, State};
+use paxos_sim::base::ProcessId;
+use rand_core::{Rng as _, SeedableRng as _};
+use rand_pcg::Pcg32;
+use serde_json::json;
+
+use super::{PAXOS, check};
+
+/// Each may apply at any place where its text occurs.
+const MUTATIONS: [(&str, &str); 18] = [
+    (
+        "n, accepted);\n  }",
+        "n, accepted); } else send(sender, \"Promise\", n - 1, null);",
+    ),
+    (
+        "n, value);\n  }",
+        "n, value); } else send(learners, \"Accepted\", promised, value);",
+    ),
+    (" > ", " >= "),
+    (" > ", " < "),
+    (" >= ", " > "),
+    (" !== ", " === "),
+    (" && ", " || "),
+    ("vote && ", ""),
+    ("length / 2", "length / 3"),
+    ("promised = n;", ""),
+    ("highest = null;\n  send", "send"),
+    ("highest.value", "highest.n"),
+    ("highest ? highest.value : ", ""),
+    ("send(learners,", "send([...learners, me],"),
+    ("send(learners,", "send([...learners, ...proposers],"),
+    ("add(sender)", "add(me)"),
+    ("learn(value)", "assert(value === \"x\"), learn(value)"),
+    (
+        "myValue = value;",
+        "myValue = value; if (round > 1) learn(value);",
+    ),
+];
+
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct World {
+    states: Vec<usize>,
+    sent: BTreeSet<usize>,
+    learned: Option<String>,
+    proposed: BTreeSet<String>,
+    proposals: u32,
+    crashes: u32,
+}
+
+fn number<T: PartialEq>(known: &mut Vec<T>, item: T) -> usize {
+    known.iter().position(|it| *it == item).unwrap_or_else(|| {
+        known.push(item);
+        known.len() - 1
+    })
+}
+
+/// The length of the shortest run that violates safety.
+fn plain_search(program: &Program, proposals: u32, crashes: u32) -> Option<usize> {
+    let mut states: Vec<State> = program
+        .ids()
+        .map(|id| program.initial(id).clone())
+        .collect();
+    let mut messages: Vec<(ProcessId, ProcessId, Payload)> = Vec::new();
+    let mut known = HashMap::<(usize, isize), (Outcome, usize, Vec<usize>)>::new();
+    let mut level = vec![World {
+        states: (0..states.len()).collect(),
+        sent: BTreeSet::new(),
+        learned: None,
+        proposed: BTreeSet::new(),
+        proposals,
+        crashes,
+    }];
+    let mut seen = HashSet::new();
+    for depth in 1.. {
+        for world in std::mem::take(&mut level) {
+            let mut steps =
+                Vec::from_iter(world.sent.iter().map(|&id| (messages[id].1, id as isize)));
+            steps.extend(
+                program
+                    .ids()
+                    .filter(|id| world.proposals > 0 && program.roles(*id).proposer)
+                    .map(|id| (id, -1)),
+            );
+            steps.extend(
+                program
+                    .ids()
+                    .filter(|_| world.crashes > 0)
+                    .map(|id| (id, -2)),
+            );
+            for (process, input) in steps {
+                let (mut next, index) = (world.clone(), usize::from(process.0));
+                let value = ["x", "y"][index.min(1)];
+                let (outcome, state, sent) = known
+                    .entry((world.states[index], input))
+                    .or_insert_with(|| {
+                        let cause = match input {
+                            -1 => Input::Propose(value),
+                            -2 => Input::Restart,
+                            _ => Input::Deliver(
+                                messages[input as usize].0,
+                                &messages[input as usize].2,
+                            ),
+                        };
+                        let outcome = program
+                            .step(&states[world.states[index]], cause, false)
+                            .unwrap();
+                        let sent = outcome
+                            .sends
+                            .iter()
+                            .map(|it| number(&mut messages, (process, it.to, it.payload.clone())));
+                        (
+                            outcome.clone(),
+                            number(&mut states, outcome.state.clone()),
+                            sent.collect(),
+                        )
+                    });
+                next.proposals -= u32::from(input == -1);
+                next.crashes -= u32::from(input == -2);
+                next.proposed
+                    .extend((input == -1).then(|| format!("{value:?}")));
+                next.states[index] = *state;
+                next.sent.extend(sent.iter());
+                let mut learns = outcome.learns.iter().map(|it| &it.json);
+                if outcome.failure.is_some()
+                    || learns.any(|it| {
+                        !next.proposed.contains(it) || next.learned.get_or_insert(it.clone()) != it
+                    })
+                {
+                    return Some(depth);
+                }
+                if seen.insert(next.clone()) {
+                    level.push(next);
+                }
+            }
+        }
+        if level.is_empty() {
+            break;
+        }
+    }
+    None
+}
+
+#[test]
+fn both_searches_find_the_same_shortest_violation() {
+    let seeds = std::env::var("PAXOS_SEEDS").map_or(40, |it| it.parse().unwrap());
+    let mut lengths = BTreeSet::new();
+    for seed in 0..seeds {
+        let mut rng = Pcg32::seed_from_u64(seed);
+        let mut pick = |count: usize| rng.next_u32() as usize % count;
+        let mut source = PAXOS.to_owned();
+        for _ in 0..=pick(3) {
+            let (old, new) = MUTATIONS[pick(MUTATIONS.len())];
+            let places = Vec::from_iter(source.match_indices(old).map(|(at, _)| at));
+            if let Some(&at) = places.get(pick(places.len().max(1))) {
+                source.replace_range(at..at + old.len(), new);
+            }
+        }
+        let (acceptors, learners, proposals, crashes) =
+            [(1, 2, 3, 0), (1, 1, 2, 1), (2, 1, 2, 0), (2, 2, 2, 0)][pick(4)];
+        let process = |id: &str, role| json!({"id": id, "roles": [role]});
+        let processes = ["P", "Q"].iter().map(|id| process(id, "proposer"));
+        let processes = processes.chain(
+            ["A", "B"][..acceptors]
+                .iter()
+                .map(|id| process(id, "acceptor")),
+        );
+        let processes = processes.chain(
+            ["L", "M"][..learners]
+                .iter()
+                .map(|id| process(id, "learner")),
+        );
+        let text = json!({"version": 1, "processes": Vec::from_iter(processes), "program": source})
+            .to_string();
+        let program = ProgramFile::parse("my.json", &text)
+            .unwrap()
+            .load(QuickJs::start())
+            .unwrap();
+        let report = check(&text, &json!({"proposals": proposals, "crashes": crashes})).unwrap();
+        let reduced = report.steps.filter(|_| report.property != "termination");
+        assert_eq!(
+            reduced,
+            plain_search(&program, proposals, crashes),
+            "seed {seed}:\n{source}"
+        );
+        lengths.insert(reduced);
+    }
+    assert!(lengths.contains(&None) && lengths.len() > 4, "{lengths:?}");
+}

@@ -1,0 +1,137 @@
+//! Runs and checks of programs for JavaScript. Options and results are JSON, as on the command line.
+
+use js_sys::{Error, Function, Reflect};
+use paxos_program::{Bounds, Check, Engine, Playback, ProgramError, ProgramFile};
+use serde::Serialize;
+use serde_json::json;
+use wasm_bindgen::prelude::*;
+
+/// The harness's function, in the engine that `www/program-engine.js` has started.
+struct Hosted(Function);
+
+impl Engine for Hosted {
+    fn call(&self, request: &str) -> Result<String, String> {
+        let reply = self.0.call1(&JsValue::NULL, &request.into());
+        let reply =
+            reply.map_err(|error| String::from(error.unchecked_into::<Error>().message()))?;
+        Ok(reply.as_string().unwrap_or_default())
+    }
+}
+
+/// An `Error`, with the program's `line` if it has one.
+fn thrown(error: ProgramError) -> JsValue {
+    let thrown = Error::new(&error.to_string());
+    if let Some(line) = error.line {
+        let _ = Reflect::set(&thrown, &"line".into(), &line.into());
+    }
+    thrown.into()
+}
+
+fn to_json(value: &impl Serialize) -> String {
+    serde_json::to_string(value).expect("strings and numbers are always JSON")
+}
+
+/// The harness, and the engine's limits on memory and interrupts.
+#[wasm_bindgen(js_name = engineSetup)]
+pub fn engine_setup() -> String {
+    let (memory, interrupts) = (paxos_program::MEMORY, paxos_program::INTERRUPTS);
+    to_json(
+        &json!({"harness": paxos_program::harness(), "memory": memory, "interrupts": interrupts}),
+    )
+}
+
+/// A check in progress.
+#[wasm_bindgen]
+pub struct ProgramCheck(Check);
+
+#[wasm_bindgen]
+impl ProgramCheck {
+    /// Loads a program for a check.
+    #[wasm_bindgen(constructor)]
+    pub fn new(name: &str, text: &str, bounds: &str, engine: Function) -> Result<Self, JsValue> {
+        let bounds: Bounds = serde_json::from_str(bounds).map_err(|why| {
+            let why = why.to_string();
+            Error::new(&format!(
+                "invalid options: {}",
+                why.split(" at line ").next().unwrap_or_default()
+            ))
+        })?;
+        let file = ProgramFile::parse(name, text).map_err(thrown)?;
+        Check::start(file, bounds, Box::new(Hosted(engine)))
+            .map(Self)
+            .map_err(thrown)
+    }
+
+    /// Visits up to this many states, and returns whether the check has ended.
+    pub fn advance(&mut self, states: usize) -> Result<bool, JsValue> {
+        self.0.advance(states).map_err(thrown)
+    }
+
+    /// Ends the check where it is.
+    pub fn stop(&mut self) {
+        self.0.stop();
+    }
+
+    /// The figures so far.
+    pub fn progress(&self) -> String {
+        let progress = self.0.progress();
+        to_json(
+            &json!({"distinct": progress.distinct, "generated": progress.generated, "depth": progress.depth, "bytes": progress.bytes}),
+        )
+    }
+
+    /// The report and the counterexample's scenario, as a pair.
+    pub fn result(&mut self, seconds: f64) -> Result<String, JsValue> {
+        let report = self.0.report(seconds).map_err(thrown)?;
+        Ok(format!(
+            "[{},{}]",
+            to_json(&report),
+            report.scenario.as_deref().unwrap_or("null")
+        ))
+    }
+}
+
+/// A run in progress.
+#[wasm_bindgen]
+pub struct ProgramRun(Playback);
+
+#[wasm_bindgen]
+impl ProgramRun {
+    /// Loads a program for a run.
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        name: &str,
+        text: &str,
+        seed: Option<f64>,
+        max_events: Option<f64>,
+        engine: Function,
+    ) -> Result<Self, JsValue> {
+        let mut file = ProgramFile::parse(name, text).map_err(thrown)?;
+        if let Some(seed) = seed {
+            file.set_seed(seed as u64);
+        }
+        let program = file.load(Box::new(Hosted(engine))).map_err(thrown)?;
+        let max_events = max_events.map_or(Playback::EVENTS, |it| it as u64);
+        Playback::new(file, program, max_events)
+            .map(Self)
+            .map_err(thrown)
+    }
+
+    /// The events of the next step, or nothing at the end.
+    pub fn step(&mut self) -> Result<Option<String>, JsValue> {
+        Ok(self.0.step().map_err(thrown)?.as_ref().map(to_json))
+    }
+
+    /// How the run has ended.
+    pub fn summary(&self) -> String {
+        to_json(&self.0.summary())
+    }
+
+    /// The run as a file.
+    pub fn export(&self, format: &str) -> Result<String, JsValue> {
+        let file = self.0.export(format).map_err(thrown)?;
+        Ok(to_json(
+            &json!({"name": file.name, "mediaType": file.media_type, "text": file.text, "note": file.note}),
+        ))
+    }
+}

@@ -1,0 +1,9 @@
+//! Users' programs as a WebAssembly module of its own, so that nothing else downloads it. `www/program-jobs.js` drives it.
+
+#[cfg(target_arch = "wasm32")]
+mod bindings;
+
+fn main() {
+    #[cfg(not(target_arch = "wasm32"))]
+    println!("This is a JavaScript module: import program.js.");
+}

@@ -1,0 +1,112 @@
+//! `paxos run` for a user's program.
+
+use anstyle::Style;
+use paxos_playground::scenario::Limit;
+use paxos_playground::simulation::shorten_value;
+use paxos_program::{Playback, ProgramFile, QuickJs, Record, Summary};
+
+use super::screen::{ASIDE, BAD, GOOD, PLAIN, WARNING, errors, output};
+use super::status::Status;
+
+/// Loads a program for a run.
+pub fn start(
+    mut file: ProgramFile,
+    seed: Option<u64>,
+    limit: Option<Limit>,
+) -> Result<Playback, String> {
+    if let Some(seed) = seed {
+        file.set_seed(seed);
+    }
+    let program = file.load(QuickJs::start());
+    let events = limit.map_or(Playback::EVENTS, |limit| limit.events);
+    let playback = program.and_then(|program| Playback::new(file, program, events));
+    playback.map_err(|why| why.to_string())
+}
+
+/// Prints the events of a run, and then how it ended.
+pub fn run(mut playback: Playback, is_json: bool) -> Result<Status, String> {
+    let mut screen = output();
+    loop {
+        let records = match playback.step() {
+            Ok(Some(records)) => records,
+            Ok(None) => break,
+            // The events so far show how the run got to the error.
+            Err(error) => return screen.end().and(Err(error.to_string())),
+        };
+        for record in records {
+            match is_json {
+                true => screen.json(&record)?,
+                false => screen.pieces(&[
+                    (ASIDE, &format!("{:>7}  ", record.at)),
+                    (style(&record), &record.text),
+                ])?,
+            }
+        }
+    }
+    let summary = playback.summary();
+    match is_json {
+        true => screen.json(&summary)?,
+        false => closing_lines(&summary)
+            .into_iter()
+            .try_for_each(|line| screen.line(line))?,
+    }
+    screen.end()?;
+    match (&summary.limit, summary.met) {
+        (Some(limit), _) => limited(limit),
+        (None, true) => Ok(Status::AsExpected),
+        (None, false) => Ok(Status::NotAsExpected),
+    }
+}
+
+/// Says that a limit came before the end.
+pub fn limited(limit: &str) -> Result<Status, String> {
+    errors().line(format_args!(
+        "paxos: {limit} (raise the limit with --max-events)"
+    ))?;
+    Ok(Status::Incomplete)
+}
+
+fn style(record: &Record) -> Style {
+    match record.event {
+        "violated" => BAD,
+        "lost" | "crashed" | "cut" | "partitioned" | "refused" => WARNING,
+        _ if record.learned.is_some() => GOOD,
+        _ => PLAIN,
+    }
+}
+
+fn closing_lines(summary: &Summary) -> Vec<String> {
+    let learned = summary
+        .chosen
+        .as_ref()
+        .map(|value| format!("“{}”", shorten_value(value)));
+    let mut lines = vec![
+        String::new(),
+        format!("learned: {}", learned.as_deref().unwrap_or("nothing")),
+    ];
+    lines.extend(
+        summary
+            .violations
+            .iter()
+            .map(|it| format!("violated: {}", it.invariant.name())),
+    );
+    if let Some(limit) = &summary.limit {
+        lines.push(format!("incomplete: {limit}"));
+        return lines;
+    }
+    lines.extend(
+        summary
+            .next
+            .map(|next| format!("ended early: the next event was due at {next} ms")),
+    );
+    lines.extend(
+        summary
+            .never_sent
+            .iter()
+            .map(|it| format!("never sent: {it}")),
+    );
+    lines.extend(summary.missed.iter().map(|it| format!("missed: {it}")));
+    let expected = summary.violations.first().filter(|_| summary.met);
+    lines.extend(expected.map(|_| "as expected: the scenario shows this violation".into()));
+    lines
+}

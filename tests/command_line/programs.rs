@@ -1,0 +1,102 @@
+//! `run`, `check` and `export` with a user's program. `crates/program` tests the verdicts.
+
+use super::{lines, run};
+
+const PAXOS: &str = "examples/programs/paxos.js";
+
+fn own_value() -> String {
+    let source = std::fs::read_to_string(PAXOS).unwrap();
+    source.replace("highest ? highest.value : myValue", "myValue")
+}
+
+#[test]
+fn a_run_prints_messages_and_changed_variables() {
+    let (status, text, _) = run(&["run", PAXOS, "--seed", "3"], "");
+    assert!(
+        text.starts_with("      0  P runs propose(\"x\") (line 8): round = 1, ballot = 2,"),
+        "{text}"
+    );
+    assert!(status == 0 && text.contains("\nlearned: “"), "{text}");
+    assert_ne!(run(&["run", PAXOS, "--seed", "4"], "").1, text);
+    let events = lines(&run(&["run", PAXOS, "--json"], "").1);
+    assert_eq!(events[0]["changes"]["myValue"], "\"x\"");
+    assert_eq!(events.last().unwrap()["met"], true);
+}
+
+#[test]
+fn a_pass_says_what_it_has_not_covered() {
+    let (status, text, _) = run(&["check", PAXOS, "--proposals", "2"], "");
+    assert_eq!(status, 0);
+    assert!(
+        text.contains("Crashes were not checked.") && text.contains("need three proposals"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_saved_counterexample_replays() {
+    let saved = format!("{}/own-value.json", env!("CARGO_TARGET_TMPDIR"));
+    let (status, text, _) = run(&["check", "-", "--save", &saved], &own_value());
+    assert!(
+        status == 1 && text.contains("  18  line 48   L runs receiveAccepted("),
+        "{text}"
+    );
+    let (status, text, _) = run(&["run", &saved], "");
+    assert!(
+        status == 0 && text.contains("\nviolated: agreement\n"),
+        "{text}"
+    );
+    let report = &lines(&run(&["check", &saved, "--json"], "").1)[0];
+    assert_eq!(
+        (&report["property"], &report["steps"]),
+        (&"agreement".into(), &18.into())
+    );
+    assert!(
+        run(&["export", &saved, "--as", "html"], "")
+            .1
+            .contains("Prepare")
+    );
+}
+
+#[test]
+fn what_does_not_apply_is_refused() {
+    for (args, why) in [
+        (
+            &["check", PAXOS, "--ballots", "3"][..],
+            "--ballots needs Paxos's own rules",
+        ),
+        (
+            &["check", PAXOS, "--acceptors", "0"],
+            "--acceptors is 0, but must be from 1 to 9",
+        ),
+        (
+            &["check", PAXOS, "--property", "decides"],
+            "--property is \"decides\", but must be one of agreement,",
+        ),
+        (
+            &["check", "hello", "--crashes", "1"],
+            "--crashes requires a program",
+        ),
+        (
+            &["run", PAXOS, "--seeds", "1..9"],
+            "--seeds does not support programs",
+        ),
+        (
+            &["export", PAXOS, "--as", "tla"],
+            "tla needs the variables of Paxos",
+        ),
+    ] {
+        let (status, _, error) = run(args, "");
+        assert!(
+            status == 2 && error.starts_with(&format!("paxos: {why}")),
+            "{error}"
+        );
+    }
+}
+
+/// The module's tests compare their engine's run with this file.
+#[test]
+fn a_seed_gives_the_recorded_run() {
+    let events = run(&["run", PAXOS, "--seed", "3", "--json"], "").1;
+    expect_test::expect_file!["../programs/paxos-seed-3.jsonl"].assert_eq(&events);
+}
