@@ -13,6 +13,7 @@ const BUDGETS = [
   ['a minimal embed, until ready', 600_000, /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/],
   ['the model checker, loaded on first check', 480_000, /^(paxos_check(\.js|_bg\.wasm)|(checker|check|loader|search|team|team-member)\.js)$/],
   ['the core module, loaded on first export or trace', 890_000, /^(paxos_core(\.js|_bg\.wasm)|(conform|trace-input|core|loader|paxos_playground)\.js)$/],
+  ['the JavaScript engine, loaded with a program', 300_000, /^(quickjs\.wasm|program-engine\.js)$/],
   ['the embed script and preview', 7_500, /^(embed\.js|preview\.svg)$/],
   ['the article', 20_000, /^paxos-explained\./],
   ['the Multi-Paxos article', 8_000, /^paxos-log\./],

@@ -1,12 +1,12 @@
-// Bundles Mediabunny into film.js and gifenc into gif.js: the page loads nothing from elsewhere. It stands
+// Bundles each library into the file that uses it: the page loads nothing from elsewhere. It stands
 // after script/minify.mjs, which would take out whose work it is.
 //
-// esbuild and both libraries are in NPM_BUILD; script/bootstrap installs them, and script/env says
+// esbuild and the libraries are in NPM_BUILD; script/bootstrap installs them, and script/env says
 // where. Without them, as with `trunk build` alone, the page says that it cannot make videos.
 //
 // node script/bundle.mjs [FOLDER]
 
-import { readFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
@@ -16,11 +16,12 @@ import { folder } from './folder.mjs';
 const LIBRARIES = [
   ['film.js', 'Mediabunny', 'https://github.com/Vanilagy/mediabunny'],
   ['gif.js', 'gifenc', 'https://github.com/mattdesl/gifenc'],
+  ['program-engine.js', 'quickjs-emscripten-core', 'https://github.com/justjake/quickjs-emscripten'],
 ];
 
 const { NPM_BUILD } = process.env;
 if (!NPM_BUILD) {
-  console.log('Skipping video export: its tools were not found in NPM_BUILD, which script/build sets.');
+  console.log('Skipping video export and programs: their tools were not found in NPM_BUILD, which script/build sets.');
 } else for (const [name, library, source] of LIBRARIES) {
   const modules = join(NPM_BUILD, 'node_modules');
   const { version, license } = JSON.parse(readFileSync(join(modules, library.toLowerCase(), 'package.json'), 'utf8'));
@@ -40,4 +41,11 @@ if (!NPM_BUILD) {
     banner: { js: `/*! With ${library} ${version}, ${license}: ${source} */` },
     logLevel: 'warning',
   });
+}
+
+if (NPM_BUILD) {
+  const [engine, bindings] = ['quickjs.wasm', 'program-engine.js'].map(name => join(folder, name));
+  copyFileSync(join(NPM_BUILD, 'node_modules/@jitl/quickjs-ng-wasmfile-release-sync/dist/emscripten-module.wasm'), engine);
+  // The bindings never load this file, but a user's bundler looks for it.
+  writeFileSync(bindings, readFileSync(bindings, 'utf8').replaceAll('emscripten-module.wasm', 'quickjs.wasm'));
 }

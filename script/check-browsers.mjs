@@ -26,7 +26,8 @@ const ALLOWED = new Set(Object.values({
   'video export tests for VideoEncoder first': `VideoEncoder isConfigSupported EncodedVideoChunk EncodedAudioChunk
     OffscreenCanvas VideoFrame fullRange copyTo codedWidth codedHeight colorSpace transferToFixedLength aspectRatio
     frameRate encodeQueueSize resize`,
-  'an old feature has the same name': 'colorScheme error mediaType pause',
+  'an old feature has the same name': 'colorScheme error grow mediaType pause setStatus',
+  'the bindings of QuickJS supply it': 'dispose',
 }).flatMap(names => names.split(/\s+/)));
 
 /** The WebAssembly extensions that all of the oldest browsers have. */

@@ -5,7 +5,7 @@
 export const embedded = {};
 
 /**
- * @param {"core" | "checker"} program
+ * @param {"core" | "checker" | "program" | "engine"} program
  * @param {(options: { module_or_path: URL | Uint8Array }) => Promise<unknown>} init the module's bindings
  * @param {URL} wasm
  */

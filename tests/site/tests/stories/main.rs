@@ -48,6 +48,7 @@ mod predicting;
 mod presenting;
 mod previews;
 mod printing;
+mod programs;
 mod proposing;
 mod questions;
 mod reaching;

@@ -1,0 +1,39 @@
+//! A user's program in a browser's worker, under the page's content security policy.
+
+use std::time::Duration;
+
+use serde_json::json;
+use site_tests::story;
+
+const PAXOS: &str = include_str!("../../../../examples/programs/paxos.js");
+
+#[test]
+fn a_worker_checks_a_program_and_survives_a_bad_one() {
+    story(async |page| {
+        page.open("?scenario=hello").await;
+        let page = page.with_patience(Duration::from_secs(60));
+        let programs = json!([
+            "function propose() { for (;;); }",
+            "function propose() { propose(); }",
+            "function propose() { let list = [0]; for (;;) list = [...list, ...list]; }",
+            PAXOS.replace("highest ? highest.value : ", ""),
+        ]);
+        let results: Vec<String> = page
+            .ask_later(&format!(
+                "const done = arguments[arguments.length - 1];
+                import(new URL('program.js', document.baseURI)).then(({{ checkProgram }}) => Promise.all({programs}.map(
+                    source => checkProgram(source).then(it => `${{it.property}} ${{it.steps}}`, error => error.message),
+                ))).then(done, error => done([String(error)]));"
+            ))
+            .await;
+        let expected = [
+            "does not end",
+            "recursion is too deep",
+            "out of memory",
+            "agreement 18",
+        ];
+        for (result, expected) in results.iter().zip(expected) {
+            assert!(result.contains(expected), "{results:?}");
+        }
+    });
+}

@@ -1,0 +1,103 @@
+// @ts-check
+// Runs and checks a user's own algorithm. Importing this loads nothing else. program.d.ts has the types.
+
+/** How long a worker may take to obey a stop, in milliseconds, before it is terminated. */
+const PATIENCE = 2_000;
+
+/**
+ * @typedef {import('./program-jobs.js').Job} Job
+ * @typedef {(progress: object) => void} OnProgress
+ */
+
+/** A worker, and the function that ends it. */
+function startWorker() {
+  const { protocol, origin } = new URL(import.meta.url);
+  // Bundlers replace `import.meta.url` with a `file:` URL, and recognize a worker only in this exact form.
+  if (protocol === 'file:' || origin === globalThis.location?.origin) {
+    const worker = new Worker(new URL('program-worker.js', import.meta.url), { type: 'module' });
+    return { worker, end: () => worker.terminate() };
+  }
+  // A worker's script must have the page's origin, but may import from another one.
+  const source = `import ${JSON.stringify(new URL('program-worker.js', import.meta.url))};`;
+  const url = URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
+  const worker = new Worker(url, { type: 'module' });
+  return { worker, end: () => [worker.terminate(), URL.revokeObjectURL(url)] };
+}
+
+/**
+ * @param {Job} job
+ * @param {AbortSignal | undefined} signal
+ * @param {OnProgress} onProgress
+ * @returns {Promise<unknown>}
+ */
+function inWorker(job, signal, onProgress) {
+  const { worker, end } = startWorker();
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let timer;
+  const listening = new AbortController();
+  return new Promise((resolve, reject) => {
+    const stop = () => {
+      worker.postMessage({ stop: true });
+      timer = setTimeout(() => reject(signal?.reason), PATIENCE);
+    };
+    worker.addEventListener('error', ({ message }) => reject(new Error(`the worker for programs failed: ${message || 'it did not load'}`)));
+    worker.addEventListener('message', ({ data }) => {
+      if (data.progress) onProgress(data.progress);
+      if (data.error) reject(Object.assign(new Error(data.error.message), data.error.line && { line: data.error.line }));
+      if ('result' in data) resolve(data.result);
+    });
+    worker.postMessage({ job });
+    if (signal?.aborted) stop();
+    else signal?.addEventListener('abort', stop, { signal: listening.signal });
+  }).finally(() => {
+    clearTimeout(timer);
+    listening.abort();
+    end();
+  });
+}
+
+/**
+ * @param {Job['kind']} kind
+ * @param {unknown} program
+ * @param {Record<string, any> | undefined} given
+ * @param {OnProgress} onProgress
+ */
+async function start(kind, program, given, onProgress = () => {}) {
+  const { signal, name = 'program', ...options } = given ?? {};
+  if (typeof onProgress !== 'function') throw new TypeError('onProgress must be a function');
+  if (typeof program !== 'string' && (typeof program !== 'object' || program === null)) {
+    throw new TypeError('program must be source code, or a scenario with a program field');
+  }
+  for (const [key, value] of kind === 'check' ? [] : Object.entries(options)) {
+    if (value === undefined || (key === 'format' && kind === 'export')) continue;
+    if (!['seed', 'maxEvents'].includes(key)) throw new Error(`${key} is not an option; expected seed, maxEvents, name or signal`);
+    if (!Number.isSafeInteger(value) || value < 0) throw new Error(`${key} is ${String(value)}, but must be a whole number`);
+  }
+  const job = { kind, name: String(name), text: typeof program === 'string' ? program : JSON.stringify(program), options };
+  // Node.js has no such workers. A page never falls back to its own thread, which a program could block.
+  const result = typeof Worker === 'function'
+    ? await inWorker(job, signal, onProgress)
+    : await (await import('./program-jobs.js')).perform(job, { isStopped: () => signal?.aborted, onProgress });
+  if (kind !== 'check') signal?.throwIfAborted();
+  return result;
+}
+
+/**
+ * @param {unknown} program
+ * @param {Record<string, any>} [options]
+ * @param {OnProgress} [onProgress]
+ */
+export const checkProgram = (program, options, onProgress) => start('check', program, options, onProgress);
+
+/**
+ * @param {unknown} program
+ * @param {Record<string, any>} [options]
+ */
+export const runProgram = (program, options) => start('run', program, options);
+
+/**
+ * @param {unknown} program
+ * @param {string} format
+ * @param {Record<string, any>} [options]
+ */
+export const exportProgram = (program, format, options) => start('export', program, { ...options, format: String(format) });
