@@ -3,10 +3,11 @@
 //
 // node script/bench-traces.mjs PAXOS
 
-import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+
+import { measure } from './bench-process.mjs';
 
 const LINES = 1_000_000;
 
@@ -36,29 +37,6 @@ const SHAPES = {
   'the same, in random order': ['paxos', n => [n * 2_654_435_761 % 2 ** 32].flatMap(m => by('A', { step: 'accept', key: m, ballot: m, value: m }))],
 };
 
-/**
- * Runs the command. The peak memory is known only on Linux.
- *
- * @param {string} file
- * @returns {Promise<{ seconds: number, bytes: number, status: number | null }>}
- */
-function measure(file) {
-  const start = performance.now();
-  const child = spawn(process.argv[2], ['conform', file], { stdio: 'ignore' });
-  let bytes = 0;
-  const watch = setInterval(() => {
-    try {
-      bytes = Math.max(bytes, 1024 * Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))?.[1] ?? 0));
-    } catch {
-      clearInterval(watch);
-    }
-  }, 10);
-  return new Promise(resolve => child.on('exit', status => {
-    clearInterval(watch);
-    resolve({ seconds: (performance.now() - start) / 1000, bytes, status });
-  }));
-}
-
 const folder = mkdtempSync(join(tmpdir(), 'paxos-traces-'));
 try {
   for (const [shape, [protocol, round]] of Object.entries(SHAPES)) {
@@ -66,7 +44,7 @@ try {
     for (let n = 1; lines.length <= LINES; n += 1) lines.push(...round(n).map(line => JSON.stringify(line)));
     const file = join(folder, 'trace.jsonl');
     writeFileSync(file, `${lines.join('\n')}\n`);
-    const { seconds, bytes, status } = await measure(file);
+    const { seconds, bytes, status } = await measure(process.argv[2], ['conform', file]);
     console.log(`${shape}: ${seconds.toFixed(2)} s, ${Math.round(bytes / 1e6)} MB, exit ${status}`);
   }
 } finally {
