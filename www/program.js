@@ -42,7 +42,11 @@ function inWorker(job, signal, onProgress) {
     };
     worker.addEventListener('error', ({ message }) => reject(new Error(`the worker for programs failed: ${message || 'it did not load'}`)));
     worker.addEventListener('message', ({ data }) => {
-      if (data.progress) onProgress(data.progress);
+      try {
+        if (data.progress) onProgress(data.progress);
+      } catch (error) {
+        reject(error);
+      }
       if (data.error) reject(Object.assign(new Error(data.error.message), data.error.line && { line: data.error.line }));
       if ('result' in data) resolve(data.result);
     });
@@ -68,9 +72,10 @@ async function start(kind, program, given, onProgress = () => {}) {
   if (typeof program !== 'string' && (typeof program !== 'object' || program === null)) {
     throw new TypeError('program must be source code, or a scenario with a program field');
   }
-  for (const [key, value] of kind === 'check' ? [] : Object.entries(options)) {
-    if (value === undefined || (key === 'format' && kind === 'export')) continue;
-    if (!['seed', 'maxEvents'].includes(key)) throw new Error(`${key} is not an option; expected seed, maxEvents, name or signal`);
+  if (typeof program === 'string' && /^[\w./-]+\.(js|json)$/.test(program)) throw new TypeError('program must be the contents of a file, not its name');
+  for (const [key, value] of Object.entries(options)) {
+    if (value === undefined || (key === 'format' && kind === 'export') || (key === 'property' && kind === 'check')) continue;
+    if (kind !== 'check' && !['seed', 'maxEvents'].includes(key)) throw new Error(`${key} is not an option; expected seed, maxEvents, name or signal`);
     if (!Number.isSafeInteger(value) || value < 0) throw new Error(`${key} is ${String(value)}, but must be a whole number`);
   }
   const job = { kind, name: String(name), text: typeof program === 'string' ? program : JSON.stringify(program), options };

@@ -52,6 +52,11 @@ fn a_saved_counterexample_replays() {
         (&"agreement".into(), &18.into())
     );
     assert!(
+        run(&["check", &saved, "--save", &saved], "")
+            .2
+            .contains("would overwrite")
+    );
+    assert!(
         run(&["export", &saved, "--as", "html"], "")
             .1
             .contains("Prepare")

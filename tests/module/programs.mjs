@@ -44,5 +44,6 @@ test("wrong options are named", async () => {
   await assert.rejects(checkProgram(PAXOS, { ballots: 3 }), /unknown field `ballots`/);
   await assert.rejects(checkProgram(PAXOS, { crashes: 9 }), /crashes is 9/);
   await assert.rejects(runProgram(PAXOS, { seed: -1 }), /seed is -1/);
+  await assert.rejects(checkProgram(PAXOS, { crashes: NaN }), /crashes is NaN/);
   await assert.rejects(runProgram(7), TypeError);
 });

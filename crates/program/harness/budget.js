@@ -24,13 +24,15 @@ export const usage = {
   elements: 0,
   /** @type {number | undefined} */
   loopLine: undefined,
+  /** @type {{ value: unknown, line: number } | undefined} What the program has last thrown itself. */
+  thrown: undefined,
   /** @type {Refusal | undefined} */
   refusal: undefined,
 };
 
 export function resetUsage() {
   usage.iterations = usage.elements = 0;
-  usage.loopLine = usage.refusal = undefined;
+  usage.loopLine = usage.thrown = usage.refusal = undefined;
 }
 
 /**
@@ -60,6 +62,16 @@ export function countIteration(line) {
   usage.loopLine = line;
   if (++usage.iterations <= ITERATIONS) return;
   refuse(`this loop does not end within ${ITERATIONS} iterations. A handler cannot wait: store what you have, return, and continue when the next message arrives`, line);
+}
+
+/**
+ * Runs in each of the program's `throw` statements.
+ * @param {number} line
+ * @param {unknown} value
+ */
+export function noteThrow(line, value) {
+  usage.thrown = { value, line };
+  return value;
 }
 
 /**

@@ -59,15 +59,22 @@ function checkSyntax(node) {
 }
 
 /**
- * Whether code turns an object into text, or picks an element of a collection by its position.
+ * Whether code may see the order within a Set, a Map or an object.
  * @param {Node} node
+ * @param {Node} parent
+ * @param {boolean} hasCollections whether the program mentions Set or Map
  */
-function revealsOrder(node) {
-  const isListed = (/** @type {Node} */ part) => part.elements?.[0]?.type === 'SpreadElement'
-    || (part.type === 'CallExpression' && /^(from|keys|values|entries)$/.test(part.callee.property?.name));
-  if (node.type === 'VariableDeclarator') return node.id.type === 'ArrayPattern' && node.init && (isListed(node.init) || (node.init.type === 'Identifier' && node.id.elements.length === 1));
-  if (node.type !== 'MemberExpression') return false;
-  return (node.object.name === 'JSON' && node.property.name === 'stringify') || ((node.computed || /^(at|next|pop|shift)$/.test(node.property.name)) && isListed(node.object));
+function revealsOrder(node, parent, hasCollections) {
+  const method = node.callee?.property?.name, owner = node.callee?.object?.name;
+  if (node.type === 'ForInStatement' || (owner === 'JSON' && method === 'stringify')) return true;
+  if (/^(length|every|some|includes|filter|max|min)$/.test((parent.property ?? parent.callee?.property)?.name)) return false;
+  if (owner === 'Object') return /^(keys|values|entries)$/.test(method);
+  if (!hasCollections) return false;
+  const listed = node.type === 'ForOfStatement' ? node.right
+    : node.id?.type === 'ArrayPattern' ? node.init
+      : node.type === 'ArrayExpression' ? node.elements.find((/** @type {Node} */ item) => item?.type === 'SpreadElement')?.argument
+        : method === 'from' ? node.arguments[0] : /^(forEach|next)$/.test(method) && node.callee.object;
+  return Boolean(listed) && !CONTRACT.includes(listed.name);
 }
 
 /**
@@ -100,6 +107,7 @@ function instrument(source, tree, { captured, free }) {
   const functions = [];
   /** @type {number | undefined} */
   let orderLine;
+  const hasCollections = free.some(({ node }) => node.name === 'Set' || node.name === 'Map');
   const sends = new Set(free.filter(({ node, parent }) => node.name === 'send' && parent.callee === node).map(({ parent }) => parent));
   /** @type {(at: number, text: string) => { text: string }} */
   const insert = (at, text) => insertions[insertions.push({ at, text }) - 1];
@@ -108,7 +116,7 @@ function instrument(source, tree, { captured, free }) {
   const visit = (node, parent) => {
     const { line } = node.loc.start;
     checkSyntax(node);
-    if (revealsOrder(node)) orderLine ??= line;
+    if (revealsOrder(node, parent, hasCollections)) orderLine ??= line;
     if (sends.has(node) && (parent.init === node || parent.object === node || (parent.type === 'AssignmentExpression' && parent.right === node))) {
       refuse(`\`send\` returns nothing, because a reply is another message. ${REPLY}`, line);
     }
@@ -117,6 +125,7 @@ function instrument(source, tree, { captured, free }) {
     const isBareBody = parent.body === node && parent.expression === true;
     if (isLoopBody) insert(node.start, `{__paxos.countIteration(${parent.loc.start.line});`);
     if (isBareBody) insert(node.start, '(');
+    if (parent.type === 'ThrowStatement') insert(node.start, ` __paxos.noteThrow(${line}, (`);
     const opening = isArrow ? insert(node.start, '') : undefined;
     const usesThis = children(node).map(child => visit(child, node)).includes(true);
     if (isFunction(node) || isClass(node)) {
@@ -129,6 +138,7 @@ function instrument(source, tree, { captured, free }) {
       insert(node.end, ')');
     }
     if (isLoopBody) insert(node.end, '}');
+    if (parent.type === 'ThrowStatement') insert(node.end, '))');
     if (parent === tree) {
       const classes = (node.declarations ?? [node]).filter((/** @type {Node} */ part) => isClass(part.init ?? part) && part.id.name);
       for (const { id } of classes) insert(node.end, `;__paxos.noteClass("${id.name}", ${id.name});`);

@@ -5,7 +5,7 @@
 // functions, prototypes, and the receivers of bound and arrow functions. Those are *pinned*: they keep their identity,
 // and their contents are replaced, or else they are frozen.
 
-import { countIteration, Refusal, refuse, usage } from './budget.js';
+import { countIteration, noteThrow, Refusal, refuse, usage } from './budget.js';
 import { ARRAY, builtInLayouts, Decoder, Encoder, OBJECT, PINNED, Unstorable, unstorable } from './codec.js';
 import { boundParts, defineProperty, freeze, getPrototypeOf, intrinsics, isObject, keys, ownKeys, properties, setPrototypeOf } from './realm.js';
 import { className, show } from './show.js';
@@ -52,6 +52,7 @@ export class Instance {
     const classes = new Set();
     const hooks = {
       countIteration,
+      noteThrow,
       noteClass: (/** @type {string} */ name, /** @type {Function} */ { prototype }) => {
         classes.add(`${name}.prototype`);
         for (const [object, wanted] of waiting) if (wanted === `${name}.prototype`) setPrototypeOf(object, prototype);
@@ -175,7 +176,7 @@ export class Instance {
     try {
       for (; index < count; index++) {
         const value = state[index];
-        if (value === null || value === 0) continue;
+        if (value === null) continue;
         state[index] = encoder.value(value, 0);
         if (typeof value !== 'number') encoder.charge(0);
       }

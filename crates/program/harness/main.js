@@ -86,9 +86,13 @@ effects.console = { log, debug: log, info: log, warn: log, error: log, table: lo
  */
 function fail(error, line) {
   if (usage.refusal) throw usage.refusal;
-  refuseIfExhausted(error, line);
-  const text = error instanceof Error ? `${error.name}: ${error.message}` : `uncaught ${show(error)}`;
-  reply.failure ??= { property: 'exception', text, line: lineOf(error) };
+  const thrownAt = usage.thrown?.value === error ? usage.thrown?.line : undefined;
+  if (!thrownAt || error !== null) refuseIfExhausted(error, line);
+  let text = error instanceof Error ? `${error.name}: ${error.message}` : `uncaught ${show(error)}`;
+  if (!thrownAt && /read-only|not extensible|could not delete/.test(text)) {
+    text += '. Constants, functions, prototypes, built-ins and the arrays of names cannot change: use a variable or a copy';
+  }
+  reply.failure ??= { property: 'exception', text, line: thrownAt ?? lineOf(error) };
 }
 
 /**
@@ -186,5 +190,13 @@ export function answer(request) {
     if (!(error instanceof Refusal)) usage.refusal ??= new Refusal(`the program's state cannot be stored (${error}). Use plain data`, lineOf(error));
   }
   if (usage.refusal) reply = { refusal: usage.refusal, unhandled: reply.unhandled };
-  return JSON.stringify(reply);
+  const json = JSON.stringify(reply);
+  if (!json.includes('\\ud')) return json;
+  // An encoded value may hold half of a surrogate pair, but a text for people may not.
+  const isEncoded = (/** @type {string} */ key) => key === 'state' || key === 'args' || key === 'value';
+  /** @type {(part: any) => any} */
+  const repair = part => typeof part === 'string' ? part.replace(/\p{Surrogate}/gu, '\ufffd')
+    : Array.isArray(part) ? part.map(repair)
+      : part && typeof part === 'object' ? Object.fromEntries(Object.entries(part).map(([key, it]) => [key, isEncoded(key) ? it : repair(it)])) : part;
+  return JSON.stringify(repair(reply));
 }

@@ -33,6 +33,9 @@ export function compare(a, b) {
   return a < b ? -1 : Number(a > b);
 }
 
+/** Sorts texts, by their leading numbers if they have any. */
+const inOrder = (/** @type {string[]} */ texts) => texts.sort((a, b) => parseFloat(a) - parseFloat(b) || (a < b ? -1 : Number(a > b)));
+
 /**
  * @param {unknown} root
  * @param {boolean} isBrief whether to leave out quotes and the names of classes and fields, for pictures
@@ -54,8 +57,8 @@ export function show(root, isBrief = false) {
     const names = keys(value);
     const isList = Array.isArray(value) && names.length === value.length;
     const items = [
-      ...value instanceof Set ? [...value].map(write).sort() : [],
-      ...value instanceof Map ? [...value].map(([key, item]) => `${write(key)} => ${write(item)}`).sort() : [],
+      ...value instanceof Set ? inOrder([...value].map(write)) : [],
+      ...value instanceof Map ? inOrder([...value].map(([key, item]) => `${write(key)} => ${write(item)}`)) : [],
       ...isList ? value.map(write) : names.sort().map(key => label(key) + write(own(value, key))),
     ];
     enclosing.pop();

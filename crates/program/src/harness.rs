@@ -40,7 +40,7 @@ pub enum Input<'a> {
     Restart,
 }
 
-/// A message's handler, as an index into [`Program::handlers`], and its encoded arguments.
+/// A message's handler, as an index into the program's handlers, and its encoded arguments.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Payload {
     /// The handler.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use paxos_sim::base::{
     Amnesia, Durable, Phrase, ProcessId, Roles, Token, Value, Vocabulary, Vote, phrase, shorten,
+    shorten_name,
 };
 use paxos_sim::protocol::single::Learner;
 use paxos_sim::protocol::{
@@ -155,8 +156,9 @@ impl Step {
     /// What the step changed and learned, or why it failed.
     pub fn effects(&self) -> Vec<String> {
         let changes = self.changes.iter();
-        let changes = changes
-            .map(|(name, text)| format!("{} = {}", shorten(name, SHOWN), shorten(text, SHOWN)));
+        let changes = changes.map(|(name, text)| {
+            format!("{} = {}", shorten(name, SHOWN), shorten_name(text, SHOWN))
+        });
         let changes = Some(Vec::from_iter(changes).join(", ")).filter(|it| !it.is_empty());
         let learns = self.outcome.learns.iter();
         let learns = learns.map(|it| format!("learns {}", shorten(&it.text, SHOWN)));

@@ -45,7 +45,9 @@ const WITH_GROWTH: (u64, u64) = (400_000, 20_000);
 const DEPTH_WITH_GROWTH: u32 = 100;
 /// The most states and engine calls of a check, unless the user sets a limit.
 const STATES: u64 = 8_000_000;
-const CALLS: u64 = 1_000_000;
+const CALLS: u64 = 300_000;
+/// The further calls for a search with shallow closures.
+const SHALLOW_CALLS: u64 = 100_000;
 /// The retries that a proposer gets beyond the number of proposals. Paxos needs one, to outbid them all.
 const SPARE_RETRIES: u32 = 2;
 /// The default limit on memory, in MiB.
@@ -194,6 +196,11 @@ impl Check {
                 Err(Halt::Pause | Halt::Limit) if self.space.growth.is_some() => {
                     self.end(Some(Limit::Growth))
                 }
+                Err(Halt::Pause)
+                    if !self.space.is_shallow && matches!(self.stage, Stage::Safety(_)) =>
+                {
+                    self.space.is_shallow = true
+                }
                 Err(Halt::Pause) => self.end(Some(Limit::Calls)),
                 Err(Halt::Limit) => self.end(Some(Limit::Recovery)),
                 Err(Halt::Rejected(error)) => return Err(error),
@@ -205,7 +212,10 @@ impl Check {
     fn most_calls(&self) -> u64 {
         match self.bounds.max_states {
             Some(_) => u64::MAX,
-            None => self.growth_ends.map_or(CALLS, |(_, calls)| calls),
+            None => self.growth_ends.map_or(
+                CALLS + u64::from(self.space.is_shallow) * SHALLOW_CALLS,
+                |(_, calls)| calls,
+            ),
         }
     }
 
@@ -245,7 +255,8 @@ impl Check {
         } else if progress.bytes >> 20 >= self.bounds.max_memory.unwrap_or(MEMORY) {
             self.end(Some(Limit::Memory));
         } else if self.task.step(&mut self.space)? {
-            self.end(self.space.is_truncated.then_some(Limit::Growth));
+            let truncated = self.space.is_truncated.then_some(Limit::Growth);
+            self.end(truncated.or(self.space.is_shallow.then_some(Limit::Calls)));
         }
         Ok(())
     }

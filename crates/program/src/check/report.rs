@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::machine::Halt;
 use super::task::Counterexample;
-use super::{Check, Limit, SPARE_RETRIES, Stage, WITH_GROWTH, replay};
+use super::{CALLS, Check, Limit, SPARE_RETRIES, Stage, WITH_GROWTH, replay};
 use crate::error::ProgramError;
 use crate::file::ProgramFile;
 use crate::playback::Playback;
@@ -136,7 +136,7 @@ impl Check {
             generated: progress.generated,
             depth: self.exhausted.unwrap_or(progress).depth,
             within: limit
-                .filter(|_| !self.is_greedy)
+                .filter(|_| !self.is_greedy && !self.space.is_shallow && !self.space.is_truncated)
                 .map(|_| self.exhausted.unwrap_or(progress).depth.saturating_sub(2)),
             frontier: progress.frontier,
             calls: self.space.machine.calls(),
@@ -253,7 +253,7 @@ impl Check {
             Limit::Memory => ("max-memory", "max-memory was reached".into()),
             Limit::Calls => (
                 "max-calls",
-                format!("the handlers were called {} times", self.most_calls()),
+                format!("the processes have too many states for {CALLS} handler calls"),
             ),
             Limit::Growth => (
                 "growth",
@@ -287,7 +287,7 @@ impl Check {
             None if self.proposals() < 3 => {
                 advice.push("several real bugs need three proposals: check those too".into())
             }
-            None | Some(Limit::Stopped) => {}
+            None => {}
             Some(_) if self.space.growth.is_some() => {
                 advice.push("messages are duplicated without limit: keep a Set of senders, not a counter or a list".into());
                 advice.push(

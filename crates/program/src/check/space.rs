@@ -20,6 +20,9 @@ const REPEATS: usize = 32;
 /// The most states of a closure once a variable is unbounded. Further steps are left to the search, which is lazy.
 const CLOSURE_WITH_GROWTH: usize = 32;
 
+/// The states of a closure that are expanded once calls are scarce. That covers any four of nine messages.
+const SHALLOW_CLOSURE: usize = 600;
+
 /// The inputs of consecutive steps of one process.
 pub type Path = Box<[u32]>;
 
@@ -62,6 +65,8 @@ pub struct Space {
     pub growth: Option<String>,
     /// Whether a step was left out because its state is too large.
     pub is_truncated: bool,
+    /// Whether closures are cut short to save calls. A search then finds some violations, but proves nothing.
+    pub is_shallow: bool,
     keeps_waiting: bool,
     bytes: u64,
 }
@@ -105,6 +110,7 @@ impl Space {
             closures: Vec::new(),
             growth: None,
             is_truncated: false,
+            is_shallow: false,
             keeps_waiting,
             bytes: 0,
         }
@@ -252,7 +258,9 @@ impl Space {
         while let Some(&Entry {
             local: (state, learned),
             ..
-        }) = tree.get(index)
+        }) = tree
+            .get(index)
+            .filter(|_| !self.is_shallow || index < SHALLOW_CLOSURE)
         {
             for &input in inputs {
                 let effect = match self.machine.step(state, input) {

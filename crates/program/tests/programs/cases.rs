@@ -105,14 +105,20 @@ fn a_limit_leaves_the_check_incomplete_and_says_what_was_covered() {
 #[test]
 fn a_line_that_may_rely_on_the_order_of_insertion_gets_a_warning() {
     let warning = |code: &str| {
-        check(&format!("function propose(seen) {{\n{code} }}"), &json!({}))
-            .unwrap()
-            .about
-            .warning
+        check(
+            &format!("function propose(seen) {{ new Set();\n{code} }}"),
+            &json!({}),
+        )
+        .unwrap()
+        .about
+        .warning
     };
     for code in [
         "const [first] = seen",
         "[...seen][0]",
+        "for (const first of seen) break",
+        "[...seen].find(Boolean)",
+        "seen.forEach?.(Boolean)",
         "JSON.stringify(seen)",
         "const [a, b] = Object.values(seen)",
     ] {
@@ -123,5 +129,8 @@ fn a_line_that_may_rely_on_the_order_of_insertion_gets_a_warning() {
             "{code}"
         );
     }
-    assert_eq!(warning("[...seen].sort()[0]; [...seen].length"), None);
+    assert_eq!(
+        warning("for (const name of acceptors) [...seen].length"),
+        None
+    );
 }

@@ -97,6 +97,11 @@ fn bounds(request: &Request) -> Result<Bounds, String> {
 pub fn check(file: ProgramFile, request: &Request) -> Result<Status, String> {
     let said =
         |error: ProgramError| format!("{}{error}", if error.file.is_empty() { "--" } else { "" });
+    let real = |path: &Path| path.canonicalize().ok();
+    let target = request.save.as_deref().and_then(real);
+    if target.is_some() && target == request.source.as_deref().and_then(real) {
+        return Err("--save would overwrite the program: choose another file".into());
+    }
     let begun = Instant::now();
     let mut check = Check::start(file, bounds(request)?, QuickJs::start()).map_err(said)?;
     explore(&mut check, &request.how)?;
@@ -129,14 +134,19 @@ fn words(report: &Report, saved: Option<&Path>) -> String {
         ("termination", _) | (_, 1) => "one proposal".into(),
         (_, most) => format!("up to {most} proposals"),
     };
-    let _ = match (report.steps, &report.limit_says, &report.vacuous) {
+    let length = |steps| format!("{steps} step{}", if steps == 1 { "" } else { "s" });
+    let _ = match (
+        report.steps.map(length),
+        &report.limit_says,
+        &report.vacuous,
+    ) {
         (Some(steps), None, _) => writeln!(
             text,
-            "violated: {property}, in {steps} steps (the shortest counterexample with {proposals})"
+            "violated: {property}, in {steps} (the shortest counterexample with {proposals})"
         ),
         (Some(steps), Some(why), _) => writeln!(
             text,
-            "violated: {property}, in {steps} steps (there may be a shorter counterexample: {why})"
+            "violated: {property}, in {steps} (there may be a shorter counterexample: {why})"
         ),
         (None, Some(why), _) => {
             let within = report
