@@ -97,14 +97,5 @@ pub fn command(request: &Request) -> Result<Status, String> {
     // The result of a long search is printed even if it could not be saved.
     print(&text)?;
     saved.transpose()?;
-    Ok(status(report.verdict, report.vacuous.is_some()))
-}
-
-fn status(verdict: &str, is_vacuous: bool) -> Status {
-    match verdict {
-        _ if is_vacuous => Status::Incomplete,
-        "holds" | "reachable" => Status::AsExpected,
-        "violated" | "unreachable" => Status::NotAsExpected,
-        _ => Status::Incomplete,
-    }
+    Ok(Status::of_verdict(report.verdict, report.vacuous.is_some()))
 }

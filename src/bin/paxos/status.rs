@@ -6,3 +6,15 @@ pub enum Status {
     NotAsExpected = 1,
     Incomplete = 3,
 }
+
+impl Status {
+    /// The status of a check.
+    pub fn of_verdict(verdict: &str, is_vacuous: bool) -> Self {
+        match verdict {
+            _ if is_vacuous => Self::Incomplete,
+            "holds" | "reachable" => Self::AsExpected,
+            "violated" | "unreachable" => Self::NotAsExpected,
+            _ => Self::Incomplete,
+        }
+    }
+}

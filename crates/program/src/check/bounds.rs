@@ -3,7 +3,7 @@
 use paxos_sim::simulation::{Command, ProcessSpec};
 use serde::Deserialize;
 
-use super::PROCESSES;
+use super::machine::PROCESSES;
 use crate::error::ProgramError;
 use crate::file::{ProgramFile, VALUES, cluster};
 use crate::property::Property;

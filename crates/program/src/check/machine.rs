@@ -12,6 +12,9 @@ use crate::file::VALUES;
 use crate::harness::{Input, Payload, Program, State, Variable};
 use crate::property::Property;
 
+/// The most processes of a check.
+pub const PROCESSES: usize = 16;
+
 /// The inputs that are not messages. Any other input is an index into [`Machine::messages`].
 pub const PROPOSE: u32 = u32::MAX;
 pub const CRASH: u32 = u32::MAX - 1;

@@ -5,8 +5,9 @@ use paxos_sim::simulation::Fact;
 use serde::Serialize;
 
 use super::machine::Halt;
+use super::replay;
+use super::stages::{CALLS, Check, Limit, SPARE_RETRIES, Stage, WITH_GROWTH};
 use super::task::Counterexample;
-use super::{CALLS, Check, Limit, SPARE_RETRIES, Stage, WITH_GROWTH, replay};
 use crate::error::ProgramError;
 use crate::file::ProgramFile;
 use crate::playback::Playback;

@@ -5,8 +5,7 @@ use std::rc::Rc;
 use paxos_checker::checker::Progress;
 use paxos_sim::base::ProcessId;
 
-use super::PROCESSES;
-use super::machine::{CRASH, Halt, PROPOSE};
+use super::machine::{CRASH, Halt, PROCESSES, PROPOSE};
 use super::space::{Closure, Move, Space};
 use super::table::Table;
 

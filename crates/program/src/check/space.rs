@@ -11,7 +11,7 @@ use hashbrown::HashSet;
 use paxos_sim::base::ProcessId;
 
 use super::dominance::Outcome;
-use super::machine::{CRASH, Halt, Machine, PROPOSE};
+use super::machine::{CRASH, Halt, Machine, PROCESSES, PROPOSE};
 use super::table::Table;
 use crate::property::Property;
 
@@ -162,7 +162,7 @@ impl Space {
         [may_propose, may_crash, is_greedy]: [bool; 3],
     ) -> Result<Rc<Closure>, Halt> {
         let (count, index) = (nodes.len(), usize::from(process.0));
-        let mut key = [0; super::PROCESSES + 2];
+        let mut key = [0; PROCESSES + 2];
         (key[0], key[1]) = (
             nodes[index],
             u32::from(may_propose) + 2 * u32::from(may_crash) + 4 * u32::from(is_greedy),

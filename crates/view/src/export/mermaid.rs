@@ -15,9 +15,16 @@ use crate::view::description::Described;
 /// How many characters Mermaid reads unless it is told otherwise, as JavaScript counts them.
 const LIMIT: usize = 50_000;
 
+impl<P: Described> Transcript<'_, P> {
+    /// A Mermaid sequence diagram, and a warning if it is too long for Mermaid.
+    pub fn mermaid(&self) -> (String, Option<String>) {
+        write(self)
+    }
+}
+
 /// The diagram, and what there is to know about it.
 #[inline(never)]
-pub fn write<P: Described>(played: &Transcript<P>) -> (String, Option<String>) {
+fn write<P: Described>(played: &Transcript<P>) -> (String, Option<String>) {
     let diagram = diagram(played);
     let long = diagram.encode_utf16().count();
     if long <= LIMIT {

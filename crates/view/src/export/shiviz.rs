@@ -22,8 +22,18 @@ const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 /// How many events of each process are known, of those of which any is, in their order.
 type Clock = Vec<(ProcessId, u64)>;
 
+impl<P: Described> Transcript<'_, P> {
+    /// A log for ShiViz. With a configuration, `paxos conform` can validate it.
+    ///
+    /// # Errors
+    /// If it would be too long.
+    pub fn shiviz(&self, configuration: Option<Configuration>) -> Result<String, ExportError> {
+        write(self, configuration)
+    }
+}
+
 #[inline(never)]
-pub fn write<P: Described>(
+fn write<P: Described>(
     played: &Transcript<P>,
     first: Option<Configuration>,
 ) -> Result<String, ExportError> {

@@ -4,13 +4,9 @@ use std::ops::RangeInclusive;
 
 use crate::base::Phrase;
 use crate::protocol::Any;
-use crate::record::Configuration;
 use crate::scenario::Played;
 use crate::simulation::{Cluster, Event, Fact, Millis, Names, Setup};
 use crate::view::description::Described;
-
-use super::format::ExportError;
-use super::{mermaid, shiviz};
 
 /// The events of a run, and the cluster at its end.
 pub struct Transcript<'a, P: Described = Any> {
@@ -52,19 +48,6 @@ impl<'a, P: Described> Transcript<'a, P> {
             events,
             part,
         }
-    }
-
-    /// A Mermaid sequence diagram, and a warning if it is too long for Mermaid.
-    pub fn mermaid(&self) -> (String, Option<String>) {
-        mermaid::write(self)
-    }
-
-    /// A log for ShiViz. With a configuration, `paxos conform` can validate it.
-    ///
-    /// # Errors
-    /// If it would be too long.
-    pub fn shiviz(&self, configuration: Option<Configuration>) -> Result<String, ExportError> {
-        shiviz::write(self, configuration)
     }
 
     pub(super) fn setup(&self) -> &'a Setup {

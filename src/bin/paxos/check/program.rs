@@ -10,43 +10,10 @@ use paxos_program::{Bounds, Check, ProgramError, ProgramFile, QuickJs, Report};
 
 use super::explore::{Sliced, explore};
 use super::extension::ExtensionOptions;
-use super::{Request, status};
+use super::request::Request;
 use crate::file::save;
-use crate::options::{Parser, small};
 use crate::screen::print;
 use crate::status::Status;
-
-/// The bounds that only programs have.
-#[derive(clap::Args)]
-pub struct ProgramOptions {
-    /// number of proposers, each with a value of its own (default: 2)
-    #[arg(long, value_name = "n", value_parser = Parser::new(small))]
-    proposers: Option<u32>,
-    /// number of learners (default: 1)
-    #[arg(long, value_name = "n", value_parser = Parser::new(small))]
-    learners: Option<u32>,
-    /// calls of propose in all (default: 2, and then 3)
-    #[arg(long, value_name = "n", value_parser = Parser::new(small))]
-    proposals: Option<u32>,
-    /// crashes in all, each with its restart (default: 0)
-    #[arg(long, value_name = "n", value_parser = Parser::new(small))]
-    crashes: Option<u32>,
-}
-
-impl ProgramOptions {
-    /// The names of the options that were given.
-    pub fn given(&self) -> impl Iterator<Item = &'static str> {
-        let options = [
-            ("proposers", self.proposers),
-            ("learners", self.learners),
-            ("proposals", self.proposals),
-            ("crashes", self.crashes),
-        ];
-        options
-            .into_iter()
-            .filter_map(|(name, value)| value.map(|_| name))
-    }
-}
 
 impl Sliced for Check {
     fn advance(&mut self, states: usize) -> Result<bool, String> {
@@ -113,7 +80,7 @@ pub fn check(file: ProgramFile, request: &Request) -> Result<Status, String> {
         false => words(&report, saved.clone().and_then(Result::ok)),
     })?;
     saved.transpose()?;
-    Ok(status(report.verdict, report.vacuous.is_some()))
+    Ok(Status::of_verdict(report.verdict, report.vacuous.is_some()))
 }
 
 fn words(report: &Report, saved: Option<&Path>) -> String {

@@ -1,0 +1,302 @@
+//! Runs the searches of a check one after another, within its limits.
+
+use std::collections::VecDeque;
+
+use paxos_checker::checker::Progress;
+
+use super::bounds::{Bounds, Plan};
+use super::growth;
+use super::machine::{Halt, Machine};
+use super::recovery::Recovery;
+use super::safety::Safety;
+use super::search::{Rules, Search};
+use super::space::Space;
+use super::task::{Counterexample, Task};
+use super::termination::Termination;
+use crate::engine::Engine;
+use crate::error::ProgramError;
+use crate::file::ProgramFile;
+use crate::harness::Program;
+use crate::property::Property;
+
+/// A search that has this many states, or has made this many engine calls, is probed for growth.
+const PROBE_AFTER: (u64, u64) = (20_000, 5_000);
+/// The states and engine calls that a check may still use once something grows without bound.
+pub const WITH_GROWTH: (u64, u64) = (400_000, 20_000);
+/// The depth at which such a check ends in any case.
+const DEPTH_WITH_GROWTH: u32 = 100;
+/// The most states and engine calls of a check, unless the user sets a limit.
+const STATES: u64 = 8_000_000;
+pub const CALLS: u64 = 300_000;
+/// The further calls for a search with shallow closures.
+const SHALLOW_CALLS: u64 = 100_000;
+/// The retries that a proposer gets beyond the number of proposals. Paxos needs one, to outbid them all.
+pub const SPARE_RETRIES: u32 = 2;
+/// The default limit on memory, in MiB.
+const MEMORY: u64 = if cfg!(target_arch = "wasm32") {
+    1_024
+} else {
+    4_096
+};
+
+/// One of the searches that a check consists of, with its number of proposals.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Stage {
+    Safety(u32),
+    Termination,
+    Progress(u32),
+    /// Safety again, after proposers that retry by themselves have exhausted its budget. This time they get only as many
+    /// attempts as there are proposals, so the search goes deep but proves nothing.
+    FewRetries(u32),
+}
+
+/// Why a check has ended early.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Limit {
+    Stopped,
+    States,
+    Memory,
+    Calls,
+    Growth,
+    /// The search for a way to recover has exceeded its budget.
+    Recovery,
+}
+
+/// A check in progress. It does nothing until [`Check::advance`] is called.
+pub struct Check {
+    pub(super) file: ProgramFile,
+    bounds: Bounds,
+    pub(super) plan: Plan,
+    pub(super) space: Space,
+    pub(super) stage: Stage,
+    /// Whether the task only decides if there is a violation. If there is, another one looks for the shortest.
+    pub(super) is_greedy: bool,
+    task: Box<dyn Task>,
+    pending: VecDeque<Stage>,
+    /// The stages that have passed, and their figures.
+    pub(super) passed: Vec<(Stage, Progress)>,
+    is_probed: bool,
+    /// Whether the probe has found a process that sends ever new messages.
+    keeps_sending: bool,
+    /// The figures of the search that [`Stage::FewRetries`] follows.
+    pub(super) exhausted: Option<Progress>,
+    /// The states and calls at which the budget for growth ends.
+    growth_ends: Option<(u64, u64)>,
+    /// Whether a stage that has passed never saw the program learn.
+    pub(super) never_learns: bool,
+    pub(super) limit: Option<Limit>,
+    pub(super) found: Option<Counterexample>,
+    has_ended: bool,
+}
+
+impl Check {
+    /// Loads a program for a check.
+    ///
+    /// # Errors
+    /// If a bound is out of range, or the program cannot be loaded.
+    pub fn start(
+        file: ProgramFile,
+        bounds: Bounds,
+        engine: Box<dyn Engine>,
+    ) -> Result<Self, ProgramError> {
+        let plan = bounds.plan(&file)?;
+        let program = Program::load(&file.name, &file.source, &plan.processes, engine)?;
+        let wants = |property| plan.properties.contains(&property);
+        let mut space = Space::new(Machine::new(program.into()), wants(Property::Progress));
+        let mut pending = VecDeque::new();
+        for &proposals in &plan.proposals {
+            let is_first = pending.is_empty();
+            pending.push_back(Stage::Safety(proposals));
+            pending.extend(wants(Property::Progress).then_some(Stage::Progress(proposals)));
+            pending
+                .extend((is_first && wants(Property::Termination)).then_some(Stage::Termination));
+        }
+        let stage = pending.pop_front().expect("a plan has proposals");
+        Ok(Self {
+            is_greedy: true,
+            task: Self::task(stage, true, &plan, &mut space),
+            file,
+            bounds,
+            plan,
+            space,
+            stage,
+            pending,
+            passed: Vec::new(),
+            is_probed: false,
+            keeps_sending: false,
+            exhausted: None,
+            growth_ends: None,
+            never_learns: false,
+            limit: None,
+            found: None,
+            has_ended: false,
+        })
+    }
+
+    fn task(stage: Stage, is_greedy: bool, plan: &Plan, space: &mut Space) -> Box<dyn Task> {
+        let (Stage::Safety(proposals) | Stage::Progress(proposals) | Stage::FewRetries(proposals)) =
+            stage
+        else {
+            return Box::new(Termination::new(space));
+        };
+        let rules = Rules {
+            active: u32::MAX,
+            proposers: space.machine.proposers.iter().map(|id| 1 << id.0).sum(),
+            proposals,
+            crashes: plan.crashes,
+            attempts: (stage == Stage::FewRetries(proposals)).then_some(proposals as usize),
+            is_greedy,
+        };
+        let search = Search::from_start(space, rules);
+        match stage {
+            Stage::Progress(_) => Box::new(Recovery::new(search, space, proposals + SPARE_RETRIES)),
+            _ => Box::new(Safety::new(search, &plan.properties)),
+        }
+    }
+
+    /// Visits up to this many states, and returns whether the check has ended.
+    ///
+    /// # Errors
+    /// If a handler exceeds a budget or breaks the contract.
+    pub fn advance(&mut self, states: usize) -> Result<bool, ProgramError> {
+        let mut fuel = states / 8 + 100;
+        for _ in 0..states {
+            if self.has_ended {
+                break;
+            }
+            // One visit can need any number of calls, so the limit on them applies inside it.
+            let allowed =
+                usize::try_from(self.most_calls().saturating_sub(self.space.machine.calls()))
+                    .unwrap_or(usize::MAX);
+            let granted = fuel.min(allowed);
+            self.space.machine.fuel = granted;
+            let result = self.step();
+            fuel -= granted - self.space.machine.fuel;
+            match result {
+                Ok(()) => {}
+                Err(Halt::Pause) if granted < allowed => break,
+                Err(Halt::Pause | Halt::Limit) if self.space.growth.is_some() => {
+                    self.end(Some(Limit::Growth))
+                }
+                Err(Halt::Pause)
+                    if !self.space.is_shallow && matches!(self.stage, Stage::Safety(_)) =>
+                {
+                    self.space.is_shallow = true
+                }
+                Err(Halt::Pause) => self.end(Some(Limit::Calls)),
+                Err(Halt::Limit) => self.end(Some(Limit::Recovery)),
+                Err(Halt::Rejected(error)) => return Err(error),
+            }
+        }
+        Ok(self.has_ended)
+    }
+
+    fn most_calls(&self) -> u64 {
+        match self.bounds.max_states {
+            Some(_) => u64::MAX,
+            None => self.growth_ends.map_or(
+                CALLS + u64::from(self.space.is_shallow) * SHALLOW_CALLS,
+                |(_, calls)| calls,
+            ),
+        }
+    }
+
+    fn step(&mut self) -> Result<(), Halt> {
+        let (progress, calls) = (self.progress(), self.space.machine.calls());
+        let is_large = progress.distinct > PROBE_AFTER.0 || calls > PROBE_AFTER.1;
+        if let (Stage::Safety(proposals), None, true) =
+            (self.stage, &self.space.growth, is_large && !self.is_probed)
+        {
+            let growth = growth::find(&mut self.space, proposals)?;
+            (self.is_probed, self.keeps_sending) = (true, growth.is_some());
+            self.space.growth = growth.or(self.space.growth.take());
+        }
+        if self.is_greedy && (self.task.has_found() || self.space.growth.is_some()) {
+            self.found = self.task.counterexample(&mut self.space);
+            self.begin(self.stage, false);
+            return Ok(());
+        }
+        if self.space.growth.is_some() {
+            self.growth_ends
+                .get_or_insert((progress.distinct + WITH_GROWTH.0, calls + WITH_GROWTH.1));
+        }
+        let most_states = self
+            .bounds
+            .max_states
+            .or(self.growth_ends.map(|(states, _)| states));
+        if progress.distinct > most_states.unwrap_or(STATES).min(u64::from(u32::MAX / 2)) {
+            self.end(Some(
+                if self.bounds.max_states.is_some() || self.space.growth.is_none() {
+                    Limit::States
+                } else {
+                    Limit::Growth
+                },
+            ));
+        } else if self.space.growth.is_some() && progress.depth > DEPTH_WITH_GROWTH {
+            self.end(Some(Limit::Growth));
+        } else if progress.bytes >> 20 >= self.bounds.max_memory.unwrap_or(MEMORY) {
+            self.end(Some(Limit::Memory));
+        } else if self.task.step(&mut self.space)? {
+            let truncated = self.space.is_truncated.then_some(Limit::Growth);
+            self.end(truncated.or(self.space.is_shallow.then_some(Limit::Calls)));
+        }
+        Ok(())
+    }
+
+    /// Ends the current stage, and starts the next one if it has passed.
+    fn end(&mut self, limit: Option<Limit>) {
+        self.found = self
+            .task
+            .counterexample(&mut self.space)
+            .or(self.found.take());
+        self.has_ended = true;
+        if let (Stage::Safety(proposals), Some(Limit::Growth), None, true) =
+            (self.stage, limit, &self.found, self.keeps_sending)
+        {
+            (self.exhausted, self.growth_ends) = (Some(self.task.progress()), None);
+            return self.begin(Stage::FewRetries(proposals), false);
+        }
+        self.limit = limit.or(self.exhausted.map(|_| Limit::Growth));
+        if self.limit.is_some() || self.found.is_some() {
+            return;
+        }
+        self.never_learns |= !self.task.has_learned();
+        self.passed.push((self.stage, self.task.progress()));
+        if let Some(stage) = self.pending.pop_front() {
+            self.begin(
+                stage,
+                stage != Stage::Termination && self.space.growth.is_none(),
+            );
+        }
+    }
+
+    fn begin(&mut self, stage: Stage, is_greedy: bool) {
+        self.is_greedy = is_greedy;
+        (self.stage, self.task) = (
+            stage,
+            Self::task(stage, is_greedy, &self.plan, &mut self.space),
+        );
+        self.has_ended = false;
+    }
+
+    /// Ends the check where it is.
+    pub fn stop(&mut self) {
+        if !self.has_ended {
+            self.end(Some(Limit::Stopped));
+        }
+    }
+
+    /// The figures of all stages so far.
+    pub fn progress(&self) -> Progress {
+        let mut all = self.task.progress();
+        let earlier = self.passed.iter().filter(|(stage, _)| *stage != self.stage);
+        for passed in earlier.map(|(_, figures)| figures).chain(&self.exhausted) {
+            all.distinct += passed.distinct;
+            all.generated += passed.generated;
+            all.bytes = all.bytes.max(passed.bytes);
+        }
+        // Tables double when they grow, so they take up to twice what they hold.
+        all.bytes = 2 * (all.bytes + self.space.bytes());
+        all
+    }
+}
