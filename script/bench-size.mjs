@@ -14,6 +14,7 @@ const GROUPS = [
   ['a minimal embed, until ready', /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/],
   ['on the first check: the model checker and its worker', /^(paxos_check(\.js|_bg\.wasm)|(checker|check|loader|search|team|team-member)\.js)$/],
   ['on the first export or trace: the core module', /^(paxos_core(\.js|_bg\.wasm)|(conform|trace-input|core|loader|paxos_playground)\.js)$/],
+  ['with a program: the engine, and the simulator and checker for programs', /^(quickjs\.wasm|paxos_program(\.js|_bg\.wasm)|program(-\w+)?\.js)$/],
   ['for embedding: embed.js, preview.svg', /^(embed\.js|preview\.svg)$/],
   ['the article', /^paxos-explained\./],
 ];
