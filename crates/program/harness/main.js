@@ -59,7 +59,7 @@ const effects = {
   learn(/** @type {unknown} */ value) {
     if (!running) refuse('top-level code cannot learn. Call `learn` from a handler');
     if ((reply.learns ??= []).length === MESSAGES) refuse(`a handler can call \`learn\` at most ${MESSAGES} times`);
-    reply.learns.push({ value: running.copy(value, 'the learned value'), text: isDetailed ? show(value) : '' });
+    reply.learns.push({ value: running.copy(value, 'the learned value'), text: isDetailed ? show(value) : '', line: isDetailed ? lineOf() : undefined });
   },
   assert(/** @type {unknown} */ condition, /** @type {unknown} */ text = '') {
     if (condition) return;

@@ -1,7 +1,7 @@
 //! Exports a program's run.
 
 use paxos_view::export::{
-    ExportError, ExportFile, Film, Format, Transcript, figure_of_run, space_time_diagram, stem,
+    ExportError, ExportFile, Film, Format, Transcript, figure_of_program, space_time_diagram, stem,
 };
 
 use crate::error::ProgramError;
@@ -13,13 +13,26 @@ impl Playback {
     /// # Errors
     /// If the format is unknown or needs Paxos's own variables, or the run is too long for it.
     pub fn export(&self, format: &str) -> Result<ExportFile, ProgramError> {
+        self.export_with_link(format, None)
+    }
+
+    /// The same, and a figure links to the live run at this URL.
+    #[doc(hidden)]
+    pub fn export_with_link(
+        &self,
+        format: &str,
+        url: Option<&str>,
+    ) -> Result<ExportFile, ProgramError> {
         let failed = |why: ExportError| ProgramError::new("", None, why);
         let run = &self.run;
         let events = run.recorded().to_vec();
         let transcript = Transcript::new(run.title(), self.names(), run.cluster(), &events);
         let mut note = None;
         let (ending, media_type, text) = match Format::parse(format) {
-            _ if format == "html" => (".html", "text/html", figure_of_run(run).map_err(failed)?),
+            _ if format == "html" => {
+                let figure = figure_of_program(run, &self.file.source, url);
+                (".html", "text/html", figure.map_err(failed)?)
+            }
             Ok(Format::Svg) => (".svg", "image/svg+xml", space_time_diagram(run)),
             Ok(Format::SvgAnimated) => (
                 "-animated.svg",

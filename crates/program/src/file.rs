@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use paxos_scenario::scenario::fields::{Field, Read, one_of, quoted};
 use paxos_scenario::scenario::json::{self, Json, Node};
-use paxos_scenario::scenario::{Scenario, ScenarioError, limits};
+use paxos_scenario::scenario::{Scenario, ScenarioError, When, limits};
 use paxos_sim::base::Roles;
 use paxos_sim::protocol::Kind;
 use paxos_sim::simulation::ProcessSpec;
@@ -21,7 +21,7 @@ use crate::source;
 const PROCESSES: usize = 64;
 
 /// The fields of a scenario that describe Paxos's own rules, or that refer to its events.
-const BUILT_IN_ONLY: [&str; 10] = [
+const BUILT_IN_ONLY: [&str; 9] = [
     "protocol",
     "quorum",
     "rules",
@@ -30,7 +30,6 @@ const BUILT_IN_ONLY: [&str; 10] = [
     "workload",
     "window",
     "lease",
-    "notes",
     "narration",
 ];
 
@@ -269,6 +268,15 @@ fn check_supported(scenario: &Scenario) -> Result<(), String> {
         return Err(format!(
             "the processes of a program are {roles}, and none joins late"
         ));
+    }
+    if scenario
+        .notes
+        .iter()
+        .any(|note| !matches!(note.when, When::At(_)))
+    {
+        return Err(
+            "a note of a program needs `at`: `on` is only for the built-in protocols".into(),
+        );
     }
     for (_, command) in scenario.commands() {
         match command {

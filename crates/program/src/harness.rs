@@ -69,6 +69,15 @@ pub struct Learned {
     pub json: String,
     /// Its text, in a detailed step.
     pub text: String,
+    /// The line of the `learn`, in a detailed step.
+    pub line: Option<u32>,
+}
+
+impl Learned {
+    /// A string is itself, and any other value is its text.
+    pub fn value(&self) -> String {
+        serde_json::from_str(&self.json).unwrap_or_else(|_| self.text.clone())
+    }
 }
 
 /// An exception or a failed assertion.
@@ -162,6 +171,7 @@ struct RawSent {
 struct RawLearned {
     value: Box<RawValue>,
     text: String,
+    line: Option<u32>,
 }
 
 #[derive(Deserialize)]
@@ -379,6 +389,7 @@ impl Program {
             .extend(reply.learns.into_iter().map(|it| Learned {
                 json: it.value.get().into(),
                 text: it.text,
+                line: it.line,
             }));
         Ok(outcome)
     }

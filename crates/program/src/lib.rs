@@ -14,6 +14,7 @@ mod picture;
 mod playback;
 mod property;
 mod protocol;
+mod sandbox;
 mod source;
 
 pub use check::{Bounds, Check, Report};
@@ -25,3 +26,5 @@ pub use file::{ProgramFile, is_program};
 pub use harness::{Input, Outcome, Payload, Program, State};
 pub use playback::{Playback, Record, Summary};
 pub use property::Property;
+#[doc(hidden)]
+pub use sandbox::{Sandbox, import};

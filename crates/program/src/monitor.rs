@@ -24,6 +24,8 @@ pub struct Monitor {
     proposed: BTreeSet<String>,
     /// The first value that any process has learned.
     pub first: Option<(ProcessId, Learned)>,
+    /// The first value that differs from it.
+    pub second: Option<Learned>,
     /// The first value that each process has learned.
     pub learned: BTreeMap<ProcessId, Learned>,
     pub violations: Vec<Violation>,
@@ -67,6 +69,7 @@ impl Monitor {
                 self.report(Property::Validity, text, None);
             }
             if first.json != learned.json {
+                self.second.get_or_insert_with(|| learned.clone());
                 let (earlier, first) = (program.name(earlier), shorten(&first.text, 60));
                 let text = format!("{earlier} learned {first}, and now {name} learns {value}.");
                 self.report(Property::Agreement, text, None);

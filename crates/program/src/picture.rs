@@ -51,7 +51,11 @@ impl Described for Programmed {
 
     fn label(_: &Names<Self>, message: &Message, is_brief: bool) -> Phrase {
         let args = shorten(&message.brief, if is_brief { BRIEF } else { LONG });
-        phrase![format!("{} {args}", message.name).trim_end().to_owned()]
+        phrase![
+            format!("{} {args}", shorten(&message.name, LONG))
+                .trim_end()
+                .to_owned()
+        ]
     }
 
     fn outcome(cluster: &Cluster<Self>) -> Option<(String, bool)> {

@@ -106,11 +106,6 @@ pub struct Summary {
     pub met: bool,
 }
 
-/// A string is itself, and any other value is its text.
-fn value_of(learned: &Learned) -> String {
-    serde_json::from_str(&learned.json).unwrap_or_else(|_| learned.text.clone())
-}
-
 /// A run of a program.
 pub struct Playback {
     pub(crate) file: ProgramFile,
@@ -268,7 +263,7 @@ impl Playback {
                 step.error.clone().map_or(Ok(()), Err)?;
                 (record.handler, record.line) = step.handler.clone().unzip();
                 record.changes = step.changes.iter().cloned().collect();
-                record.learned = step.outcome.learns.last().map(value_of);
+                record.learned = step.outcome.learns.last().map(Learned::value);
                 logs = self.logs(*process, &step.outcome.logs);
             }
             Fact::Lost { envelope, why } => {
@@ -342,13 +337,13 @@ impl Playback {
         let (cluster, scenario, expect) =
             (self.run.cluster(), self.run.scenario(), &self.file.expect);
         let monitor = cluster.observer();
-        let chosen = monitor.first.as_ref().map(|(_, it)| value_of(it));
+        let chosen = monitor.first.as_ref().map(|(_, it)| it.value());
         let learners = cluster
             .processes()
             .filter(|(id, it)| it.up && cluster.roles(*id).learner);
         let learned = Vec::from_iter(learners.map(|(id, _)| Knowledge {
             process: self.program.name(id).into(),
-            value: monitor.learned.get(&id).map(value_of),
+            value: monitor.learned.get(&id).map(Learned::value),
         }));
         let shown = |value: &Option<String>| {
             value

@@ -51,7 +51,7 @@ pub struct Node {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
     kind: Kind,
-    payload: Payload,
+    pub payload: Payload,
     /// Its name, such as `Prepare`.
     pub name: Rc<str>,
     /// Its arguments as text.
@@ -65,7 +65,11 @@ pub struct Message {
 impl Message {
     /// The message as it is written, with at most so many characters of its arguments.
     pub fn label(&self, length: usize) -> String {
-        format!("{}({})", self.name, shorten(&self.args, length))
+        format!(
+            "{}({})",
+            shorten(&self.name, SHOWN),
+            shorten(&self.args, length)
+        )
     }
 }
 

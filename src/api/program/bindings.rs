@@ -1,7 +1,7 @@
 //! Runs and checks of programs for JavaScript. Options and results are JSON, as on the command line.
 
 use js_sys::{Error, Function, Reflect};
-use paxos_program::{Bounds, Check, Engine, Playback, ProgramError, ProgramFile};
+use paxos_program::{Bounds, Check, Engine, Playback, ProgramError, ProgramFile, Sandbox};
 use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
@@ -18,12 +18,13 @@ impl Engine for Hosted {
     }
 }
 
-/// An `Error`, with the program's `line` if it has one.
+/// An `Error`, with the program's `line` if it has one, and the `reason` without its location.
 fn thrown(error: ProgramError) -> JsValue {
     let thrown = Error::new(&error.to_string());
     if let Some(line) = error.line {
         let _ = Reflect::set(&thrown, &"line".into(), &line.into());
     }
+    let _ = Reflect::set(&thrown, &"reason".into(), &error.cause.into());
     thrown.into()
 }
 
@@ -128,10 +129,46 @@ impl ProgramRun {
     }
 
     /// The run as a file.
-    pub fn export(&self, format: &str) -> Result<String, JsValue> {
-        let file = self.0.export(format).map_err(thrown)?;
+    pub fn export(&self, format: &str, url: Option<String>) -> Result<String, JsValue> {
+        let file = self
+            .0
+            .export_with_link(format, url.as_deref())
+            .map_err(thrown)?;
         Ok(to_json(
             &json!({"name": file.name, "mediaType": file.media_type, "text": file.text, "note": file.note}),
         ))
+    }
+}
+
+/// Reads a program or its scenario as a document of the code editor.
+#[wasm_bindgen(js_name = importProgram)]
+pub fn import_program(name: &str, text: &str, engine: Function) -> Result<String, JsValue> {
+    let document = paxos_program::import(name, text, Box::new(Hosted(engine)));
+    Ok(document.map_err(thrown)?.to_string())
+}
+
+/// The sandbox of the code editor.
+#[wasm_bindgen]
+pub struct ProgramSandbox(Sandbox);
+
+#[wasm_bindgen]
+impl ProgramSandbox {
+    /// Loads a program for the processes of its scenario.
+    #[wasm_bindgen(constructor)]
+    pub fn new(scenario: &str, engine: Function) -> Result<Self, JsValue> {
+        Sandbox::open(scenario, Box::new(Hosted(engine)))
+            .map(Self)
+            .map_err(thrown)
+    }
+
+    /// Plays a list of actions, and describes the run.
+    pub fn play(&mut self, schedule: &str) -> Result<String, JsError> {
+        let schedule: Vec<serde_json::Value> = serde_json::from_str(schedule)?;
+        Ok(self.0.play(&schedule).to_string())
+    }
+
+    /// The links and messages after a step.
+    pub fn scene(&self, step: usize, geometry: &str) -> Result<String, JsValue> {
+        Ok(self.0.scene(step, geometry).map_err(thrown)?.to_string())
     }
 }

@@ -16,5 +16,5 @@ mod task;
 mod termination;
 
 pub use bounds::Bounds;
-pub use report::Report;
+pub use report::{Report, list};
 pub use stages::Check;

@@ -110,7 +110,7 @@ fn count(number: usize, one: &str, several: &str) -> String {
 }
 
 /// Such as "a, b and c".
-fn list(items: &[&str]) -> String {
+pub fn list(items: &[&str]) -> String {
     match items.split_last() {
         Some((last, [])) => (*last).into(),
         Some((last, others)) => format!("{} and {last}", others.join(", ")),

@@ -27,7 +27,7 @@ use crate::scenario::{Narration, Played, Scenario, limits};
 
 pub use figure::figure;
 #[doc(hidden)]
-pub use figure::figure_of_run;
+pub use figure::figure_of_program;
 pub use film::Film;
 pub use format::{ExportError, ExportFile, Format};
 pub use names::stem;

@@ -65,12 +65,36 @@ pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, E
     })
 }
 
-/// The figure of a run of any protocol, narrated by its key events.
+/// The figure of a program's run, with its source code below it, and a link if the live run has a URL.
 ///
 /// # Errors
 /// If the run is too long.
-pub fn figure_of_run<P: Described>(run: &Run<P>) -> Result<String, ExportError> {
-    Ok(html(&Script::of_run("html", run)?, run.title(), "").0)
+pub fn figure_of_program<P: Described>(
+    run: &Run<P>,
+    source: &str,
+    url: Option<&str>,
+) -> Result<String, ExportError> {
+    let link = url.map(|url| {
+        format!(
+            "<a href=\"{}\" target=\"_blank\" rel=\"noopener\">Edit the code</a>",
+            text(url)
+        )
+    });
+    let (file, _) = html(
+        &Script::of_run("html", run)?,
+        run.title(),
+        &link.unwrap_or_default(),
+    );
+    // Captions refer to line numbers. The figure must stay on one line for Markdown.
+    let lines = source.trim_end().lines().zip(1..);
+    let lines =
+        lines.map(|(line, number)| format!("{number:>3}  {}", text(&line.replace('\t', "  "))));
+    Ok(format!(
+        "{}<details open style=\"max-width:900px;margin:0 auto 1em\"><summary>The code</summary>\
+         <pre tabindex=\"0\" style=\"max-height:24em;overflow:auto\"><code>{}</code></pre></details>\n",
+        file.trim_end(),
+        Vec::from_iter(lines).join("&#10;")
+    ))
 }
 
 /// The figure's file, and when its first caption appears, in milliseconds.

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use crate::base::shorten;
 use crate::export::format::ExportError;
 use crate::export::names::put;
-use crate::history::{Run, Stops};
+use crate::history::{Position, Run, Stops};
 use crate::protocol::Any;
-use crate::scenario::{Played, ScenarioError};
+use crate::scenario::{Beat, Played, ScenarioError, When, reading};
 use crate::view::description::Described;
 
 use super::shooting::{Shooting, Shot};
@@ -52,13 +52,31 @@ impl Script {
 }
 
 impl<P: Described> Script<P> {
-    /// All that is recorded of a run, with a stop at each key event.
+    /// All that is recorded of a run, with a stop at each timed note, or else at each key event.
     pub fn of_run(format: &'static str, run: &Run<P>) -> Result<Self, ExportError> {
         check_length(format, run.recorded().len())?;
         let mut run = run.clone();
+        let mut stops = Stops::default();
+        for note in &run.scenario().clone().notes {
+            let When::At(at) = note.when else { continue };
+            run.seek(at);
+            let (Position { steps, time }, caption) =
+                (run.cursor(), [note.title.clone(), note.text.clone()]);
+            let beats = &mut Arc::make_mut(&mut stops.story).beats;
+            let beat = Beat {
+                note: beats.len(),
+                steps,
+                time,
+                about: Vec::new(),
+                reading: reading(&caption),
+            };
+            beats.insert(beats.partition_point(|it| it.steps <= steps), beat);
+            stops.captions.push(caption);
+        }
         run.seek_to(run.end());
-        let names = P::names(&run.scenario().setup, run.cluster());
-        let stops = run.with_key_events(Stops::default(), &names);
+        if stops.captions.is_empty() {
+            stops = run.with_key_events(stops, &P::names(&run.scenario().setup, run.cluster()));
+        }
         Ok(Self { run, stops })
     }
 

@@ -16,6 +16,6 @@ pub(crate) mod text;
 pub use annotations::Timer;
 pub use layout::{Extent, Layout};
 pub use losses::cross;
-pub use network::has_too_many_links;
+pub use network::{has_too_many_links, network};
 pub use stage::{Focus, Item, Layer, Scene, Stage};
 pub use text::tint;

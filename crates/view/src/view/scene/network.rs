@@ -35,6 +35,23 @@ pub fn has_too_many_links(setup: &Setup) -> bool {
     links > MOST
 }
 
+/// The boundary of a partition and the links, among processes that the caller has placed.
+#[doc(hidden)]
+pub fn network<P: Protocol>(
+    setup: &Setup,
+    cluster: &Cluster<P>,
+    frame: Frame,
+    figures: &[(Point, Shape)],
+) -> [Element; 2] {
+    let network = Network {
+        figures: figures.to_vec(),
+        ids: setup.ids().collect(),
+        inspected: None,
+        link: None,
+    };
+    network.draw(setup, cluster, frame).0
+}
+
 /// What the drawing of the network depends on, besides the scenario, the frame and the cuts.
 #[derive(Clone, PartialEq)]
 pub struct Network {
