@@ -4,8 +4,10 @@
 
 mod built_in;
 mod cases;
+mod catalog;
 mod reduction;
 mod runs;
+mod sandbox;
 
 use paxos_program::{Bounds, Check, Playback, ProgramError, ProgramFile, QuickJs, Report};
 use serde_json::Value;

@@ -1,0 +1,210 @@
+//! The editor's examples and exercises, each of which is a file in `examples/programs`.
+
+use std::fs;
+
+use paxos_program::{QuickJs, Report, Sandbox};
+use serde_json::{Value, json};
+
+use super::check;
+
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/programs");
+
+struct Entry {
+    id: String,
+    source: String,
+    fields: Value,
+}
+
+fn entries(folder: &str) -> Vec<Entry> {
+    let files = fs::read_dir(format!("{FOLDER}/{folder}")).unwrap();
+    let entry = |name: String| {
+        let id = name.strip_suffix(".js").filter(|id| !id.contains('.'))?;
+        let text = fs::read_to_string(format!("{FOLDER}/{folder}/{name}")).unwrap();
+        let (source, comment) = text.split_once("/* playground ").unwrap();
+        let fields = serde_json::from_str(comment.trim_end().trim_end_matches("*/")).unwrap();
+        Some(Entry {
+            id: id.into(),
+            source: source.into(),
+            fields,
+        })
+    };
+    let names = files.map(|file| file.unwrap().file_name().into_string().unwrap());
+    let mut entries = Vec::from_iter(names.filter_map(entry));
+    entries.sort_by_key(|it| it.fields["order"].as_u64());
+    assert!(entries.len() >= 5);
+    entries
+}
+
+fn solution(id: &str) -> String {
+    fs::read_to_string(format!("{FOLDER}/course/{id}.solution.js")).unwrap()
+}
+
+/// The first check that does not pass, as the editor grades.
+fn first_failure(source: &str, checks: &[Value]) -> Option<Report> {
+    let mut reports = checks.iter().map(|bounds| check(source, bounds).unwrap());
+    reports.find(|it| it.verdict != "holds" || it.vacuous.is_some())
+}
+
+fn violated(source: &str, checks: &[Value]) -> Option<&'static str> {
+    let report = first_failure(source, checks)?;
+    assert_eq!(report.verdict, "violated", "{report:?}");
+    Some(report.property)
+}
+
+fn checks_of(exercise: &Entry) -> &[Value] {
+    exercise.fields["checks"].as_array().unwrap()
+}
+
+fn exercise(id: &str) -> Entry {
+    entries("course")
+        .into_iter()
+        .find(|it| it.id == id)
+        .unwrap()
+}
+
+/// Checks with three proposals take seconds each, so the default suite keeps only those that find a bug.
+fn quick(checks: &[Value]) -> Vec<Value> {
+    let is_long_run = std::env::var_os("PAXOS_SEEDS").is_some();
+    checks
+        .iter()
+        .filter(|it| is_long_run || it["proposals"] != 3)
+        .cloned()
+        .collect()
+}
+
+#[test]
+fn each_example_passes_its_check_and_its_broken_twin_does_not() {
+    for Entry { id, source, fields } in entries("") {
+        let checks = [(2, "agreement"), (3, "agreement"), (2, "progress")].map(|(proposals, property)| {
+            json!({"proposals": proposals, "property": property, "acceptors": fields["acceptors"], "crashes": fields["crashes"]})
+        });
+        assert_eq!(
+            violated(&source, &quick(&checks)),
+            fields["violates"].as_str(),
+            "{id}"
+        );
+        let [old, new] = [0, 1].map(|index| fields["broken"][index].as_str().unwrap());
+        assert!(
+            source.matches(old).count() == 1 && !old.contains('\n'),
+            "{id}"
+        );
+        assert_eq!(
+            violated(&source.replace(old, new), &checks),
+            Some("agreement"),
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn each_example_has_a_narrated_run_that_skips_nothing() {
+    for Entry { id, source, fields } in entries("") {
+        let acceptors = &"ABCDEFG"[..fields["acceptors"].as_u64().unwrap_or(3) as usize];
+        let groups = [
+            ("PQ", "proposer"),
+            (acceptors, "acceptor"),
+            ("L", "learner"),
+        ];
+        let processes = groups.iter().flat_map(|(names, role)| {
+            names
+                .chars()
+                .map(move |id| json!({"id": id, "roles": [role]}))
+        });
+        let scenario =
+            json!({"version": 1, "program": source, "processes": Vec::from_iter(processes)});
+        let mut script = fields["script"].as_array().unwrap().clone();
+        let notes = script
+            .iter_mut()
+            .filter_map(|it| it.as_object_mut()?.remove("note"));
+        assert!(notes.count() >= 2, "{id}");
+        let run = Sandbox::open(&scenario.to_string(), QuickJs::start())
+            .unwrap()
+            .play(&script);
+        for step in run["steps"].as_array().unwrap() {
+            assert!(
+                step["isSkipped"] == false && step["violation"].is_null(),
+                "{id}: {step}"
+            );
+        }
+        let learned = if ["first-vote", "two-phase-commit"]
+            .iter()
+            .all(|it| *it != id)
+        {
+            json!("\"x\"")
+        } else {
+            Value::Null
+        };
+        assert_eq!(run["learned"], learned, "{id}");
+    }
+}
+
+#[test]
+fn each_exercise_starts_broken_and_its_solution_passes() {
+    let starts = [
+        "agreement",
+        "progress",
+        "agreement",
+        "agreement",
+        "agreement",
+        "termination",
+        "agreement",
+    ];
+    let course = entries("course");
+    assert_eq!(course.len(), starts.len());
+    for (exercise, property) in course.iter().zip(starts) {
+        let (id, checks) = (&exercise.id, checks_of(exercise));
+        assert_eq!(violated(&exercise.source, checks), Some(property), "{id}");
+        assert_eq!(violated(&solution(id), &quick(checks)), None, "{id}");
+        if let Some(outlook) = exercise.fields.get("outlook") {
+            assert!(
+                violated(&solution(id), &[outlook["check"].clone()]).is_some(),
+                "{id}"
+            );
+        }
+    }
+}
+
+#[test]
+fn no_exercise_is_passed_by_never_learning_or_by_learning_a_constant() {
+    for exercise in entries("course") {
+        for (cheat, property) in [
+            ("", "termination"),
+            ("learn('x')", "validity"),
+            ("learn('y')", "validity"),
+        ] {
+            let source = format!(
+                "function propose() {{ send(learners, 'Go'); }} function receiveGo() {{ {cheat} }}"
+            );
+            let report = first_failure(&source, checks_of(&exercise)).unwrap();
+            assert_eq!(
+                (report.verdict, report.property),
+                ("violated", property),
+                "{}",
+                exercise.id
+            );
+        }
+    }
+}
+
+#[test]
+#[ignore = "takes half a minute; the long random runs include it"]
+fn half_a_solution_does_not_pass() {
+    for (id, old, new) in [
+        (
+            "blog-post",
+            "promisedNumber = n; // The post leaves this out.",
+            "",
+        ),
+        ("duplicates", "n !== ballot || ", ""),
+        ("disk", "disk.round ??= 0", "disk.round = 0"),
+        ("disk", "disk.promised ??= 0", "disk.promised = 0"),
+    ] {
+        assert!(solution(id).contains(old), "{old}");
+        let source = solution(id).replace(old, new);
+        assert_eq!(
+            violated(&source, checks_of(&exercise(id))),
+            Some("agreement"),
+            "{id}: {old}"
+        );
+    }
+}
