@@ -14,6 +14,7 @@ const BUDGETS = [
   ['the model checker, loaded on first check', 480_000, /^(paxos_check(\.js|_bg\.wasm)|(checker|check|loader|search|team|team-member)\.js)$/],
   ['the core module, loaded on first export or trace', 890_000, /^(paxos_core(\.js|_bg\.wasm)|(conform|trace-input|core|loader|paxos_playground)\.js)$/],
   ['the JavaScript engine, loaded with a program', 300_000, /^(quickjs\.wasm|program-engine\.js)$/],
+  ['the code editor with the engine', 450_000, /^(code\.(js|css)|code-worker\.js|quickjs\.wasm)$/],
   ['the embed script and preview', 7_500, /^(embed\.js|preview\.svg)$/],
   ['the article', 20_000, /^paxos-explained\./],
   ['the Multi-Paxos article', 8_000, /^paxos-log\./],

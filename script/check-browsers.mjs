@@ -30,6 +30,12 @@ const ALLOWED = new Set(Object.values({
   'the bindings of QuickJS supply it': 'dispose',
 }).flatMap(names => names.split(/\s+/)));
 
+/** CodeMirror tests for the new ones among these names, and the others are its own. */
+const IN_CODEMIRROR = new Set(`editContext updateSelection targetTouches getComposedRanges updateRangeStart updateRangeEnd rangeStart
+  rangeEnd updateCharacterBounds getTextFormats underlineStyle underlineThickness updateSelectionBounds updateText isInputPending
+  timeRemaining captureStackTrace requestIdleCallback cancelIdleCallback minWidth minHeight marginLeft marginRight marginTop
+  marginBottom getViewport addElement closedBy isError getName move`.split(/\s+/));
+
 /** The WebAssembly extensions that all of the oldest browsers have. */
 const WASM = ['bulk-memory', 'multivalue', 'mutable-globals', 'nontrapping-float-to-int', 'reference-types', 'sign-ext'];
 
@@ -130,7 +136,7 @@ function inFile(file) {
 const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
   .filter(name => /\.(css|html|js|svg|wasm)$/.test(name) && !name.startsWith('node/'));
 for (const name of names) {
-  const features = new Set(inFile(join(folder, name)).filter(feature => !ALLOWED.has(feature)));
+  const features = new Set(inFile(join(folder, name)).filter(feature => !ALLOWED.has(feature) && !(name === 'code.js' && IN_CODEMIRROR.has(feature))));
   if (features.size === 0) continue;
   console.error(`error: ${name} uses what one of ${TARGET.join(', ')} lacks: ${[...features].join(', ')}`);
   process.exitCode = 1;

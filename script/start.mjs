@@ -56,6 +56,13 @@ addEventListener('beforeunload', leave);
     setTimeout(then, 2000);
   });
   const asked = new URLSearchParams(location.search);
+  if (asked.has('code')) {
+    if (!CSS.supports('selector(:has(a))')) await import('./legacy.js');
+    const { default: start } = await import('./code.js');
+    if (document.readyState === 'loading') await new Promise(then => addEventListener('DOMContentLoaded', then));
+    removeEventListener('beforeunload', leave);
+    return start();
+  }
   const needsTools = asked.getAll('controls').includes('full') || ['compare', 'goal', 'present'].some(name => asked.has(name));
   const isSmall = asked.has('embed') && !needsTools && !location.hash.includes('~');
   const wasm = fetch(isSmall ? './playground_embed_bg.wasm' : '${wasm}', { credentials: 'same-origin' });

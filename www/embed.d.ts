@@ -12,6 +12,8 @@ import type {
 export interface PaxosPlaygroundAttributes {
   /** The id of a built-in scenario. Default: `hello`. */
   scenario?: string;
+  /** Shows the code editor: with this example or exercise, or with the `<script type="text/plain">` inside the tag. */
+  code?: string;
   /** A link from *Share*: the full URL, or the part after the `#`. */
   link?: string;
   /** A rule to compare: shows the same run side by side, with the rule intact and broken. */
@@ -71,6 +73,20 @@ export interface PlaygroundState extends State {
   learned: string | null;
   /** @deprecated Use `violations[0].invariant`. */
   violation: Invariant | null;
+}
+
+/**
+ * What the methods of an element that shows code resolve to, in place of `PlaygroundState`. Its events have only `at`
+ * and: `event`, `text` and `process` (paxos:event); `process` and `value` (paxos:learned); `invariant` and `meaning`
+ * (paxos:violation).
+ */
+export interface ProgramState extends Pick<PlaygroundState, "playing" | "over" | "scenario"> {
+  /** The number of steps taken. */
+  now: number;
+  /** The code in the editor. */
+  source: string;
+  /** Values are given as text. */
+  processes: { name: string; up: boolean; learned: string | null; variables: Record<string, string> }[];
 }
 
 /** An event, in the module's format. */

@@ -97,7 +97,7 @@
   }
 
   class PaxosPlayground extends HTMLElement {
-    static observedAttributes = ['scenario', 'link', 'compare', 'base', 'controls', 'theme', 'speed', 'autoplay', 'predict'];
+    static observedAttributes = ['scenario', 'code', 'link', 'compare', 'base', 'controls', 'theme', 'speed', 'autoplay', 'predict'];
 
     #root = this.attachShadow({ mode: 'open' });
     /** The folder with the playground. */
@@ -302,7 +302,8 @@
       const scenario = this.getAttribute('scenario');
       const inside = this.#inside();
       if (embedded) ask('embed', inside !== null ? 'inline' : '');
-      if (scenario !== null && inside === null && !link) ask('scenario', scenario);
+      if (this.#hasCode()) ask('code', link ? 'link' : this.getAttribute('code') ?? '');
+      else if (scenario !== null && inside === null && !link) ask('scenario', scenario);
       if (this.hasAttribute('compare')) ask('compare', this.getAttribute('compare'));
       if (!embedded) return url.href;
       for (const name of ['controls', 'speed']) {
@@ -327,9 +328,14 @@
       return this.hasAttribute('compare') || (this.getAttribute('link') ?? '').includes('~');
     }
 
-    /** The scenario that is written inside, if one is. */
+    /** Whether it shows a program in the code editor. */
+    #hasCode() {
+      return this.hasAttribute('code') || /(^|#)js\./.test(this.getAttribute('link')) || /"program"\s*:/.test(this.#inside());
+    }
+
+    /** The scenario or program that is written inside, if one is. */
     #inside() {
-      const script = this.querySelector(':scope > script[type="application/json"]');
+      const script = this.querySelector(':scope > script:is([type="application/json"], [type="text/plain"])');
       return script && script.textContent;
     }
 
@@ -372,7 +378,7 @@
       const width = this.clientWidth;
       if (!this.#frame || !width) return;
       const asked = [this.getAttribute('controls'), this.#compares(), this.#asks()];
-      const height = Math.max(guess(width, ...asked), this.#told);
+      const height = this.#hasCode() ? 680 : Math.max(guess(width, ...asked), this.#told);
       for (const one of [this.#place, this.#frame]) one.style.setProperty('height', `${height}px`);
     }
 

@@ -17,15 +17,29 @@ const REPORT = 100;
 
 /** @type {WebAssembly.Module} */
 let quickjs;
-/** @param {{ module_or_path: URL | Uint8Array }} source */
+/** @param {{ module_or_path: URL | Uint8Array | WebAssembly.Module }} source */
 async function compileEngine({ module_or_path: source }) {
+  if (source instanceof WebAssembly.Module) return void (quickjs = source);
   const response = source instanceof URL ? await fetch(source) : undefined;
   if (response?.ok === false) throw new Error(`cannot load ${source}: status ${response.status}`);
   quickjs = await WebAssembly.compile(await response?.arrayBuffer() ?? /** @type {BufferSource} */ (source));
 }
 
-const core = loader('program', init, new URL('paxos_program_bg.wasm', import.meta.url));
+export const core = loader('program', init, new URL('paxos_program_bg.wasm', import.meta.url));
 const engine = loader('engine', compileEngine, new URL('quickjs.wasm', import.meta.url));
+
+/** @type {Promise<(request: string) => string> | undefined} */
+let nextEngine;
+const load = () => Promise.all([core.load(), engine.load()]);
+
+/** Starts the engine for the next program. An engine runs only one. */
+export const prepareEngine = () => nextEngine ??= load().then(() => startEngine(quickjs, JSON.parse(engineSetup())));
+
+export function takeEngine() {
+  const taken = prepareEngine();
+  nextEngine = undefined;
+  return taken;
+}
 
 /**
  * @param {any} check
@@ -54,9 +68,9 @@ async function finishCheck(check, caller, begun) {
 /**
  * @param {any} run
  * @param {Caller} caller
- * @param {string | undefined} format
+ * @param {{ format?: string, url?: string }} options
  */
-async function finishRun(run, caller, format) {
+async function finishRun(run, caller, { format, url }) {
   const events = [];
   let start = performance.now();
   for (let step; (step = core.guarded(() => run.step())) !== undefined;) {
@@ -69,7 +83,7 @@ async function finishRun(run, caller, format) {
   const end = JSON.parse(run.summary());
   if (format === undefined) return { events, end };
   if (end.limit) throw new Error(end.limit);
-  return JSON.parse(core.guarded(() => run.export(format)));
+  return JSON.parse(core.guarded(() => run.export(format, url)));
 }
 
 /**
@@ -79,14 +93,14 @@ async function finishRun(run, caller, format) {
  * @returns {Promise<unknown>}
  */
 export async function perform({ kind, name, text, options }, caller) {
-  await Promise.all([core.load(), engine.load()]);
+  await load();
   const begun = performance.now();
-  const call = await startEngine(quickjs, JSON.parse(engineSetup()));
+  const call = await takeEngine();
   const work = core.guarded(() => kind === 'check'
     ? new ProgramCheck(name, text, JSON.stringify(options), call)
     : new ProgramRun(name, text, options.seed, options.maxEvents, call));
   try {
-    return await (kind === 'check' ? finishCheck(work, caller, begun) : finishRun(work, caller, options.format));
+    return await (kind === 'check' ? finishCheck(work, caller, begun) : finishRun(work, caller, options));
   } finally {
     if (!core.isBroken()) work.free();
   }

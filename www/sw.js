@@ -30,6 +30,8 @@ const UPLOAD = 60_000;
 const NAMES = new Set(FILES.map(([name]) => name));
 /** The build tool puts a hash into the names of files that only a page of the same build asks for. */
 const HASHED = /-[0-9a-f]{8,}(_bg)?\.\w+$/;
+/** The code editor's files are cached only for readers who have opened it. */
+const EDITOR = /^(code[.-]|paxos_program|quickjs)/;
 const PREVIEW = /^scenario\/([\w-]+)(?:\.html)?$/;
 
 self.addEventListener('install', event => event.waitUntil(install()));
@@ -37,6 +39,7 @@ self.addEventListener('activate', event => event.waitUntil(takeOver()));
 self.addEventListener('message', event => {
   const { data, source } = event;
   if (data === 'renew') event.waitUntil(renew(source));
+  else if (data === 'editor') event.waitUntil(cacheEditor().catch(() => {}));
   else if (data?.build) event.waitUntil(meet(source, data.build));
 });
 
@@ -62,7 +65,8 @@ async function install() {
   const isNew = !(await caches.has(CACHE + BUILD));
   const cache = await caches.open(CACHE + BUILD);
   try {
-    await Promise.all(FILES.map(async ([name, hash]) => {
+    const hasEditor = await caches.match('./code.js');
+    await Promise.all(FILES.filter(([name]) => hasEditor || !EDITOR.test(name)).map(async ([name, hash]) => {
       const response = await download(name, hash);
       if (!response) throw new Error(`${name} is missing or of another build`);
       await cache.put(name, response);
@@ -75,6 +79,15 @@ async function install() {
   }
   await note('waiting', BUILD);
   await forget().catch(() => {});
+}
+
+/** Adds all of the code editor's files to this build's cache, or none of them. */
+async function cacheEditor() {
+  if (!await caches.has(CACHE + BUILD)) return;
+  const cache = await caches.open(CACHE + BUILD), files = FILES.filter(([name]) => EDITOR.test(name));
+  if ((await Promise.all(files.map(([name]) => cache.match(name)))).every(Boolean)) return;
+  const responses = await Promise.all(files.map(([name, hash]) => download(name, hash)));
+  if (responses.every(Boolean)) await Promise.all(files.map(([name], index) => cache.put(name, responses[index])));
 }
 
 /** Records a failed update, and returns whether updates have been failing for longer than an upload takes. */

@@ -50,6 +50,14 @@ test("the oldest Firefox", async (t) => {
     assert.equal(await until(browser, ended), "holds");
   });
 
+  await t.test("runs and checks a program in the code editor", async () => {
+    await open("?code=one-acceptor");
+    await press("Play it");
+    await until(browser, "document.querySelector('.cm-line.runs') && document.querySelector('.flight')");
+    assert.equal(await style(".cm-scroller", "display"), "flex");
+    assert.equal(await style(".result", "backgroundColor"), "rgb(60, 27, 27)");
+  });
+
   await t.test("shows an article with a live embed", async () => {
     await browser.get(`${site}paxos-explained`);
     assert.equal(await style("body", "backgroundColor"), PAPER.dark);

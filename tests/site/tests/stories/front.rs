@@ -41,6 +41,10 @@ fn the_first_screen_has_a_sentence_a_play_three_doors_and_the_article() {
             .ask("return document.querySelector('#front > header a').getAttribute('href')")
             .await;
         assert_eq!(article, "./paxos-explained.html");
+        let editor: String = page
+            .ask("return document.querySelector('#front .own-trace a').getAttribute('href')")
+            .await;
+        assert_eq!(editor, "./?code=paxos");
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
         page.prefer("prefers-color-scheme", "dark").await;
         assert_eq!(page.colour_complaints().await, [""; 0]);
@@ -281,6 +285,7 @@ fn the_first_screen_fits_every_window_and_every_finger() {
                     "const front = document.querySelector('#front'), wrong = [];
                     if (front.scrollWidth > front.clientWidth) wrong.push(`wide: ${front.scrollWidth}`);
                     for (const one of front.querySelectorAll('.go, .doors li, header a')) {
+                        if (innerWidth <= 860 && one.matches('.writes')) continue;
                         const box = one.getBoundingClientRect();
                         if (box.width < 44 || box.height < 44) wrong.push(`${one.innerText}: ${box.width} by ${box.height}`);
                         if (box.right > innerWidth || box.left < 0) wrong.push(`${one.innerText}: cut`);

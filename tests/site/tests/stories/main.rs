@@ -11,6 +11,7 @@ mod by_hand;
 mod calm;
 mod canvas;
 mod checking;
+mod code_editor;
 mod comparing;
 mod element;
 mod embedded;

@@ -10,6 +10,7 @@ use crate::conform::is_log;
 use crate::scenario::limits;
 
 use crate::app::browser::dom::{find, get};
+use crate::app::import::program::opens_in_editor;
 use crate::app::import::validator::{FLAGS, Source, judge};
 use crate::app::state::{Action, Brought, Dispatch, OpenAction, Unread};
 
@@ -50,6 +51,9 @@ pub fn open(brought: Brought, dispatch: &Dispatch) {
         }
         Brought::Text(text) => {
             let name = "Pasted text";
+            if opens_in_editor(name, &text) {
+                return;
+            }
             if is_log(&text) {
                 let (name, log) = (name.into(), text.into());
                 return judge(Source { name, log }, &dispatch);
@@ -109,6 +113,10 @@ impl Reading {
     /// A file, of which this was read.
     fn take(mut self, file: File, text: Result<String, Unread>) {
         let name = file.name();
+        if self.files.length() == 1 && text.as_ref().is_ok_and(|text| opens_in_editor(&name, text))
+        {
+            return;
+        }
         // A node's file may have no step at all, or only under other names.
         let is_named = [".log", ".jsonl", ".ndjson"]
             .iter()

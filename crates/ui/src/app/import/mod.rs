@@ -2,4 +2,5 @@
 
 pub mod file_picker;
 pub mod files;
+mod program;
 pub mod validator;

@@ -88,7 +88,10 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
         <section class="rules" aria-label="Rules">
             <p class="nothing">{ "Check a box to break a rule. The run starts over without it." }</p>
             { for parts.iter().map(group) }
-            <Fold title="Pseudocode" remark="" open={judged.is_some()}>{ for parts.iter().map(listing) }</Fold>
+            <Fold title="Pseudocode" remark="" open={judged.is_some()}>
+                { for parts.iter().map(listing) }
+                <p><a href={format!("./?code={}", setup.protocol.name())} target="_blank">{ "Edit this as code" }</a></p>
+            </Fold>
             <Fold title="Invariants" {remark} open=false>{ invariants(run, dispatch) }</Fold>
         </section>
     }

@@ -1,0 +1,60 @@
+// @ts-check
+// Bundles the code editor in www/code with its libraries and the programs in examples/programs, and its worker.
+//
+// node script/code.mjs [FOLDER]
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { basename, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import { TARGET } from './browsers.mjs';
+import { folder } from './folder.mjs';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+
+/** The programs in a folder. Each file ends with a comment that has the fields of `Entry` in www/code/types.d.ts. */
+function entries(/** @type {string} */ path) {
+  const read = (/** @type {string} */ name) => readFileSync(join(root, path, name), 'utf8').replaceAll('\r\n', '\n');
+  return readdirSync(join(root, path)).filter(name => /^[\w-]+\.js$/.test(name)).map(name => {
+    const [, source, json] = /^([^]*)\n\/\* playground (\{[^]*\}) \*\/\s*$/.exec(read(name)) ?? [];
+    if (!json) throw new Error(`${path}/${name} must end with a comment /* playground { … } */`);
+    const { broken: _, ...fields } = JSON.parse(json), id = name.slice(0, -3);
+    return { id, source, ...fields, ...fields.checks && { solution: read(`${id}.solution.js`) } };
+  }).sort((a, b) => a.order - b.order);
+}
+
+async function bundle(/** @type {string} */ tools) {
+  const catalog = { examples: entries('examples/programs'), course: entries('examples/programs/course') };
+  const plugin = {
+    name: 'generated',
+    setup(/** @type {any} */ build) {
+      build.onResolve({ filter: /^catalog$/ }, () => ({ path: 'catalog', namespace: 'generated' }));
+      build.onLoad({ filter: /^catalog$/, namespace: 'generated' }, () => ({ contents: JSON.stringify(catalog), loader: 'json' }));
+      // The build has generated the one and bundled the other.
+      build.onResolve({ filter: /\/(paxos_program|program-engine)\.js$/ }, (/** @type {{ path: string }} */ { path }) => ({ path: resolve(folder, basename(path)) }));
+    },
+  };
+  const { build } = createRequire(join(tools, 'package.json'))('esbuild');
+  const options = { bundle: true, minify: true, target: TARGET, charset: 'utf8', legalComments: 'none', logLevel: 'warning', nodePaths: [join(tools, 'node_modules')], plugins: [plugin] };
+  await build({
+    ...options,
+    entryPoints: [join(root, 'www/code/main.js')],
+    outfile: join(folder, 'code.js'),
+    format: 'esm',
+    banner: { js: '/*! With CodeMirror, MIT: https://codemirror.net, and fflate, MIT: https://github.com/101arrowz/fflate */' },
+  });
+  // Firefox has module workers only from version 114.
+  await build({
+    ...options,
+    entryPoints: [join(root, 'www/code/worker.js')],
+    outfile: join(folder, 'code-worker.js'),
+    format: 'iife',
+    define: { 'import.meta.url': 'self.location.href' },
+    banner: { js: '/*! With quickjs-emscripten-core, MIT: https://github.com/justjake/quickjs-emscripten */' },
+  });
+}
+
+const { NPM_BUILD } = process.env;
+if (NPM_BUILD) await bundle(NPM_BUILD);
+else console.log('Skipping the code editor: its tools were not found in NPM_BUILD, which script/build sets.');

@@ -1,0 +1,64 @@
+// @ts-check
+// Describes the current step, with the code that it runs.
+
+import { button, h, plural, sentence } from './dom.js';
+
+/**
+ * @typedef {import('./editor.js').Editor} Editor
+ * @typedef {import('./player.js').Player} Player
+ */
+
+/**
+ * How the run ends, and the class of that sentence.
+ * @param {Player} player
+ * @returns {[text: string, look: string] | undefined}
+ */
+function ending({ played, run: { violates }, step }) {
+  if (!played) return undefined;
+  const { error, limit, violations, learned, uninformed, steps } = played;
+  if (error) return [`The run stops at line ${error.line}: ${sentence(error.message)}`, 'bad'];
+  if (limit) return [`The run stops here, because ${limit}.`, 'bad'];
+  if (violations.length > 0) return step?.violation ? undefined : [`This run has violated ${violations.join(' and ')}.`, 'bad'];
+  if (!steps.some(it => it.action.do === 'propose')) return ['Select a proposer’s card to propose a value.', ''];
+  const missing = uninformed.length > 0 ? `${uninformed.join(' and ')} ${uninformed.length > 1 ? 'have' : 'has'} learned nothing` : 'nothing is learned';
+  if (violates === 'progress' && !learned) return ['The retries have not helped: nothing is learned.', 'bad'];
+  if (violates === 'termination' && (!learned || uninformed.length > 0)) return [`Every message has arrived, but ${missing}.`, 'bad'];
+  const result = learned ? `${learned} is learned.` : `No message is in flight, and ${missing}.`;
+  if (!violates) return [result, learned ? 'ok' : ''];
+  const skipped = steps.filter(it => it.isSkipped).length;
+  return [`This schedule no longer violates ${violates}. ${result}${skipped ? ` The new code skips ${plural(skipped, 'step')} of it.` : ''}`, 'ok'];
+}
+
+/**
+ * A button that shows a line in the editor.
+ * @param {string} label
+ * @param {string} look
+ * @param {number} line
+ * @param {(line: number) => void} onReveal
+ */
+export const lineButton = (label, look, line, onReveal) => button(`${label}, line ${line}`, () => onReveal(line), { class: `where ${look}` });
+
+/**
+ * @param {Player} player
+ * @param {Editor} editor
+ * @param {(line: number) => void} onReveal
+ */
+export function caption(player, editor, onReveal) {
+  const { step, cursor, steps, isCurrent } = player, note = player.note();
+  const [end, look] = cursor === steps.length && ending(player) || [];
+  const { handler, cause, calls = [], failure } = isCurrent && step || {};
+  const line = (/** @type {{ number: number, text: string }} */ { number, text }) =>
+    h('span', { class: number === failure ? 'fails' : calls.includes(number) ? 'calls' : '' }, `${text}\n`);
+  return [
+    step?.violation && h('p', { class: 'bad' }, h('b', {}, step.violation)),
+    ...(step?.violation && player.played?.origins || []).filter(origin => origin.step < cursor).map(({ value, step: number, text }) =>
+      h('p', {}, `“${value}” comes from `, button(`step ${number}`, () => player.seek(number), { class: 'link' }), `: ${text}`)),
+    end && h('p', { class: look }, h('b', {}, end)),
+    note && h('p', { class: 'told', dir: 'auto' }, note),
+    !step && !end && player.played && h('p', { class: 'soft' }, 'Press Play or step through. Select a card or a message to interfere.'),
+    step && h('p', {}, h('b', {}, step.title), ' ', step.remark && h('em', {}, step.remark), ' ', [step.changes, ...step.effects].join(' '), ' ', h('em', {}, step.choice ?? step.repetition)),
+    (handler || cause) && h('p', {}, handler && lineButton(handler[0], 'runs', handler[1], onReveal), cause && lineButton('sent', 'caused', cause, onReveal)),
+    // Only a phone shows this, where the editor is on the other tab.
+    handler && h('pre', { class: 'excerpt', 'aria-hidden': 'true' }, ...editor.statement(handler[1]).slice(0, 40).map(line)),
+  ];
+}

@@ -1,0 +1,72 @@
+// @ts-check
+// The selected process, message or link, and what can be done to it.
+
+import { lineButton } from './caption.js';
+import { button, h } from './dom.js';
+
+/**
+ * @typedef {import('./types.js').Action} Action
+ * @typedef {object} Context
+ * @property {import('./player.js').Player} player
+ * @property {import('./types.js').Scene} scene
+ * @property {(action: Action) => void} act
+ * @property {(index: number) => void} remove
+ * @property {(line: number) => void} reveal
+ * @typedef {{ title: string, controls: import('./dom.js').Child[], details?: Node }} Inspection
+ */
+
+/** @returns {Inspection} */
+function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player, scene, act, remove }) {
+  const { processes } = player, { id, roles } = processes[index], card = player.cards()[index];
+  const proposers = processes.filter(it => it.roles.includes('proposer'));
+  const previous = player.steps.slice(0, player.cursor).reverse().find(({ action }) => action.do === 'propose' && action.process === id);
+  const value = h('input', { 'aria-label': 'Value', required: true, pattern: '.*\\S.*', maxlength: 200, value: previous?.action.value ?? 'xyzw'[proposers.indexOf(processes[index]) % 4] });
+  const submit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    act({ do: 'propose', process: id, value: value.value });
+  };
+
+  // A partition has two sides: that of the first process, and the other one.
+  const isCut = (/** @type {number} */ from, /** @type {number} */ to) => scene.cuts.some(cut => cut[0] === from && cut[1] === to);
+  const isSplit = scene.cuts.length > 0;
+  const isAcross = (/** @type {number} */ other) => other === index ? !isCut(0, other) : isCut(0, other);
+  const groups = [false, true].map(side => processes.filter((_, other) => isAcross(other) === side).map(it => it.id));
+  const isLastOfRole = roles.some(role => role !== 'learner' && processes.filter(it => it.roles.includes(role)).length === 1);
+
+  const shown = card.variables.filter(it => card.isUp || it.name.startsWith('disk.')), rows = player.played?.rows[index] ?? [];
+  const variables = [...shown.filter(it => rows.includes(it.name)), ...shown.filter(it => !rows.includes(it.name))];
+  return {
+    title: `${id}, ${roles.join(' and ')}`,
+    controls: [
+      card.isUp && roles.includes('proposer') && h('form', { submit }, value, h('button', {}, 'Propose')),
+      button(card.isUp ? 'Crash' : 'Restart', () => act({ do: card.isUp ? 'crash' : 'restart', process: id })),
+      groups.every(group => group.length > 0) && button(isSplit ? 'Switch sides' : 'Partition', () => act({ do: 'partition', groups }),
+        { title: isSplit ? `Move ${id} to the other side of the partition` : `Cut ${id} off from all others` }),
+      isSplit && button('Heal all', () => act({ do: 'heal' })),
+      !isLastOfRole && button('Remove', () => remove(index)),
+    ],
+    details: h('p', { class: 'variables' }, ...variables.map(({ name, text }) => h('code', { class: rows.includes(name) ? '' : 'soft' }, `${name} = ${text}`))),
+  };
+}
+
+/**
+ * Describes a selection, or returns nothing if it is gone.
+ * @param {import('./types.js').Selection} selection
+ * @param {Context} context
+ * @returns {Inspection | undefined}
+ */
+export function inspect(selection, context) {
+  const { player, scene, act, reveal } = context;
+  if ('process' in selection) return player.played?.cards[selection.process] && ofProcess(selection.process, context);
+  if ('link' in selection) {
+    const [from, to] = selection.link.map(index => player.processes[index]?.id);
+    const isCut = scene.cuts.some(cut => selection.link.every(end => cut.includes(end)));
+    return from && to ? { title: `Link between ${from} and ${to}`, controls: [button(isCut ? 'Heal' : 'Cut', () => act({ do: isCut ? 'heal' : 'cut', from, to }))] } : undefined;
+  }
+  const message = scene.messages.find(it => it.id === selection.message);
+  return message && {
+    title: `${message.text} ${message.route}`,
+    controls: ['Deliver', 'Drop', 'Duplicate'].map(label => button(label, () => act({ do: label.toLowerCase(), message: message.selector }))),
+    details: message.line && player.isCurrent ? h('p', {}, lineButton('sent', 'caused', message.line, reveal)) : undefined,
+  };
+}

@@ -1,0 +1,85 @@
+// @ts-check
+// The page's end of worker.js.
+
+/** How long a worker may take to give up its work, in milliseconds, before it is replaced. */
+const PATIENCE = 1_500;
+
+/** @type {Promise<WebAssembly.Module[]> | undefined} */
+let compiled;
+
+/** The page loads the WebAssembly once for all workers. In WebKit, their own requests can miss the offline cache. */
+function modules() {
+  const compile = async (/** @type {string} */ name) => {
+    const response = await fetch(name);
+    if (!response.ok) throw new Error(`${name} has status ${response.status}`);
+    return WebAssembly.compile(await response.arrayBuffer());
+  };
+  return compiled ??= Promise.all(['paxos_program_bg.wasm', 'quickjs.wasm'].map(compile)).catch(error => {
+    compiled = undefined;
+    throw error;
+  });
+}
+
+export class Remote {
+  /** @type {Worker | undefined} */
+  #worker;
+  #lastId = 0;
+  /** @type {Map<number, { request: object, resolve(result: any): void, reject(error: Error): void, onProgress?(progress: any): void }>} */
+  #pending = new Map();
+
+  /**
+   * @param {string} method
+   * @param {unknown[]} args
+   * @param {(progress: any) => void} [onProgress]
+   * @returns {Promise<any>}
+   */
+  call(method, args, onProgress) {
+    const request = { id: ++this.#lastId, method, args };
+    return new Promise((resolve, reject) => {
+      this.#start().postMessage(request);
+      this.#pending.set(request.id, { request, resolve, reject, onProgress });
+    });
+  }
+
+  /** Gives up the requests so far. If the worker is stuck in one of them, a new one takes the later requests. */
+  cancel() {
+    const last = this.#lastId;
+    if (this.#pending.size === 0) return;
+    this.#worker?.postMessage({ stop: last });
+    setTimeout(() => {
+      if ([...this.#pending.keys()].some(id => id <= last)) this.restart(last, 'a newer request has replaced this one');
+    }, PATIENCE);
+  }
+
+  /** Replaces the worker, which also frees its memory. The requests up to `last` fail. */
+  restart(last = 0, why = '') {
+    this.#worker?.terminate();
+    this.#worker = undefined;
+    for (const [id, { request, reject }] of this.#pending) {
+      if (id > last) {
+        this.#start().postMessage(request);
+      } else {
+        this.#pending.delete(id);
+        reject(new Error(why));
+      }
+    }
+  }
+
+  #start() {
+    if (this.#worker) return this.#worker;
+    const worker = this.#worker = new Worker('./code-worker.js');
+    const fail = (/** @type {{ message: string }} */ { message }) =>
+      worker === this.#worker && this.restart(Infinity, `the engine has failed (${message || 'it did not load'}). Press Check to try again`);
+    modules().then(modules => worker.postMessage({ modules }), fail);
+    worker.addEventListener('error', fail);
+    worker.addEventListener('message', ({ data: { id, progress, result, error, isBroken } }) => {
+      const call = this.#pending.get(id);
+      if (progress) return call?.onProgress?.(progress);
+      this.#pending.delete(id);
+      if (error) call?.reject(Object.assign(new Error(error.message), { line: error.line }));
+      else call?.resolve(result);
+      if (isBroken) this.restart();
+    });
+    return worker;
+  }
+}
