@@ -15,6 +15,8 @@ const GROUPS = [
   ['on the first check: the model checker and its worker', /^(paxos_check(\.js|_bg\.wasm)|(checker|check|loader|search|team|team-member)\.js)$/],
   ['on the first export or trace: the core module', /^(paxos_core(\.js|_bg\.wasm)|(conform|trace-input|core|loader|paxos_playground)\.js)$/],
   ['with a program: the engine, and the simulator and checker for programs', /^(quickjs\.wasm|paxos_program(\.js|_bg\.wasm)|program(-\w+)?\.js)$/],
+  ['the code editor with the engine', /^(code\.(js|css)|code-worker\.js|quickjs\.wasm)$/],
+  ['its simulator and checker', /^paxos_program_bg\.wasm$/],
   ['for embedding: embed.js, preview.svg', /^(embed\.js|preview\.svg)$/],
   ['the article', /^paxos-explained\./],
 ];

@@ -91,6 +91,7 @@ const LINES = {
         { measured: `${none}, ${one}, ${ten} MiB; ${each} MiB` })],
   ],
   figures: [[/^(.+): ([\d.]+) (bytes|ms)$/, ([, what, number, unit]) => row(what, { measured: `${grouped(number)} ${unit}` })]],
+  editor: [[/^(.+): median ([\d.]+), p95 ([\d.]+), longest ([\d.]+) ms$/, spread]],
   programs: [[/^(.+): ([\d.]+) s(?:, (\d+) MB)?$/, ([, what, seconds, memory]) => row(what, { seconds, ...memory && { 'peak MB': memory } })]],
   lighthouse: [
     [/^(phone|desk|article) +(\d+) (\d+) (\d+) (\d+) +largest thing seen ([\d.]+)\s*s, blocked ([\d.,]+)\s*ms, shift ([\d.]+)/,
