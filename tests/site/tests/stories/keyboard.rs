@@ -279,7 +279,6 @@ fn whoever_closes_a_panel_goes_on_where_it_was_opened() {
         })
         .await;
         page.strike(key::ENTER).await;
-        closes(&page, "Ask the model checker", "Close the model checker").await;
         press_by_key(&page, "Ask the model checker").await;
         ends(&page, "holds").await;
         press_by_key(&page, "Check every schedule").await;
