@@ -44,7 +44,8 @@ impl Stops {
     }
 
     /// Adds a caption, and a stop for it if its moment is shown.
-    pub(super) fn add(&mut self, caption: Caption, moment: Option<Position>, about: Vec<About>) {
+    #[doc(hidden)]
+    pub fn add(&mut self, caption: Caption, moment: Option<Position>, about: Vec<About>) {
         if let Some(Position { steps, time }) = moment.filter(|&moment| self.shows(moment)) {
             let beats = &mut Arc::make_mut(&mut self.story).beats;
             let beat = Beat {

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use crate::base::shorten;
 use crate::export::format::ExportError;
 use crate::export::names::put;
-use crate::history::{Position, Run, Stops};
+use crate::history::{Run, Stops};
 use crate::protocol::Any;
-use crate::scenario::{Beat, Played, ScenarioError, When, reading};
+use crate::scenario::{Played, ScenarioError, When};
 use crate::view::description::Described;
 
 use super::shooting::{Shooting, Shot};
@@ -60,18 +60,8 @@ impl<P: Described> Script<P> {
         for note in &run.scenario().clone().notes {
             let When::At(at) = note.when else { continue };
             run.seek(at);
-            let (Position { steps, time }, caption) =
-                (run.cursor(), [note.title.clone(), note.text.clone()]);
-            let beats = &mut Arc::make_mut(&mut stops.story).beats;
-            let beat = Beat {
-                note: beats.len(),
-                steps,
-                time,
-                about: Vec::new(),
-                reading: reading(&caption),
-            };
-            beats.insert(beats.partition_point(|it| it.steps <= steps), beat);
-            stops.captions.push(caption);
+            let caption = [note.title.clone(), note.text.clone()];
+            stops.add(caption, Some(run.cursor()), Vec::new());
         }
         run.seek_to(run.end());
         if stops.captions.is_empty() {
