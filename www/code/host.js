@@ -77,7 +77,7 @@ export function connect(studio, opening, autoplays) {
     },
     async command({ name, needs }) {
       const [before, wasPlaying, { cursor }] = [structuredClone({ runs: player.doc.runs, branch: player.doc.branch }), player.isPlaying, player];
-      await player.act({ ...JSON.parse(needs), do: String(name) });
+      if (!await player.act({ ...JSON.parse(needs), do: String(name) })) throw new Error('do: the code has an error, or is still running after an edit');
       const { step } = player;
       if (step?.isSkipped) await (Object.assign(player.doc, before), player.replay(cursor));
       if (wasPlaying) player.play();
@@ -91,7 +91,7 @@ export function connect(studio, opening, autoplays) {
     const process = player.processes[step.process ?? -1]?.id ?? null;
     tell('event', { at, event: step.action.do, text: step.title, process });
     if (step.learned !== null) tell('learned', { at, process, value: step.learned });
-    if (step.violation) tell('violation', { at, invariant: player.played?.violations[0], meaning: step.violation });
+    for (const invariant of step.violated) tell('violation', { at, invariant, meaning: step.violation });
   };
 
   addEventListener('message', ({ source, origin: sender, data }) => {

@@ -59,8 +59,8 @@ export function firstRun(/** @type {Partial<Entry>} */ { acceptors = 3, script }
  * A document that is not saved. Its check has a crash only if its run is a counterexample that needs one.
  * @returns {Doc}
  */
-export const shared = (/** @type {import('./types.js').Imported} */ { title, source, run }, id = '') =>
-  ({ id, kind: 'shared', title: title || 'Untitled program', source, runs: [run], branch: 0, hasCrash: Boolean(run.violates) && run.script.some(action => action.do === 'restart') });
+export const shared = (/** @type {import('./types.js').Imported} */ { title, source, run, warning }, id = '') =>
+  ({ id, kind: 'shared', warning, title: title || 'Untitled program', source, runs: [run], branch: 0, hasCrash: Boolean(run.violates) && run.script.some(action => action.do === 'restart') });
 
 /** @returns {Doc | undefined} */
 function saved(/** @type {string} */ id) {

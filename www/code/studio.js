@@ -62,7 +62,8 @@ export class Studio {
   open(/** @type {Doc} */ doc) {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    this.notify();
+    this.notify(doc.warning ?? '');
+    delete doc.warning;
     this.editor.open(doc.source);
     this.player.doc = doc;
     this.checker.cancel();

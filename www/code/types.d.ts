@@ -31,7 +31,7 @@ export interface Run {
   violates?: string | null;
 }
 
-export interface Imported { title: string; source: string; run: Run }
+export interface Imported { title: string; source: string; run: Run; warning?: string | null }
 
 /** An example or an exercise. The comment at the end of its file in examples/programs has these fields. */
 export interface Entry {
@@ -64,6 +64,8 @@ export interface Doc {
   runs: Run[];
   branch: number;
   hasCrash: boolean;
+  /** What its file has lost on the way in. It is shown once. */
+  warning?: string | null;
 }
 
 export interface Variable { name: string; text: string; brief: string }
@@ -80,6 +82,7 @@ export interface Step {
   repetition: string | null;
   choice: string | null;
   violation: string | null;
+  violated: string[];
   /** The index of the process that acts, and its card afterward. */
   process: number | null;
   card: Card | null;

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use paxos_scenario::scenario::fields::{Field, Read, one_of, quoted};
 use paxos_scenario::scenario::json::{self, Json, Node};
+use paxos_scenario::scenario::sniff::is_json;
 use paxos_scenario::scenario::{Scenario, ScenarioError, When, limits};
 use paxos_sim::base::Roles;
 use paxos_sim::protocol::Kind;
@@ -35,24 +36,6 @@ const BUILT_IN_ONLY: [&str; 9] = [
 
 /// The values of the proposers, in their order.
 pub const VALUES: [&str; 4] = ["x", "y", "z", "w"];
-
-/// Whether a file is a program, or a scenario that has one.
-pub fn is_program(name: &str, text: &str) -> bool {
-    let ending = name.rsplit_once('.').map(|(_, it)| it.to_ascii_lowercase());
-    match json::parse(text).map(|tree| tree.json) {
-        _ if matches!(ending.as_deref(), Some("js" | "mjs" | "cjs" | "ts")) => true,
-        Ok(Json::Object(fields)) => fields.iter().any(|(name, _)| name == "program"),
-        _ => !is_json(text) && text.contains("propose") && text.contains("send("),
-    }
-}
-
-fn is_json(text: &str) -> bool {
-    let rest = text
-        .trim_start_matches('\u{feff}')
-        .trim_start()
-        .strip_prefix('{');
-    rest.is_some_and(|rest| rest.trim_start().starts_with(['"', '}']))
-}
 
 /// What a scenario expects. `Some(None)` expects no value.
 #[derive(Clone, Debug, Default)]
@@ -236,10 +219,7 @@ fn translate_kinds(node: &mut Node, text: &str, program: Option<&Program>) -> Re
         };
         let kind = program.map_or(Ok(Kind::ALL[0]), |program| {
             let names = Vec::from_iter(program.handlers.iter().filter_map(|it| it.message()));
-            let exact = names.iter().position(|it| it == wanted);
-            let found =
-                exact.or_else(|| names.iter().position(|it| it.eq_ignore_ascii_case(wanted)));
-            let why = match found.map(|index| kind_of(program, index + 1)) {
+            let why = match program.receiver(wanted).map(|it| kind_of(program, it)) {
                 Some((kind, true)) => return Ok(kind),
                 Some(_) => {
                     "the program has too many handlers to name this one: use the message's id"

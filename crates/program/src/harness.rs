@@ -204,6 +204,14 @@ pub struct Program {
 }
 
 impl Program {
+    /// The index of the handler for a message that a script names. Case matters only between two such handlers.
+    pub(crate) fn receiver(&self, message: &str) -> Option<usize> {
+        let names = || self.handlers.iter().map(Handler::message);
+        let is_similar = |name: &str| name.eq_ignore_ascii_case(message);
+        let exact = names().position(|name| name == Some(message));
+        exact.or_else(|| names().position(|name| name.is_some_and(is_similar)))
+    }
+
     pub(crate) fn load(
         file: &str,
         source: &str,

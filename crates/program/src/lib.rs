@@ -22,8 +22,9 @@ pub use check::{Bounds, Check, Report};
 pub use engine::QuickJs;
 pub use engine::{Engine, INTERRUPTS, MEMORY, harness};
 pub use error::ProgramError;
-pub use file::{ProgramFile, is_program};
+pub use file::ProgramFile;
 pub use harness::{Input, Outcome, Payload, Program, State};
+pub use paxos_scenario::scenario::sniff::is_program;
 pub use playback::{Playback, Record, Summary};
 pub use property::Property;
 #[doc(hidden)]

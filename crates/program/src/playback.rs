@@ -110,7 +110,7 @@ pub struct Summary {
 pub struct Playback {
     pub(crate) file: ProgramFile,
     pub(crate) run: Run<Programmed>,
-    program: Rc<Program>,
+    pub(crate) program: Rc<Program>,
     max_events: u64,
     violations: Vec<Violated>,
     has_started: bool,

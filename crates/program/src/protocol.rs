@@ -13,6 +13,7 @@ use paxos_sim::protocol::{
     Obstacle, Parameters, Protocol, Received, Seen, Sent, StepSummary, Tally, TimerName, Timing,
     Tried, Unfinished,
 };
+use serde_json::json;
 
 use crate::error::ProgramError;
 use crate::harness::{Input, Outcome, Payload, Program, State, Variable};
@@ -32,6 +33,24 @@ pub fn kind_of(program: &Program, handler: usize) -> (Kind, bool) {
     let last = Kind::ALL.len() - 1;
     let is_unique = handler <= last || program.handlers.len() <= last + 2;
     (Kind::ALL[(handler - 1).min(last)], is_unique)
+}
+
+/// How a script names the `nth` message from a sender to a receiver's handler: by that, or else by its `id`.
+pub fn name_message(
+    program: &Program,
+    (from, to, handler): (ProcessId, ProcessId, usize),
+    nth: u32,
+    id: u64,
+) -> serde_json::Value {
+    let (kind, from, to) = (
+        program.handlers[handler].message(),
+        program.name(from),
+        program.name(to),
+    );
+    match kind_of(program, handler) {
+        (_, true) => json!({"kind": kind, "from": from, "to": to, "nth": nth}),
+        (_, false) => json!({"id": id}),
+    }
 }
 
 /// A process that runs a program.

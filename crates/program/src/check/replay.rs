@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::machine::{CRASH, Halt, Machine, PROPOSE};
 use super::task::Counterexample;
 use crate::file::{ProgramFile, VALUES, write};
-use crate::protocol::kind_of;
+use crate::protocol::name_message;
 
 /// Follows a trace as the simulator will, to know what it calls each message.
 struct Script<'a> {
@@ -85,17 +85,11 @@ impl Script<'_> {
 
     fn send(&mut self, id: u32) {
         let (program, message) = (&self.machine.program, &self.machine.messages[id as usize]);
-        let handler = message.payload.handler;
-        let nth = self
-            .counts
-            .entry((message.from, message.to, handler))
-            .or_default();
+        let route = (message.from, message.to, message.payload.handler);
+        let nth = self.counts.entry(route).or_default();
         *nth += 1;
-        let (from, to) = (program.name(message.from), program.name(message.to));
-        self.in_flight.entry(id).or_default().push_back(match kind_of(program, handler) {
-            (_, true) => json!({"kind": program.handlers[handler].message(), "from": from, "to": to, "nth": nth}),
-            (_, false) => json!({"id": self.next_id}),
-        });
+        let selector = name_message(program, route, *nth, self.next_id);
+        self.in_flight.entry(id).or_default().push_back(selector);
         self.next_id += 1;
     }
 }

@@ -23,6 +23,11 @@ type Timed = (u64, Value);
 pub fn import(name: &str, text: &str, engine: Box<dyn Engine>) -> Result<Value, ProgramError> {
     let file = ProgramFile::parse(name, text)?;
     let scenario = &file.scenario;
+    let too_long = || {
+        let why = format!("the run exceeds the editor's limit of {ACTIONS} steps. Use `paxos run`");
+        ProgramError::new(name, None, why)
+    };
+    let mut warning = None;
     let mut actions = if !file.has_scenario {
         vec![(
             1,
@@ -31,11 +36,20 @@ pub fn import(name: &str, text: &str, engine: Box<dyn Engine>) -> Result<Value, 
     } else if scenario.setup.network.hand {
         written(&file)
     } else {
-        played(&file, engine).unwrap_or_else(|_| written(&file))
+        let load = |program| Playback::new(file.clone(), program, 20 * ACTIONS as u64);
+        match file.load(engine).and_then(load) {
+            Ok(playback) => played(playback).ok_or_else(too_long)?,
+            Err(why) => {
+                warning = Some(format!(
+                    "the stage has the file's actions without its delays and losses, because its run cannot start: {}",
+                    why.cause
+                ));
+                written(&file)
+            }
+        }
     };
     if actions.len() > ACTIONS {
-        let why = format!("the run exceeds the editor's limit of {ACTIONS} steps. Use `paxos run`");
-        return Err(ProgramError::new(name, None, why));
+        return Err(too_long());
     }
     let mut notes = vec![Vec::new(); actions.len() + 1];
     for note in &scenario.notes {
@@ -59,6 +73,7 @@ pub fn import(name: &str, text: &str, engine: Box<dyn Engine>) -> Result<Value, 
     Ok(json!({
         "title": scenario.title,
         "source": file.source,
+        "warning": warning,
         "run": {
             "processes": Vec::from_iter(processes),
             "script": Vec::from_iter(actions.into_iter().map(|(_, action)| action)),
@@ -84,12 +99,15 @@ fn written(file: &ProgramFile) -> Vec<Timed> {
     actions
 }
 
-fn played(file: &ProgramFile, engine: Box<dyn Engine>) -> Result<Vec<Timed>, ProgramError> {
-    let program = file.load(engine)?;
-    let mut playback = Playback::new(file.clone(), program.clone(), 20 * ACTIONS as u64)?;
-    playback.finish()?;
-    let timed = |Event { at, fact }: &Event<Programmed>| Some((at.0, action(&program, fact)?));
-    Ok(playback.run.events().iter().filter_map(timed).collect())
+/// The actions of a timed run, or nothing if it has too many events. If a handler breaks the contract, they end with
+/// its call, so that the editor shows the error.
+fn played(mut playback: Playback) -> Option<Vec<Timed>> {
+    if playback.finish().is_ok_and(|it| it.limit.is_some()) {
+        return None;
+    }
+    let program = &playback.program;
+    let timed = |Event { at, fact }: &Event<Programmed>| Some((at.0, action(program, fact)?));
+    Some(playback.run.events().iter().filter_map(timed).collect())
 }
 
 /// The action that makes an event happen in manual delivery.

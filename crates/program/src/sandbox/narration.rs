@@ -10,6 +10,7 @@ use serde_json::Value;
 use super::cards::{card, shown_name};
 use crate::check::list;
 use crate::harness::{Program, Variable};
+use crate::property::Property;
 use crate::protocol::{Cause, Message, Programmed, Step};
 
 /// The most characters of a value, and the most items of a list, in a sentence.
@@ -36,6 +37,7 @@ pub struct Narrated {
     pub choice: Option<String>,
     /// The violations that first occur here.
     pub violation: Option<String>,
+    pub violated: Vec<Property>,
     pub process: Option<u16>,
     card: Value,
     changed: Vec<String>,

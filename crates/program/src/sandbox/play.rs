@@ -155,6 +155,7 @@ impl Sandbox {
                 Err(why) => narrator.skip(&why),
             };
             let violations = cluster.observer().violations[known..].iter();
+            step.violated = violations.clone().map(|it| it.property).collect();
             step.violation = violations
                 .map(|it| it.text.clone())
                 .reduce(|one, other| format!("{one} {other}"));

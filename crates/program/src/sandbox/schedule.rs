@@ -3,23 +3,18 @@
 use paxos_scenario::scenario::Scenario;
 use paxos_sim::base::{Amnesia, shorten};
 use paxos_sim::simulation::{Cluster, Command, Envelope, Selector};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::harness::Program;
-use crate::protocol::{Message, Programmed, kind_of};
+use crate::protocol::{Message, Programmed, name_message};
 
 /// The most actions of a schedule.
 pub const ACTIONS: usize = 1_000;
 
 /// How a schedule names a message.
 pub fn selector(program: &Program, envelope: &Envelope<Message>) -> Value {
-    let (from, to) = (program.name(envelope.from), program.name(envelope.to));
-    match kind_of(program, envelope.message.payload.handler) {
-        (_, true) => {
-            json!({"kind": &*envelope.message.name, "from": from, "to": to, "nth": envelope.nth})
-        }
-        (_, false) => json!({"id": envelope.id.0}),
-    }
+    let route = (envelope.from, envelope.to, envelope.message.payload.handler);
+    name_message(program, route, envelope.nth, envelope.id.0)
 }
 
 /// The command that an action stands for now, or the reason to skip the action.
@@ -67,10 +62,11 @@ fn find(
     let text = |field: &str| wanted[field].as_str().unwrap_or_default();
     let nth = wanted["nth"].as_u64().unwrap_or(1);
     let id = wanted["id"].as_u64();
+    let handler = program.receiver(text("kind"));
     let is_meant = |it: &&Envelope<Message>| match id {
         Some(id) => it.id.0 == id,
         None => {
-            it.message.name.eq_ignore_ascii_case(text("kind"))
+            Some(it.message.payload.handler) == handler
                 && program.name(it.from) == text("from")
                 && program.name(it.to) == text("to")
                 && u64::from(it.nth) == nth

@@ -1,6 +1,6 @@
 //! The code editor's sandbox: schedules, their narration, and files.
 
-use paxos_program::{QuickJs, Sandbox, import};
+use paxos_program::{QuickJs, Sandbox, import, is_program};
 use serde_json::{Value, json};
 
 use super::{PAXOS, check, edited, playback};
@@ -318,6 +318,67 @@ fn a_file_with_an_error_in_its_code_still_opens() {
         (&document["source"], &document["run"]["script"]),
         (&json!("function ("), &json!([propose()]))
     );
+    let warning = document["warning"].as_str().unwrap();
+    assert!(warning.contains("without its delays"), "{warning}");
+    assert_eq!(read(PAXOS)["warning"], Value::Null);
+}
+
+#[test]
+fn a_timed_run_that_breaks_the_contract_keeps_its_steps_up_to_there() {
+    let source = "function propose() { send('A', 'Go'); }\nfunction receiveGo() { for (;;); }";
+    let file = json!({"version": 1, "program": source, "processes": read(PAXOS)["run"]["processes"], "script": [
+        {"at": 5, "do": "propose", "process": "P", "value": "x"},
+        {"at": 900, "do": "crash", "process": "A"},
+    ]});
+    let script = read(&file.to_string())["run"]["script"].take();
+    let run = open(source).play(script.as_array().unwrap());
+    assert_eq!((steps(&run).len(), &run["error"]["line"]), (2, &json!(2)));
+}
+
+#[test]
+fn messages_whose_names_differ_in_case_are_told_apart() {
+    let source = "function propose() { send('A', 'Ack'); send('A', 'ACK'); send('A', 'Go'); }
+        function receiveAck() {} function receiveACK() {} function receiveGo() {}";
+    let run = open(source).play(&[propose(), deliver("ACK", "P", "A"), deliver("go", "P", "A")]);
+    let handlers = steps(&run)[1..].iter().map(|it| &it["handler"][0]);
+    assert_eq!(
+        Vec::from_iter(handlers),
+        ["receiveACK", "receiveGo", "receiveAck"]
+    );
+}
+
+#[test]
+fn each_step_names_the_properties_that_it_violates() {
+    let source = "function propose(value) { learn(me === 'P' ? 'other' : value); }";
+    let run = open(source).play(&[
+        propose(),
+        json!({"do": "propose", "process": "Q", "value": "y"}),
+    ]);
+    let violated = Vec::from_iter(steps(&run).iter().map(|it| &it["violated"]));
+    assert_eq!(json!(violated), json!([["validity"], ["agreement"]]));
+}
+
+#[test]
+fn programs_are_told_from_scenarios_and_traces() {
+    for (name, text, expected) in [
+        ("MINE.MJS", "", true),
+        ("mine.js", "let note = \"processes\";", true),
+        ("Pasted text", PAXOS, true),
+        (
+            "Pasted text",
+            "const propose = value => learn(value);",
+            true,
+        ),
+        ("a.json", "\u{feff}{ \"program\" : [] }", true),
+        (
+            "a.json",
+            r#"{"title": "function propose(", "notes": [{"program": 1}]}"#,
+            false,
+        ),
+        ("a.log", "INFO send(Prepare) to propose x", false),
+    ] {
+        assert_eq!(is_program(name, text), expected, "{name}: {text}");
+    }
 }
 
 #[test]

@@ -47,6 +47,8 @@ mod replace_value;
 mod schema;
 mod script;
 mod settings;
+#[doc(hidden)]
+pub mod sniff;
 mod story;
 mod write;
 

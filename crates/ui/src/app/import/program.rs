@@ -2,17 +2,13 @@
 
 use crate::app::browser::dom::is_framed;
 use crate::scenario::limits;
+use crate::scenario::sniff::is_program;
 
 /// The entry of the session storage that `www/code/library.js` reads.
 const HANDOVER: &str = "paxos-code-file";
 
 /// If a file is a program or a scenario with one, goes to the editor and returns `true`.
 pub fn opens_in_editor(name: &str, text: &str) -> bool {
-    let is_scenario = text.contains("\"processes\"");
-    let is_program = match is_scenario {
-        true => text.contains("\"program\":"),
-        false => name.ends_with(".js") || text.contains("function propose("),
-    };
     let go = || {
         let window = web_sys::window()?;
         let storage = window.session_storage().ok()??;
@@ -21,5 +17,5 @@ pub fn opens_in_editor(name: &str, text: &str) -> bool {
             .ok()?;
         window.location().assign("./?code=file").ok()
     };
-    is_program && text.len() <= limits::FILE && !is_framed() && go().is_some()
+    text.len() <= limits::FILE && is_program(name, text) && !is_framed() && go().is_some()
 }
