@@ -13,7 +13,7 @@ import { button, h, plural, sentence } from './dom.js';
  * @param {Player} player
  * @returns {[text: string, look: string] | undefined}
  */
-function ending({ played, run: { violates }, step }) {
+function ending({ played, run: { violates }, step, isStuck }) {
   if (!played) return undefined;
   const { error, limit, violations, learned, uninformed, steps } = played;
   if (error) return [`The run stops at line ${error.line}: ${sentence(error.message)}`, 'bad'];
@@ -21,8 +21,7 @@ function ending({ played, run: { violates }, step }) {
   if (violations.length > 0) return step?.violation ? undefined : [`This run has violated ${violations.join(' and ')}.`, 'bad'];
   if (!steps.some(it => it.action.do === 'propose')) return ['Select a proposer’s card to propose a value.', ''];
   const missing = uninformed.length > 0 ? `${uninformed.join(' and ')} ${uninformed.length > 1 ? 'have' : 'has'} learned nothing` : 'nothing is learned';
-  if (violates === 'progress' && !learned) return ['The retries have not helped: nothing is learned.', 'bad'];
-  if (violates === 'termination' && (!learned || uninformed.length > 0)) return [`Every message has arrived, but ${missing}.`, 'bad'];
+  if (isStuck) return [violates === 'progress' ? 'The retries have not helped: nothing is learned.' : `Every message has arrived, but ${missing}.`, 'bad'];
   const result = learned ? `${learned} is learned.` : `No message is in flight, and ${missing}.`;
   if (!violates) return [result, learned ? 'ok' : ''];
   const skipped = steps.filter(it => it.isSkipped).length;
@@ -44,7 +43,7 @@ export const lineButton = (label, look, line, onReveal) => button(`${label}, lin
  * @param {(line: number) => void} onReveal
  */
 export function caption(player, editor, onReveal) {
-  const { step, cursor, steps, isCurrent } = player, note = player.note();
+  const { step, cursor, steps, isCurrent } = player, note = player.note(), outdated = !note && player.writtenNote();
   const [end, look] = cursor === steps.length && ending(player) || [];
   const { handler, cause, calls = [], failure } = isCurrent && step || {};
   const line = (/** @type {{ number: number, text: string }} */ { number, text }) =>
@@ -58,6 +57,7 @@ export function caption(player, editor, onReveal) {
     !step && !end && player.played && h('p', { class: 'soft' }, 'Press Play or step through. Select a card or a message to interfere.'),
     step && h('p', {}, h('b', {}, step.title), ' ', step.remark && h('em', {}, step.remark), ' ', [step.changes, ...step.effects].join(' '), ' ', h('em', {}, step.choice ?? step.repetition)),
     (handler || cause) && h('p', {}, handler && lineButton(handler[0], 'runs', handler[1], onReveal), cause && lineButton('sent', 'caused', cause, onReveal)),
+    outdated && h('details', { class: 'soft' }, h('summary', {}, 'Note from before an edit changed this step'), h('p', { dir: 'auto' }, outdated)),
     // Only a phone shows this, where the editor is on the other tab.
     handler && h('pre', { class: 'excerpt', 'aria-hidden': 'true' }, ...editor.statement(handler[1]).slice(0, 40).map(line)),
   ];

@@ -65,7 +65,16 @@ export function fromFragment(/** @type {string} */ fragment) {
 export async function readFile(/** @type {File} */ file) {
   if (file.size > FILE_LIMIT) throw new Error(`it exceeds the limit of ${FILE_LIMIT} bytes`);
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const text = new TextDecoder({ 0xff: 'utf-16le', 0xfe: 'utf-16be' }[bytes[0]] ?? 'utf-8').decode(bytes);
+  return new TextDecoder({ 0xff: 'utf-16le', 0xfe: 'utf-16be' }[bytes[0]] ?? 'utf-8').decode(bytes);
+}
+
+/**
+ * Refuses a file that would otherwise open as a program full of errors.
+ * @param {string} name
+ * @param {string} text
+ */
+export function checkKind(name, text) {
   if (text.includes('\0')) throw new Error('it is not a text file');
-  return text;
+  const hasOtherExtension = /\.(?!(?:[cm]?js|ts|txt)$)\w+$/i.test(name);
+  if (hasOtherExtension && !/^\s*\{\s*["}]|propose\s*[(=]/.test(text) || /^\s*</.test(text)) throw new Error('it is neither a program nor a scenario file');
 }

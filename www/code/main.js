@@ -15,15 +15,16 @@ import { Studio } from './studio.js';
 async function requested(studio) {
   const id = new URLSearchParams(location.search).get('code') || library.examples[0].id;
   if (history.state?.doc?.id === id) return /** @type {import('./types.js').Doc} */ (structuredClone(history.state.doc));
-  if (id === 'link') {
+  const read = async (/** @type {string} */ name, /** @type {() => string} */ text) => {
     try {
-      return { ...await studio.read('Link', fromFragment(location.hash.slice(1))), id };
+      return { ...await studio.read(name, text()), id };
     } catch (error) {
-      throw new Error(`Cannot open the link: ${/** @type {Error} */ (error).message}`, { cause: error });
+      throw new Error(`Cannot open ${id === 'link' ? 'the link' : name}: ${/** @type {Error} */ (error).message}`, { cause: error });
     }
-  }
+  };
+  if (id === 'link') return read('Link', () => fromFragment(location.hash.slice(1)));
   const file = id === 'file' && library.handedOver();
-  if (file) return { ...await studio.read(file.name, file.text), id };
+  if (file) return read(file.name, () => file.text);
   const doc = library.find(id);
   if (doc) return doc;
   if (id === 'multi-paxos') throw new Error('A program chooses one value, so Multi-Paxos has no editable version');
@@ -49,7 +50,7 @@ function listenToBrowser(/** @type {Studio} */ studio) {
   // Otherwise this tab's next edit would overwrite those of another one.
   addEventListener('storage', ({ key, newValue }) => {
     const doc = newValue && library.isKeyOf(key, studio.doc.id) && library.find(studio.doc.id);
-    if (doc && doc.source !== studio.doc.source) studio.open(doc);
+    if (doc && JSON.stringify([doc.source, doc.runs]) !== JSON.stringify([studio.doc.source, studio.doc.runs])) studio.open(doc);
   });
   addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault());
   addEventListener('drop', async event => {

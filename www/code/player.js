@@ -11,18 +11,18 @@ import { bare, toScenario } from './formats.js';
  * @typedef {import('./types.js').Run} Run
  * @typedef {import('./types.js').Step} Step
  * @typedef {object} Listeners
- * @property {() => void} onRun the run has other steps
+ * @property {() => void} onRun the run has other steps; `onStep` follows
  * @property {(isNext: boolean) => void} onStep the cursor has moved, perhaps to the next step
  * @property {() => void} onPlaying playback has started or stopped
  * @property {(step: Step, duration: number) => void} onApproach playback reaches this step after the duration
  * @property {() => void} onEdit the document's runs have changed
  */
 
-const BRANCHES = 12;
 /** How long a message flies during playback, in milliseconds. */
 const FLIGHT = 450;
 
 const signature = (/** @type {Step} */ step) => [step.title, ...step.effects.filter(it => !it.includes(' logs: '))].join(' ');
+const scheduleOf = (/** @type {Run} */ { processes, script }) => JSON.stringify([processes, script.map(bare)]);
 const sleep = (/** @type {number} */ duration) => new Promise(resolve => setTimeout(resolve, duration));
 
 export class Player {
@@ -40,12 +40,12 @@ export class Player {
   cursor = 0;
   speed = 1;
   isPlaying = false;
+  isReplaying = false;
   /** The furthest step that was shown on this branch. */
   #seen = 0;
   /** Each replay and each playback has a number, and gives up when it is no longer the latest. */
   #replays = 0;
   #playbacks = 0;
-  #isReplaying = false;
 
   /**
    * @param {import('./remote.js').Remote} remote
@@ -62,11 +62,17 @@ export class Player {
   get step() { return this.steps[this.cursor - 1]; }
   /** Whether the run on the stage is one of the code in the editor. */
   get isCurrent() { return Boolean(this.played) && this.source === this.doc.source; }
+  /** Whether the run still fails to learn, if it was found as a counterexample to progress or termination. */
+  get isStuck() {
+    const { violates } = this.run, { learned, uninformed = [] } = this.played ?? {};
+    return violates === 'progress' ? !learned : violates === 'termination' && (!learned || uninformed.length > 0);
+  }
 
   open(/** @type {Doc} */ doc) {
     this.pause();
     [this.doc, this.played, this.problem, this.cursor, this.#seen] = [doc, undefined, null, 0, 0];
     this.listeners.onRun();
+    this.listeners.onStep(false);
     return this.replay(0);
   }
 
@@ -83,14 +89,14 @@ export class Player {
     };
     this.pause();
     this.remote.cancel();
-    this.#isReplaying = true;
+    this.isReplaying = true;
     let problem = null;
     const result = await play(this.doc.source).catch(error => {
       problem = error;
       return this.played && number === this.#replays ? play(this.source).catch(() => undefined) : undefined;
     });
     if (number !== this.#replays) return false;
-    [this.#isReplaying, this.problem, this.processes, this.played, this.source] = [false, problem, processes, result?.played, result?.source ?? ''];
+    [this.isReplaying, this.problem, this.processes, this.played, this.source] = [false, problem, processes, result?.played, result?.source ?? ''];
     script.forEach((action, index) => {
       if (action.note && this.steps[index]) action.noteFor ??= signature(this.steps[index]);
     });
@@ -101,11 +107,28 @@ export class Player {
     return true;
   }
 
-  /** The note after so many steps, unless an edit has changed what happens there. */
+  /** The note after so many steps, even if it is outdated. */
+  writtenNote(cursor = this.cursor) {
+    return cursor === 0 ? this.run.opening : this.run.script[cursor - 1]?.note;
+  }
+
+  /** The numbers of the steps that an edit has changed since their notes were written. */
+  get outdatedNotes() {
+    return this.steps.map((_, index) => index + 1).filter(number => this.writtenNote(number) && !this.note(number));
+  }
+
+  /** The note after so many steps, unless it is outdated. */
   note(cursor = this.cursor) {
-    if (cursor === 0) return this.run.opening;
-    const action = this.run.script[cursor - 1], step = this.steps[cursor - 1];
-    return step && action?.noteFor === signature(step) ? action.note : undefined;
+    const step = this.steps[cursor - 1];
+    return step && this.run.script[cursor - 1]?.noteFor !== signature(step) ? undefined : this.writtenNote(cursor);
+  }
+
+  /** Takes the author's word that the outdated notes are still true. */
+  keepNotes() {
+    const { run, outdatedNotes } = this;
+    run.script = run.script.map((action, index) => outdatedNotes.includes(index + 1) ? { ...action, noteFor: signature(this.steps[index]) } : action);
+    this.listeners.onEdit();
+    this.listeners.onStep(false);
   }
 
   setNote(/** @type {string} */ note) {
@@ -134,9 +157,7 @@ export class Player {
   /** The whole run as it has happened, for files: with the final deliveries, and without skipped steps. */
   resolved() {
     const script = this.steps.flatMap((step, index) => step.isSkipped ? [] : [{ ...step.action, note: this.note(index + 1) }]);
-    const { violates } = this.run, { violations = [], learned, uninformed = [] } = this.played ?? {};
-    const isStuck = violates === 'progress' ? !learned : violates === 'termination' && uninformed.length > 0;
-    return { ...this.run, script, violates: violations[0] ?? (isStuck ? violates : null) };
+    return { ...this.run, script, violates: this.played?.violations[0] ?? (this.isStuck ? this.run.violates : null) };
   }
 
   seek(/** @type {number} */ cursor) {
@@ -183,14 +204,14 @@ export class Player {
     return this.steps.slice(0, this.cursor).map((step, index) => this.run.script[index] ?? step.action);
   }
 
-  /** Takes an action at the cursor. If that changes a future that the user knows, it opens a branch. */
+  /** Takes an action at the cursor. If that changes a future that the user knows, it opens a branch. Resolves to false while there is no run to act on. */
   async act(/** @type {Action} */ action) {
-    if (this.#isReplaying || !this.played) return;
+    if (this.isReplaying || !this.played) return false;
     const { cursor, run } = this, script = [...this.#past(), action];
     const future = run.script.slice(cursor);
     // A fault before the first proposal should not cancel that proposal.
     const pending = script.some(it => it.do === 'propose') ? undefined : future.find(it => it.do === 'propose');
-    const next = { processes: run.processes, script: pending ? [...script, bare(pending)] : script };
+    const next = { processes: run.processes, script: pending ? [...script, pending] : script };
     if (this.#seen > cursor || future.some(it => it !== pending)) {
       this.#addBranch({ ...next, name: `${action.do} in step ${cursor + 1}` });
     } else {
@@ -199,13 +220,14 @@ export class Player {
     this.#seen = cursor + 1;
     this.listeners.onEdit();
     await this.replay(cursor + 1);
+    return true;
   }
 
+  /** Makes a run the current one. A branch that already has its schedule is used instead, so that its notes stay. */
   #addBranch(/** @type {Run} */ run) {
-    const { doc } = this;
-    doc.runs = doc.runs.filter(it => JSON.stringify([it.processes, it.script.map(bare)]) !== JSON.stringify([run.processes, run.script.map(bare)]));
-    if (doc.runs.length === BRANCHES) doc.runs.splice(1, 1);
-    doc.branch = doc.runs.push(run) - 1;
+    const { doc } = this, schedule = scheduleOf(run), known = doc.runs.findIndex(it => scheduleOf(it) === schedule);
+    doc.branch = known >= 0 ? known : doc.runs.push(run) - 1;
+    if (run.violates) Object.assign(this.run, { name: run.name, violates: run.violates });
   }
 
   /** Shows another run from its start: a branch by its index, or a new one. */
@@ -217,7 +239,7 @@ export class Player {
     return this.replay(0);
   }
 
-  /** Runs the same schedule on other processes. */
+  /** Runs the same schedule on other processes. If that leaves out actions, it opens a branch. */
   setProcesses(/** @type {import('./types.js').Process[]} */ processes) {
     const has = (/** @type {string | undefined} */ name) => name === undefined || processes.some(it => it.id === name);
     const script = this.run.script.filter(it => [it.process, it.from, it.to, it.message?.from, it.message?.to].every(has));
@@ -225,7 +247,9 @@ export class Player {
     const regroup = (/** @type {string[][]} */ groups) => groups
       .map((group, index) => [...group.filter(has), ...index === 0 ? processes.map(it => it.id).filter(id => !this.run.processes.some(it => it.id === id)) : []])
       .filter(group => group.length > 0);
-    Object.assign(this.run, { processes, violates: null, script: script.map(it => it.groups ? { ...it, groups: regroup(it.groups) } : it) });
+    const next = { processes, violates: null, script: script.map(it => it.groups ? { ...it, groups: regroup(it.groups) } : it) };
+    if (script.length < this.run.script.length) this.#addBranch({ ...next, name: `without ${this.run.processes.find(it => !has(it.id))?.id ?? 'some steps'}` });
+    else Object.assign(this.run, next);
     this.listeners.onEdit();
     return this.replay();
   }

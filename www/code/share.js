@@ -62,8 +62,12 @@ export function openShare(/** @type {Player} */ player) {
     }
   };
 
-  openDialog('Share',
+  const { outdatedNotes } = player, isOne = outdatedNotes.length === 1;
+  const keep = () => [player.keepNotes(), dialog.close(), openShare(player)];
+  const dialog = openDialog('Share',
     h('p', {}, link ? 'The link has the code and this run, with its notes.' : 'The code and this run do not fit in a link. Download the scenario and share that file.'),
+    outdatedNotes.length > 0 && h('p', { class: 'omitted' }, `It leaves out the ${isOne ? 'note on step' : 'notes on steps'} ${outdatedNotes.join(', ')}, which an edit has changed. `,
+      button(isOne ? 'Keep the note' : 'Keep the notes', keep)),
     link && copyable('Link', link),
     h('h3', {}, 'In a post'),
     h('p', {}, 'The snippet shows an editor beside the running cluster. A figure is one small HTML file with the animation and the listing, and needs no server.'),

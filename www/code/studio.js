@@ -6,7 +6,7 @@ import { Checker, usualChecks } from './checker.js';
 import { openHelp } from './contract.js';
 import { button, fill, h, openDialog, sentence } from './dom.js';
 import { Editor } from './editor.js';
-import { readFile } from './formats.js';
+import { checkKind, readFile } from './formats.js';
 import { Header } from './header.js';
 import * as library from './library.js';
 import { downloadCode, linkTo, openShare } from './share.js';
@@ -45,6 +45,7 @@ export class Studio {
       onCrash: hasCrash => [this.doc.hasCrash = hasCrash, this.#save(), this.#check()],
       onPlay: async run => {
         this.showTab('Stage');
+        this.theater.transport.toggle.focus({ preventScroll: true });
         if (await this.player.switchTo(run)) this.player.play();
       },
     });
@@ -82,6 +83,7 @@ export class Studio {
 
   /** Reads a program or a scenario file as a document. */
   async read(/** @type {string} */ name, /** @type {string} */ text) {
+    checkKind(name, text);
     return library.shared(await this.player.remote.call('import', [name, text]));
   }
 
@@ -152,7 +154,7 @@ export class Studio {
   }
 
   async #share() {
-    if (this.#timer) await this.#settle();
+    if (this.#timer || this.player.isReplaying) await this.#settle();
     openShare(this.player);
   }
 
@@ -218,12 +220,12 @@ export class Studio {
     return [
       this.editor.canUndo && ['Undo code edit', () => this.editor.undo()],
       ['Start a new run', () => [this.showTab('Stage'), player.switchTo({ processes: player.run.processes, script: [], name: 'new run' })]],
-      isPage && Boolean(player.played) && [`${player.note() ? 'Edit' : 'Add'} note`, () => this.#ask(`Note on step ${player.cursor}`, player.note() ?? '', 2_000, note)],
+      isPage && Boolean(player.played) && [`${player.writtenNote() ? 'Edit' : 'Add'} note`, () => this.#ask(`Note on step ${player.cursor}`, player.writtenNote() ?? '', 2_000, note)],
       isPage && ['New program', () => this.#openOwn(library.shared({ title: 'My program', source: library.BLANK, run: library.firstRun({}) }))],
       isPage && ['Open file', () => picker.click()],
       ['Download code', () => downloadCode(doc)],
       isPage ? ['Share', () => this.#share()] : Boolean(linkTo(player)) && ['Open in the playground', openPage],
-      exercise !== undefined && ['Start over', () => this.editor.replace(exercise.source)],
+      exercise !== undefined && ['Start over', () => (!isPage || confirm('Replace your code with the exercise’s starting code?')) && this.editor.replace(exercise.source)],
       doc.kind === 'own' && ['Rename', () => this.#ask('Title', doc.title, 120, rename)],
       doc.kind === 'own' && ['Delete', remove],
       ['Help', openHelp],

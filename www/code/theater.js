@@ -35,12 +35,11 @@ export class Theater {
       onRun: () => {
         this.stage.build();
         this.transport.showRun();
-        this.#showStep(false);
         listeners.onRun();
       },
       onStep: isNext => {
         this.stage.show(isNext);
-        this.#showStep(true);
+        this.#showStep();
         listeners.onStep(isNext);
       },
       onPlaying: () => {
@@ -66,7 +65,7 @@ export class Theater {
     this.player.seek(this.player.cursor + by);
   }
 
-  #showStep(/** @type {boolean} */ scrolls) {
+  #showStep() {
     const { player, editor } = this, { step, played, problem, cursor } = player;
     this.#banner.hidden = Boolean(played) && !problem;
     this.#banner.textContent = !problem ? 'Running the code…' : `The code ${problem.line ? 'has an error' : 'could not be run'}. ${played ? 'This is the last run that worked.' : ''}`;
@@ -76,7 +75,7 @@ export class Theater {
     this.#mark();
     const key = `${player.doc.branch} ${cursor}`, line = step?.failure ?? step?.handler?.[1] ?? step?.cause;
     // A replay after an edit must not scroll the code away from the caret.
-    if (!scrolls || key === this.#revealed) return;
+    if (key === this.#revealed) return;
     this.#revealed = key;
     if (line && player.isCurrent && (player.isPlaying || !editor.view.hasFocus)) editor.reveal(line);
   }

@@ -16,7 +16,7 @@ export interface Action {
   to?: string;
   groups?: string[][];
   note?: string;
-  /** What happened in this step when the note was written. The note is shown only while that still happens. */
+  /** What happened in this step when the note was written. If that no longer happens, the note is outdated. */
   noteFor?: string;
 }
 

@@ -344,11 +344,11 @@ impl Check {
             |ids: &[ProcessId]| list(&Vec::from_iter(ids.iter().map(|id| program.name(*id))));
         report.cause = Some(match &found.stall {
             Some(stall) => format!(
-                "Now the messages in flight are lost{}. Then {} cannot get a value learned alone, in any order of {} retries.",
+                "Next, any messages in flight are lost{}. Then {} cannot get a value learned alone, in any order of {} retries.",
                 match stall.down.len() {
                     0 => String::new(),
-                    1 => format!(", and {} stays down", names(&stall.down)),
-                    _ => format!(", and {} stay down", names(&stall.down)),
+                    1 => format!(", and {} crashes and stays down", names(&stall.down)),
+                    _ => format!(", and {} crash and stay down", names(&stall.down)),
                 },
                 program.name(stall.proposer),
                 stall.retries

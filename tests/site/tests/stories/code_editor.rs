@@ -71,6 +71,8 @@ fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
         let page = open(page, "one-acceptor").await;
         page.press("Play it").await;
         shows(&page, ".transport select", "counterexample").await;
+        let script = "return document.activeElement.matches('.transport .toggle')";
+        assert!(page.ask::<bool>(script).await);
         seek(&page, 99).await;
         shows(&page, ".narrative", "and now L learns").await;
         assert_eq!(text(&page, ".cm-line.calls").await, "  learn(value);");
@@ -202,6 +204,8 @@ fn a_file_dropped_on_the_playground_opens_in_the_editor() {
         shows(&page, ".result", "Two different values").await;
         drop_file(&page, "wrong.json", "{\"version\": 1}").await;
         shows(&page, ".alert", "Cannot open wrong.json").await;
+        drop_file(&page, "figure.html", "<p>function propose()</p>").await;
+        shows(&page, ".alert", "neither a program nor a scenario").await;
         assert_eq!(text(&page, ".cm-content").await, LEARNS_AT_ONCE);
     });
 }
@@ -283,5 +287,39 @@ fn a_phone_has_two_tabs_and_shows_the_handler_under_the_stage() {
                 .await
         );
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
+    });
+}
+
+#[test]
+fn a_note_survives_a_second_play_a_removed_process_and_an_edit() {
+    story(async |page| {
+        let page = open(page, "one-acceptor").await;
+        page.press("Play it").await;
+        page.press("Pause").await;
+        seek(&page, 2).await;
+        page.press_in("More", "Add note").await;
+        let field = page.field("Note on step 2").await;
+        field.send_keys("Look here").await.unwrap();
+        page.press("Save").await;
+        page.press("Play it").await;
+        page.press("Pause").await;
+        seek(&page, 2).await;
+        shows(&page, ".told", "Look here").await;
+        assert_eq!(page.options("Branch").await.len(), 2);
+
+        click(&page, "[data-process=Q]").await;
+        page.press("Remove").await;
+        shows(&page, ".transport select", "3: without Q").await;
+        page.choose("Branch", 1).await;
+        shows(&page, "[data-process=Q]", "Q").await;
+        seek(&page, 2).await;
+        shows(&page, ".told", "Look here").await;
+
+        edit(&page, None, LEARNS_AT_ONCE).await;
+        shows(&page, ".narrative details", "Look here").await;
+        page.press("Share").await;
+        shows(&page, ".omitted", "the note on step 2").await;
+        page.press("Keep the note").await;
+        shows(&page, ".told", "Look here").await;
     });
 }
