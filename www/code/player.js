@@ -112,21 +112,26 @@ export class Player {
     return cursor === 0 ? this.run.opening : this.run.script[cursor - 1]?.note;
   }
 
-  /** The numbers of the steps that an edit has changed since their notes were written. */
-  get outdatedNotes() {
-    return this.steps.map((_, index) => index + 1).filter(number => this.writtenNote(number) && !this.note(number));
+  /** Whether the step with this number happens, so that it can have a note. */
+  happens(number = this.cursor) {
+    return number === 0 || this.steps[number - 1]?.isSkipped === false;
   }
 
-  /** The note after so many steps, unless it is outdated. */
+  /** The note after so many steps, unless it is outdated: its step has changed, or no longer happens. */
   note(cursor = this.cursor) {
-    const step = this.steps[cursor - 1];
-    return step && this.run.script[cursor - 1]?.noteFor !== signature(step) ? undefined : this.writtenNote(cursor);
+    const holds = cursor === 0 || !this.played || this.happens(cursor) && this.run.script[cursor - 1]?.noteFor === signature(this.steps[cursor - 1]);
+    return holds ? this.writtenNote(cursor) : undefined;
   }
 
-  /** Takes the author's word that the outdated notes are still true. */
-  keepNotes() {
-    const { run, outdatedNotes } = this;
-    run.script = run.script.map((action, index) => outdatedNotes.includes(index + 1) ? { ...action, noteFor: signature(this.steps[index]) } : action);
+  /** The numbers of the steps with outdated notes. */
+  get outdatedNotes() {
+    return this.run.script.map((_, index) => index + 1).filter(number => this.writtenNote(number) && !this.note(number));
+  }
+
+  /** Takes the author's word that an outdated note is still true. */
+  keepNote(/** @type {number} */ number) {
+    const { script } = this.run;
+    script[number - 1] = { ...script[number - 1], noteFor: signature(this.steps[number - 1]) };
     this.listeners.onEdit();
     this.listeners.onStep(false);
   }

@@ -62,12 +62,15 @@ export function openShare(/** @type {Player} */ player) {
     }
   };
 
-  const { outdatedNotes } = player, isOne = outdatedNotes.length === 1;
-  const keep = () => [player.keepNotes(), dialog.close(), openShare(player)];
+  const { outdatedNotes } = player;
+  const keep = (/** @type {number} */ number) => [player.keepNote(number), dialog.close(), openShare(player)];
+  const omitted = (/** @type {number} */ number) => h('li', {}, h('span', { dir: 'auto' }, h('b', {}, `Step ${number}: `), player.writtenNote(number)),
+    player.happens(number) ? button('Keep', () => keep(number), { 'aria-label': `Keep the note on step ${number}` }) : h('i', {}, 'skipped'));
   const dialog = openDialog('Share',
-    h('p', {}, link ? 'The link has the code and this run, with its notes.' : 'The code and this run do not fit in a link. Download the scenario and share that file.'),
-    outdatedNotes.length > 0 && h('p', { class: 'omitted' }, `It leaves out the ${isOne ? 'note on step' : 'notes on steps'} ${outdatedNotes.join(', ')}, which an edit has changed. `,
-      button(isOne ? 'Keep the note' : 'Keep the notes', keep)),
+    h('p', {}, link ? 'The link has the code and this run, with its notes.' : 'The code and this run do not fit in a link. Download the scenario and share that file.',
+      doc.runs.length > 1 && ' Other branches and their notes stay here.'),
+    outdatedNotes.length > 0 && h('div', { class: 'omitted' },
+      h('p', {}, 'Links and files leave out these notes, because their steps have changed. Keep those that are still true.'), h('ul', {}, ...outdatedNotes.map(omitted))),
     link && copyable('Link', link),
     h('h3', {}, 'In a post'),
     h('p', {}, 'The snippet shows an editor beside the running cluster. A figure is one small HTML file with the animation and the listing, and needs no server.'),

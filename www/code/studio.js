@@ -220,7 +220,7 @@ export class Studio {
     return [
       this.editor.canUndo && ['Undo code edit', () => this.editor.undo()],
       ['Start a new run', () => [this.showTab('Stage'), player.switchTo({ processes: player.run.processes, script: [], name: 'new run' })]],
-      isPage && Boolean(player.played) && [`${player.writtenNote() ? 'Edit' : 'Add'} note`, () => this.#ask(`Note on step ${player.cursor}`, player.writtenNote() ?? '', 2_000, note)],
+      isPage && Boolean(player.played) && player.happens() && [`${player.writtenNote() ? 'Edit' : 'Add'} note`, () => this.#ask(`Note on step ${player.cursor}`, player.writtenNote() ?? '', 2_000, note)],
       isPage && ['New program', () => this.#openOwn(library.shared({ title: 'My program', source: library.BLANK, run: library.firstRun({}) }))],
       isPage && ['Open file', () => picker.click()],
       ['Download code', () => downloadCode(doc)],

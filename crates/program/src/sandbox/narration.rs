@@ -187,8 +187,9 @@ impl<'a> Narrator<'a> {
                     let text = Names::of_protocol(self.setup, cluster)
                         .fact(fact)
                         .to_string();
-                    told.title = format!("{}.", text.trim_end_matches('.'));
                     told.is_skipped = matches!(fact, Fact::Refused { .. });
+                    let prefix = if told.is_skipped { "Skipped: " } else { "" };
+                    told.title = format!("{prefix}{}.", text.trim_end_matches('.'));
                 }
                 _ => {}
             }

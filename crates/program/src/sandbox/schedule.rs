@@ -78,7 +78,7 @@ fn find(
         match (id, nth) {
             (Some(id), _) => format!("message {id} is not in flight"),
             (_, 1) => format!("no {kind} from {from} to {to} is in flight"),
-            _ => format!("{kind} number {nth} from {from} to {to} is not in flight"),
+            _ => format!("a later {kind} from {from} to {to} is not in flight"),
         }
     })
 }

@@ -210,6 +210,9 @@ fn an_impossible_action_is_skipped_with_its_reason() {
         Vec::from_iter(steps(&run).iter().map(|it| &it["isSkipped"])),
         [true; 5]
     );
+    for step in steps(&run) {
+        assert!(step["title"].as_str().unwrap().starts_with("Skipped: "));
+    }
 }
 
 #[test]

@@ -315,11 +315,11 @@ fn a_note_survives_a_second_play_a_removed_process_and_an_edit() {
         seek(&page, 2).await;
         shows(&page, ".told", "Look here").await;
 
-        edit(&page, None, LEARNS_AT_ONCE).await;
+        edit(&page, Some("\"Ask\", value"), "\"Ask\", value, 1").await;
         shows(&page, ".narrative details", "Look here").await;
         page.press("Share").await;
-        shows(&page, ".omitted", "the note on step 2").await;
-        page.press("Keep the note").await;
+        shows(&page, ".omitted", "Step 2: Look here").await;
+        page.press("Keep the note on step 2").await;
         shows(&page, ".told", "Look here").await;
     });
 }
