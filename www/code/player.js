@@ -21,7 +21,6 @@ import { bare, toScenario } from './formats.js';
 /** How long a message flies during playback, in milliseconds. */
 const FLIGHT = 450;
 
-const signature = (/** @type {Step} */ step) => [step.title, ...step.effects.filter(it => !it.includes(' logs: '))].join(' ');
 const scheduleOf = (/** @type {Run} */ { processes, script }) => JSON.stringify([processes, script.map(bare)]);
 const sleep = (/** @type {number} */ duration) => new Promise(resolve => setTimeout(resolve, duration));
 
@@ -98,13 +97,19 @@ export class Player {
     if (number !== this.#replays) return false;
     [this.isReplaying, this.problem, this.processes, this.played, this.source] = [false, problem, processes, result?.played, result?.source ?? ''];
     script.forEach((action, index) => {
-      if (action.note && this.steps[index]) action.noteFor ??= signature(this.steps[index]);
+      if (action.note && this.steps[index]) action.noteFor ??= this.#signature(this.steps[index]);
     });
     const before = this.cursor;
     this.cursor = Math.min(cursor, this.steps.length);
     this.listeners.onRun();
     this.listeners.onStep(this.cursor === before + 1);
     return true;
+  }
+
+  /** What a note on a step can rely on. The number of acceptors decides what a majority is. */
+  #signature(/** @type {Step} */ { title, changes, effects }) {
+    const acceptors = this.processes.filter(it => it.roles.includes('acceptor')).length;
+    return [acceptors, title, changes, ...effects.filter(it => !it.includes(' logs: '))].join(' ');
   }
 
   /** The note after so many steps, even if it is outdated. */
@@ -119,7 +124,7 @@ export class Player {
 
   /** The note after so many steps, unless it is outdated: its step has changed, or no longer happens. */
   note(cursor = this.cursor) {
-    const holds = cursor === 0 || !this.played || this.happens(cursor) && this.run.script[cursor - 1]?.noteFor === signature(this.steps[cursor - 1]);
+    const holds = cursor === 0 || !this.played || this.happens(cursor) && this.run.script[cursor - 1]?.noteFor === this.#signature(this.steps[cursor - 1]);
     return holds ? this.writtenNote(cursor) : undefined;
   }
 
@@ -131,7 +136,7 @@ export class Player {
   /** Takes the author's word that an outdated note is still true. */
   keepNote(/** @type {number} */ number) {
     const { script } = this.run;
-    script[number - 1] = { ...script[number - 1], noteFor: signature(this.steps[number - 1]) };
+    script[number - 1] = { ...script[number - 1], noteFor: this.#signature(this.steps[number - 1]) };
     this.listeners.onEdit();
     this.listeners.onStep(false);
   }
@@ -140,7 +145,7 @@ export class Player {
     const { run, step } = this;
     if (step) {
       run.script = [...this.#past(), ...run.script.slice(this.cursor)];
-      run.script[this.cursor - 1] = { ...step.action, note, noteFor: signature(step) };
+      run.script[this.cursor - 1] = { ...step.action, note, noteFor: this.#signature(step) };
     } else {
       run.opening = note;
     }
@@ -252,7 +257,7 @@ export class Player {
     const regroup = (/** @type {string[][]} */ groups) => groups
       .map((group, index) => [...group.filter(has), ...index === 0 ? processes.map(it => it.id).filter(id => !this.run.processes.some(it => it.id === id)) : []])
       .filter(group => group.length > 0);
-    const next = { processes, violates: null, script: script.map(it => it.groups ? { ...it, groups: regroup(it.groups) } : it) };
+    const next = { processes, opening: this.run.opening, violates: null, script: script.map(it => it.groups ? { ...it, groups: regroup(it.groups) } : it) };
     if (script.length < this.run.script.length) this.#addBranch({ ...next, name: `without ${this.run.processes.find(it => !has(it.id))?.id ?? 'some steps'}` });
     else Object.assign(this.run, next);
     this.listeners.onEdit();

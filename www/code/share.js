@@ -69,6 +69,7 @@ export function openShare(/** @type {Player} */ player) {
   const dialog = openDialog('Share',
     h('p', {}, link ? 'The link has the code and this run, with its notes.' : 'The code and this run do not fit in a link. Download the scenario and share that file.',
       doc.runs.length > 1 && ' Other branches and their notes stay here.'),
+    !player.played && player.run.script.some(it => it.note) && h('p', { class: 'omitted' }, 'The code does not run, so its notes may no longer be true.'),
     outdatedNotes.length > 0 && h('div', { class: 'omitted' },
       h('p', {}, 'Links and files leave out these notes, because their steps have changed. Keep those that are still true.'), h('ul', {}, ...outdatedNotes.map(omitted))),
     link && copyable('Link', link),

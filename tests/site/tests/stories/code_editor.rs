@@ -321,5 +321,9 @@ fn a_note_survives_a_second_play_a_removed_process_and_an_edit() {
         shows(&page, ".omitted", "Step 2: Look here").await;
         page.press("Keep the note on step 2").await;
         shows(&page, ".told", "Look here").await;
+        page.press("Close").await;
+        let counts = "let calls = 0; function propose(value) { calls++;";
+        edit(&page, Some("function propose(value) {"), counts).await;
+        shows(&page, ".narrative details", "Look here").await;
     });
 }
