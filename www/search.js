@@ -63,7 +63,7 @@ export function search(scenario, options, slice, tell, gather = () => undefined)
     const seconds = () => (performance.now() - begun) / 1000;
     // The first slice is told at once: a short check may have no other.
     let told = -Infinity;
-    let most = 0;
+    let furthest = { distinct: 0 };
     let states = 1_000;
     /** @param {number} start when the last slice began; the next ones adapt to its duration */
     const pace = (start) => {
@@ -71,11 +71,10 @@ export function search(scenario, options, slice, tell, gather = () => undefined)
       states = Math.max(100, Math.min(1_000_000, Math.round((states * slice) / Math.max(now - start, 1))));
       if (now - told <= REPORT) return;
       const progress = checker.progress();
-      // A team begins anew, and nobody should see it go back.
-      if (progress.distinct < most) return;
-      most = progress.distinct;
+      // A team starts over. Until it catches up, the last figures are repeated: silence would look like a hung worker.
+      if (progress.distinct >= furthest.distinct) furthest = progress;
       told = now;
-      tell({ progress: { ...progress, seconds: seconds(), threads } });
+      tell({ progress: { ...furthest, seconds: seconds(), threads } });
     };
     let asked = false;
     let ready = false;
