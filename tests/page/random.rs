@@ -71,6 +71,11 @@ fn a_front_page_click_on_a_missing_process_keeps_the_session_readable() {
     explore(3656);
 }
 
+#[test]
+fn playback_in_manual_delivery_stops_at_the_answer_to_a_question() {
+    explore(2234);
+}
+
 fn explore(seed: u64) {
     let mut dice = Dice(seed);
     let mut user = start(seed as usize, &mut dice);

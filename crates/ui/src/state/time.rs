@@ -210,7 +210,12 @@ impl Page {
             return;
         }
         if self.is_in_hand() {
-            if !self.act() {
+            let question = self.question_stop(self.session.borrow().run());
+            let continues = self.act();
+            let steps = self.session.borrow().run().cursor().steps;
+            if question.is_some_and(|stop| steps >= stop) {
+                self.arrive_at_question();
+            } else if !continues {
                 self.pause();
             }
             return;
