@@ -67,14 +67,3 @@ export async function readFile(/** @type {File} */ file) {
   const bytes = new Uint8Array(await file.arrayBuffer());
   return new TextDecoder({ 0xff: 'utf-16le', 0xfe: 'utf-16be' }[bytes[0]] ?? 'utf-8').decode(bytes);
 }
-
-/**
- * Refuses a file that would otherwise open as a program full of errors.
- * @param {string} name
- * @param {string} text
- */
-export function checkKind(name, text) {
-  if (text.includes('\0')) throw new Error('it is not a text file');
-  const hasOtherExtension = /\.(?!(?:[cm]?js|ts|txt)$)\w+$/i.test(name);
-  if (hasOtherExtension && !/^\s*\{\s*["}]|propose\s*[(=]/.test(text) || /^\s*</.test(text)) throw new Error('it is neither a program nor a scenario file');
-}

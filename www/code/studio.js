@@ -6,7 +6,7 @@ import { Checker, usualChecks } from './checker.js';
 import { openHelp } from './contract.js';
 import { button, fill, h, openDialog, sentence } from './dom.js';
 import { Editor } from './editor.js';
-import { checkKind, readFile } from './formats.js';
+import { readFile } from './formats.js';
 import { Header } from './header.js';
 import * as library from './library.js';
 import { downloadCode, linkTo, openShare } from './share.js';
@@ -83,7 +83,6 @@ export class Studio {
 
   /** Reads a program or a scenario file as a document. */
   async read(/** @type {string} */ name, /** @type {string} */ text) {
-    checkKind(name, text);
     return library.shared(await this.player.remote.call('import', [name, text]));
   }
 

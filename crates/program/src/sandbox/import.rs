@@ -1,6 +1,6 @@
 //! Turns a program or its scenario file into a document of the editor.
 
-use paxos_scenario::scenario::When;
+use paxos_scenario::scenario::{When, sniff};
 use paxos_sim::base::ProcessId;
 use paxos_sim::simulation::{Event, Fact, Link, LossReason};
 use serde_json::{Value, json};
@@ -21,6 +21,9 @@ type Timed = (u64, Value);
 /// # Errors
 /// If the file is invalid or its run is too long. An error in the code is left for the editor to show.
 pub fn import(name: &str, text: &str, engine: Box<dyn Engine>) -> Result<Value, ProgramError> {
+    if let Some(why) = sniff::why_not_editable(name, text) {
+        return Err(ProgramError::new(name, None, why));
+    }
     let file = ProgramFile::parse(name, text)?;
     let scenario = &file.scenario;
     let too_long = || {

@@ -379,8 +379,29 @@ fn programs_are_told_from_scenarios_and_traces() {
             false,
         ),
         ("a.log", "INFO send(Prepare) to propose x", false),
+        ("-", "function porpose() {} function receiveAck() {}", true),
+        ("figure.html", "<p>function propose()</p>", false),
     ] {
         assert_eq!(is_program(name, text), expected, "{name}: {text}");
+    }
+}
+
+#[test]
+fn the_editor_refuses_files_of_other_kinds() {
+    let other = Some("it is neither a program nor a scenario file");
+    for (name, text, expected) in [
+        ("photo.js", "GIF89a\0", Some("it is not a text file")),
+        ("figure.html", "<p>function propose()</p>", other),
+        ("figure.js", "\u{feff}\n<!doctype html>", other),
+        ("table.csv", "a,b", other),
+        ("draft.TXT", "let promised;", None),
+        ("Draft 1.2 (copy)", "let promised;", None),
+        ("paxos.bak", PAXOS, None),
+    ] {
+        let cause = import(name, text, QuickJs::start())
+            .err()
+            .map(|it| it.cause);
+        assert_eq!(cause.as_deref(), expected, "{name}");
     }
 }
 

@@ -4,19 +4,20 @@ use super::json::{self, Json};
 
 /// Whether a file is a program, or a scenario that has one.
 pub fn is_program(name: &str, text: &str) -> bool {
-    let extension = name.rsplit_once('.').map(|(_, it)| it.to_ascii_lowercase());
-    if matches!(extension.as_deref(), Some("js" | "mjs" | "cjs" | "ts")) {
+    if matches!(
+        extension(name).as_deref(),
+        Some("js" | "mjs" | "cjs" | "ts")
+    ) {
         return true;
     }
     if !is_json(text) {
-        // A trace in plain text can mention proposals too, but it does not declare them.
-        let declarations = [
-            "function propose",
-            "const propose",
-            "let propose",
-            "var propose",
-        ];
-        return declarations.into_iter().any(|it| text.contains(it));
+        // A trace in plain text can mention proposals too, but it does not declare handlers.
+        let declares = |handler| {
+            ["function", "const", "let", "var"]
+                .into_iter()
+                .any(|keyword| text.contains(&format!("{keyword} {handler}")))
+        };
+        return !is_markup(text) && ["propose", "receive"].into_iter().any(declares);
     }
     match json::parse(text).map(|tree| tree.json) {
         Ok(Json::Object(fields)) => fields.iter().any(|(name, _)| name == "program"),
@@ -24,11 +25,32 @@ pub fn is_program(name: &str, text: &str) -> bool {
     }
 }
 
+/// Why the editor refuses a file that would otherwise open as a program full of errors.
+pub fn why_not_editable(name: &str, text: &str) -> Option<&'static str> {
+    if text.contains('\0') {
+        return Some("it is not a text file");
+    }
+    let is_plain = matches!(extension(name).as_deref(), None | Some("txt"));
+    let is_editable = !is_markup(text) && (is_plain || is_json(text) || is_program(name, text));
+    (!is_editable).then_some("it is neither a program nor a scenario file")
+}
+
 /// Whether a text starts like a JSON object.
 pub fn is_json(text: &str) -> bool {
-    let rest = text
-        .trim_start_matches('\u{feff}')
-        .trim_start()
-        .strip_prefix('{');
+    let rest = content(text).strip_prefix('{');
     rest.is_some_and(|rest| rest.trim_start().starts_with(['"', '}']))
+}
+
+fn is_markup(text: &str) -> bool {
+    content(text).starts_with('<')
+}
+
+fn content(text: &str) -> &str {
+    text.trim_start_matches('\u{feff}').trim_start()
+}
+
+fn extension(name: &str) -> Option<String> {
+    let (_, extension) = name.rsplit_once('.')?;
+    let is_word = extension.bytes().all(|it| it.is_ascii_alphanumeric());
+    is_word.then(|| extension.to_ascii_lowercase())
 }
