@@ -153,7 +153,8 @@ export class Studio {
   }
 
   async #share() {
-    if (this.#timer || this.player.isReplaying) await this.#settle();
+    if (this.#timer) await this.#settle();
+    else if (this.player.isReplaying) await this.player.replay();
     openShare(this.player);
   }
 
