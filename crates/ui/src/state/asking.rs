@@ -12,6 +12,11 @@ use super::full::{is_full, room};
 use super::teaching::{Asked, Progress};
 use super::{Action, Mode, Page, StoryAction, TeachAction, Thing, TimeAction, ViewAction};
 
+/// Whether a run is at or past the step at which a question stops playback.
+pub(super) fn has_reached(run: &Run, stop: Option<u64>) -> bool {
+    stop.is_some_and(|steps| run.cursor().steps >= steps)
+}
+
 impl Page {
     /// Whether something is read that no note says: a question, or why it was so.
     pub fn asks_or_tells(&self) -> bool {
@@ -107,13 +112,15 @@ impl Page {
     /// Whoever cannot wait is at the next question at once, if one comes before the next note.
     pub(super) fn hurries_to_question(&mut self) -> bool {
         let stop = self.question_stop(self.session.borrow().run());
-        let Some(stop) = stop else { return false };
+        if stop.is_none() {
+            return false;
+        }
         let arrived = {
             let mut session = self.session.borrow_mut();
             let room = room(&session);
             let run = session.run_mut();
-            while run.cursor().steps < stop && !is_full(run, room) && run.step() {}
-            run.cursor().steps == stop
+            while !has_reached(run, stop) && !is_full(run, room) && run.step() {}
+            has_reached(run, stop)
         };
         if arrived {
             self.arrive_at_question();

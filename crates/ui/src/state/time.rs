@@ -3,6 +3,7 @@
 use crate::history::Run;
 use crate::simulation::Millis;
 
+use super::asking::has_reached;
 use super::chaos::{inject, violation};
 use super::full::{is_full, room};
 use super::{Mode, Page, TimeAction};
@@ -132,7 +133,7 @@ impl Page {
         let note = self.notes.next_stop;
         let arrived = |run: &Run| note.is_some_and(|note| run.has_come(note));
         let question = self.question_stop(run);
-        let asks = |run: &Run| question.is_some_and(|steps| run.cursor().steps >= steps);
+        let asks = |run: &Run| has_reached(run, question);
         let before = length(run);
         // One event at a time, since each may be the one at which time is to stop.
         while self.time.mode == Mode::Playing && self.next_due(run).is_some_and(|due| due <= time) {
@@ -212,8 +213,7 @@ impl Page {
         if self.is_in_hand() {
             let question = self.question_stop(self.session.borrow().run());
             let continues = self.act();
-            let steps = self.session.borrow().run().cursor().steps;
-            if question.is_some_and(|stop| steps >= stop) {
+            if has_reached(self.session.borrow().run(), question) {
                 self.arrive_at_question();
             } else if !continues {
                 self.pause();
