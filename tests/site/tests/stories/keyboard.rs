@@ -279,8 +279,20 @@ fn whoever_closes_a_panel_goes_on_where_it_was_opened() {
         })
         .await;
         page.strike(key::ENTER).await;
+        // The verdict solves the challenge, which removes the button that opened the panel.
         press_by_key(&page, "Ask the model checker").await;
         ends(&page, "holds").await;
+        press_by_key(&page, "Close the model checker").await;
+        page.wait_until("the focus is on the stage", async |page| {
+            page.focused_name().await == "Cluster"
+        })
+        .await;
+        press_by_key(&page, "Check every schedule").await;
+        page.wait_until("it is open", async |page| {
+            page.ask("return document.querySelector('[data-check]') !== null")
+                .await
+        })
+        .await;
         press_by_key(&page, "Check every schedule").await;
         page.wait_until("it is closed", async |page| {
             page.ask("return document.querySelector('[data-check]') === null")
