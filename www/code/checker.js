@@ -2,6 +2,7 @@
 // Runs the checks of one version of the code, one after another, until one does not pass.
 
 import { toScenario } from './formats.js';
+import { NAMES } from './library.js';
 import { Remote } from './remote.js';
 
 /**
@@ -46,18 +47,27 @@ export class Checker {
     this.#remote.cancel();
     /** @type {Result} */
     const result = this.result = { stages: checks.map(bounds => ({ bounds })), isDone: false };
-    const text = JSON.stringify(toScenario(source, { processes, script: [] }));
     const changed = () => result === this.result && this.onChange();
+    const run = async (/** @type {Stage} */ stage, /** @type {typeof processes} */ cluster) => {
+      [stage.report, stage.states] = [undefined, 0];
+      changed();
+      const text = JSON.stringify(toScenario(source, { processes: cluster, script: [] }));
+      const job = { kind: 'check', name: 'program', text, options: { ...stage.bounds, maxMemory: MEMORY } };
+      stage.report = await this.#remote.call('job', [job], ({ distinct }) => {
+        stage.states = distinct;
+        changed();
+      });
+      if ((stage.report?.bytes ?? 0) > LARGE << 20) this.#remote.restart();
+    };
     try {
       for (const stage of result.stages) {
-        stage.states = 0;
-        changed();
-        const job = { kind: 'check', name: 'program', text, options: { ...stage.bounds, maxMemory: MEMORY } };
-        stage.report = await this.#remote.call('job', [job], ({ distinct }) => {
-          stage.states = distinct;
-          changed();
-        });
-        if ((stage.report?.bytes ?? 0) > LARGE << 20) this.#remote.restart();
+        await run(stage, processes);
+        // A lone learner that keeps its first value hides a disagreement, which a second learner reveals.
+        const id = NAMES.learner.find(name => !processes.some(it => it.id === name));
+        const { vacuous, about } = stage.report ?? {};
+        if (result === this.result && vacuous && about?.learners === 1 && about.proposers > 1 && id) {
+          await run(stage, [...processes, { id, roles: ['learner'] }]);
+        }
         if (result !== this.result || !holds(stage)) break;
       }
     } catch (error) {

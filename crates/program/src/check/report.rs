@@ -275,10 +275,20 @@ impl Check {
         let has_one_value = self.space.machine.proposers.len() == 1 || self.proposals() == 1;
         if self.never_learns {
             Some("the program never learns a value".into())
+        } else if self.needs_second_learner() {
+            Some("the only learner can learn either of two values first, so a second learner could disagree".into())
         } else {
             (has_one_value && self.plan.property == Property::Agreement.name())
                 .then(|| "only one value is proposed, so nothing can disagree with it".into())
         }
+    }
+
+    /// A lone learner that keeps its first value never disagrees with itself, whatever the acceptors do.
+    fn needs_second_learner(&self) -> bool {
+        let program = &self.space.machine.program;
+        let learners = Vec::from_iter(program.ids().filter(|id| program.roles(*id).learner));
+        self.plan.properties.contains(&Property::Agreement)
+            && matches!(learners[..], [only] if self.torn >> only.0 & 1 == 1)
     }
 
     fn advice(&self) -> Vec<String> {

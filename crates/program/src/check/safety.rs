@@ -14,6 +14,7 @@ pub struct Safety {
     properties: Vec<Property>,
     best: Option<Finding>,
     has_learned: bool,
+    torn: u32,
 }
 
 impl Safety {
@@ -23,6 +24,7 @@ impl Safety {
             properties: properties.to_vec(),
             best: None,
             has_learned: false,
+            torn: 0,
         }
     }
 
@@ -38,6 +40,7 @@ impl Safety {
 
     fn judge(&mut self, visit: &Visit) {
         for (index, (process, closure)) in visit.closures.iter().enumerate() {
+            self.torn |= u32::from(closure.learns.len() > 1) << process.0;
             for (value, path) in &closure.learns {
                 self.has_learned = true;
                 if visit.proposed.checked_shr(value - 1).unwrap_or(0) & 1 == 0 {
@@ -87,5 +90,9 @@ impl Task for Safety {
 
     fn has_learned(&self) -> bool {
         self.has_learned
+    }
+
+    fn torn(&self) -> u32 {
+        self.torn
     }
 }

@@ -84,6 +84,8 @@ pub struct Check {
     growth_ends: Option<(u64, u64)>,
     /// Whether a stage that has passed never saw the program learn.
     pub(super) never_learns: bool,
+    /// [`Task::torn`] of the stages that have passed.
+    pub(super) torn: u32,
     pub(super) limit: Option<Limit>,
     pub(super) found: Option<Counterexample>,
     has_ended: bool,
@@ -127,6 +129,7 @@ impl Check {
             exhausted: None,
             growth_ends: None,
             never_learns: false,
+            torn: 0,
             limit: None,
             found: None,
             has_ended: false,
@@ -261,6 +264,7 @@ impl Check {
             return;
         }
         self.never_learns |= !self.task.has_learned();
+        self.torn |= self.task.torn();
         self.passed.push((self.stage, self.task.progress()));
         if let Some(stage) = self.pending.pop_front() {
             self.begin(

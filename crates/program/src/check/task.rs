@@ -41,6 +41,11 @@ pub trait Task {
 
     /// Whether the task has seen a run in which the program learns.
     fn has_learned(&self) -> bool;
+
+    /// The processes, as a bit mask, that could learn either of two values from the same messages.
+    fn torn(&self) -> u32 {
+        0
+    }
 }
 
 /// A violation that a state of a [`Search`] reaches by further steps of single processes.

@@ -187,6 +187,25 @@ fn no_exercise_is_passed_by_never_learning_or_by_learning_a_constant() {
 }
 
 #[test]
+fn a_learner_that_keeps_its_first_value_does_not_hide_a_disagreement() {
+    let no_acceptors = "let first = null;
+        function propose(value) { send(learners, 'Go', value); }
+        function receiveGo(value) { first ??= value; learn(first); }";
+    let once = |source: &str| {
+        assert!(source.contains("learn(value);"));
+        source.replace("learn(value);", "learn(disk.first ??= value);")
+    };
+    for source in [no_acceptors.into(), once(&exercise("promises").source)] {
+        let alone = check(&source, &json!({"proposals": 2})).unwrap();
+        assert!(alone.vacuous.unwrap().contains("a second learner"));
+        let pair = json!({"proposals": 2, "learners": 2});
+        assert_eq!(violated(&source, &[pair]), Some("agreement"));
+    }
+    let correct = once(&solution("promises"));
+    assert_eq!(violated(&correct, &[json!({"proposals": 2})]), None);
+}
+
+#[test]
 #[ignore = "takes half a minute; the long random runs include it"]
 fn half_a_solution_does_not_pass() {
     for (id, old, new) in [

@@ -79,6 +79,11 @@ fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
         assert!(text(&page, ".cm-line.caused").await.contains("\"Vote\""));
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
 
+        edit(&page, Some("learn(value)"), "learn(disk.first ??= value)").await;
+        shows(&page, ".result", "and now M learns").await;
+        edit(&page, Some("disk.first ??= value"), "value").await;
+        shows(&page, ".result", "and now L learns").await;
+
         assert_eq!(
             edit(&page, Some("vote = value"), "vote ??= value").await,
             "none"
