@@ -54,7 +54,7 @@ function receiveAccepted(n, value) {
 /* playground {
   "order": 4,
   "title": "The highest vote",
-  "summary": "A third proposer, or a retry, can hear of two different votes. This proposer adopts the one that arrives last. Watch which value is already chosen when it does, and fix `receivePromise`.",
+  "summary": "A third proposer, or a retry, can hear of votes from two different ballots. This proposer adopts the one that arrives last. Watch which value is already chosen when it does, and fix `receivePromise`.",
   "hints": [
     "A vote is `{ n, value }`. A later ballot has already taken the earlier ones into account.",
     "Replace `reported` only with a vote whose `n` is higher."
@@ -64,5 +64,5 @@ function receiveAccepted(n, value) {
     {"proposals": 3},
     {"proposals": 2, "property": "progress"}
   ],
-  "passed": "This is Paxos. The next two exercises have bugs that real implementations have had."
+  "passed": "No schedule of three proposals breaks it. If you adopt the vote with the highest ballot, this is Paxos. The next two exercises have bugs that real implementations have had."
 } */
