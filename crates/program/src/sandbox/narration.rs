@@ -70,6 +70,8 @@ pub struct Narrator<'a> {
     received: Vec<(ProcessId, ProcessId, u32, Message)>,
     /// The step and the text of each process's first message with each name and number.
     first_sent: BTreeMap<(ProcessId, String), (usize, String)>,
+    /// Each process's first message with the highest number that it has sent.
+    highest_sent: BTreeMap<ProcessId, Message>,
     /// The step of each process's latest restart.
     restarted_in: BTreeMap<ProcessId, usize>,
 }
@@ -102,6 +104,7 @@ impl<'a> Narrator<'a> {
             fresh_start: BTreeMap::new(),
             received: Vec::new(),
             first_sent: BTreeMap::new(),
+            highest_sent: BTreeMap::new(),
             restarted_in: BTreeMap::new(),
         }
     }
@@ -133,6 +136,11 @@ impl<'a> Narrator<'a> {
                 Fact::Sent(envelope) => {
                     self.sent_in.insert(envelope.id.0, self.number);
                     told.repetition = self.repeats(envelope).or(told.repetition);
+                    let highest = self.highest_sent.get(&envelope.from).and_then(number);
+                    if number(&envelope.message) > highest {
+                        self.highest_sent
+                            .insert(envelope.from, envelope.message.clone());
+                    }
                 }
                 Fact::Delivered(envelope) => {
                     let (from, to) = (program.name(envelope.from), program.name(envelope.to));
@@ -242,6 +250,16 @@ impl<'a> Narrator<'a> {
         })
     }
 
+    /// Says if a proposer has already sent a message with a higher number than the reply that arrives.
+    fn is_outdated(&self, envelope: &Envelope<Message>) -> Option<String> {
+        let roles = self.program.roles(envelope.to);
+        let own = number(&envelope.message).filter(|_| roles.proposer && !roles.acceptor)?;
+        let highest = self.highest_sent.get(&envelope.to)?;
+        let (to, label) = (self.program.name(envelope.to), highest.label(LENGTH));
+        (number(highest)? > own)
+            .then(|| format!("{to} has already moved on to {label}, which is higher."))
+    }
+
     /// Says if a message that arrives is a duplicate, is stale, or has overtaken another one.
     fn remark(
         &mut self,
@@ -276,6 +294,9 @@ impl<'a> Narrator<'a> {
             return Some(format!(
                 "It was sent in step {sent}, before {to}'s latest {event}."
             ));
+        }
+        if let Some(remark) = self.is_outdated(envelope) {
+            return Some(remark);
         }
         let same_link = cluster
             .under_way()

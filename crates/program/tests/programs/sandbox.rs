@@ -91,6 +91,16 @@ fn duplicates_and_stale_and_overtaking_messages_are_pointed_out() {
         steps(&run)[3]["remark"],
         "It was sent in step 2, before P's latest proposal."
     );
+    let run = open(PAXOS).play(&[
+        propose(),
+        propose(),
+        deliver("Prepare", "P", "A"),
+        deliver("Promise", "A", "P"),
+    ]);
+    assert_eq!(
+        steps(&run)[3]["remark"],
+        "P has already moved on to Prepare(4), which is higher."
+    );
 }
 
 #[test]
@@ -388,12 +398,14 @@ fn programs_are_told_from_scenarios_and_traces() {
 
 #[test]
 fn the_editor_refuses_files_of_other_kinds() {
+    let built_in = "it has no program. The playground's front page opens other scenarios";
     let other = Some("it is neither a program nor a scenario file");
     for (name, text, expected) in [
         ("photo.js", "GIF89a\0", Some("it is not a text file")),
         ("figure.html", "<p>function propose()</p>", other),
         ("figure.js", "\u{feff}\n<!doctype html>", other),
         ("table.csv", "a,b", other),
+        ("hello.json", r#"{"version": 1}"#, Some(built_in)),
         ("draft.TXT", "let promised;", None),
         ("Draft 1.2 (copy)", "let promised;", None),
         ("paxos.bak", PAXOS, None),

@@ -30,6 +30,9 @@ pub fn why_not_editable(name: &str, text: &str) -> Option<&'static str> {
     if text.contains('\0') {
         return Some("it is not a text file");
     }
+    if is_json(text) && !is_program("", text) && json::parse(text).is_ok() {
+        return Some("it has no program. The playground's front page opens other scenarios");
+    }
     let is_plain = matches!(extension(name).as_deref(), None | Some("txt"));
     let is_editable = !is_markup(text) && (is_plain || is_json(text) || is_program(name, text));
     (!is_editable).then_some("it is neither a program nor a scenario file")
