@@ -8,7 +8,7 @@ import { Remote } from './remote.js';
 /**
  * @typedef {import('./types.js').Bounds} Bounds
  * @typedef {import('./types.js').Report} Report
- * @typedef {{ bounds: Bounds, report?: Report, states?: number }} Stage
+ * @typedef {{ bounds: Bounds, report?: Report, states?: number, addedLearner?: string }} Stage
  * @typedef {{ stages: Stage[], problem?: import('./types.js').Problem, isDone: boolean }} Result
  */
 
@@ -66,6 +66,7 @@ export class Checker {
         const id = NAMES.learner.find(name => !processes.some(it => it.id === name));
         const { vacuous, about } = stage.report ?? {};
         if (result === this.result && vacuous && about?.learners === 1 && about.proposers > 1 && id) {
+          stage.addedLearner = id;
           await run(stage, [...processes, { id, roles: ['learner'] }]);
         }
         if (result !== this.result || !holds(stage)) break;

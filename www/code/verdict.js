@@ -99,7 +99,8 @@ export class Verdict {
       const delay = Number(stage.states) > 1e6 && ' A search this large can take minutes, and may end without a verdict.';
       return ['checking', h('p', {}, last ? `Safe so far, with ${label(last.bounds)}. Still checking…` : 'Checking every schedule…', delay)];
     }
-    const warning = report.about.warning && h('small', {}, report.about.warning);
+    const remarks = [stage.addedLearner && `Your learner keeps its first value, so the check added a second learner, ${stage.addedLearner}.`, report.about.warning].filter(Boolean).join(' ');
+    const warning = remarks && h('small', {}, remarks);
     const text = (/** @type {string} */ headline, /** @type {string} */ rest) => h('p', {}, h('b', {}, headline), ' ', ...prose(rest), warning);
     if (hasPassed) {
       const { scope, crashes } = report.about;
@@ -124,9 +125,11 @@ export class Verdict {
    */
   #passed(exercise, outlook, next) {
     const report = outlook?.report, breaks = report?.verdict === 'violated';
+    const proposals = Math.max(...(exercise.checks ?? []).map(it => it.proposals ?? 0));
+    const bound = h('small', {}, `A bug that needs more than ${plural(proposals, 'proposal')} would pass too.`);
     const answer = breaks ? HEADLINES[report.property] : outlook && holds(outlook) ? 'Your code already survives that.' : '';
     return ['passed',
-      h('p', {}, h('b', {}, 'Passed.'), ` ${exercise.passed} `, answer && h('span', { class: 'outlook' }, h('b', {}, `Next: ${exercise.outlook?.question}`), ` ${answer}`)),
+      h('p', {}, h('b', {}, 'Passed.'), ` ${exercise.passed} `, answer && h('span', { class: 'outlook' }, h('b', {}, `Next: ${exercise.outlook?.question}`), ` ${answer}`), bound),
       breaks && this.#playButton(report),
       next && button(next.checks ? 'Next exercise' : `Try ${next.title}`, () => this.listeners.onOpen(next.id), { class: !breaks && 'primary' })];
   }

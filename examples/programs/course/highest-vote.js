@@ -64,5 +64,5 @@ function receiveAccepted(n, value) {
     {"proposals": 3},
     {"proposals": 2, "property": "progress"}
   ],
-  "passed": "No schedule of three proposals breaks it. If you adopt the vote with the highest ballot, this is Paxos. The next two exercises have bugs that real implementations have had."
+  "passed": "If you adopt the vote with the highest ballot, this is Paxos. The next two exercises have bugs that real implementations have had."
 } */

@@ -295,6 +295,9 @@ impl Check {
         let machine = &self.space.machine;
         let mut advice = Vec::new();
         match self.limit {
+            None if self.needs_second_learner() => {
+                advice.push("check again with two learners (--learners 2)".into())
+            }
             None if self.proposals() < 3 => {
                 advice.push("several real bugs need three proposals: check those too".into())
             }

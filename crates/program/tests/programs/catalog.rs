@@ -198,6 +198,7 @@ fn a_learner_that_keeps_its_first_value_does_not_hide_a_disagreement() {
     for source in [no_acceptors.into(), once(&exercise("promises").source)] {
         let alone = check(&source, &json!({"proposals": 2})).unwrap();
         assert!(alone.vacuous.unwrap().contains("a second learner"));
+        assert!(alone.advice[0].contains("--learners 2"));
         let pair = json!({"proposals": 2, "learners": 2});
         assert_eq!(violated(&source, &[pair]), Some("agreement"));
     }

@@ -81,6 +81,7 @@ fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
 
         edit(&page, Some("learn(value)"), "learn(disk.first ??= value)").await;
         shows(&page, ".result", "and now M learns").await;
+        shows(&page, ".result", "added a second learner, M").await;
         edit(&page, Some("disk.first ??= value"), "value").await;
         shows(&page, ".result", "and now L learns").await;
 
@@ -95,6 +96,7 @@ fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
             "Next: what if A crashes? It can get stuck",
         )
         .await;
+        shows(&page, ".result", "more than 3 proposals would pass").await;
         page.press("Next exercise").await;
         shows(&page, ".brief", "Exercise 2 of").await;
         page.open("?code=one-acceptor").await;
