@@ -129,7 +129,7 @@ export class Verdict {
     const bound = h('small', {}, `A bug that needs more than ${plural(proposals, 'proposal')} would pass too.`);
     const answer = breaks ? HEADLINES[report.property] : outlook && holds(outlook) ? 'Your code already survives that.' : '';
     return ['passed',
-      h('p', {}, h('b', {}, 'Passed.'), ` ${exercise.passed} `, answer && h('span', { class: 'outlook' }, h('b', {}, `Next: ${exercise.outlook?.question}`), ` ${answer}`), bound),
+      h('p', {}, h('b', {}, 'Passed.'), ` ${exercise.passed} `, bound, answer && h('span', { class: 'outlook' }, h('b', {}, `Next: ${exercise.outlook?.question}`), ` ${answer}`)),
       breaks && this.#playButton(report),
       next && button(next.checks ? 'Next exercise' : `Try ${next.title}`, () => this.listeners.onOpen(next.id), { class: !breaks && 'primary' })];
   }
