@@ -2,7 +2,7 @@
 // Runs the checks of one version of the code, one after another, until one does not pass.
 
 import { toScenario } from './formats.js';
-import { NAMES } from './library.js';
+import { freeName } from './library.js';
 import { Remote } from './remote.js';
 
 /**
@@ -63,7 +63,7 @@ export class Checker {
       for (const stage of result.stages) {
         await run(stage, processes);
         // A lone learner that keeps its first value hides a disagreement, which a second learner reveals.
-        const id = NAMES.learner.find(name => !processes.some(it => it.id === name));
+        const id = freeName('learner', processes);
         const { vacuous, about } = stage.report ?? {};
         if (result === this.result && vacuous && about?.learners === 1 && about.proposers > 1 && id) {
           stage.addedLearner = id;

@@ -20,6 +20,10 @@ const HANDOVER = 'paxos-code-file';
 /** The names that each role's processes get, which also limits their number. */
 export const NAMES = { proposer: [...'PQRS'], acceptor: [...'ABCDEFG'], learner: [...'LMN'] };
 
+/** The first unused name for a process with this role, if one is left. */
+export const freeName = (/** @type {keyof typeof NAMES} */ role, /** @type {import('./types.js').Process[]} */ processes) =>
+  NAMES[role].find(name => processes.every(it => it.id !== name));
+
 export const BLANK = `// Every process runs this file. Help, in the ⋯ menu, lists what it can call.
 
 function propose(value) {

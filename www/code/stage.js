@@ -2,7 +2,7 @@
 // Draws the cluster: a card for each process, and the links and messages that the worker lays out around them.
 
 import { button, capitalized, fill, h, svg } from './dom.js';
-import { NAMES } from './library.js';
+import { NAMES, freeName } from './library.js';
 
 /**
  * @typedef {import('./types.js').Card} Card
@@ -73,7 +73,7 @@ export class Stage {
     });
     const group = (/** @type {Role} */ role) => {
       const cards = this.#cards.filter((_, index) => roleOf(processes[index]) === role);
-      const isFull = NAMES[role].every(name => processes.some(it => it.id === name));
+      const isFull = !freeName(role, processes);
       const add = button('+', () => this.listeners.onAdd(role), { class: 'add', 'aria-label': `Add ${role}`, title: `Add ${role}`, disabled: isFull });
       return h('div', { class: 'group' }, h('header', {}, h('span', {}, `${capitalized(role)}s`), add), h('div', { class: 'cards' }, ...cards));
     };

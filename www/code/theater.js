@@ -4,7 +4,7 @@
 import { caption } from './caption.js';
 import { button, fill, h } from './dom.js';
 import { inspect } from './inspector.js';
-import { NAMES } from './library.js';
+import { freeName } from './library.js';
 import { Player } from './player.js';
 import { Remote } from './remote.js';
 import { Stage } from './stage.js';
@@ -121,7 +121,7 @@ export class Theater {
   }
 
   #add(/** @type {import('./stage.js').Role} */ role) {
-    const { processes } = this.player.run, id = NAMES[role].find(name => processes.every(it => it.id !== name));
+    const { processes } = this.player.run, id = freeName(role, processes);
     if (id) this.player.setProcesses([...processes, { id, roles: [role] }]);
   }
 }
