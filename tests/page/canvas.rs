@@ -368,6 +368,38 @@ fn a_counterexample_leads_back_and_its_processes_stand_apart() {
     assert!((p.y - q.y).abs() >= 200.0, "{p:?} {q:?}");
 }
 
+/// Learner M joined and was undone, so a new run leaves it out and renumbers Q, which joined next.
+fn with_an_absent_learner() -> User {
+    let mut user = User::open("scenario=hello");
+    user.step();
+    user.add(Roles::LEARNER);
+    user.undo();
+    user.add(Roles::PROPOSER);
+    user
+}
+
+#[test]
+fn a_check_gives_a_typed_value_to_its_proposer_after_an_undone_join() {
+    let mut user = with_an_absent_learner();
+    user.act(Action::View(ViewAction::Draft(user.id("Q"), "dogs".into())));
+    let scenario = user.page.as_played();
+    let proposal = Command::Propose {
+        process: scenario.setup.id_of("Q").unwrap(),
+        value: "dogs".into(),
+    };
+    assert_eq!(scenario.setup.id_of("M"), None);
+    assert_eq!(scenario.script.last().unwrap().1, proposal);
+}
+
+#[test]
+fn a_new_run_with_other_rules_leaves_out_an_undone_join() {
+    let mut user = with_an_absent_learner();
+    user.edit(ClusterAction::SetQuorums(3, 1));
+    let run = user.run();
+    let has = |name| run.scenario().setup.id_of(name).is_some();
+    assert_eq!((user.runs(), has("M"), has("Q")), (2, false, true));
+}
+
 #[test]
 fn a_check_uses_the_values_that_are_typed() {
     use paxos_playground::question::Question;

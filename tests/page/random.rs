@@ -5,6 +5,7 @@
 use std::panic::catch_unwind;
 
 use paxos_playground::history::Session;
+use paxos_playground::question::Question;
 use paxos_playground::scenario::{BUILT_IN, Scenario};
 use paxos_playground::simulation::{Command, Setup};
 use paxos_playground::view::arrange::arranged;
@@ -102,6 +103,7 @@ fn explore(seed: u64) {
             user.page.redoable(),
             user.page.advice(),
         );
+        assert_checkable(&user);
         if dice.below(8) == 0 {
             assert_clock_advances(&mut user);
         }
@@ -210,6 +212,17 @@ fn assert_clock_advances(user: &mut User) {
     user.wait_until("playback advances or pauses", |user| {
         user.page.clock_mode() == Mode::Paused || progress(user) != before
     });
+}
+
+/// The checker's panel reads this scenario on every rendering.
+fn assert_checkable(user: &User) {
+    let scenario = user.page.as_played();
+    for (_, command) in &scenario.script {
+        if let Command::Propose { process, .. } = command {
+            assert!(scenario.setup.ids().any(|id| id == *process), "{command:?}");
+        }
+    }
+    let _ = Question::default().pose(Some(&scenario));
 }
 
 fn assert_saved_whole(user: &User) {

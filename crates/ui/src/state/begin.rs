@@ -173,8 +173,8 @@ impl Page {
 
     /// The scenario of the run that is shown, and after its script all that the reader asked for,
     /// but for what was done to one message: in another run there is another one in its place. What
-    /// the reader dropped from the script is not in it.
-    pub fn repeated(&self) -> Scenario {
+    /// the reader dropped from the script is not in it. Processes keep the run's ids, even those that never joined.
+    fn repeated(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
         let session = self.session.borrow();
         let run = session.run();
@@ -196,8 +196,14 @@ impl Page {
             let after = script.partition_point(|&(other, _)| other <= at.time);
             scenario.insert_entry(after, at.time, command.clone());
         }
-        scenario.settle_unscripted(&|_| false);
         scenario
+    }
+
+    /// Begins a [repeated](Self::repeated) scenario with other rules or settings.
+    fn begin_repeated(&mut self, mut scenario: Scenario, why: String, because: &'static str) {
+        // This may renumber processes, so it comes after every change that names them.
+        scenario.settle_unscripted(&|_| false);
+        self.begin(scenario, Some(Change::terms(why, because)));
     }
 
     pub(super) fn set_mutation(&mut self, mutation: AnyMutation, broken: bool) {
@@ -209,10 +215,7 @@ impl Page {
     fn begin_by_rules(&mut self, scenario: Scenario, rule: &str, broken: bool) {
         let word = if broken { "broken" } else { "switched off" };
         let why = format!("{rule} is {word}.");
-        self.begin(
-            scenario,
-            Some(Change::terms(why, "Rules are fixed within a run")),
-        );
+        self.begin_repeated(scenario, why, "Rules are fixed within a run");
     }
 
     pub(super) fn set_extensions(&mut self, extensions: Extensions) {
@@ -245,10 +248,7 @@ impl Page {
 
     fn begin_with_settings(&mut self, scenario: Scenario) {
         let why = "The settings have changed.".into();
-        self.begin(
-            scenario,
-            Some(Change::terms(why, "They are fixed within a run")),
-        );
+        self.begin_repeated(scenario, why, "They are fixed within a run");
     }
 
     pub(super) fn set_quorums(
@@ -259,16 +259,15 @@ impl Page {
         why: String,
     ) {
         let mut scenario = self.repeated();
+        let setup = &mut scenario.setup;
+        (setup.phase1, setup.phase2, setup.uneven) = (phase1, phase2, uneven);
         // Custom quorums would not fit another configuration.
         let (mut extensions, mut why) = (scenario.setup.extensions, why);
         if extensions.window.take().is_some() {
             why += " Membership changes are now off.";
             scenario.set_extensions(extensions);
         }
-        let setup = &mut scenario.setup;
-        (setup.phase1, setup.phase2, setup.uneven) = (phase1, phase2, uneven);
-        let because = "Quorums are fixed within a run";
-        self.begin(scenario, Some(Change::terms(why, because)));
+        self.begin_repeated(scenario, why, "Quorums are fixed within a run");
     }
 
     /// The same scenario anew, with the processes that have joined. The sandbox also keeps the user's proposals.
