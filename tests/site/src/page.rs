@@ -27,6 +27,8 @@ const WITNESS: &str = r"
   window.witness = { errors: [], scheduled: 0, deferred: new Map() };
   addEventListener('error', e => witness.errors.push(String(e.message || 'a resource failed')), true);
   addEventListener('unhandledrejection', e => witness.errors.push(String(e.reason)));
+  // The browser reports a panic only as a trap. The console keeps the message after the page is left.
+  addEventListener('paxos:panic', e => console.error(`panic: ${e.detail}`));
   for (const name of ['requestAnimationFrame', 'setTimeout', 'setInterval', 'requestIdleCallback']) {
     const schedule = window[name];
     if (schedule) window[name] = (...args) => {

@@ -21,6 +21,8 @@ fn one<'a, T>(dice: &mut Dice, of: &'a [T]) -> &'a T {
 /// there one is tried after the other, from the one on that the dice say. What leaves the page, or asks
 /// the system for a file, is left alone.
 const TARGET: &str = "const leaves = /explained|open a file|reload|in a new tab|svg|png|mermaid|shiviz|itf|tla|save|report|example/i;
+    // A gesture on the crash dialog would load a new page, and hide the crash.
+    if ('failed' in document.documentElement.dataset) return null;
     const all = [...document.querySelectorAll('button, [role=tab], [role=button], select, summary, [data-flight], .stage, svg.diagram')];
     for (let i = 0; i < all.length; i++) {
       const e = all[(arguments[0] + i * 7919) % all.length], b = e.getBoundingClientRect();
@@ -102,7 +104,8 @@ fn gestures_at_random_leave_it_usable() {
             let target: Option<(String, f64, f64, f64, f64)> =
                 page.ask_with(TARGET, vec![from.into()]).await;
             // A window is smaller after it has filled the screen.
-            let (name, x, y, width, height) = target.expect("there is always something to press");
+            let (name, x, y, width, height) =
+                target.expect("the page has not crashed, and has something to press");
             let at = Point { x, y };
             match dice.below(10) {
                 0..=4 => page.tap(Pointer::Mouse, at).await,

@@ -280,6 +280,7 @@ fn what_is_put_aside_may_be_larger_than_half_of_what_fits() {
 #[test]
 fn a_failure_of_the_core_is_survived() {
     story(async |page| {
+        page.expect_on_console("test crash");
         page.expect_on_console("RuntimeError: unreachable");
         page.expect_on_console("RuntimeError: Unreachable code should not be executed");
         page.open("?crash-test").await;
