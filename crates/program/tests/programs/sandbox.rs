@@ -389,6 +389,9 @@ fn programs_are_told_from_scenarios_and_traces() {
             false,
         ),
         ("a.log", "INFO send(Prepare) to propose x", false),
+        ("a.log", "A: let receive window grow", false),
+        ("a.log", "in function receiver(3): let proposer = P", false),
+        ("-", "const receiveAck\n  = () => {};", true),
         ("-", "function porpose() {} function receiveAck() {}", true),
         ("figure.html", "<p>function propose()</p>", false),
     ] {

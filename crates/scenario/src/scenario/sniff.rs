@@ -10,19 +10,32 @@ pub fn is_program(name: &str, text: &str) -> bool {
     ) {
         return true;
     }
-    if !is_json(text) {
-        // A trace in plain text can mention proposals too, but it does not declare handlers.
-        let declares = |handler| {
-            ["function", "const", "let", "var"]
-                .into_iter()
-                .any(|keyword| text.contains(&format!("{keyword} {handler}")))
-        };
-        return !is_markup(text) && ["propose", "receive"].into_iter().any(declares);
+    match is_json(text) {
+        true => has_program(text) == Some(true),
+        false => !is_markup(text) && declares_handler(text),
     }
-    match json::parse(text).map(|tree| tree.json) {
-        Ok(Json::Object(fields)) => fields.iter().any(|(name, _)| name == "program"),
-        _ => false,
+}
+
+/// Whether a JSON object has a `program` field, or `None` if the text is not one.
+fn has_program(text: &str) -> Option<bool> {
+    match json::parse(text).ok()?.json {
+        Json::Object(fields) => Some(fields.iter().any(|(name, _)| name == "program")),
+        _ => None,
     }
+}
+
+/// A trace in plain text can mention proposals and receivers too, but it does not declare handlers.
+fn declares_handler(text: &str) -> bool {
+    let starts_with_handler = |rest: &str| {
+        let after = rest.trim_start_matches(|it: char| it.is_alphanumeric() || it == '_');
+        let name = &rest[..rest.len() - after.len()];
+        let message = name.strip_prefix("receive");
+        let receives = message.is_some_and(|it| !it.starts_with(char::is_lowercase));
+        (name == "propose" || receives) && after.trim_start().starts_with(['(', '='])
+    };
+    ["function ", "const ", "let ", "var "]
+        .into_iter()
+        .any(|keyword| text.split(keyword).skip(1).any(starts_with_handler))
 }
 
 /// Why the editor refuses a file that would otherwise open as a program full of errors.
@@ -30,7 +43,7 @@ pub fn why_not_editable(name: &str, text: &str) -> Option<&'static str> {
     if text.contains('\0') {
         return Some("it is not a text file");
     }
-    if is_json(text) && !is_program("", text) && json::parse(text).is_ok() {
+    if is_json(text) && has_program(text) == Some(false) {
         return Some("it has no program. The playground's front page opens other scenarios");
     }
     let is_plain = matches!(extension(name).as_deref(), None | Some("txt"));
