@@ -77,6 +77,8 @@ export interface ProgramCheckResult extends ProgramProgress {
   within: number | null;
   /** Why "holds" proves nothing, or null. */
   vacuous: string | null;
+  /** Whether that reason is a lone learner that keeps its first value. */
+  needsSecondLearner: boolean;
   advice: string[];
   about: {
     program: string;

@@ -64,8 +64,7 @@ export class Checker {
         await run(stage, processes);
         // A lone learner that keeps its first value hides a disagreement, which a second learner reveals.
         const id = freeName('learner', processes);
-        const { vacuous, about } = stage.report ?? {};
-        if (result === this.result && vacuous && about?.learners === 1 && about.proposers > 1 && id) {
+        if (result === this.result && stage.report?.needsSecondLearner && id) {
           stage.addedLearner = id;
           await run(stage, [...processes, { id, roles: ['learner'] }]);
         }

@@ -53,6 +53,9 @@ pub struct Report {
     symmetry: &'static str,
     /// Why a pass proves nothing, if that is so.
     pub vacuous: Option<String>,
+    /// Whether that reason is a lone learner that keeps its first value.
+    #[serde(rename = "needsSecondLearner")]
+    needs_second_learner: bool,
     /// What to try next.
     pub advice: Vec<String>,
     /// What was checked.
@@ -151,6 +154,7 @@ impl Check {
             limit_says,
             symmetry: "none",
             vacuous: None,
+            needs_second_learner: false,
             advice: Vec::new(),
             about: self.about(),
             scenario: None,
@@ -160,6 +164,7 @@ impl Check {
             self.found = Some(found);
         } else {
             report.vacuous = self.vacuous().filter(|_| limit.is_none());
+            report.needs_second_learner = limit.is_none() && self.needs_second_learner();
             report.advice = self.advice();
         }
         Ok(report)

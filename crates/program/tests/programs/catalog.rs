@@ -197,11 +197,15 @@ fn a_learner_that_keeps_its_first_value_does_not_hide_a_disagreement() {
     };
     for source in [no_acceptors.into(), once(&exercise("promises").source)] {
         let alone = check(&source, &json!({"proposals": 2})).unwrap();
+        assert_eq!(json!(alone)["needsSecondLearner"], true);
         assert!(alone.vacuous.unwrap().contains("a second learner"));
         assert!(alone.advice[0].contains("--learners 2"));
         let pair = json!({"proposals": 2, "learners": 2});
         assert_eq!(violated(&source, &[pair]), Some("agreement"));
     }
+    let silent = check("function propose() {}", &json!({"property": "agreement"})).unwrap();
+    assert_eq!(json!(silent)["needsSecondLearner"], false);
+    assert!(silent.vacuous.unwrap().contains("never learns"));
     let correct = once(&solution("promises"));
     assert_eq!(violated(&correct, &[json!({"proposals": 2})]), None);
 }
