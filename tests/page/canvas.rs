@@ -392,6 +392,16 @@ fn a_check_gives_a_typed_value_to_its_proposer_after_an_undone_join() {
 }
 
 #[test]
+fn a_check_proposes_a_typed_value_no_earlier_than_play_would() {
+    let mut user = with_an_absent_learner();
+    user.play();
+    user.settle();
+    user.act(Action::View(ViewAction::Draft(user.id("Q"), "dogs".into())));
+    let (at, _) = *user.page.as_played().script.last().unwrap();
+    assert_eq!(at, Millis(user.time()));
+}
+
+#[test]
 fn a_new_run_with_other_rules_leaves_out_an_undone_join() {
     let mut user = with_an_absent_learner();
     user.edit(ClusterAction::SetQuorums(3, 1));

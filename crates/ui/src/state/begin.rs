@@ -58,13 +58,14 @@ impl Page {
         scenario
             .keep_entries(&mut |_, command| matters_to_check(command) || !given.contains(command));
         // The values on the stage count even before Play proposes them.
-        let end = scenario.script.last().map_or(Millis(0), |(at, _)| *at);
+        let session = self.session.borrow();
+        let now = session.run().cluster().now();
+        let end = scenario.script.last().map_or(now, |(at, _)| now.max(*at));
         let typed = self
             .prepared()
             .into_iter()
             .filter_map(|id| self.proposal(id).ok());
         scenario.script.extend(typed.map(|command| (end, command)));
-        let session = self.session.borrow();
         scenario.settle(&|name| session.run().has(name));
         scenario
     }

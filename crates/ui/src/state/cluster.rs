@@ -28,8 +28,8 @@ impl Page {
             ClusterAction::SetMutation(mutation, broken) => self.set_mutation(mutation, broken),
             ClusterAction::SetQuorums(phase1, phase2) => {
                 let why = match self.scenario().setup.protocol.has_ballots() {
-                    true => format!("Quorums of {phase1} promises and {phase2} votes."),
-                    false => format!("Quorums of {phase2} votes."),
+                    true => format!("Quorums of {phase1} for promises and {phase2} for votes."),
+                    false => format!("Quorums of {phase2}."),
                 };
                 self.set_quorums(Some(phase1), Some(phase2), Uneven::default(), why);
             }
