@@ -28,7 +28,9 @@ fn a_pass_says_what_it_has_not_covered() {
     let (status, text, _) = run(&["check", PAXOS, "--proposals", "2"], "");
     assert_eq!(status, 0);
     assert!(
-        text.contains("Crashes were not checked.") && text.contains("need three proposals"),
+        ["--crashes 1", "--property progress", "--proposals 3"]
+            .iter()
+            .all(|it| text.contains(it)),
         "{text}"
     );
 }

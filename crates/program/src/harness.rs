@@ -450,9 +450,9 @@ fn suggest_handler(name: &str, declared: &[String]) -> String {
         .or(nearest)
         .map(|known| (known, known.strip_prefix("receive")))
     {
-        Some((_, Some(message))) => {
-            format!(". Did you mean \"{message}\"? If not, add a top-level `function {wanted}(…)`")
-        }
+        Some((known, Some(message))) => format!(
+            ". Did you mean \"{message}\"? If not, rename `{known}` to `{wanted}`, or add that function"
+        ),
         Some((known, None)) => format!(". Rename `{known}` to `{wanted}`"),
         None => format!(". Add a top-level `function {wanted}(…)`"),
     }

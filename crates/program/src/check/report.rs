@@ -218,10 +218,10 @@ impl Check {
             }
         });
         let says = [
-            (crashes == 0, "Crashes were not checked."),
+            (crashes == 0, "Crashes were not checked (add --crashes 1)."),
             (
                 !self.plan.properties.contains(&Property::Progress),
-                "Progress was not checked.",
+                "Progress was not checked (use --property progress).",
             ),
             (
                 self.file.has_scenario,
@@ -303,9 +303,9 @@ impl Check {
             None if self.needs_second_learner() => {
                 advice.push("check again with two learners (--learners 2)".into())
             }
-            None if self.proposals() < 3 => {
-                advice.push("several real bugs need three proposals: check those too".into())
-            }
+            None if self.proposals() < 3 => advice.push(
+                "several real bugs need three proposals: check those too (--proposals 3)".into(),
+            ),
             None => {}
             Some(_) if self.space.growth.is_some() => {
                 advice.push("messages are duplicated without limit: keep a Set of senders, not a counter or a list".into());
