@@ -80,6 +80,11 @@ function completeMessages(/** @type {any} */ context) {
 }
 
 export class Editor {
+  /** @type {import('./types.js').Doc | undefined} */
+  #doc;
+  /** The states of the documents that were open before, by id. */
+  #states = new Map();
+
   /**
    * @param {HTMLElement} parent
    * @param {{ onChange(source: string): void, onRun(): void }} listeners
@@ -101,9 +106,12 @@ export class Editor {
     this.view = new EditorView({ parent });
   }
 
-  /** Shows another document, with a history of its own. */
-  open(/** @type {string} */ source) {
-    this.view.setState(EditorState.create({ doc: source, extensions: this.extensions }));
+  /** Shows another document. Each has its own undo history, which lasts until the page is left. */
+  open(/** @type {import('./types.js').Doc} */ doc) {
+    if (this.#doc) this.#states.set(this.#doc.id, this.view.state.update({ effects: [marks.set.of([]), problems.set.of([])] }).state);
+    this.#doc = doc;
+    const earlier = this.#states.get(doc.id);
+    this.view.setState(earlier?.sliceDoc() === doc.source ? earlier : EditorState.create({ doc: doc.source, extensions: this.extensions }));
     this.view.scrollDOM.scrollTop = 0;
   }
 

@@ -35,7 +35,8 @@ async function requested(studio) {
 /** Opens what the URL names, or else Paxos. Resolves to the error, if there is one. */
 async function follow(/** @type {Studio} */ studio) {
   try {
-    await studio.open(await requested(studio));
+    const doc = await requested(studio);
+    await (doc.id === 'file' ? studio.openOwn(doc, 'replaceState') : studio.open(doc));
     return undefined;
   } catch (error) {
     const { message } = /** @type {Error} */ (error), { id, title } = library.examples[0];

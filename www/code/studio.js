@@ -65,7 +65,7 @@ export class Studio {
     this.#timer = undefined;
     this.notify(doc.warning ?? '');
     delete doc.warning;
-    this.editor.open(doc.source);
+    this.editor.open(doc);
     this.player.doc = doc;
     this.checker.cancel();
     const replay = this.player.open(doc), entry = library.entryOf(doc.id);
@@ -89,18 +89,20 @@ export class Studio {
   async openFile(/** @type {File} */ file) {
     try {
       const doc = await this.read(file.name, await readFile(file));
-      this.#openOwn(doc);
+      this.openOwn(doc);
     } catch (error) {
       this.notify(`Cannot open ${file.name}: ${/** @type {Error} */ (error).message}`);
     }
   }
 
-  #openOwn(/** @type {Doc} */ doc) {
+  /** Opens a document and saves it as a new program of the user's. */
+  openOwn(/** @type {Doc} */ doc, /** @type {'pushState' | 'replaceState'} */ method = 'pushState') {
     library.adopt(doc);
-    this.#setURL(doc.id, 'pushState');
-    this.open(doc);
+    this.#setURL(doc.id, method);
+    const replay = this.open(doc);
     this.#save();
     this.header.show(doc);
+    return replay;
   }
 
   #visit(/** @type {string} */ id) {
@@ -221,7 +223,7 @@ export class Studio {
       this.editor.canUndo && ['Undo code edit', () => this.editor.undo()],
       ['Start a new run', () => [this.showTab('Stage'), player.switchTo({ processes: player.run.processes, script: [], name: 'new run' })]],
       isPage && Boolean(player.played) && player.happens() && [`${player.writtenNote() ? 'Edit' : 'Add'} note`, () => this.#ask(`Note on step ${player.cursor}`, player.writtenNote() ?? '', 2_000, note)],
-      isPage && ['New program', () => this.#openOwn(library.shared({ title: 'My program', source: library.BLANK, run: library.firstRun({}) }))],
+      isPage && ['New program', () => this.openOwn(library.shared({ title: 'My program', source: library.BLANK, run: library.firstRun({}) }))],
       isPage && ['Open file', () => picker.click()],
       ['Download code', () => downloadCode(doc)],
       isPage ? ['Share', () => this.#share()] : Boolean(linkTo(player)) && ['Open in the playground', openPage],
