@@ -107,7 +107,8 @@ export class Verdict {
       return ['holds', text('No schedule breaks it', `with ${scope}, up to 3 proposals and ${crashes ? 'one crash' : 'no crash'}.`)];
     }
     if (report.verdict === 'violated') {
-      const cause = report.property === 'progress' ? 'A proposer retries alone and never succeeds.' : sentence(report.cause ?? '');
+      const cause = report.property === 'termination' && report.about.learners === 0 ? 'The cluster has no learners.'
+        : report.property === 'progress' ? 'A proposer retries alone and never succeeds.' : sentence(report.cause ?? '');
       return ['violated', h('p', {}, h('b', {}, HEADLINES[report.property]), ` ${cause}`, warning), this.#playButton(report)];
     }
     const { acceptors, proposers, learners } = report.about;
@@ -125,8 +126,8 @@ export class Verdict {
    */
   #passed(exercise, outlook, next) {
     const report = outlook?.report, breaks = report?.verdict === 'violated';
-    const proposals = Math.max(...(exercise.checks ?? []).map(it => it.proposals ?? 0));
-    const bound = h('small', {}, `A bug that needs more than ${plural(proposals, 'proposal')} would pass too.`);
+    const most = (/** @type {'proposals' | 'crashes'} */ name) => Math.max(...(exercise.checks ?? []).map(it => it[name] ?? 0));
+    const bound = h('small', {}, `A bug that needs more than ${plural(most('proposals'), 'proposal')}, or ${most('crashes') ? 'a second' : 'a'} restart, would pass too.`);
     const answer = breaks ? HEADLINES[report.property] : outlook && holds(outlook) ? 'Your code already survives that.' : '';
     return ['passed',
       h('p', {}, h('b', {}, 'Passed.'), ` ${exercise.passed} `, bound, answer && h('span', { class: 'outlook' }, h('b', {}, `Next: ${exercise.outlook?.question}`), ` ${answer}`)),

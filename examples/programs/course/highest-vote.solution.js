@@ -43,7 +43,7 @@ function receiveAccept(n, value) {
 }
 
 // Learner
-let votes = new Map();
+let votes = new Map(); // By ballot: votes from different ballots never add up.
 
 function receiveAccepted(n, value) {
   if (!votes.has(n)) votes.set(n, new Set());

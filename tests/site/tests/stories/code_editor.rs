@@ -96,7 +96,7 @@ fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
             "Next: what if A crashes? It can get stuck",
         )
         .await;
-        shows(&page, ".result", "more than 3 proposals would pass").await;
+        shows(&page, ".result", "more than 3 proposals, or a restart").await;
         page.press("Next exercise").await;
         shows(&page, ".brief", "Exercise 2 of").await;
         page.open("?code=one-acceptor").await;
@@ -119,6 +119,10 @@ fn an_error_leaves_the_last_run_and_undo_brings_the_code_back() {
         assert_eq!(text(&page, "[data-process=C] .head").await, "C down");
         page.strike(key::TAB).await;
         assert_ne!(page.focused_name().await, "Code");
+        page.choose("Program", 0).await;
+        shows(&page, ".cm-content", "Prepare").await;
+        page.ask::<()>("history.back(); return null").await;
+        shows(&page, ".cm-content", "= = null").await;
         while text(&page, ".cm-content").await.contains("= = null") {
             page.press_in("More", "Undo code edit").await;
         }
@@ -214,6 +218,18 @@ fn a_file_dropped_on_the_playground_opens_in_the_editor() {
         drop_file(&page, "figure.html", "<p>function propose()</p>").await;
         shows(&page, ".alert", "neither a program nor a scenario").await;
         assert_eq!(text(&page, ".cm-content").await, LEARNS_AT_ONCE);
+        page.open("?code=paxos").await;
+        shows(&page, "header select", "mine.js").await;
+    });
+}
+
+#[test]
+fn a_cluster_without_a_learner_is_named_as_the_cause() {
+    story(async |page| {
+        let page = open(page, "first-vote").await;
+        click(&page, "[data-process=L]").await;
+        page.press("Remove").await;
+        shows(&page, ".result", "The cluster has no learners").await;
     });
 }
 
