@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use paxos_playground::history::Session;
 use paxos_playground::view::address::{self, Wanted};
-use paxos_ui::state::{Action, OpenAction, Page, Screen, Stop};
+use paxos_ui::state::{Action, Brought, OpenAction, Page, Screen, Stop};
 
 use crate::user::User;
 
@@ -59,4 +59,12 @@ fn the_next_lesson_survives_a_reload() {
             .page
             .has_left_url("hello", false)
     );
+}
+
+#[test]
+fn a_file_that_goes_to_the_code_editor_leaves_no_session_to_save() {
+    let mut user = User::open("");
+    let (edits, program) = (user.page.edits, "function propose() {}".into());
+    user.act(Action::Open(OpenAction::Unread(Brought::Text(program))));
+    assert_eq!(user.page.edits, edits);
 }

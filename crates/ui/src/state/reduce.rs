@@ -9,7 +9,7 @@ use crate::view::address::Controls;
 use super::edition::has_tools;
 use super::notices::NOTICES;
 use super::{
-    Action, ClusterAction, GoalAction, Mode, Notice, NoticeAction, Offer, Page, Screen,
+    Action, ClusterAction, GoalAction, Mode, Notice, NoticeAction, Offer, OpenAction, Page, Screen,
     StoryAction, Thing, TimeAction, Tool, ViewAction,
 };
 
@@ -29,7 +29,12 @@ impl Page {
         let mut page = Page::clone(&self);
         page.revision += 1;
         // Who only looks around while time stands still changes nothing in the session.
-        if !page.time.mode.is_still() || !matches!(action, Action::View(_)) || page.is_demo() {
+        // Neither does an unread file, which may be a program for the code editor.
+        let is_passive = matches!(
+            action,
+            Action::View(_) | Action::Open(OpenAction::Unread(_))
+        );
+        if !page.time.mode.is_still() || !is_passive || page.is_demo() {
             page.edits += 1;
         }
         // Before time catches up, since what has passed by itself is to be told too.
