@@ -24,6 +24,13 @@ fn a_run_prints_messages_and_changed_variables() {
 }
 
 #[test]
+fn one_proposer_is_inconclusive_and_gets_advice() {
+    let (status, text, _) = run(&["check", PAXOS, "--proposers", "1"], "");
+    assert_eq!(status, 3);
+    assert!(text.contains("--proposers 2"), "{text}");
+}
+
+#[test]
 fn a_pass_says_what_it_has_not_covered() {
     let (status, text, _) = run(&["check", PAXOS, "--proposals", "2"], "");
     assert_eq!(status, 0);

@@ -112,7 +112,7 @@ export class Verdict {
       return ['violated', h('p', {}, h('b', {}, HEADLINES[report.property]), ` ${cause}`, warning), this.#playButton(report)];
     }
     const { acceptors, proposers, learners } = report.about;
-    const advice = report.vacuous ? '' : report.limit !== 'growth' && acceptors + proposers + learners > 6 ? 'Remove a process, so that there are fewer.'
+    const advice = report.vacuous ? (proposers === 1 ? 'Add a proposer.' : '') : report.limit !== 'growth' && acceptors + proposers + learners > 6 ? 'Remove a process, so that there are fewer.'
       : report.advice.filter(it => !it.includes('max-')).slice(0, 2).map(sentence).join(' ');
     const why = report.limit?.startsWith('max-') ? 'there are too many states for a browser' : report.limitSays ?? report.vacuous;
     return ['incomplete', text(`No verdict for ${label(stage.bounds)}:`, `${why}. ${advice}`)];
@@ -127,8 +127,8 @@ export class Verdict {
   #passed(exercise, outlook, next) {
     const report = outlook?.report, breaks = report?.verdict === 'violated';
     const most = (/** @type {'proposals' | 'crashes'} */ name) => Math.max(...(exercise.checks ?? []).map(it => it[name] ?? 0));
-    const bound = h('small', {}, `A bug that needs more than ${plural(most('proposals'), 'proposal')}, or ${most('crashes') ? 'a second' : 'a'} restart, would pass too.`);
-    const answer = breaks ? HEADLINES[report.property] : outlook && holds(outlook) ? 'Your code already survives that.' : '';
+    const bound = h('small', {}, `A bug that needs more than ${plural(most('proposals'), 'proposal')}, or ${most('crashes') ? 'a second crash' : 'a restart after a crash'}, would pass too.`);
+    const answer = breaks ? `Then ${HEADLINES[report.property].replace(/^./, letter => letter.toLowerCase())}` : outlook && holds(outlook) ? 'Your code already survives that.' : '';
     return ['passed',
       h('p', {}, h('b', {}, 'Passed.'), ` ${exercise.passed} `, bound, answer && h('span', { class: 'outlook' }, h('b', {}, `Next: ${exercise.outlook?.question}`), ` ${answer}`)),
       breaks && this.#playButton(report),

@@ -64,5 +64,5 @@ function receiveAccepted(n, value) {
     {"proposals": 3},
     {"proposals": 2, "property": "progress"}
   ],
-  "passed": "If you adopt the vote with the highest ballot, this is Paxos. The next two exercises have bugs that real implementations have had."
+  "passed": "Adopting the vote with the highest ballot is the last rule of Paxos. The next two exercises have bugs that real implementations have had."
 } */

@@ -303,6 +303,11 @@ impl Check {
             None if self.needs_second_learner() => {
                 advice.push("check again with two learners (--learners 2)".into())
             }
+            None if machine.proposers.len() == 1
+                && self.plan.property == Property::Agreement.name() =>
+            {
+                advice.push("check again with two proposers (--proposers 2)".into())
+            }
             None if self.proposals() < 3 => advice.push(
                 "several real bugs need three proposals: check those too (--proposals 3)".into(),
             ),
