@@ -4,7 +4,7 @@
 // @ts-expect-error: these packages are installed only for the build.
 import { autocompletion, completeFromList, ifNotIn } from '@codemirror/autocomplete';
 // @ts-expect-error
-import { defaultKeymap, history, historyKeymap, isolateHistory, undo, undoDepth } from '@codemirror/commands';
+import { defaultKeymap, history, historyField, historyKeymap, isolateHistory, undo, undoDepth } from '@codemirror/commands';
 // @ts-expect-error
 import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript';
 // @ts-expect-error
@@ -80,11 +80,6 @@ function completeMessages(/** @type {any} */ context) {
 }
 
 export class Editor {
-  /** @type {import('./types.js').Doc | undefined} */
-  #doc;
-  /** The states of the documents that were open before, by id. */
-  #states = new Map();
-
   /**
    * @param {HTMLElement} parent
    * @param {{ onChange(source: string): void, onRun(): void }} listeners
@@ -106,12 +101,13 @@ export class Editor {
     this.view = new EditorView({ parent });
   }
 
-  /** Shows another document. Each has its own undo history, which lasts until the page is left. */
-  open(/** @type {import('./types.js').Doc} */ doc) {
-    if (this.#doc) this.#states.set(this.#doc.id, this.view.state.update({ effects: [marks.set.of([]), problems.set.of([])] }).state);
-    this.#doc = doc;
-    const earlier = this.#states.get(doc.id);
-    this.view.setState(earlier?.sliceDoc() === doc.source ? earlier : EditorState.create({ doc: doc.source, extensions: this.extensions }));
+  /** The code and its undo history, as JSON. */
+  get snapshot() { return this.view.state.toJSON({ history: historyField }); }
+
+  /** Shows another document. It gets the history of an earlier `snapshot` of the same code, or else a new one. */
+  open(/** @type {string} */ source, /** @type {{ doc: string } | undefined} */ snapshot) {
+    const { extensions } = this;
+    this.view.setState(snapshot?.doc === source ? EditorState.fromJSON(snapshot, { extensions }, { history: historyField }) : EditorState.create({ doc: source, extensions }));
     this.view.scrollDOM.scrollTop = 0;
   }
 

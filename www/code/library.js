@@ -13,6 +13,7 @@ import catalog from 'catalog';
 export const { examples, course } = catalog;
 
 const PREFIX = 'paxos-code:';
+const UNDO = 'paxos-code-undo:';
 const PASSED = 'paxos-code-passed';
 /** crates/ui/src/app/import/program.rs puts a file here: its name on the first line, and then its text. */
 const HANDOVER = 'paxos-code-file';
@@ -102,6 +103,11 @@ export const save = (/** @type {Doc} */ doc) => Boolean(stored(storage => (stora
 
 /** Lets a reload and the Back button return to a document that is not saved. */
 export const keepInHistory = (/** @type {Doc} */ doc) => void stored(() => history.replaceState({ doc }, ''));
+
+/** An undo history lasts as long as its tab. */
+export const keepUndo = (/** @type {string} */ id, /** @type {object} */ snapshot) => void stored(() => sessionStorage.setItem(UNDO + id, JSON.stringify(snapshot)));
+
+export const undoOf = (/** @type {string} */ id) => stored(() => JSON.parse(sessionStorage.getItem(UNDO + id) ?? 'null')) ?? undefined;
 
 export const remove = (/** @type {string} */ id) => stored(storage => storage.removeItem(PREFIX + id));
 

@@ -48,6 +48,7 @@ async function follow(/** @type {Studio} */ studio) {
 
 function listenToBrowser(/** @type {Studio} */ studio) {
   addEventListener('popstate', () => follow(studio));
+  addEventListener('pagehide', () => studio.keepUndo());
   // Otherwise this tab's next edit would overwrite those of another one.
   addEventListener('storage', ({ key, newValue }) => {
     const doc = newValue && library.isKeyOf(key, studio.doc.id) && library.find(studio.doc.id);

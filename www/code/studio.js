@@ -65,7 +65,9 @@ export class Studio {
     this.#timer = undefined;
     this.notify(doc.warning ?? '');
     delete doc.warning;
-    this.editor.open(doc);
+    this.keepUndo();
+    this.theater.deselect();
+    this.editor.open(doc.source, library.undoOf(doc.id));
     this.player.doc = doc;
     this.checker.cancel();
     const replay = this.player.open(doc), entry = library.entryOf(doc.id);
@@ -79,6 +81,11 @@ export class Studio {
     if (this.isEmbedded) this.#showVerdict();
     else this.#check();
     return replay;
+  }
+
+  /** Lets Undo work after a reload, or a visit to another program. */
+  keepUndo() {
+    if (this.editor.canUndo) library.keepUndo(this.doc.id, this.editor.snapshot);
   }
 
   /** Reads a program or a scenario file as a document. */

@@ -18,6 +18,8 @@ export class Theater {
   #banner = h('p', { class: 'banner', hidden: true });
   #caption = h('div', { class: 'narrative', role: 'status', tabindex: 0, 'aria-label': 'Current step' });
   #inspector = h('section', { class: 'inspection', 'aria-label': 'Selection', tabindex: -1, hidden: true });
+  /** @type {unknown[]} What the inspector was last filled from. */
+  #inspected = [];
   /** The run and the step that the editor was last scrolled for. */
   #revealed = '';
 
@@ -55,6 +57,10 @@ export class Theater {
     this.transport = new Transport(player);
     this.element = h('section', { class: 'theater', 'aria-label': 'Stage', keydown: (/** @type {KeyboardEvent} */ event) => this.#onKey(event) },
       this.#banner, this.stage.element, h('div', { class: 'beneath' }, this.#caption, this.#inspector, this.transport.events), this.transport.element);
+  }
+
+  deselect() {
+    this.#select(undefined);
   }
 
   #onKey(/** @type {KeyboardEvent} */ event) {
@@ -109,8 +115,12 @@ export class Theater {
       },
       remove: index => [close(), player.setProcesses(player.processes.filter((_, other) => other !== index))],
     });
-    if (inspection) {
-      fill(this.#inspector, h('header', {}, h('h2', {}, inspection.title), ...inspection.controls, button('×', close, { class: 'icon close', 'aria-label': 'Close' })), inspection.details);
+    if (inspection && scene) {
+      const header = h('header', {}, h('h2', {}, inspection.title), ...inspection.controls, button('×', close, { class: 'icon close', 'aria-label': 'Close' }));
+      const subject = [this.#selection, player.played, player.cursor, player.isCurrent, JSON.stringify([scene.cuts, scene.messages.map(it => it.selector)])];
+      // A resize redraws the scene too. Replacing the controls then would lose a typed value, or a click that has begun.
+      if (subject.some((it, index) => it !== this.#inspected[index])) fill(this.#inspector, header, inspection.details);
+      this.#inspected = subject;
     } else {
       this.#selection = undefined;
       const opener = /** @type {HTMLElement} */ (this.#opener?.isConnected ? this.#opener : stage.element);

@@ -93,7 +93,7 @@ fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
         shows(
             &page,
             ".result",
-            "Next: what if A crashes? It can get stuck",
+            "Next: what if A crashes? Then it can get stuck",
         )
         .await;
         shows(&page, ".result", "more than 3 proposals, or a restart").await;
@@ -122,6 +122,8 @@ fn an_error_leaves_the_last_run_and_undo_brings_the_code_back() {
         page.choose("Program", 0).await;
         shows(&page, ".cm-content", "Prepare").await;
         page.ask::<()>("history.back(); return null").await;
+        shows(&page, ".cm-content", "= = null").await;
+        page.reload().await;
         shows(&page, ".cm-content", "= = null").await;
         while text(&page, ".cm-content").await.contains("= = null") {
             page.press_in("More", "Undo code edit").await;
@@ -230,6 +232,20 @@ fn a_cluster_without_a_learner_is_named_as_the_cause() {
         click(&page, "[data-process=L]").await;
         page.press("Remove").await;
         shows(&page, ".result", "The cluster has no learners").await;
+    });
+}
+
+#[test]
+fn a_resize_keeps_a_typed_value() {
+    story(async |page| {
+        let page = open(page, "first-vote").await;
+        click(&page, "[data-process=Q]").await;
+        page.type_into("Value", "pear").await;
+        let script = "const done = arguments[0], link = () => document.querySelector('.links > *'), before = link();
+            document.querySelector('.cluster').style.marginBottom = '40px';
+            const poll = () => link() === before ? requestAnimationFrame(poll) : done(document.querySelector('.inspection input').value);
+            poll()";
+        assert_eq!(page.ask_later::<String>(script).await, "pear");
     });
 }
 
