@@ -4,7 +4,7 @@
 // @ts-expect-error: these packages are installed only for the build.
 import { autocompletion, completeFromList, ifNotIn } from '@codemirror/autocomplete';
 // @ts-expect-error
-import { defaultKeymap, history, historyField, historyKeymap, isolateHistory, undo, undoDepth } from '@codemirror/commands';
+import { defaultKeymap, history, historyField, historyKeymap, isolateHistory, redoDepth, undo, undoDepth } from '@codemirror/commands';
 // @ts-expect-error
 import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript';
 // @ts-expect-error
@@ -117,6 +117,7 @@ export class Editor {
   }
 
   get canUndo() { return undoDepth(this.view.state) > 0; }
+  get hasHistory() { return this.canUndo || redoDepth(this.view.state) > 0; }
 
   undo() {
     undo(this.view);

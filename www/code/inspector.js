@@ -27,9 +27,10 @@ function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player,
   };
 
   // A partition has two sides: that of the first process, and the other one.
-  const isCut = (/** @type {number} */ from, /** @type {number} */ to) => scene.cuts.some(cut => cut[0] === from && cut[1] === to);
-  const isSplit = scene.cuts.length > 0;
-  const isAcross = (/** @type {number} */ other) => other === index ? !isCut(0, other) : isCut(0, other);
+  const isCut = (/** @type {number} */ from, /** @type {number} */ to) => from !== to && scene.cuts.some(cut => cut.includes(from) && cut.includes(to));
+  const hasCuts = scene.cuts.length > 0;
+  const isSplit = hasCuts && processes.every((_, from) => processes.every((_it, to) => isCut(from, to) === (isCut(0, from) !== isCut(0, to))));
+  const isAcross = (/** @type {number} */ other) => (isSplit && isCut(0, other)) !== (other === index);
   const groups = [false, true].map(side => processes.filter((_, other) => isAcross(other) === side).map(it => it.id));
   const isLastOfRole = roles.some(role => role !== 'learner' && processes.filter(it => it.roles.includes(role)).length === 1);
 
@@ -41,8 +42,8 @@ function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player,
       card.isUp && roles.includes('proposer') && h('form', { submit }, value, h('button', {}, 'Propose')),
       button(card.isUp ? 'Crash' : 'Restart', () => act({ do: card.isUp ? 'crash' : 'restart', process: id })),
       groups.every(group => group.length > 0) && button(isSplit ? 'Switch sides' : 'Partition', () => act({ do: 'partition', groups }),
-        { title: isSplit ? `Move ${id} to the other side of the partition` : `Cut ${id} off from all others` }),
-      isSplit && button('Heal all', () => act({ do: 'heal' })),
+        { title: isSplit ? `Move ${id} to the other side of the partition` : `Cut ${id} off from all others${hasCuts ? ', and heal the other links' : ''}` }),
+      hasCuts && button('Heal all', () => act({ do: 'heal' })),
       !isLastOfRole && button('Remove', () => remove(index)),
     ],
     details: h('p', { class: 'variables' }, ...variables.map(({ name, text }) => h('code', { class: rows.includes(name) ? '' : 'soft' }, `${name} = ${text}`))),

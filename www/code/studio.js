@@ -83,9 +83,9 @@ export class Studio {
     return replay;
   }
 
-  /** Lets Undo work after a reload, or a visit to another program. */
+  /** Lets Undo and Redo work after a reload, or a visit to another program. */
   keepUndo() {
-    if (this.editor.canUndo) library.keepUndo(this.doc.id, this.editor.snapshot);
+    if (this.editor.hasHistory) library.keepUndo(this.doc.id, this.editor.snapshot);
   }
 
   /** Reads a program or a scenario file as a document. */

@@ -236,6 +236,35 @@ fn a_cluster_without_a_learner_is_named_as_the_cause() {
 }
 
 #[test]
+fn redo_works_after_undoing_everything_and_reloading() {
+    story(async |page| {
+        let page = open(page, "first-vote").await;
+        edit(&page, Some("let vote"), "/* mine */ let vote").await;
+        page.press_in("More", "Undo code edit").await;
+        page.reload().await;
+        assert!(!text(&page, ".cm-content").await.contains("mine"));
+        let redo = "document.querySelector('.cm-content').dispatchEvent(new KeyboardEvent('keydown', { key: 'y', ctrlKey: true }));
+            return null";
+        page.ask::<()>(redo).await;
+        shows(&page, ".cm-content", "/* mine */").await;
+    });
+}
+
+#[test]
+fn one_cut_link_is_not_a_partition() {
+    story(async |page| {
+        let page = open(page, "first-vote").await;
+        click(&page, "[data-link='0 2']").await;
+        page.press("Cut").await;
+        shows(&page, ".narrative", "between P and A is cut").await;
+        click(&page, "[data-process=B]").await;
+        shows(&page, ".inspection", "Heal all").await;
+        page.press("Partition").await;
+        shows(&page, ".events", "splits into {P, Q, A, C, L} and {B}").await;
+    });
+}
+
+#[test]
 fn a_resize_keeps_a_typed_value() {
     story(async |page| {
         let page = open(page, "first-vote").await;
