@@ -28,7 +28,7 @@ const WITNESS: &str = r"
   addEventListener('error', e => witness.errors.push(String(e.message || 'a resource failed')), true);
   addEventListener('unhandledrejection', e => witness.errors.push(String(e.reason)));
   // The browser reports a panic only as a trap. The console keeps the message after the page is left.
-  addEventListener('paxos:panic', e => console.error(`panic: ${e.detail}`));
+  addEventListener('paxos:panic', e => /^panicked at/.test(e.detail) && console.error(e.detail.replaceAll('\n', ' ')));
   for (const name of ['requestAnimationFrame', 'setTimeout', 'setInterval', 'requestIdleCallback']) {
     const schedule = window[name];
     if (schedule) window[name] = (...args) => {
