@@ -378,8 +378,8 @@ impl Page {
     /// The page in a few words, for a report.
     pub(crate) async fn describe(&self) -> String {
         let script = "return { url: location.href, root: { ...document.documentElement.dataset },
-            focus: document.activeElement?.outerHTML.slice(0, 200),
-            text: document.body?.innerText.slice(0, 3000) }";
+            focus: document.activeElement?.outerHTML.slice(0, 200).toWellFormed(),
+            text: document.body?.innerText.slice(0, 3000).toWellFormed() }";
         match self.session.execute(script, vec![]).await {
             Ok(answer) => format!("{:#}", answer.json()),
             Err(error) => format!("it does not answer: {error}"),

@@ -27,7 +27,8 @@ const TARGET: &str = "const leaves = /explained|open a file|reload|in a new tab|
     for (let i = 0; i < all.length; i++) {
       const e = all[(arguments[0] + i * 7919) % all.length], b = e.getBoundingClientRect();
       const x = b.x + b.width / 2, y = b.y + b.height / 2;
-      const name = (e.getAttribute('aria-label') ?? e.textContent ?? '').slice(0, 60);
+      // Chromium's driver cannot return half of a surrogate pair.
+      const name = (e.getAttribute('aria-label') ?? e.textContent ?? '').slice(0, 60).toWellFormed();
       if (!b.width || x < 0 || y < 0 || x >= innerWidth || y >= innerHeight || leaves.test(name)) continue;
       const top = document.elementFromPoint(x, y);
       if (top && (e.contains(top) || top.contains(e))) return [name, x, y, innerWidth, innerHeight];
