@@ -34,12 +34,13 @@ fn one_proposer_is_inconclusive_and_gets_advice() {
 fn a_pass_says_what_it_has_not_covered() {
     let (status, text, _) = run(&["check", PAXOS, "--proposals", "2"], "");
     assert_eq!(status, 0);
-    assert!(
-        ["--crashes 1", "--property progress", "--proposals 3"]
-            .iter()
-            .all(|it| text.contains(it)),
-        "{text}"
-    );
+    for expected in [
+        "Crashes were not checked (add --crashes 1).",
+        "Progress was not checked (use --property progress).",
+        "need three proposals: check those too (--proposals 3)",
+    ] {
+        assert!(text.contains(expected), "{text}");
+    }
 }
 
 #[test]
