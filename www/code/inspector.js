@@ -15,6 +15,9 @@ import { button, h } from './dom.js';
  * @typedef {{ title: string, controls: import('./dom.js').Child[], details?: Node }} Inspection
  */
 
+const isCutIn = (/** @type {import('./types.js').Scene} */ scene, /** @type {number[]} */ [from, to]) =>
+  from !== to && scene.cuts.some(cut => cut.includes(from) && cut.includes(to));
+
 /** @returns {Inspection} */
 function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player, scene, act, remove }) {
   const { processes } = player, { id, roles } = processes[index], card = player.cards()[index];
@@ -27,7 +30,7 @@ function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player,
   };
 
   // A partition has two sides: that of the first process, and the other one.
-  const isCut = (/** @type {number} */ from, /** @type {number} */ to) => from !== to && scene.cuts.some(cut => cut.includes(from) && cut.includes(to));
+  const isCut = (/** @type {number} */ from, /** @type {number} */ to) => isCutIn(scene, [from, to]);
   const hasCuts = scene.cuts.length > 0;
   const isSplit = hasCuts && processes.every((_, from) => processes.every((_it, to) => isCut(from, to) === (isCut(0, from) !== isCut(0, to))));
   const isAcross = (/** @type {number} */ other) => (isSplit && isCut(0, other)) !== (other === index);
@@ -61,7 +64,7 @@ export function inspect(selection, context) {
   if ('process' in selection) return player.played?.cards[selection.process] && ofProcess(selection.process, context);
   if ('link' in selection) {
     const [from, to] = selection.link.map(index => player.processes[index]?.id);
-    const isCut = scene.cuts.some(cut => selection.link.every(end => cut.includes(end)));
+    const isCut = isCutIn(scene, selection.link);
     return from && to ? { title: `Link between ${from} and ${to}`, controls: [button(isCut ? 'Heal' : 'Cut', () => act({ do: isCut ? 'heal' : 'cut', from, to }))] } : undefined;
   }
   const message = scene.messages.find(it => it.id === selection.message);
