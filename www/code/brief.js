@@ -28,7 +28,7 @@ export function brief(entry, { onOpen, onReplace }) {
     const starter = new Set(entry.source.split('\n'));
     const lines = solution.trimEnd().split('\n').map(line => h('span', { class: !starter.has(line) && 'calls' }, `${line}\n`));
     const dialog = openDialog('A solution', h('pre', { class: 'excerpt', tabindex: 0 }, ...lines),
-      h('p', {}, button('Use this code', () => [onReplace(solution), dialog.close()]), ' It replaces yours. Until you close this tab, Undo in the ⋯ menu brings yours back.'));
+      h('p', {}, button('Use this code', () => [onReplace(solution), dialog.close()]), ' It replaces yours. Undo in the ⋯ menu brings yours back.'));
     dialog.querySelector('.calls')?.scrollIntoView({ block: 'center' });
   };
   const title = h('h2', {}, `Exercise ${course.indexOf(entry) + 1} of ${course.length}`);
