@@ -108,6 +108,30 @@ pub struct TraceStep {
     pub logs: Vec<String>,
 }
 
+/// Why a pass proves nothing.
+#[derive(Clone, Copy, PartialEq)]
+enum Vacuity {
+    NeverLearns,
+    /// A lone learner that keeps its first value never disagrees with itself, whatever the acceptors do.
+    OneLearner,
+    OneProposer,
+    OneProposal,
+}
+
+impl Vacuity {
+    fn clause(self) -> &'static str {
+        match self {
+            Self::NeverLearns => "the program never learns a value",
+            Self::OneLearner => {
+                "the only learner can learn either of two values first, so a second learner could disagree"
+            }
+            Self::OneProposer | Self::OneProposal => {
+                "only one value is proposed, so nothing can disagree with it"
+            }
+        }
+    }
+}
+
 fn count(number: usize, one: &str, several: &str) -> String {
     format!("{number} {}", if number == 1 { one } else { several })
 }
@@ -163,9 +187,10 @@ impl Check {
             self.add_counterexample(&mut report, &found)?;
             self.found = Some(found);
         } else {
-            report.vacuous = self.vacuous().filter(|_| limit.is_none());
-            report.needs_second_learner = limit.is_none() && self.needs_second_learner();
-            report.advice = self.advice();
+            let vacuity = self.vacuity().filter(|_| limit.is_none());
+            report.vacuous = vacuity.map(|it| it.clause().into());
+            report.needs_second_learner = vacuity == Some(Vacuity::OneLearner);
+            report.advice = self.advice(vacuity);
         }
         Ok(report)
     }
@@ -276,36 +301,34 @@ impl Check {
         }
     }
 
-    fn vacuous(&self) -> Option<String> {
-        let has_one_value = self.space.machine.proposers.len() == 1 || self.proposals() == 1;
+    /// Why a pass would prove nothing, if that is so.
+    fn vacuity(&self) -> Option<Vacuity> {
+        let machine = &self.space.machine;
+        let program = &machine.program;
+        let learners = Vec::from_iter(program.ids().filter(|id| program.roles(*id).learner));
         if self.never_learns {
-            Some("the program never learns a value".into())
-        } else if self.needs_second_learner() {
-            Some("the only learner can learn either of two values first, so a second learner could disagree".into())
+            Some(Vacuity::NeverLearns)
+        } else if self.plan.properties.contains(&Property::Agreement)
+            && matches!(learners[..], [only] if self.torn >> only.0 & 1 == 1)
+        {
+            Some(Vacuity::OneLearner)
+        } else if self.plan.property != Property::Agreement.name() {
+            None
+        } else if machine.proposers.len() == 1 {
+            Some(Vacuity::OneProposer)
         } else {
-            (has_one_value && self.plan.property == Property::Agreement.name())
-                .then(|| "only one value is proposed, so nothing can disagree with it".into())
+            (self.proposals() == 1).then_some(Vacuity::OneProposal)
         }
     }
 
-    /// A lone learner that keeps its first value never disagrees with itself, whatever the acceptors do.
-    fn needs_second_learner(&self) -> bool {
-        let program = &self.space.machine.program;
-        let learners = Vec::from_iter(program.ids().filter(|id| program.roles(*id).learner));
-        self.plan.properties.contains(&Property::Agreement)
-            && matches!(learners[..], [only] if self.torn >> only.0 & 1 == 1)
-    }
-
-    fn advice(&self) -> Vec<String> {
+    fn advice(&self, vacuity: Option<Vacuity>) -> Vec<String> {
         let machine = &self.space.machine;
         let mut advice = Vec::new();
         match self.limit {
-            None if self.needs_second_learner() => {
+            None if vacuity == Some(Vacuity::OneLearner) => {
                 advice.push("check again with two learners (--learners 2)".into())
             }
-            None if machine.proposers.len() == 1
-                && self.plan.property == Property::Agreement.name() =>
-            {
+            None if vacuity == Some(Vacuity::OneProposer) => {
                 advice.push("check again with two proposers (--proposers 2)".into())
             }
             None if self.proposals() < 3 => advice.push(
