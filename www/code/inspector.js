@@ -9,6 +9,7 @@ import { button, h } from './dom.js';
  * @typedef {object} Context
  * @property {import('./player.js').Player} player
  * @property {import('./types.js').Scene} scene
+ * @property {(selection: import('./types.js').Selection) => void} select
  * @property {(action: Action) => void} act
  * @property {(index: number) => void} remove
  * @property {(line: number) => void} reveal
@@ -18,8 +19,11 @@ import { button, h } from './dom.js';
 const isCutIn = (/** @type {import('./types.js').Scene} */ scene, /** @type {number[]} */ [from, to]) =>
   from !== to && scene.cuts.some(cut => cut.includes(from) && cut.includes(to));
 
+/** The stage draws links only from an acceptor to a proposer or a learner. */
+const serves = (/** @type {string[]} */ roles, /** @type {string[]} */ others) => roles.includes('acceptor') && others.some(role => role !== 'acceptor');
+
 /** @returns {Inspection} */
-function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player, scene, act, remove }) {
+function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player, scene, select, act, remove }) {
   const { processes } = player, { id, roles } = processes[index], card = player.cards()[index];
   const proposers = processes.filter(it => it.roles.includes('proposer'));
   const previous = player.steps.slice(0, player.cursor).reverse().find(({ action }) => action.do === 'propose' && action.process === id);
@@ -39,6 +43,8 @@ function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player,
 
   const shown = card.variables.filter(it => card.isUp || it.name.startsWith('disk.')), rows = player.played?.rows[index] ?? [];
   const variables = [...shown.filter(it => rows.includes(it.name)), ...shown.filter(it => !rows.includes(it.name))];
+  const linkButtons = processes.map((peer, other) => other !== index && (serves(roles, peer.roles) || serves(peer.roles, roles))
+    && button(`Link to ${peer.id}`, () => select({ link: [Math.min(index, other), Math.max(index, other)] }), { class: 'link' }));
   return {
     title: `${id}, ${roles.join(' and ')}`,
     controls: [
@@ -49,7 +55,9 @@ function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player,
       hasCuts && button('Heal all', () => act({ do: 'heal' })),
       !isLastOfRole && button('Remove', () => remove(index)),
     ],
-    details: h('p', { class: 'variables' }, ...variables.map(({ name, text }) => h('code', { class: rows.includes(name) ? '' : 'soft' }, `${name} = ${text}`))),
+    details: h('div', {},
+      h('p', { class: 'variables' }, ...variables.map(({ name, text }) => h('code', { class: rows.includes(name) ? '' : 'soft' }, `${name} = ${text}`))),
+      h('p', { class: 'peers' }, ...linkButtons)),
   };
 }
 

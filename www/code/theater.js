@@ -96,7 +96,7 @@ export class Theater {
     if (!selection && !this.#selection) return;
     if (selection) this.player.pause();
     this.#selection = JSON.stringify(selection) === JSON.stringify(this.#selection) ? undefined : selection;
-    if (this.#selection) this.#opener = document.activeElement;
+    if (this.#selection && !this.#inspector.contains(document.activeElement)) this.#opener = document.activeElement;
     this.#showSelection();
     this.#mark();
     if (this.#selection) this.#inspector.focus({ preventScroll: true });
@@ -107,6 +107,7 @@ export class Theater {
     const inspection = this.#selection && scene && inspect(this.#selection, {
       player,
       scene,
+      select: selection => this.#select(selection),
       reveal: this.listeners.onReveal,
       act: async action => {
         close();

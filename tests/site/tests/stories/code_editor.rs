@@ -265,6 +265,21 @@ fn one_cut_link_is_not_a_partition() {
 }
 
 #[test]
+fn a_link_can_be_cut_by_keyboard() {
+    story(async |page| {
+        let page = open(page, "first-vote").await;
+        page.ask::<()>("document.querySelector('[data-process=P]').focus(); return null")
+            .await;
+        page.strike(key::ENTER).await;
+        for name in ["Link to B", "Cut"] {
+            page.tab_to(name).await;
+            page.strike(key::ENTER).await;
+        }
+        shows(&page, ".narrative", "between P and B is cut").await;
+    });
+}
+
+#[test]
 fn a_resize_keeps_a_typed_value() {
     story(async |page| {
         let page = open(page, "first-vote").await;
