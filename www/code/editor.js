@@ -113,6 +113,7 @@ export class Editor {
 
   /** Replaces the code, as an edit that can be undone. */
   replace(/** @type {string} */ insert) {
+    if (insert === String(this.view.state.doc)) return;
     this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert }, annotations: isolateHistory.of('full') });
   }
 

@@ -251,6 +251,21 @@ fn redo_works_after_undoing_everything_and_reloading() {
 }
 
 #[test]
+fn one_undo_takes_back_a_solution_that_was_used_twice() {
+    story(async |page| {
+        let page = open(page, "one-acceptor").await;
+        edit(&page, Some(""), "/* mine */ ").await;
+        for _ in 0..2 {
+            page.press("Solution").await;
+            page.press("Use this code").await;
+        }
+        assert!(!text(&page, ".cm-content").await.contains("mine"));
+        page.press_in("More", "Undo code edit").await;
+        shows(&page, ".cm-content", "/* mine */").await;
+    });
+}
+
+#[test]
 fn one_cut_link_is_not_a_partition() {
     story(async |page| {
         let page = open(page, "first-vote").await;
