@@ -35,7 +35,13 @@ export class Studio {
     const listing = h('div', { class: 'listing' }), onRun = () => this.#run(), onOpen = (/** @type {string} */ id) => this.#visit(id);
     const onReveal = (/** @type {number} */ line) => [this.showTab('Code'), requestAnimationFrame(() => this.editor.reveal(line))];
     this.editor = new Editor(listing, { onRun, onChange: source => this.#onType(source) });
-    this.theater = new Theater(this.editor, { onReveal, onRun: () => this.#showProblem(), onStep: isNext => this.onStep(isNext), onEdit: () => this.#onRunsChanged() });
+    this.theater = new Theater(this.editor, {
+      onReveal,
+      onRun: () => this.#showProblem(),
+      onStep: isNext => this.onStep(isNext),
+      onEdit: () => this.#onRunsChanged(),
+      onProcesses: () => this.#exercise && this.notify('An exercise is checked with its original processes, whichever ones are on the stage.'),
+    });
     this.player = this.theater.player;
     this.checker = new Checker(() => this.#showVerdict());
     this.verdict = new Verdict({

@@ -25,7 +25,7 @@ export class Theater {
 
   /**
    * @param {import('./editor.js').Editor} editor
-   * @param {{ onRun(): void, onStep(isNext: boolean): void, onEdit(): void, onReveal(line: number): void }} listeners
+   * @param {{ onRun(): void, onStep(isNext: boolean): void, onEdit(): void, onProcesses(): void, onReveal(line: number): void }} listeners
    */
   constructor(editor, listeners) {
     this.editor = editor;
@@ -114,7 +114,7 @@ export class Theater {
         await player.act(action);
         if (action.do === 'propose') player.play();
       },
-      remove: index => [close(), player.setProcesses(player.processes.filter((_, other) => other !== index))],
+      remove: index => [close(), this.#setProcesses(player.processes.filter((_, other) => other !== index))],
     });
     if (inspection && scene) {
       const header = h('header', {}, h('h2', {}, inspection.title), ...inspection.controls, button('×', close, { class: 'icon close', 'aria-label': 'Close' }));
@@ -133,6 +133,11 @@ export class Theater {
 
   #add(/** @type {import('./stage.js').Role} */ role) {
     const { processes } = this.player.run, id = freeName(role, processes);
-    if (id) this.player.setProcesses([...processes, { id, roles: [role] }]);
+    if (id) this.#setProcesses([...processes, { id, roles: [role] }]);
+  }
+
+  #setProcesses(/** @type {import('./types.js').Process[]} */ processes) {
+    this.player.setProcesses(processes);
+    this.listeners.onProcesses();
   }
 }

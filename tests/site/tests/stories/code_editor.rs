@@ -266,6 +266,16 @@ fn one_undo_takes_back_a_solution_that_was_used_twice() {
 }
 
 #[test]
+fn an_exercise_says_that_its_check_ignores_a_removed_process() {
+    story(async |page| {
+        let page = open(page, "one-acceptor").await;
+        click(&page, "[data-process=Q]").await;
+        page.press("Remove").await;
+        shows(&page, ".studio", "checked with its original processes").await;
+    });
+}
+
+#[test]
 fn one_cut_link_is_not_a_partition() {
     story(async |page| {
         let page = open(page, "first-vote").await;
