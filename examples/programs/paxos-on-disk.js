@@ -54,7 +54,7 @@ function receiveAccepted(n, value) {
 /* playground {
   "order": 2,
   "title": "Paxos on disk",
-  "summary": "A crash wipes every variable except `disk`. Select a card to crash it, and turn on the crash in the check.",
+  "summary": "A crash wipes every variable except `disk`. Select a card to crash it, or take a variable off the disk and see what the check finds.",
   "crashes": 1,
   "broken": [
     "    disk.accepted = { n, value };",

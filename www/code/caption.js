@@ -1,7 +1,7 @@
 // @ts-check
 // Describes the current step, with the code that it runs.
 
-import { button, h, plural, sentence } from './dom.js';
+import { button, h, plural, prose, sentence } from './dom.js';
 
 /**
  * @typedef {import('./editor.js').Editor} Editor
@@ -48,10 +48,13 @@ export function caption(player, editor, onReveal) {
   const { handler, cause, calls = [], failure } = isCurrent && step || {};
   const line = (/** @type {{ number: number, text: string }} */ { number, text }) =>
     h('span', { class: number === failure ? 'fails' : calls.includes(number) ? 'calls' : '' }, `${text}\n`);
+  const stepButton = (/** @type {number} */ number) => button(`step ${number}`, () => player.seek(number), { class: 'link' });
   return [
     step?.violation && h('p', { class: 'bad' }, h('b', {}, step.violation)),
     ...(step?.violation && player.played?.origins || []).filter(origin => origin.step < cursor).map(({ value, step: number, text }) =>
-      h('p', {}, `“${value}” comes from `, button(`step ${number}`, () => player.seek(number), { class: 'link' }), `: ${text}`)),
+      h('p', {}, `“${value}” comes from `, stepButton(number), `: ${text}`)),
+    ...steps.slice(0, step?.violation ? cursor : 0).map(({ action, isSkipped }, index) => action.do === 'restart' && !isSkipped
+      && h('p', {}, `${action.process} restarts in `, stepButton(index + 1), ...prose(', and keeps only what is on `disk`.'))),
     end && h('p', { class: look }, h('b', {}, end)),
     note && h('p', { class: 'told', dir: 'auto' }, note),
     !step && !end && player.played && h('p', { class: 'soft' }, 'Press Play or step through. Select a card or a message to interfere.'),

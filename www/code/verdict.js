@@ -109,7 +109,9 @@ export class Verdict {
     if (report.verdict === 'violated') {
       const cause = report.property === 'termination' && report.about.learners === 0 ? 'The cluster has no learners.'
         : report.property === 'progress' ? 'A proposer retries alone and never succeeds.' : sentence(report.cause ?? '');
-      return ['violated', h('p', {}, h('b', {}, HEADLINES[report.property]), ` ${cause}`, warning), this.#playButton(report)];
+      const restart = report.property !== 'progress' && report.counterexample?.script?.find(action => action.do === 'restart');
+      const loss = restart ? [` Before that, ${restart.process} restarts`, ...prose(' and keeps only what is on `disk`.')] : [];
+      return ['violated', h('p', {}, h('b', {}, HEADLINES[report.property]), ` ${cause}`, ...loss, warning), this.#playButton(report)];
     }
     const { acceptors, proposers, learners } = report.about;
     const advice = report.vacuous ? (proposers === 1 ? 'Add a proposer.' : '') : report.limit !== 'growth' && acceptors + proposers + learners > 6 ? 'Remove a process, so that there are fewer.'

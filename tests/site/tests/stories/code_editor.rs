@@ -106,6 +106,20 @@ fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
 }
 
 #[test]
+fn a_violation_names_the_restart_before_it() {
+    story(async |page| {
+        let page = open(page, "disk").await;
+        shows(&page, ".result", "restarts and keeps only what is on disk").await;
+        page.press("Play it").await;
+        shows(&page, ".transport select", "counterexample").await;
+        seek(&page, 99).await;
+        shows(&page, ".narrative", "restarts in step").await;
+        click(&page, ".narrative p:has(> code) > .link").await;
+        shows(&page, ".narrative", "restarts and runs the file again").await;
+    });
+}
+
+#[test]
 fn an_error_leaves_the_last_run_and_undo_brings_the_code_back() {
     story(async |page| {
         let page = open(page, "first-vote").await;
