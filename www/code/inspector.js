@@ -44,7 +44,7 @@ function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player,
   const shown = card.variables.filter(it => card.isUp || it.name.startsWith('disk.')), rows = player.played?.rows[index] ?? [];
   const variables = [...shown.filter(it => rows.includes(it.name)), ...shown.filter(it => !rows.includes(it.name))];
   const linkButtons = processes.map((peer, other) => other !== index && (serves(roles, peer.roles) || serves(peer.roles, roles))
-    && button(`Link to ${peer.id}`, () => select({ link: [Math.min(index, other), Math.max(index, other)] }), { class: 'link' }));
+    && button(`Link to ${peer.id}${isCut(index, other) ? ' (cut)' : ''}`, () => select({ link: [Math.min(index, other), Math.max(index, other)] }), { class: 'link' }));
   return {
     title: `${id}, ${roles.join(' and ')}`,
     controls: [
