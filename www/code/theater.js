@@ -54,7 +54,7 @@ export class Theater {
       },
     });
     this.stage = new Stage(player, { onSelect: it => this.#select(it), onAdd: role => this.#add(role), onScene: () => this.#showSelection() });
-    this.transport = new Transport(player);
+    this.transport = new Transport(player, () => this.deselect());
     this.element = h('section', { class: 'theater', 'aria-label': 'Stage', keydown: (/** @type {KeyboardEvent} */ event) => this.#onKey(event) },
       this.#banner, this.stage.element, h('div', { class: 'beneath' }, this.#caption, this.#inspector, this.transport.events), this.transport.element);
   }

@@ -9,13 +9,16 @@ export class Transport {
   events = h('ol', { class: 'events', 'aria-label': 'Events', hidden: true });
   #count = h('span', { class: 'count' });
 
-  constructor(/** @type {import('./player.js').Player} */ player) {
+  constructor(/** @type {import('./player.js').Player} */ player, /** @type {() => void} */ deselect) {
     this.player = player;
     this.toggle = button(undefined, () => player.isPlaying ? player.pause() : player.play(), { class: 'icon toggle' });
     this.slider = h('input', { type: 'range', min: 0, 'aria-label': 'Position', input: () => player.seek(this.slider.valueAsNumber) });
     this.branches = h('select', { 'aria-label': 'Branch', change: () => player.switchTo(this.branches.selectedIndex) });
     const lister = button('Events', () => {
-      const isOpen = !this.events.toggleAttribute('hidden');
+      const isOpen = !this.events.offsetParent;
+      this.events.hidden = !isOpen;
+      // On a narrow screen, a selection takes the list's place.
+      if (isOpen && !this.events.offsetParent) deselect();
       lister.setAttribute('aria-expanded', String(isOpen));
       this.events.parentElement?.classList.toggle('lists', isOpen);
       this.showStep();

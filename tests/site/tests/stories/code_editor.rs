@@ -413,6 +413,25 @@ fn a_phone_has_two_tabs_and_shows_the_handler_under_the_stage() {
 }
 
 #[test]
+fn on_a_phone_the_event_list_replaces_a_selection() {
+    story(async |page| {
+        page.use_screen(390, 844).await;
+        let page = open(page, "first-vote").await;
+        page.press("Stage").await;
+        let is_listed = "return document.querySelector('.events').offsetHeight > 0";
+        // The second time, the list is already open behind the selection.
+        for _ in 0..2 {
+            click(&page, "[data-process=P]").await;
+            shows(&page, ".inspection:not([hidden])", "P, proposer").await;
+            page.press("Events").await;
+            assert!(page.ask::<bool>(is_listed).await);
+        }
+        page.press("Events").await;
+        assert!(!page.ask::<bool>(is_listed).await);
+    });
+}
+
+#[test]
 fn a_note_survives_a_second_play_a_removed_process_and_an_edit() {
     story(async |page| {
         let page = open(page, "one-acceptor").await;
