@@ -60,7 +60,7 @@ export function caption(player, editor, onReveal) {
     !step && !end && player.played && h('p', { class: 'soft' }, 'Press Play or step through. Select a card or a message to interfere.'),
     step && h('p', {}, h('b', {}, step.title), ' ', step.remark && h('em', {}, step.remark), ' ', [step.changes, ...step.effects].join(' '), ' ', h('em', {}, step.choice ?? step.repetition)),
     (handler || cause) && h('p', {}, handler && lineButton(handler[0], 'runs', handler[1], onReveal), cause && lineButton('sent', 'caused', cause, onReveal)),
-    outdated && h('details', { class: 'soft' }, h('summary', {}, 'Note from before this step changed'), h('p', { dir: 'auto' }, outdated)),
+    outdated && h('details', { class: 'soft' }, h('summary', {}, 'Note from an earlier version of this run'), h('p', { dir: 'auto' }, outdated)),
     // Only a phone shows this, where the editor is on the other tab.
     handler && h('pre', { class: 'excerpt', 'aria-hidden': 'true' }, ...editor.statement(handler[1]).slice(0, 40).map(line)),
   ];

@@ -50,7 +50,7 @@ function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player,
     controls: [
       card.isUp && roles.includes('proposer') && h('form', { submit }, value, h('button', {}, 'Propose')),
       button(card.isUp ? 'Crash' : 'Restart', () => act({ do: card.isUp ? 'crash' : 'restart', process: id })),
-      groups.every(group => group.length > 0) && button(isSplit ? 'Switch sides' : hasCuts ? 'Heal and partition' : 'Partition', () => act({ do: 'partition', groups }),
+      groups.every(group => group.length > 0) && button(isSplit ? 'Switch sides' : hasCuts ? 'Partition instead' : 'Partition', () => act({ do: 'partition', groups }),
         { title: isSplit ? `Move ${id} to the other side of the partition` : `Cut ${id} off from all others${hasCuts ? ', and heal the other links' : ''}` }),
       hasCuts && button('Heal all', () => act({ do: 'heal' })),
       !isLastOfRole && button('Remove', () => remove(index)),

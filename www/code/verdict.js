@@ -76,7 +76,7 @@ export class Verdict {
     const hasPassed = graded.length > 0 && graded.every(holds);
     const [verdict, ...children] = !result ? ['none', h('p', { class: 'soft' }, idle)]
       : exercise && hasPassed ? this.#passed(exercise, result.stages[graded.length], next)
-        : this.#outcome(result, hasPassed);
+        : this.#outcome(result, hasPassed, Boolean(exercise));
     const key = `${verdict} ${children.map(child => child ? child.textContent : '')}`;
     if (key !== this.#shown) fill(this.#message, ...children);
     [this.#shown, this.element.dataset.verdict] = [key, verdict];
@@ -88,7 +88,7 @@ export class Verdict {
   }
 
   /** @returns {[string, ...(Node | false | undefined)[]]} */
-  #outcome(/** @type {import('./checker.js').Result} */ { stages, problem, isDone }, /** @type {boolean} */ hasPassed) {
+  #outcome(/** @type {import('./checker.js').Result} */ { stages, problem, isDone }, /** @type {boolean} */ hasPassed, /** @type {boolean} */ isExercise) {
     if (problem) {
       const { line, message } = problem;
       return ['error', h('p', {}, line ? button(`Line ${line}`, () => this.listeners.onReveal(line), { class: 'where fails' }) : undefined, ...prose(sentence(message)))];
@@ -110,7 +110,8 @@ export class Verdict {
       const cause = report.property === 'termination' && report.about.learners === 0 ? 'The cluster has no learners.'
         : report.property === 'progress' ? 'A proposer retries alone and never succeeds.' : sentence(report.cause ?? '');
       const restart = report.property !== 'progress' && report.counterexample?.script?.find(action => action.do === 'restart');
-      const loss = restart ? [` Before that, ${restart.process} restarts`, ...prose(' and keeps only what is on `disk`.')] : [];
+      const example = !isExercise && ' The example “Paxos on disk” shows what Paxos must store.';
+      const loss = restart ? [` Before that, ${restart.process} restarts`, ...prose(' and keeps only what is on `disk`.'), example] : [];
       return ['violated', h('p', {}, h('b', {}, HEADLINES[report.property]), ` ${cause}`, ...loss, warning), this.#playButton(report)];
     }
     const { acceptors, proposers, learners } = report.about;

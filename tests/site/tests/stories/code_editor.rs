@@ -298,7 +298,7 @@ fn one_cut_link_is_not_a_partition() {
         shows(&page, ".narrative", "between P and A is cut").await;
         click(&page, "[data-process=B]").await;
         shows(&page, ".inspection", "Heal all").await;
-        page.press("Heal and partition").await;
+        page.press("Partition instead").await;
         shows(&page, ".events", "splits into {P, Q, A, C, L} and {B}").await;
     });
 }
