@@ -57,7 +57,7 @@ export function caption(player, editor, onReveal) {
       && h('p', {}, `${action.process} restarts in `, stepButton(index + 1), ...prose(', and keeps only what is on `disk`.'))),
     end && h('p', { class: look }, h('b', {}, end)),
     note && h('p', { class: 'told', dir: 'auto' }, note),
-    !step && !end && player.played && h('p', { class: 'soft' }, 'Press Play or step through. Select a card or a message to interfere.'),
+    !step && !end && player.played && h('p', { class: 'soft' }, 'Press Play or step through. Select a card, a message or a link to interfere.'),
     step && h('p', {}, h('b', {}, step.title), ' ', step.remark && h('em', {}, step.remark), ' ', [step.changes, ...step.effects].join(' '), ' ', h('em', {}, step.choice ?? step.repetition)),
     (handler || cause) && h('p', {}, handler && lineButton(handler[0], 'runs', handler[1], onReveal), cause && lineButton('sent', 'caused', cause, onReveal)),
     outdated && h('details', { class: 'soft' }, h('summary', {}, 'Note from an earlier version of this run'), h('p', { dir: 'auto' }, outdated)),

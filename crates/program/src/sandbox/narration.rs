@@ -74,6 +74,8 @@ pub struct Narrator<'a> {
     highest_sent: BTreeMap<ProcessId, Message>,
     /// The step of each process's latest restart.
     restarted_in: BTreeMap<ProcessId, usize>,
+    /// The links that were cut, in either direction, before the current step.
+    cuts: Vec<(ProcessId, ProcessId)>,
 }
 
 fn some_of(items: impl Iterator<Item = String>) -> String {
@@ -106,6 +108,7 @@ impl<'a> Narrator<'a> {
             first_sent: BTreeMap::new(),
             highest_sent: BTreeMap::new(),
             restarted_in: BTreeMap::new(),
+            cuts: Vec::new(),
         }
     }
 
@@ -131,6 +134,12 @@ impl<'a> Narrator<'a> {
             let (from, to) = (program.name(it.from), program.name(it.to));
             format!("{} from {from} to {to}", it.message.label(LENGTH))
         };
+        let pairs = program
+            .ids()
+            .flat_map(|a| program.ids().map(move |b| (a, b)));
+        let cuts = pairs.filter(|&(a, b)| a < b && (cluster.is_cut(a, b) || cluster.is_cut(b, a)));
+        let mut healed = std::mem::replace(&mut self.cuts, cuts.collect());
+        healed.retain(|link| !self.cuts.contains(link));
         for Event { fact, .. } in events {
             match fact {
                 Fact::Sent(envelope) => {
@@ -190,6 +199,10 @@ impl<'a> Narrator<'a> {
                         "The network splits into {}.",
                         some_of(groups.iter().map(side))
                     );
+                    if !healed.is_empty() {
+                        let link = |&(a, b): &_| format!("{}–{}", program.name(a), program.name(b));
+                        told.title += &format!(" This heals {}.", some_of(healed.iter().map(link)));
+                    }
                 }
                 _ if told.title.is_empty() => {
                     let text = Names::of_protocol(self.setup, cluster)

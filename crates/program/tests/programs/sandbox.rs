@@ -104,6 +104,16 @@ fn duplicates_and_stale_and_overtaking_messages_are_pointed_out() {
 }
 
 #[test]
+fn a_partition_names_the_links_that_it_heals() {
+    let cut = |from, to| json!({"do": "cut", "from": from, "to": to});
+    let partition = json!({"do": "partition", "groups": [["P", "Q", "B", "C", "L"], ["A"]]});
+    let run = open(PAXOS).play(&[cut("L", "B"), cut("P", "A"), partition.clone()]);
+    let split = "The network splits into {P, Q, B, C, L} and {A}.";
+    assert_eq!(steps(&run)[2]["title"], format!("{split} This heals B–L."));
+    assert_eq!(steps(&open(PAXOS).play(&[partition]))[0]["title"], split);
+}
+
+#[test]
 fn a_crash_says_what_is_lost_and_what_is_kept() {
     let source = "let a = 0; function propose() { a = 1; disk.b = 2; }";
     let [crash, restart] = ["crash", "restart"].map(|it| json!({"do": it, "process": "P"}));

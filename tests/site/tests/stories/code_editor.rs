@@ -299,7 +299,7 @@ fn one_cut_link_is_not_a_partition() {
         click(&page, "[data-process=B]").await;
         shows(&page, ".inspection", "Heal all").await;
         page.press("Partition instead").await;
-        shows(&page, ".events", "splits into {P, Q, A, C, L} and {B}").await;
+        shows(&page, ".events", "{P, Q, A, C, L} and {B}. This heals P–A.").await;
     });
 }
 
