@@ -10,6 +10,7 @@ mod lessons;
 mod live;
 mod narrating;
 mod outlook;
+mod own_cluster;
 mod playback;
 mod random;
 mod reload;

@@ -61,12 +61,9 @@ impl Page {
         let session = self.session.borrow();
         let now = session.run().cluster().now();
         let end = scenario.script.last().map_or(now, |(at, _)| now.max(*at));
-        let typed = self
-            .prepared()
-            .into_iter()
-            .filter_map(|id| self.proposal(id).ok());
+        let typed = self.typed_proposals().into_iter();
         scenario.script.extend(typed.map(|command| (end, command)));
-        scenario.settle(&|name| session.run().has(name));
+        scenario.settle(&|name| self.takes_part(name));
         scenario
     }
 
@@ -175,6 +172,7 @@ impl Page {
     /// The scenario of the run that is shown, and after its script all that the reader asked for,
     /// but for what was done to one message: in another run there is another one in its place. What
     /// the reader dropped from the script is not in it. Processes keep the run's ids, even those that never joined.
+    /// Those that the user added take part from the start.
     fn repeated(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
         let session = self.session.borrow();
@@ -192,6 +190,12 @@ impl Page {
             command.message().is_none() && !matches!(command, Command::Cancel { .. })
         });
         for (at, command) in asked {
+            if let Command::Join { process } = command {
+                scenario.setup.late.remove(*process);
+                scenario.keep_entries(&mut |_, scripted| scripted != command);
+                scenario.asked.retain(|asked| asked.command != *command);
+                continue;
+            }
             let script = &scenario.script;
             // It was asked for after what the script did at the same time.
             let after = script.partition_point(|&(other, _)| other <= at.time);
@@ -283,12 +287,8 @@ impl Page {
         // In a challenge, proposals are moves.
         let keeps = self.is_sandbox() && self.goal.is_none();
         let is_touched = {
-            let mut session = self.session.borrow_mut();
-            let run = session.run_mut();
-            let cursor = run.cursor();
-            if keeps {
-                run.seek_to(run.end());
-            }
+            let session = self.session.borrow();
+            let run = session.run();
             for (at, command) in run.commands() {
                 if keeps && matches!(command, Command::Propose { .. }) {
                     let after = scenario
@@ -298,10 +298,7 @@ impl Page {
                     scenario.forget_story();
                 }
             }
-            scenario.settle_unscripted(&|name| run.has(name));
-            if keeps {
-                run.seek_to(cursor);
-            }
+            scenario.settle_unscripted(&|name| run.has(name) || keeps && self.takes_part(name));
             run.is_touched()
         };
         self.begin_run(

@@ -103,7 +103,7 @@ impl Page {
                 .collect();
             scenario.asked.clear();
             // This may renumber processes, so it comes after the proposals that name them.
-            scenario.settle(&|name| run.has(name));
+            scenario.settle(&|name| self.takes_part(name));
         }
         scenario.setup.network = Network::default();
         let change = Change {

@@ -39,13 +39,25 @@ impl Page {
                 scenario.remove(id);
             }
         }
-        scenario.settle(&|name| session.run().has(name));
+        scenario.settle(&|name| self.takes_part(name));
         // In the new run, a replacement that was waiting is a member like the others, and needs a seat.
         let needs_seat = !waiting(session.run().scenario(), session.run().cluster()).is_empty();
         if needs_seat || was_tidy && scenario.places.len() < count {
             scenario.places = tidy(&scenario.setup.processes);
         }
         scenario
+    }
+
+    /// Whether a process is on the stage, or joins later on the shown branch. Rewinding does not change the cluster.
+    pub(super) fn takes_part(&self, name: &str) -> bool {
+        let session = self.session.borrow();
+        let run = session.run();
+        let joins = |process| {
+            let scripted = run.scenario().commands().map(|(_, command)| command);
+            let mut commands = scripted.chain(run.commands().map(|(_, command)| command));
+            commands.any(|command| *command == Command::Join { process })
+        };
+        run.has(name) || run.scenario().setup.id_of(name).is_some_and(joins)
     }
 
     /// Begin a run of one's own cluster, and offer to do again there what was done here.

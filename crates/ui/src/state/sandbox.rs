@@ -208,20 +208,10 @@ impl Page {
     pub fn proposal(&self, process: ProcessId) -> Result<Command, String> {
         let session = self.session.borrow();
         let (setup, cluster) = (&session.run().scenario().setup, session.run().cluster());
-        let value = self.draft(process);
         if cluster.process(process).is_none() {
             return Err("That process no longer exists.".into());
         }
-        if value.chars().count() > limits::VALUE {
-            return Err(format!(
-                "A value can have at most {} characters.",
-                limits::VALUE
-            ));
-        }
-        let input = self.profile().input;
-        if !value.is_empty() {
-            (input.check)(value)?;
-        }
+        let (value, input) = (self.valid_draft(process)?, self.profile().input);
         let propose = |value| Command::Propose { process, value };
         match cluster.check(&propose(value.into())) {
             Ok(()) => Ok(propose(cluster.asked_anew(process, &value.into()))),
@@ -232,6 +222,43 @@ impl Page {
                 refusal(why)
             )),
         }
+    }
+
+    /// Returns this process's draft, or why it is not a value of the protocol.
+    fn valid_draft(&self, process: ProcessId) -> Result<&str, String> {
+        let value = self.draft(process);
+        if value.chars().count() > limits::VALUE {
+            return Err(format!(
+                "A value can have at most {} characters.",
+                limits::VALUE
+            ));
+        }
+        if !value.is_empty() {
+            (self.profile().input.check)(value)?;
+        }
+        Ok(value)
+    }
+
+    /// Returns the drafts as proposals, including those of proposers that are down or have not joined yet.
+    pub(super) fn typed_proposals(&self) -> Vec<Command> {
+        let session = self.session.borrow();
+        let (setup, cluster) = (&session.run().scenario().setup, session.run().cluster());
+        let proposal = |process: ProcessId| {
+            let value = cluster.asked_anew(process, &self.valid_draft(process).ok()?.into());
+            let command = Command::Propose { process, value };
+            let roles = setup.spec(process).roles;
+            match cluster.check(&command) {
+                Ok(()) => Some(command),
+                Err(Refusal::Down | Refusal::NotJoined) if roles.proposer || roles.client => {
+                    Some(command)
+                }
+                Err(_) => None,
+            }
+        };
+        let typed = setup
+            .ids()
+            .filter(|&id| self.is_sandbox() && !self.draft(id).is_empty());
+        typed.filter_map(proposal).collect()
     }
 
     /// Returns the processes whose drafts Play would propose.
