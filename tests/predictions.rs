@@ -6,8 +6,9 @@ use std::sync::Arc;
 use paxos_playground::base::{Durable, ProcessId};
 use paxos_playground::history::Run;
 use paxos_playground::prediction::{Prediction, Subject, predictions};
+use paxos_playground::protocol::Kind;
 use paxos_playground::scenario::{BUILT_IN, Scenario, built_in};
-use paxos_playground::simulation::Fact;
+use paxos_playground::simulation::{Envelope, Event, Fact};
 
 fn library() -> impl Iterator<Item = (Run, Vec<Prediction>)> {
     let scenarios = BUILT_IN.iter().map(|(id, _)| built_in(id).unwrap());
@@ -56,6 +57,45 @@ fn brought_in_log(run: &mut Run, question: &Prediction) -> String {
     }
 }
 
+/// Plays on until the proposer sends `Accept`, and returns the senders of the highest vote that it has received.
+fn deciding_promises(run: &mut Run, proposer: ProcessId) -> Vec<ProcessId> {
+    let mut sent = run
+        .events()
+        .iter()
+        .filter_map(|event| match &event.fact {
+            Fact::Sent(envelope)
+                if envelope.to == proposer && envelope.message.reported().is_some() =>
+            {
+                envelope.message.ballot()
+            }
+            _ => None,
+        })
+        .collect::<Vec<_>>();
+    let ballot = sent.pop().expect("a promise has just reported a vote");
+    let of_ballot = |envelope: &Envelope, kind| {
+        (envelope.message.kind(), envelope.message.ballot()) == (kind, Some(ballot))
+    };
+    let proposes = |event: &Event| matches!(&event.fact, Fact::Sent(envelope) if of_ballot(envelope, Kind::Accept));
+    while !run.events().iter().any(proposes) {
+        assert!(run.step(), "the proposer never proposes");
+    }
+    let reports: Vec<_> = run
+        .events()
+        .iter()
+        .filter_map(|event| match &event.fact {
+            Fact::Delivered(envelope) if of_ballot(envelope, Kind::Promise) => {
+                Some((envelope.from, envelope.message.reported()?.ballot))
+            }
+            _ => None,
+        })
+        .collect();
+    let highest = reports.iter().map(|(_, ballot)| *ballot).max();
+    let deciding = reports
+        .into_iter()
+        .filter(|(_, ballot)| Some(*ballot) == highest);
+    deciding.map(|(acceptor, _)| acceptor).collect()
+}
+
 /// What the run brings, found without the words of the question: the texts of the answers that are right.
 fn brought(run: &mut Run, question: &Prediction) -> BTreeSet<String> {
     let texts = |right: &dyn Fn(&str) -> bool| -> BTreeSet<String> {
@@ -66,11 +106,6 @@ fn brought(run: &mut Run, question: &Prediction) -> BTreeSet<String> {
         let right = brought_in_log(run, question);
         return texts(&|text| text == right);
     }
-    let voters: BTreeSet<ProcessId> = run
-        .cluster()
-        .processes()
-        .filter_map(|(id, process)| process.node.acceptor()?.vote().map(|_| id))
-        .collect();
     let chosen_before = run.cluster().chosen().is_some();
     let acceptor = match question.subject {
         Subject::Promise(id) | Subject::Vote(id) => Some(id),
@@ -87,20 +122,9 @@ fn brought(run: &mut Run, question: &Prediction) -> BTreeSet<String> {
             texts(&|text| text == value)
         }
         Subject::Memory(proposer) => {
-            let reports = run.events().iter().filter_map(|event| match &event.fact {
-                Fact::Sent(envelope) if envelope.to == proposer => {
-                    envelope.message.reported().map(|_| envelope.from)
-                }
-                _ => None,
-            });
-            // What is decided is that one of them says it.
-            let reports: BTreeSet<ProcessId> = reports.collect();
-            assert!(
-                reports.iter().any(|id| voters.contains(id)),
-                "{question:#?}"
-            );
-            let all = voters.union(&reports);
-            all.map(|&id| run.scenario().setup.spec(id).name.to_string())
+            let deciding = deciding_promises(run, proposer).into_iter();
+            deciding
+                .map(|id| run.scenario().setup.spec(id).name.to_string())
                 .collect()
         }
         Subject::Promise(_) => {
@@ -124,26 +148,52 @@ fn brought(run: &mut Run, question: &Prediction) -> BTreeSet<String> {
                 if is {
                     text.starts_with("Yes")
                 } else {
-                    text.contains("it takes")
+                    text.contains("it needs")
                 }
             })
         }
     }
 }
 
+fn assert_exact_answers(run: &mut Run, question: &Prediction) {
+    let name = format!("{}, seed {}", run.scenario().id, run.scenario().setup.seed);
+    run.seek_event(0);
+    while run.step_back() {}
+    go_to(run, question.steps);
+    assert!(question.steps < question.decided, "{name}: {question:?}");
+    let right = question.answers.iter().filter(|answer| answer.right);
+    let right: BTreeSet<String> = right.map(|answer| answer.text.clone()).collect();
+    assert_eq!(brought(run, question), right, "{name}: {question:#?}");
+}
+
+#[test]
+fn questions_about_a_users_five_acceptors_have_exactly_the_right_answers() {
+    let mut about_promises = 0;
+    for seed in 0..200 {
+        let acceptors = ["A", "B", "C", "D", "E"]
+            .map(|id| format!(r#"{{"id": "{id}", "roles": ["acceptor"]}}"#));
+        let file = format!(
+            r#"{{"version": 1, "seed": {seed}, "network": {{"delay": [10, 120], "loss": 0.2}},
+            "processes": [{{"id": "P", "roles": ["proposer"]}}, {{"id": "Q", "roles": ["proposer"]}}, {}],
+            "script": [{{"at": 0, "do": "propose", "process": "P", "value": "pizza"}},
+                {{"at": 200, "do": "propose", "process": "Q", "value": "sushi"}}]}}"#,
+            acceptors.join(", ")
+        );
+        let (mut run, questions) = asked(Scenario::parse(&file).unwrap());
+        for question in &questions {
+            assert_exact_answers(&mut run, question);
+            about_promises += usize::from(matches!(question.subject, Subject::Memory(_)));
+        }
+    }
+    assert!(about_promises >= 20, "{about_promises} questions");
+}
+
 #[test]
 fn what_is_right_comes_out_when_the_run_goes_on() {
     let (mut count, mut subjects) = (0, BTreeSet::new());
     for (mut run, questions) in library() {
-        let id = run.scenario().id.clone();
         for question in &questions {
-            run.seek_event(0);
-            while run.step_back() {}
-            go_to(&mut run, question.steps);
-            assert!(question.steps < question.decided, "{id}: {question:?}");
-            let right = question.answers.iter().filter(|answer| answer.right);
-            let right: BTreeSet<String> = right.map(|answer| answer.text.clone()).collect();
-            assert_eq!(brought(&mut run, question), right, "{id}: {question:#?}");
+            assert_exact_answers(&mut run, question);
             subjects.insert(
                 format!("{:?}", question.subject)
                     .split('(')
@@ -240,7 +290,7 @@ fn the_first_two_lessons_ask_what_they_are_about() {
         [
             (
                 "Q asks for promises. Whose promise will decide what Q proposes? Pick one.",
-                "A or B"
+                "B"
             ),
             ("What will Q propose?", "“Hello”"),
         ]

@@ -2,7 +2,10 @@
 
 use paxos_playground::scenario::{BUILT_IN, COURSE};
 use paxos_playground::simulation::Millis;
-use paxos_ui::state::{Action, Onward, OpenAction, Progress, StoryAction, TeachAction, TimeAction};
+use paxos_ui::state::{
+    Action, Onward, OpenAction, Progress, Screen, ScreenAction, StoryAction, TeachAction,
+    TimeAction,
+};
 
 use crate::user::User;
 
@@ -76,6 +79,34 @@ fn a_question_waits_until_quiz_mode_is_switched_off() {
     );
     user.act(Action::Teach(TeachAction::AskFirst(false)));
     assert_eq!(open_question(&user), None);
+}
+
+#[test]
+fn quiz_mode_at_the_end_of_a_lesson_starts_it_again() {
+    for lesson in COURSE {
+        for experiments in [false, true] {
+            let mut user = User::open(&format!("scenario={}&predict", lesson.id));
+            user.act(Action::Screen(ScreenAction::Enter(Screen::Lesson)));
+            user.play();
+            let Some(first) = open_question(&user) else {
+                continue;
+            };
+            user.act(Action::Teach(TeachAction::AskFirst(false)));
+            let last = user.run().beats().len() - 1;
+            user.act(Action::Story(StoryAction::GoTo(last)));
+            user.settle();
+            if experiments {
+                let names = user.processes();
+                let is_up =
+                    |name: &&String| user.run().cluster().process(user.id(name)).unwrap().up;
+                user.crash(&names.iter().find(is_up).unwrap().clone());
+            }
+            user.act(Action::Teach(TeachAction::AskFirst(true)));
+            assert_eq!(user.note(), Some(0), "{}", lesson.id);
+            user.settle();
+            assert_eq!(open_question(&user), Some(first), "{}", lesson.id);
+        }
+    }
 }
 
 #[test]

@@ -70,7 +70,7 @@ fn about_one_value(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
         watch.see(&cluster, &events);
         events.clear();
     }
-    watch.end(&cluster)
+    watch.end()
 }
 
 /// The best of these, each about something else, and none while another one is open; in the order in which they

@@ -28,8 +28,7 @@ pub struct Prediction {
 pub enum Subject {
     /// For which value a proposer asks.
     Value(ProcessId),
-    /// Which acceptors remember a vote, when a proposer asks for promises: they are the answers, and can be
-    /// pointed at.
+    /// Whose promise reports the vote that a proposer adopts. The acceptors are the answers, and can be pointed at.
     Memory(ProcessId),
     /// Whether an acceptor that has promised something else promises.
     Promise(ProcessId),

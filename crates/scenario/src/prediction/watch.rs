@@ -176,11 +176,17 @@ impl<'s> Watch<'s> {
                 let quorum = summary.quorum;
                 let reported = attempt.reported.iter().map(|(reported, _)| *reported);
                 let counts = |its: &Reported| quorum.is_some_and(|all| all.contains(its.acceptor));
-                let binding = reported.filter(counts).max_by_key(|its| its.vote.ballot);
+                let counted: Vec<Reported> = reported.filter(counts).collect();
+                let binding = counted.iter().copied().max_by_key(|its| its.vote.ballot);
+                // With a broken rule, the highest vote may not be what decides.
+                let adopted = binding.filter(|_| cluster.mutations().iter().next().is_none());
+                let memory =
+                    adopted.and_then(|its| self.memory(&names, attempt, &counted, its.vote));
                 let asked = attempt.heard.unwrap_or(before).min(before);
                 let mut about = vec![About::Process(process)];
                 about.extend(&attempt.promises);
                 let (asks, answers) = words::value(&names, cluster, process, value, binding, why());
+                self.found.extend(memory);
                 self.question(
                     Subject::Value(process),
                     asks,
@@ -272,24 +278,29 @@ impl<'s> Watch<'s> {
         Some(question.shuffled()).filter(|its| told && its.is_open())
     }
 
+    /// The question whose promise decides an attempt's value. The answer shows when that promise is sent.
+    fn memory(
+        &self,
+        names: &Names,
+        attempt: &Attempt,
+        counted: &[Reported],
+        adopted: Vote,
+    ) -> Option<Prediction> {
+        if attempt.held.len() > MOST {
+            return None;
+        }
+        let decides = |its: &Reported| its.vote == adopted && counted.contains(its);
+        let &(_, decided) = attempt.reported.iter().find(|(its, _)| decides(its))?;
+        let proposer = attempt.ballot.proposer;
+        let (asks, answers) = words::memory(names, proposer, &attempt.held, counted, adopted);
+        // A highlighted process would be taken for the answer.
+        let about = Vec::new();
+        let when = (attempt.asked, decided);
+        self.question(Subject::Memory(proposer), asks, answers, about, when)
+    }
+
     /// All that can be asked, now that no more of the run is to come.
-    pub fn end(mut self, cluster: &Cluster) -> Vec<Prediction> {
-        let names = Names::new(&self.scenario.setup, cluster);
-        let memories = self.attempts.iter().filter_map(|attempt| {
-            let &(_, decided) = attempt.reported.first()?;
-            if attempt.held.len() > MOST {
-                return None;
-            }
-            let proposer = attempt.ballot.proposer;
-            let reported: Vec<Reported> = attempt.reported.iter().map(|(its, _)| *its).collect();
-            let (asks, answers) = words::memory(&names, proposer, &attempt.held, &reported);
-            // Whoever is pointed out would be taken for the answer.
-            let about = Vec::new();
-            let when = (attempt.asked, decided);
-            self.question(Subject::Memory(proposer), asks, answers, about, when)
-        });
-        let memories: Vec<Prediction> = memories.collect();
-        self.found.extend(memories);
+    pub fn end(self) -> Vec<Prediction> {
         self.found
     }
 }

@@ -82,34 +82,45 @@ pub fn value(
     (format!("What will {name} propose?"), answers)
 }
 
-/// Which acceptors remember a vote when a proposer asks for promises, of those that held this; `reported`:
-/// what they told it.
+/// Whose promise decides what a proposer proposes. `held` is the acceptors' state when the question is asked,
+/// `counted` has the votes that the proposer's quorum reports, and `adopted` is the highest of them.
 pub fn memory(
     names: &Names,
     proposer: ProcessId,
     held: &[(ProcessId, Durable)],
-    reported: &[Reported],
+    counted: &[Reported],
+    adopted: Vote,
 ) -> Asked {
+    let proposer = names.name(proposer);
     let asks = format!(
-        "{0} asks for promises. Whose promise will decide what {0} proposes? Pick one.",
-        names.name(proposer)
+        "{proposer} asks for promises. Whose promise will decide what {proposer} proposes? Pick one."
     );
     let answers = held.iter().map(|&(acceptor, held)| {
         let name = names.name(acceptor);
-        let reported = reported.iter().find(|its| its.acceptor == acceptor);
-        // It may have voted after the question was asked, and before it was asked to promise.
-        let vote = reported.map(|its| its.vote).or(held.vote());
-        let why = match vote {
-            Some(vote) => format!(
-                "{name} voted for {} in {}, and a promise reports the latest vote.",
-                quoted(names, vote.value),
-                names.ballot_text(vote.ballot)
+        let voted = |vote: Vote| {
+            let (value, ballot) = (quoted(names, vote.value), names.ballot_text(vote.ballot));
+            format!("{name} voted for {value} in {ballot}")
+        };
+        let reported = counted.iter().find(|its| its.acceptor == acceptor);
+        let reported = reported.map(|its| its.vote);
+        let why = match (reported, held.vote()) {
+            (Some(vote), _) if vote == adopted => format!(
+                "{}, and no promise in {proposer}’s quorum reports a higher vote.",
+                voted(vote)
             ),
-            None => format!("{name} has not voted."),
+            (Some(vote), _) => format!(
+                "{}, but another promise reports a higher vote.",
+                voted(vote)
+            ),
+            (None, Some(vote)) => format!(
+                "{}, but {proposer} reaches its quorum without hearing of that vote from {name}.",
+                voted(vote)
+            ),
+            (None, None) => format!("{name} has not voted."),
         };
         Answer {
             acceptor: Some(acceptor),
-            ..Answer::new(&*name, vote.is_some(), why)
+            ..Answer::new(&*name, reported == Some(adopted), why)
         }
     });
     (asks, answers.collect())

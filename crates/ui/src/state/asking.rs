@@ -10,7 +10,7 @@ use crate::view::address::Controls;
 
 use super::full::{is_full, room};
 use super::teaching::{Asked, Progress};
-use super::{Action, Mode, Page, StoryAction, TeachAction, Thing, TimeAction, ViewAction};
+use super::{Action, Mode, Page, Screen, StoryAction, TeachAction, Thing, TimeAction, ViewAction};
 
 /// Whether a run is at or past the step at which a question stops playback.
 pub(super) fn has_reached(run: &Run, stop: Option<u64>) -> bool {
@@ -249,12 +249,31 @@ impl Page {
         }
     }
 
+    /// Starts a lesson again if it has no question left, because the quiz would otherwise ask nothing.
+    fn restart_for_quiz(&mut self) {
+        if self.screen == Screen::Lesson && self.is_experiment() {
+            self.resume_lesson();
+        }
+        self.find_questions();
+        let is_over = {
+            let session = self.session.borrow();
+            let last = self.questions(session.run(), None).last();
+            last.is_some_and(|last| last.steps < session.run().cursor().steps)
+        };
+        if is_over && self.teaching.asked.is_none() {
+            self.notes.next_stop = None;
+            self.go_to_start();
+            self.reduce_story(StoryAction::Begin, None);
+        }
+    }
+
     pub(super) fn reduce_teach(&mut self, action: TeachAction) {
         match action {
             TeachAction::AskFirst(asks) => {
                 self.teaching.asks = Some(asks);
-                if !asks {
-                    self.teaching.asked = None;
+                match asks {
+                    true => self.restart_for_quiz(),
+                    false => self.teaching.asked = None,
                 }
             }
             TeachAction::Answer(said) => {

@@ -213,7 +213,7 @@ fn a_figure_asks_too_if_its_author_wants_that() {
         );
         page.press("3 C").await;
         page.wait_until("it says what was right", async |page| {
-            shown(page).await.contains("The answer: A or B")
+            shown(page).await.contains("The answer: B")
         })
         .await;
     });

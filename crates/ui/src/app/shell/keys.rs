@@ -220,6 +220,8 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         "-" | "−" => zoom(page, 1.0 / NEARER),
         // Further away than there is: the view ends at the whole.
         "0" => zoom(page, 0.01),
+        // A late or repeated answer must not open a panel.
+        "1" | "2" | "3" | "4" if page.teaching.asked.is_some() => return None,
         "1" => Action::View(ViewAction::ShowTab(Tab::Events)),
         "2" => Action::View(ViewAction::ShowTab(Tab::Mutations)),
         "3" => Action::View(ViewAction::ShowTab(Tab::Messages)),
