@@ -3,15 +3,17 @@
 //! `PAXOS_SEEDS=20000` tries more sequences. `PAXOS_SEED=7` replays one and prints its actions.
 
 use std::panic::catch_unwind;
+use std::rc::Rc;
 
+use paxos_playground::base::ProcessId;
 use paxos_playground::history::Session;
 use paxos_playground::question::Question;
 use paxos_playground::scenario::{BUILT_IN, Scenario};
-use paxos_playground::simulation::{Command, Setup};
+use paxos_playground::simulation::{Command, Millis, Setup};
 use paxos_playground::view::arrange::arranged;
 use paxos_ui::state::{
     Action, ClusterAction, CompareAction, DialogAction, HandAction, Mode, NoticeAction, OpenAction,
-    Screen, ScreenAction, StoryAction, TimeAction,
+    Page, Progress, Screen, ScreenAction, StoryAction, TeachAction, Thing, TimeAction, ViewAction,
 };
 
 use crate::actions::{any, pick};
@@ -52,7 +54,20 @@ fn no_sequence_panics_gets_stuck_or_defeats_undo() {
 
 #[test]
 fn rewinding_to_a_note_a_rounding_error_ago_ends() {
-    explore(7606);
+    let mut user = User::open("scenario=late-proposer");
+    user.act(Action::Story(StoryAction::GoTo(2)));
+    user.settle();
+    let note = user.page.shown_instant();
+    user.act(Action::Story(StoryAction::Next));
+    // The shortest frame that moves the clock at all.
+    let mut frame = f64::EPSILON;
+    while user.page.shown_instant() == note {
+        user.page.tick(Some(frame));
+        frame *= 2.0;
+    }
+    user.act(Action::Story(StoryAction::Back));
+    user.settle();
+    assert_eq!((user.note(), user.page.shown_instant()), (Some(2), note));
 }
 
 #[test]
@@ -64,17 +79,43 @@ fn leaving_manual_delivery_before_a_server_joins_keeps_the_session_readable() {
     })));
     user.act(Action::Hand(HandAction::GiveBack));
     assert_saved_whole(&user);
-    explore(3110);
 }
 
 #[test]
 fn a_front_page_click_on_a_missing_process_keeps_the_session_readable() {
-    explore(3656);
+    let mut user = User::open("");
+    user.page = Rc::new(Page::demo(&[], || false));
+    let missing = Thing::Process(ProcessId(9));
+    user.act(Action::View(ViewAction::Select(Some(missing))));
+    assert_eq!(user.run().commands().count(), 0);
+    assert_saved_whole(&user);
 }
 
 #[test]
 fn playback_in_manual_delivery_stops_at_the_answer_to_a_question() {
-    explore(2234);
+    let mut user = User::open("scenario=hello");
+    user.act(Action::Hand(HandAction::Take));
+    user.play();
+    user.act(Action::Time(TimeAction::Seek(Millis(0))));
+    user.act(Action::Teach(TeachAction::Present(true)));
+    user.play();
+    let stop = |user: &User| {
+        let asked = user
+            .page
+            .teaching
+            .asked
+            .clone()
+            .expect("a question is asked");
+        (asked.progress, user.run().cursor().steps, asked.question)
+    };
+    let (progress, steps, question) = stop(&user);
+    assert_eq!((progress, steps), (Progress::Open, question.steps));
+    user.act(Action::Teach(TeachAction::Answer(None)));
+    user.wait_until("the answer shows", |user| {
+        user.page.time.mode != Mode::Playing
+    });
+    let (progress, steps, _) = stop(&user);
+    assert_eq!((progress, steps), (Progress::Decided, question.decided));
 }
 
 fn explore(seed: u64) {
