@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use paxos_playground::history::Session;
 use paxos_playground::view::address::{self, Wanted};
-use paxos_ui::state::{Action, Brought, OpenAction, Page, Screen, Stop};
+use paxos_ui::state::{
+    Action, Brought, HistoryAction, NarrateAction, Offer, OpenAction, Page, Screen, Stop,
+};
 
 use crate::user::User;
 
@@ -67,4 +69,34 @@ fn a_file_that_goes_to_the_code_editor_leaves_no_session_to_save() {
     let (edits, program) = (user.page.edits, "function propose() {}".into());
     user.act(Action::Open(OpenAction::Unread(Brought::Text(program))));
     assert_eq!(user.page.edits, edits);
+}
+
+#[test]
+fn notes_on_a_lesson_join_the_saved_session_and_are_offered_on_the_next_visit() {
+    let visit = |saved: &User| {
+        let mut user = User::open("scenario=duel");
+        let session = Session::restore(&saved.page.session.borrow().save()).unwrap();
+        Rc::make_mut(&mut user.page).include_saved(session);
+        user
+    };
+    let mut earlier = User::open("");
+    earlier.crash("A");
+
+    let mut user = visit(&earlier);
+    assert_eq!((user.runs(), &*user.page.scenario().id), (2, "duel"));
+    user.step();
+    assert!(!user.page.history.has_work && user.page.feedback.notices.is_empty());
+    user.act(Action::Narrate(NarrateAction::Add));
+    user.act(Action::Narrate(NarrateAction::SetText(0, "Mine".into())));
+    assert!(user.page.history.has_work);
+
+    let mut user = visit(&user);
+    assert!(!user.page.is_narrated());
+    let Offer::Notes(run) = user.page.feedback.notices[0].offers else {
+        panic!("the notes are offered");
+    };
+    user.act(Action::History(HistoryAction::ShowRun(run)));
+    assert_eq!(user.page.narration().unwrap().notes[0].text, "Mine");
+    user.show_run(0);
+    assert!(user.sees("A crashes"));
 }

@@ -11,6 +11,7 @@ use crate::app::session::storage::{session_of_other_page, unreadable_session};
 use crate::app::state::{
     Action, Dispatch, HistoryAction, Notice, NoticeAction, Offer, OpenAction, Page,
 };
+use crate::app::widgets::buttons::edit_notes;
 
 /// The notices: above the stage, so that nothing moves when they come and go.
 pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
@@ -59,6 +60,9 @@ fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
             "Replay my actions",
             Action::History(HistoryAction::Replay(run)),
         ),
+        Offer::Notes(run) => {
+            html! { <button type="button" onclick={edit_notes(dispatch, run)}>{ "Open my notes" }</button> }
+        }
         Offer::SaveUnreadable => {
             let name = "paxos-session-put-aside.json";
             let onclick = Callback::from(move |_: MouseEvent| {

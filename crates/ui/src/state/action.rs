@@ -365,6 +365,16 @@ impl Action {
             )
     }
 
+    /// Whether it creates something that the user would not want to lose.
+    pub(super) fn is_work(&self) -> bool {
+        matches!(
+            self,
+            Self::Cluster(_)
+                | Self::Narrate(_)
+                | Self::Open(OpenAction::Own(..) | OpenAction::Files { .. })
+        )
+    }
+
     /// Whether the page stays on its way to a note: nothing was done to time or to the cluster.
     pub(super) fn leaves_time(&self) -> bool {
         matches!(

@@ -148,6 +148,8 @@ pub struct EditHistory {
     pub(super) redo_stack: Vec<UndoStep>,
     /// The run and the steps of each group of proposals that started together. Undo treats a group as one action.
     pub(super) started_together: Vec<(RunId, Range<u64>)>,
+    /// Whether the user has changed or written anything on this page, as opposed to only watching.
+    pub has_work: bool,
 }
 
 /// The files and traces that the user has brought.

@@ -33,4 +33,6 @@ pub enum Offer {
     OpenOther,
     /// To do again what was done in this run.
     Replay(RunId),
+    /// To edit the notes of this run.
+    Notes(RunId),
 }

@@ -155,6 +155,26 @@ impl Page {
         }
     }
 
+    /// Puts the saved session's runs behind those that the URL names, so that saving this page's work keeps them.
+    pub fn include_saved(&mut self, mut saved: Session) {
+        let lesson = self.scenario().id.clone();
+        let has_notes = |run: &&Run| run.narration().is_some_and(|its| !its.notes.is_empty());
+        let mut noted = saved.runs().iter().filter(has_notes);
+        let noted = noted.rfind(|run| run.scenario().id == lesson).map(Run::id);
+        {
+            let mut session = self.session.borrow_mut();
+            for run in session.runs() {
+                saved.add(run.clone());
+            }
+            saved.show(session.run().id());
+            *session = saved;
+        }
+        if let Some(run) = noted.filter(|_| self.goal.is_none() && self.beside().is_none()) {
+            self.notify("You have saved notes on this scenario.".into(), false);
+            self.offer(Offer::Notes(run));
+        }
+    }
+
     pub(super) fn reduce_open(&mut self, action: OpenAction) {
         match action {
             OpenAction::Link(link) => {

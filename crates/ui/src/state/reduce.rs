@@ -50,6 +50,7 @@ impl Page {
         let arrived = self.time.mode == Mode::Playing && page.time.mode.is_still();
         let had_quiz = page.has_open_quiz();
         let is_edit = matches!(action, Action::Cluster(_));
+        page.history.has_work |= action.is_work();
         page.update_bookmark();
         let departure = action.departure();
         let run = page.session.borrow().run().id();

@@ -61,8 +61,8 @@ pub struct Wanted {
     pub compare: Option<Mutation>,
     /// The same for a rule of any protocol; `compare` has only those of single-decree Paxos.
     pub compare_any: Option<AnyMutation>,
-    /// Whether the address leaves it to the page what to open: such a page opens the session that
-    /// was kept, and keeps its own.
+    /// Whether the address leaves it to the page what to open: such a page shows the saved session,
+    /// and saves its own even if the user only watches.
     pub keeps: bool,
     /// If the page is part of another one, how much of it is shown.
     pub embed: Option<Controls>,

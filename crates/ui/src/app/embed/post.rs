@@ -166,9 +166,7 @@ impl Host {
         let host = self.clone();
         if has_tools() && wanted.embed.is_none() {
             know_paper();
-            if wanted.keeps {
-                watch_other_tabs(host.dispatch.clone());
-            }
+            watch_other_tabs(host.dispatch.clone());
             return on_window(dialog::ASKS, move |event| {
                 dialog::answer(&host.page.borrow(), event.unchecked_ref());
             });

@@ -13,9 +13,8 @@ use crate::app::import::file_picker::OpenFiles;
 use crate::app::session::file::to_json;
 use crate::app::session::file::{of_run, save};
 use crate::app::session::storage;
-use crate::app::state::{
-    Action, Dialog, Dispatch, HistoryAction, NarrateAction, NoticeAction, OpenAction, Page,
-};
+use crate::app::state::{Action, Dialog, Dispatch, NoticeAction, OpenAction, Page};
+use crate::app::widgets::buttons::edit_notes;
 use crate::app::widgets::dialog::{self, dialog};
 use crate::simulation::shorten;
 
@@ -142,11 +141,7 @@ fn narrated_runs(page: &Page, dispatch: &Dispatch) -> Html {
     let others = session.runs().iter().zip(1..);
     let others = others.filter(|(run, _)| has_notes(run) && run.id() != session.run().id());
     let buttons = Vec::from_iter(others.map(|(run, number): (&Run, u32)| {
-        let (id, dispatch) = (run.id(), dispatch.clone());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            dispatch.dispatch(Action::History(HistoryAction::ShowRun(id)));
-            dispatch.dispatch(Action::Narrate(NarrateAction::Edit(true)));
-        });
+        let onclick = edit_notes(dispatch, run.id());
         let label = format!("Run {number}: {}", shorten(shown_title(page, run), 40));
         html! { <button type="button" {onclick}>{ label }</button> }
     }));

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::save_session::save_session;
 use super::tab_session;
-use crate::app::browser::dom::{fragment, on_window, root};
+use crate::app::browser::dom::{fragment, is_framed, on_window, root};
 use crate::app::state::Page;
 use crate::view::address::Wanted;
 
@@ -21,7 +21,8 @@ fn has_failed() -> bool {
     root().is_some_and(|root| root.has_attribute("data-failed"))
 }
 
-/// Saves the session from now on. If the URL names what to show, it is saved only for a reload of this tab.
+/// Saves the session from now on. If the URL names what to show, it is saved only for a reload of this tab
+/// until the user changes something.
 #[hook]
 pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
     let (on, wanted) = (wanted.keeps, wanted.clone());
@@ -51,9 +52,10 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
     {
         let save = save.clone();
         let waiting = waiting.clone();
+        let saves = on || page.history.has_work && page.embed.is_none() && !is_framed();
         use_effect_with(page.edits, move |_| {
             // The page as it opens is not worth saving.
-            if on && latest.borrow().edits > 0 && waiting.borrow().is_none() {
+            if saves && latest.borrow().edits > 0 && waiting.borrow().is_none() {
                 let later = Timeout::new(DELAY, move || save());
                 waiting.replace(Some(later));
             }

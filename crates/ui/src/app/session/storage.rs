@@ -8,7 +8,7 @@ use std::cell::RefCell;
 use web_sys::Storage;
 
 use crate::history::Session;
-use crate::scenario::limits::KEPT;
+use crate::scenario::limits::{KEPT, KEPT_EVENTS};
 
 use crate::app::browser::dom::is_framed;
 
@@ -68,6 +68,17 @@ pub fn load_session() -> Option<Result<Session, String>> {
         };
         format!("The saved session cannot be read: {error}. {now}.")
     }))
+}
+
+/// Loads the saved session for a page that shows something else. One that is unreadable, or would leave that page too
+/// little room, stays where it is until the page saves and so puts it aside.
+pub fn load_in_background() -> Option<Session> {
+    let text = read(SESSION)?;
+    let session = Session::restore(&text).ok()?;
+    (session.work() < KEPT_EVENTS / 2).then(|| {
+        LAST.set(Some(text));
+        session
+    })
 }
 
 /// Moves the saved session to where none was put before; `false` if it does not fit.

@@ -1,4 +1,4 @@
-//! Keeps edits across a reload where the URL names what to show, so that the browser's saved session is not used.
+//! Keeps the shown run across a reload where the URL names what to show, so that the saved session is not shown.
 
 use web_sys::Storage;
 

@@ -41,7 +41,7 @@ use crate::app::sandbox::partition::partition_bar;
 use crate::app::sandbox::status::{rules_off, status};
 use crate::app::session::autosave::use_autosave;
 use crate::app::session::progress::seen;
-use crate::app::session::storage::load_session;
+use crate::app::session::storage::{load_in_background, load_session};
 use crate::app::session::tab_session;
 use crate::app::session::way_back::{stop_before, use_way_back};
 use crate::app::state::{
@@ -192,6 +192,12 @@ fn open(wanted: &Wanted) -> Page {
             // Not for an address that asks for something: whoever follows it is led there.
             if let Some(stop) = stop.filter(|_| wanted.keeps) {
                 page.restore_stop(&stop);
+            }
+            if !wanted.keeps
+                && wanted.embed.is_none()
+                && let Some(saved) = load_in_background()
+            {
+                page.include_saved(saved);
             }
             page
         }

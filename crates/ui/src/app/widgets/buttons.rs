@@ -2,9 +2,13 @@
 
 use yew::prelude::*;
 
+use crate::history::RunId;
 use crate::simulation::{Cluster, Command, refusal};
 
-use crate::app::state::{Action, ClusterAction, Dispatch, NoticeAction};
+use crate::app::browser::focus::focus_soon;
+use crate::app::state::{
+    Action, ClusterAction, Dispatch, HistoryAction, NarrateAction, NoticeAction,
+};
 
 /// A button for a command.
 pub fn command_button(
@@ -59,4 +63,14 @@ pub fn press(
 /// The sign on a button.
 pub fn shape_icon(d: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg> }
+}
+
+/// Shows a run with its notes in the editor.
+pub fn edit_notes(dispatch: &Dispatch, run: RunId) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |_| {
+        dispatch.dispatch(Action::History(HistoryAction::ShowRun(run)));
+        dispatch.dispatch(Action::Narrate(NarrateAction::Edit(true)));
+        focus_soon(".add-note");
+    })
 }
