@@ -14,6 +14,7 @@ export const { examples, course } = catalog;
 
 const PREFIX = 'paxos-code:';
 const UNDO = 'paxos-code-undo:';
+const UNSAVED = 'paxos-code-unsaved';
 const PASSED = 'paxos-code-passed';
 /** crates/ui/src/app/import/program.rs puts a file here: its name on the first line, and then its text. */
 const HANDOVER = 'paxos-code-file';
@@ -49,6 +50,20 @@ function stored(use) {
   }
 }
 
+/**
+ * The documents that the browser has refused to save, as JSON by id. They last as long as the tab, and every save
+ * tries them again.
+ * @type {Map<string, string>}
+ */
+const pending = stored(() => new Map(JSON.parse(sessionStorage.getItem(UNSAVED) ?? '[]'))) ?? new Map();
+
+function savePending() {
+  for (const [id, json] of pending) stored(storage => [storage.setItem(PREFIX + id, json), pending.delete(id)]);
+  // An older copy must not return after a reload.
+  stored(() => sessionStorage.removeItem(UNSAVED));
+  if (pending.size > 0) stored(() => sessionStorage.setItem(UNSAVED, JSON.stringify([...pending])));
+}
+
 export const entryOf = (/** @type {string} */ id) => [...examples, ...course].find(entry => entry.id === id);
 
 /** @returns {import('./types.js').Run} */
@@ -68,8 +83,8 @@ export const shared = (/** @type {import('./types.js').Imported} */ { title, sou
   ({ id, kind: 'shared', warning, title: title || 'Untitled program', source, runs: [run], branch: 0, hasCrash: Boolean(run.violates) && run.script.some(action => action.do === 'restart') });
 
 /** @returns {Doc | undefined} */
-function saved(/** @type {string} */ id) {
-  const doc = stored(storage => JSON.parse(storage.getItem(PREFIX + id) ?? 'null'));
+export function saved(/** @type {string} */ id) {
+  const json = pending.get(id), doc = json ? JSON.parse(json) : stored(storage => JSON.parse(storage.getItem(PREFIX + id) ?? 'null'));
   if (typeof doc?.source !== 'string') return undefined;
   const { processes, script } = doc.runs?.[doc.branch] ?? {};
   // The code matters most, so a damaged run is replaced.
@@ -87,19 +102,29 @@ export function find(/** @type {string} */ id) {
   return entry.checks ? saved(id) ?? { ...doc, kind: 'exercise' } : doc;
 }
 
-export const own = () => (stored(Object.keys) ?? []).filter(key => key.startsWith(`${PREFIX}my-`)).sort()
-  .flatMap(key => saved(key.slice(PREFIX.length)) ?? []);
+export function own() {
+  const ids = (stored(Object.keys) ?? []).filter(key => key.startsWith(PREFIX)).map(key => key.slice(PREFIX.length));
+  return [...new Set([...ids, ...pending.keys()])].filter(id => id.startsWith('my-')).sort().flatMap(id => saved(id) ?? []);
+}
+
+/** The documents whose latest changes will be lost with the tab. */
+export const unsaved = () => [...pending.keys()].flatMap(id => saved(id) ?? []);
 
 /** Makes a shared document the user's own, under a new id and a title that no other one has. */
 export function adopt(/** @type {Doc} */ doc) {
   const titles = own().map(it => it.title), base = entryOf(doc.id) ? `${doc.title}, edited` : doc.title.slice(0, 110);
   let title = base;
   for (let number = 2; titles.includes(title); number++) title = `${base} ${number}`;
-  Object.assign(doc, { id: `my-${Date.now().toString(36)}`, kind: 'own', title });
+  let time = Date.now();
+  while (saved(`my-${time.toString(36)}`)) time++;
+  Object.assign(doc, { id: `my-${time.toString(36)}`, kind: 'own', title });
 }
 
-/** Saves a document, and returns whether the browser has allowed it. */
-export const save = (/** @type {Doc} */ doc) => Boolean(stored(storage => (storage.setItem(PREFIX + doc.id, JSON.stringify({ version: 1, ...doc })), true)));
+/** Saves a document. If the browser refuses, `unsaved` lists it. */
+export function save(/** @type {Doc} */ doc) {
+  pending.set(doc.id, JSON.stringify({ version: 1, ...doc }));
+  savePending();
+}
 
 /** Lets a reload and the Back button return to a document that is not saved. */
 export const keepInHistory = (/** @type {Doc} */ doc) => void stored(() => history.replaceState({ doc }, ''));
@@ -109,7 +134,11 @@ export const keepUndo = (/** @type {string} */ id, /** @type {object} */ snapsho
 
 export const undoOf = (/** @type {string} */ id) => stored(() => JSON.parse(sessionStorage.getItem(UNDO + id) ?? 'null')) ?? undefined;
 
-export const remove = (/** @type {string} */ id) => stored(storage => storage.removeItem(PREFIX + id));
+export function remove(/** @type {string} */ id) {
+  pending.delete(id);
+  stored(storage => storage.removeItem(PREFIX + id));
+  savePending();
+}
 
 export const isKeyOf = (/** @type {string | null} */ key, /** @type {string} */ id) => key === PREFIX + id;
 

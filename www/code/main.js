@@ -49,11 +49,15 @@ async function follow(/** @type {Studio} */ studio) {
 function listenToBrowser(/** @type {Studio} */ studio) {
   addEventListener('popstate', () => follow(studio));
   addEventListener('pagehide', () => studio.keepUndo());
-  // Otherwise this tab's next edit would overwrite those of another one.
-  addEventListener('storage', ({ key, newValue }) => {
-    const doc = newValue && library.isKeyOf(key, studio.doc.id) && library.find(studio.doc.id);
-    if (doc && JSON.stringify([doc.source, doc.runs]) !== JSON.stringify([studio.doc.source, studio.doc.runs])) studio.open(doc);
+  addEventListener('beforeunload', event => {
+    if (library.unsaved().length === 0) return;
+    event.preventDefault();
+    // Older versions of Chrome ask only if this is set.
+    event.returnValue = 'unsaved';
   });
+  addEventListener('storage', ({ key }) => library.isKeyOf(key, studio.doc.id) ? studio.refresh() : studio.header.show(studio.doc));
+  // A page in the back/forward cache gets no storage events.
+  addEventListener('pageshow', ({ persisted }) => persisted && studio.refresh());
   addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault());
   addEventListener('drop', async event => {
     const files = [...event.dataTransfer?.files ?? []];

@@ -23,12 +23,12 @@ export class Studio {
   onStep = (/** @type {boolean} */ _isNext) => {};
   #brief = h('section', { class: 'brief', 'aria-label': 'About this program', tabindex: 0 });
   #notice = h('div', { class: 'alert', role: 'alert' });
+  #unsaved = h('div', { class: 'alert unsaved', role: 'alert' });
   #tabs = ['Code', 'Stage'].map(name => button(name, () => this.showTab(name)));
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
   /** The processes that the checks are about, as JSON. */
   #checked = '';
-  #hasWarned = false;
 
   constructor(/** @type {boolean} */ isEmbedded) {
     this.isEmbedded = isEmbedded;
@@ -56,7 +56,7 @@ export class Studio {
       },
     });
     this.header = new Header(isEmbedded, { onOpen, onRun, onShare: () => this.#share(), items: () => this.#menuItems() });
-    this.element = h('div', { class: isEmbedded ? 'studio embedded' : 'studio' }, this.header.element, this.#notice,
+    this.element = h('div', { class: isEmbedded ? 'studio embedded' : 'studio' }, this.header.element, this.#unsaved, this.#notice,
       h('nav', { class: 'panes', 'aria-label': 'View' }, ...this.#tabs),
       h('main', {}, h('div', { class: 'desk' }, this.#brief, listing, this.verdict.element), this.theater.element));
     this.showTab('Code');
@@ -80,6 +80,7 @@ export class Studio {
     this.#brief.hidden = !entry || this.isEmbedded && !entry.checks;
     fill(this.#brief, ...entry ? brief(entry, { onOpen: id => this.#visit(id), onReplace: source => this.editor.replace(source) }) : []);
     this.header.show(doc);
+    this.#showUnsaved();
     [this.verdict.crash.checked, this.verdict.switch.hidden] = [doc.hasCrash, doc.kind === 'exercise'];
     this.showTab('Code');
     this.#checked = JSON.stringify(this.player.run.processes);
@@ -121,7 +122,6 @@ export class Studio {
   #visit(/** @type {string} */ id) {
     const doc = library.find(id);
     if (!doc) return this.header.show(this.doc);
-    if (this.#hasWarned && this.doc.kind !== 'shared' && !confirm('This browser has not saved your code. Leave it?')) return this.header.show(this.doc);
     this.#setURL(id, 'pushState');
     this.open(doc);
   }
@@ -185,11 +185,28 @@ export class Studio {
     if (doc.kind === 'shared' && !isWritten) return library.keepInHistory(doc);
     const isNew = doc.kind === 'shared';
     if (isNew) library.adopt(doc);
-    const isSaved = library.save(doc);
-    if (!isSaved && !this.#hasWarned) this.notify('This browser does not save your code. Download it or copy its link before you leave.');
-    this.#hasWarned = !isSaved;
-    if (isNew && isSaved) this.#setURL(doc.id, 'replaceState');
+    library.save(doc);
+    if (isNew) this.#setURL(doc.id, 'replaceState');
     if (isNew) this.header.show(doc);
+    this.#showUnsaved();
+  }
+
+  /** Names the documents that the browser has not saved, for as long as there are any. */
+  #showUnsaved() {
+    const titles = library.unsaved().map(doc => `“${doc.title}”`).join(', ');
+    const text = titles && `Not saved: ${titles}. This browser’s storage is full or blocked, so download your code before you close this tab.`;
+    // A screen reader would repeat the alert after every keystroke.
+    if (text === (this.#unsaved.firstChild?.textContent ?? '')) return;
+    fill(this.#unsaved, text && h('p', {}, text), text && button('Download', () => library.unsaved().forEach(downloadCode), { class: 'link' }));
+  }
+
+  /** Takes over what another tab has saved, which this tab's next save would otherwise overwrite. */
+  refresh() {
+    const stored = library.saved(this.doc.id);
+    const content = (/** @type {Doc} */ { source, runs, hasCrash }) => JSON.stringify([source, runs, hasCrash]);
+    if (stored && content(stored) !== content(this.doc)) return void this.open(stored);
+    this.doc.title = stored?.title ?? this.doc.title;
+    this.header.show(this.doc);
   }
 
   #check() {
@@ -215,27 +232,34 @@ export class Studio {
     if (!this.#timer) this.editor.showProblem(problem ?? (isCurrent && played?.error || this.checker.result?.problem) ?? null);
   }
 
-  /** Asks for one text. */
+  /** Asks for one text, and returns its field. */
   #ask(/** @type {string} */ title, /** @type {string} */ value, /** @type {number} */ maxlength, /** @type {(text: string) => void} */ onDone) {
     this.player.pause();
     const field = h('input', { 'aria-label': title, value, maxlength });
     const submit = (/** @type {Event} */ event) => [event.preventDefault(), dialog.close(), onDone(field.value.trim())];
     const dialog = openDialog(title, h('form', { class: 'copyable', submit }, field, h('button', {}, 'Save')));
     field.select();
+    return field;
+  }
+
+  /** The note is saved as it is typed, so that closing the dialog or the tab loses nothing. */
+  #editNote() {
+    const save = (/** @type {string} */ text) => [this.#save(true), this.player.setNote(text)];
+    const field = this.#ask(`Note on step ${this.player.cursor}`, this.player.writtenNote() ?? '', 2_000, save);
+    field.addEventListener('input', () => save(field.value.trim()));
   }
 
   /** @returns {import('./header.js').Item[]} */
   #menuItems() {
     const { doc, player } = this, exercise = this.#exercise, isPage = !this.isEmbedded;
     const picker = h('input', { type: 'file', accept: '.js,.mjs,.json,.txt', change: () => picker.files?.[0] && this.openFile(picker.files[0]) });
-    const note = (/** @type {string} */ text) => [this.#save(true), player.setNote(text)];
-    const rename = (/** @type {string} */ title) => [doc.title = title || doc.title, this.#save(), this.header.show(doc)];
+    const rename = (/** @type {string} */ title) => [this.doc.title = title || this.doc.title, this.#save(), this.header.show(this.doc)];
     const remove = () => confirm(`Delete “${doc.title}” from this browser?`) && [library.remove(doc.id), this.#visit(library.examples[0].id)];
     const openPage = () => window.open(linkTo(player), '_blank', 'noopener');
     return [
       this.editor.canUndo && ['Undo code edit', () => this.editor.undo()],
       ['Start a new run', () => [this.showTab('Stage'), player.switchTo({ processes: player.run.processes, script: [], name: 'new run' })]],
-      isPage && Boolean(player.played) && player.happens() && [`${player.writtenNote() ? 'Edit' : 'Add'} note`, () => this.#ask(`Note on step ${player.cursor}`, player.writtenNote() ?? '', 2_000, note)],
+      isPage && Boolean(player.played) && player.happens() && [`${player.writtenNote() ? 'Edit' : 'Add'} note`, () => this.#editNote()],
       isPage && ['New program', () => this.openOwn(library.shared({ title: 'My program', source: library.BLANK, run: library.firstRun({}) }))],
       isPage && ['Open file', () => picker.click()],
       ['Download code', () => downloadCode(doc)],
