@@ -13,7 +13,7 @@ const CHOICES = [
 ];
 const ADVICE = {
   element: 'Paste this into your page. It loads the playground from this address.',
-  frame: 'For pages that do not allow scripts. Paste this into your page and adjust its height.',
+  frame: 'For pages that allow frames but not scripts. Paste this into your page and adjust its height.',
   json: 'Paste this into your page as HTML. The cluster is too large for a link, so the snippet contains it, which MDX does not accept.',
   none: 'This cluster is too large for a link, and a frame needs one. Choose the element instead.',
 };

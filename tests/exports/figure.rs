@@ -58,6 +58,26 @@ fn a_figure_is_one_line_after_its_head_and_requests_nothing_and_has_no_ids() {
     }
 }
 
+/// WordPress takes a `<` in a script or style for a tag, and rewrites each `&` in a tag.
+#[test]
+fn inline_code_has_nothing_that_wordpress_rewrites() {
+    for (id, played) in all() {
+        let html = html(&played);
+        for tag in ["script", "style"] {
+            let elements = html
+                .split(&format!("<{tag}"))
+                .skip(1)
+                .map(str::to_owned)
+                .collect::<Vec<_>>();
+            assert!(!elements.is_empty(), "{id}: {tag}");
+            for element in elements {
+                let (code, _) = element.split_once(&format!("</{tag}>")).unwrap();
+                assert!(!code.contains(['<', '&']), "{id}: {code}");
+            }
+        }
+    }
+}
+
 #[test]
 fn a_run_without_notes_narrates_its_key_events() {
     let html = html(&narrated("{}"));

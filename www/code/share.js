@@ -74,7 +74,7 @@ export function openShare(/** @type {Player} */ player) {
       h('p', {}, 'Links and files leave out these notes, because their steps have changed. Keep those that are still true.'), h('ul', {}, ...outdatedNotes.map(omitted))),
     link && copyable('Link', link),
     h('h3', {}, 'In a post'),
-    h('p', {}, 'The snippet shows an editor beside the running cluster. A figure is one small HTML file with the animation and the listing, and needs no server.'),
+    h('p', {}, 'The snippet shows an editor beside the running cluster. A figure is one small HTML file with the animation and the listing, and needs no server. Both need a site that lets you post scripts; elsewhere, post the link.'),
     copyable('Snippet', snippet),
     h('h3', {}, 'Files'),
     h('div', { class: 'actions' }, button('Download figure', download('html')), button('Download scenario', download('scenario')), button('Download code', () => downloadCode(doc))),

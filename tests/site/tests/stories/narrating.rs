@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use site_tests::{Page, story};
+use site_tests::{Blog, Page, key, story};
 
+use crate::keeping::kept;
 use crate::taking_along::{CATCH, choose_destination, says};
 
 const FIGURE: &str = "const root = document.querySelector('.paxos-figure')?.shadowRoot;";
@@ -48,6 +49,44 @@ fn typing_replaces_the_sentence_and_survives_a_reload() {
             "return [...document.querySelectorAll('.narration li span')].map(it => it.textContent)";
         let notes: Vec<String> = page.ask(notes).await;
         assert!(notes.contains(&"</script>Mine".into()), "{notes:?}");
+    });
+}
+
+#[test]
+fn notes_on_a_lesson_are_there_in_another_tab() {
+    story(async |page| {
+        narrate(&page).await;
+        kept(&page).await;
+        page.open_tab().await;
+        page.open("?scenario=hello").await;
+        page.press("Open my notes").await;
+        page.wait_until("the note is listed", async |page| {
+            let notes = "return document.querySelector('.narration')?.textContent ?? ''";
+            page.ask::<String>(notes).await.contains("</script>Mine")
+        })
+        .await;
+    });
+}
+
+#[test]
+fn a_figures_keys_do_not_reach_the_page_around_it() {
+    story(async |page| {
+        page.open("?scenario=hello").await;
+        let export = "const { exported } = await import('./run-files.js'); return (await exported('html'))[0].text";
+        let figure: String = page.promised(export).await;
+        let book = "<script>window.keys = []; document.onkeydown = document.onkeyup = ({ key }) => { keys.push(key) }</script>";
+        let blog = Blog::serve(format!("{figure}{book}"), None).await;
+        page.visit(&blog.address()).await;
+        let focus =
+            "root.querySelector('.play').click(); root.querySelector('input').focus(); return null";
+        page.ask::<()>(&format!("{FIGURE} {focus}")).await;
+        page.strike(key::HOME).await;
+        let first = caption(&page).await;
+        for key in [key::RIGHT, key::RIGHT, key::RIGHT, key::LEFT, "s"] {
+            page.strike(key).await;
+        }
+        assert_ne!(caption(&page).await, first);
+        assert_eq!(page.ask::<Vec<String>>("return keys").await, ["s", "s"]);
     });
 }
 

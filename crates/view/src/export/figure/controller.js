@@ -1,6 +1,7 @@
 // @ts-check
 // Controls the figures on a page. The browser runs their CSS animations; this script only starts, stops and seeks them.
 // The export joins these lines and drops those that start with a slash, so every statement needs its semicolon.
+// The code has no less-than sign and no ampersand: WordPress takes the first for a tag, and escapes the second in it.
 for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])')) {
   host.setAttribute('data-ready', '');
   // Older browsers and `innerHTML` leave the template alone.
@@ -33,14 +34,14 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   let time = 0, since = 0, goal = 0, timer = 0, isVisible = false, hasStarted = false;
   const now = () => since ? Math.min(goal, time + performance.now() - since) : time;
   /** @type {(at: number) => number} */
-  const stopAt = at => stops.filter(stop => stop.from <= at).length - 1;
+  const stopAt = at => stops.filter(stop => at >= stop.from).length - 1;
   /** @type {(at: number) => number} */
   const restAfter = at => stops.find(stop => stop.rest > at)?.rest ?? duration;
 
   const pose = () => {
     // With reduced motion, the picture jumps from stop to stop.
-    const moves = since && !reduced.matches;
-    const at = since && !moves && now() < duration ? stops[stopAt(now())]?.rest ?? 0 : now();
+    const moves = since ? !reduced.matches : false;
+    const at = !since || moves || now() >= duration ? now() : stops[stopAt(now())]?.rest ?? 0;
     for (const animation of root.getAnimations()) {
       if (moves) animation.play();
       else animation.pause();
@@ -51,13 +52,13 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   const show = () => {
     const at = now(), index = stopAt(at), label = `${index + 1 || '-'} / ${stops.length}`;
     slider.value = at;
-    back.setAttribute('aria-disabled', at <= 0);
+    back.setAttribute('aria-disabled', !at);
     next.setAttribute('aria-disabled', at >= duration);
     // A caption is about its own moment, so it fades once the run has moved on.
-    captions.classList.toggle('gone', index < stops.length - 1 && at > stops[index]?.until + 2500);
+    captions.classList.toggle('gone', stops[index + 1] ? at > stops[index]?.until + 2500 : false);
     if (count.textContent === label) return;
     count.textContent = label;
-    slider.setAttribute('aria-valuetext', index < 0 ? 'Start' : `Note ${index + 1} of ${stops.length}`);
+    slider.setAttribute('aria-valuetext', index === -1 ? 'Start' : `Note ${index + 1} of ${stops.length}`);
     for (const { caption } of stops) caption.setAttribute('aria-hidden', 'true');
     stops[index]?.caption.removeAttribute('aria-hidden');
     if (reduced.matches) pose();
@@ -68,12 +69,12 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   const go = (at, to = at) => {
     clearTimeout(timer);
     [time, goal] = [at, to];
-    since = to > at && isVisible && !document.hidden ? performance.now() : 0;
-    play.textContent = to > at ? 'Pause' : at < duration ? 'Play' : 'Replay';
+    since = at >= to || !isVisible || document.hidden ? 0 : performance.now();
+    play.textContent = to > at ? 'Pause' : duration > at ? 'Play' : 'Replay';
     const tick = () => {
       show();
       if (!since) return;
-      if (now() < goal) timer = window.setTimeout(tick, Math.min(100, goal - now()));
+      if (goal > now()) timer = window.setTimeout(tick, Math.min(100, goal - now()));
       else go(goal);
     };
     pose();
@@ -82,21 +83,23 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
 
   const forward = () => {
     // A second press does not wait for the first one.
-    const at = goal > time && goal < duration ? goal : now();
+    const at = time >= goal || goal >= duration ? now() : goal;
     const stop = stops[stopAt(at)], to = restAfter(stop ? Math.max(at, stop.rest) : at);
     go(reduced.matches ? to : Math.max(at, stop?.until ?? 0), to);
   };
   const backward = () => go(stops[stopAt(now()) - 1]?.rest ?? 0);
   next.onclick = forward;
   back.onclick = backward;
-  play.onclick = () => goal > time ? go(now()) : go(time < duration ? time : 0, duration);
+  play.onclick = () => goal > time ? go(now()) : go(duration > time ? time : 0, duration);
   slider.max = duration;
   slider.oninput = () => go(Number(slider.value));
-  section.onkeydown = (/** @type {KeyboardEvent} */ event) => {
-    const isBack = event.key === 'ArrowLeft';
-    if (event.altKey || event.metaKey || !isBack && event.key !== 'ArrowRight') return;
+  // Books and slide decks turn the page on the keys that operate these controls.
+  section.onkeyup = section.onkeydown = (/** @type {KeyboardEvent} */ event) => {
+    if (event.altKey || event.metaKey) return;
+    if (/^(Arrow|Page|Home|End|Enter| )/.test(event.key)) event.stopPropagation();
+    if (event.type === 'keyup' || !['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
     event.preventDefault();
-    if (isBack) backward();
+    if (event.key === 'ArrowLeft') backward();
     else go(restAfter(now()));
   };
   // Captions are announced only to a reader who uses the figure.
@@ -136,7 +139,7 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   new IntersectionObserver(entries => {
     const { isIntersecting, intersectionRatio } = entries[entries.length - 1];
     isVisible = isIntersecting;
-    if (intersectionRatio >= 0.5 && !hasStarted && !reduced.matches) {
+    if (!(0.5 > intersectionRatio || hasStarted || reduced.matches)) {
       hasStarted = true;
       if (!goal) goal = duration;
     }
