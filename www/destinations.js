@@ -2,7 +2,7 @@
 // The part of Share that asks where a figure is going, and offers what works there.
 
 import { showPreview } from './figure-preview.js';
-import { exported, make, shown, withFilm } from './run-files.js';
+import { exported, isLocal, make, shown, withFilm } from './run-files.js';
 import { save } from './save.js';
 import { videoControls } from './video.js';
 
@@ -96,6 +96,7 @@ function site(say, warn) {
   if (shown().narrated) report(say, () => preview(WIDTHS[0][1], document.querySelector('.narration') !== null));
   return [
     make('p', {}, 'A figure is one small HTML file with captions and controls. It needs no server.'),
+    make('p', {}, 'On WordPress, paste it into a Custom HTML block. If your role or plan does not allow scripts, WordPress prints the figure as text and removes frames: upload a GIF instead, as for Medium.'),
     make('div', { class: 'actions' }, saveFigure, copy, ...previews), field, stage,
   ];
 }
@@ -122,11 +123,15 @@ function platform(say, closed) {
     isBusy = true;
     try {
       const { encodeGif } = await import('./gif.js');
-      say('Encoding the GIF. Closing this dialog cancels it.');
       return await withFilm(async film => {
-        const blob = await encodeGif(film, closed, share => { progress.value = share; });
+        let remark = '';
+        const onPlan = (/** @type {number | undefined} */ rate) => {
+          remark = rate ? ` To fit upload limits, it has ${Number(rate.toPrecision(2))} frames per second. For smoother motion, trim the run: choose Add note, then Start here and End here.` : '';
+          say(`Encoding the GIF. Closing this dialog cancels it.${remark}`);
+        };
+        const { blob, frames } = await encodeGif(film, closed, onPlan, share => { progress.value = share; });
         save(`${film.stem}.gif`, blob);
-        return `Saved ${film.stem}.gif: ${Math.round(film.duration / 1000)} seconds, ${(blob.size / 1e6).toFixed(1)} MB.`;
+        return `Saved ${film.stem}.gif: ${Math.round(film.duration / 1000)} seconds, ${frames} frames, ${(blob.size / 1e6).toFixed(1)} MB.${remark}`;
       });
     } finally {
       isBusy = false;
@@ -137,8 +142,9 @@ function platform(say, closed) {
   gif.addEventListener('click', () => { progress.hidden = false; });
   const { controls, stop } = videoControls(say);
   closed.addEventListener('abort', stop);
+  const link = isLocal ? 'The link above works only on your computer.' : 'Put the link above in its caption.';
   return [
-    make('p', {}, 'These sites allow neither scripts nor frames. Upload a GIF or a video, and put the link above in its caption.'),
+    make('p', {}, `These sites allow neither scripts nor frames, and not all accept video. Upload a GIF, which gets a lower frame rate if it would exceed 500 frames or 10 MB. ${link}`),
     make('div', { class: 'actions' }, gif, progress), controls,
   ];
 }

@@ -1,7 +1,7 @@
 // Makes a video of a run: the core draws each of its instants, the browser encodes what is drawn. Loaded when somebody
 // asks for a video.
 
-import { BufferTarget, EncodedPacket, EncodedVideoPacketSource, Output, WebMOutputFormat } from 'mediabunny';
+import { BufferTarget, EncodedPacket, EncodedVideoPacketSource, Mp4OutputFormat, Output, WebMOutputFormat } from 'mediabunny';
 import { paint } from './run-files.js';
 
 /** A player can begin at every so many pictures. */
@@ -11,11 +11,12 @@ const WAITING = 8;
 
 /**
  * The video of a film, which has a `duration` in milliseconds and gives a drawing for each time, as a blob: in this
- * codec, with these settings of a `VideoEncoder`. `tell` gets how much of it is done, from 0 to 1; the signal ends it, and
+ * codec and container, with these settings of a `VideoEncoder`. `tell` gets how much of it is done, from 0 to 1; the signal ends it, and
  * then nothing is left of it.
  */
-export async function record(film, { name, settings }, signal, tell) {
-  const output = new Output({ format: new WebMOutputFormat(), target: new BufferTarget() });
+export async function record(film, { name, container, settings }, signal, tell) {
+  const format = container === 'mp4' ? new Mp4OutputFormat() : new WebMOutputFormat();
+  const output = new Output({ format, target: new BufferTarget() });
   const track = new EncodedVideoPacketSource(name);
   output.addVideoTrack(track, { frameRate: settings.framerate });
   await output.start();
@@ -70,7 +71,7 @@ export async function record(film, { name, settings }, signal, tell) {
     signal.throwIfAborted();
     if (failed) throw failed;
     await output.finalize();
-    return new Blob([output.target.buffer], { type: 'video/webm' });
+    return new Blob([output.target.buffer], { type: format.mimeType });
   } catch (error) {
     await output.cancel();
     throw error;

@@ -23,6 +23,9 @@ export function shown() {
   return detail;
 }
 
+/** Readers of a post cannot reach the author's own computer. */
+export const isLocal = /^(localhost|127\.|\[::1\]|$)/.test(location.hostname);
+
 async function loadCore() {
   // @ts-expect-error The build generates this module.
   const [{ load, guarded }, core] = await Promise.all([import('./core.js'), import('./paxos_core.js')]);
@@ -37,8 +40,6 @@ async function loadCore() {
  */
 export async function exported(format) {
   const { guarded, core } = await loadCore();
-  // Readers of a post cannot reach the author's own computer.
-  const isLocal = /^(localhost|127\.|\[::1\]|$)/.test(location.hostname);
   return guarded(() => core.export_session(shown().session, format, isLocal ? undefined : location.href));
 }
 

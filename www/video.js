@@ -8,8 +8,8 @@ import { save } from './save.js';
 const PICTURE = { width: 1280, height: 720, framerate: 25 };
 /** Bits in a second, at most: a drawing has large plain areas, and letters that must stay sharp. */
 const BITRATE = 2_500_000;
-/** What players of WebM know, from the smaller file to the larger. */
-const CODECS = [['vp9', 'vp09.00.31.08'], ['vp8', 'vp8']];
+/** In order of preference: more sites accept MP4 than WebM. In real-time mode, an H.264 encoder drops frames. */
+const CODECS = [['avc', 'avc1.42001f', 'mp4', 'quality'], ['vp9', 'vp09.00.31.08', 'webm', 'realtime'], ['vp8', 'vp8', 'webm', 'realtime']];
 /** What is there to choose from, and whether it is the whole run. */
 const PARTS = [['the whole run', true], ['up to this moment', false]];
 
@@ -19,10 +19,10 @@ const FALLS_OVER = /Linux.* AppleWebKit(?!.*Chrome)/.test(navigator.userAgent);
 /** The first codec that this browser can write, with the settings of its encoder; null if it can write no video. */
 async function encoding() {
   if (typeof VideoEncoder !== 'function' || FALLS_OVER) return null;
-  for (const [name, codec] of CODECS) {
-    const settings = { codec, ...PICTURE, bitrate: BITRATE, latencyMode: 'realtime' };
+  for (const [name, codec, container, latencyMode] of CODECS) {
+    const settings = { codec, ...PICTURE, bitrate: BITRATE, latencyMode };
     const { supported } = await VideoEncoder.isConfigSupported(settings).catch(() => ({}));
-    if (supported) return { name, settings };
+    if (supported) return { name, container, settings };
   }
   return null;
 }
@@ -32,7 +32,7 @@ async function film(whole, codec, signal, tell) {
   const { record } = await import('./film.js');
   return withFilm(async film => {
     const video = await record(film, codec, signal, tell);
-    const name = `${film.stem}.webm`;
+    const name = `${film.stem}.${codec.container}`;
     save(name, video);
     return `Saved ${name}: ${Math.round(film.duration / 1000)} seconds, ${(video.size / 1e6).toFixed(1)} MB.`;
   }, whole);
@@ -52,6 +52,9 @@ export function videoControls(say) {
       start.setAttribute('aria-disabled', 'true');
       start.setAttribute('aria-describedby', 'no-video');
       controls.replaceChildren(start, make('span', { id: 'no-video' }, 'This browser cannot encode video.'));
+    } else if (codec.container === 'webm') {
+      idle.push(make('span', {}, 'This browser cannot encode MP4, and Medium and Substack may refuse its WebM.'));
+      controls.replaceChildren(...idle);
     }
     return codec;
   });

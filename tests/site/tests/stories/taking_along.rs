@@ -77,36 +77,69 @@ fn a_run_is_saved_as_a_drawing_that_moves() {
 }
 
 /// The length that a WebM says that it has, in milliseconds: the element 0x4489, a number of eight bytes.
-const DURATION: &str = "const { bytes } = saved[0], view = new DataView(bytes.buffer);
+const WEBM_DURATION: &str = "const { bytes } = saved[0], view = new DataView(bytes.buffer);
     const at = bytes.findIndex((byte, at) => byte === 0x44 && bytes[at + 1] === 0x89 && bytes[at + 2] === 0x88);
     return at < 0 ? null : view.getFloat64(at + 3)";
+/// The same for an MP4, whose `mvhd` box has a time scale and a duration.
+const MP4_DURATION: &str = "const { bytes } = saved[0], view = new DataView(bytes.buffer);
+    const at = new TextDecoder('latin1').decode(bytes).indexOf('mvhd');
+    return at < 0 ? null : 1000 * view.getUint32(at + 20) / view.getUint32(at + 16)";
+const ENCODES_H264: &str = "const settings = { codec: 'avc1.42001f', width: 1280, height: 720 };
+    return (await VideoEncoder.isConfigSupported(settings)).supported";
+const WITHOUT_H264: &str = "const ask = VideoEncoder.isConfigSupported.bind(VideoEncoder);
+    VideoEncoder.isConfigSupported = async settings => settings.codec.startsWith('avc') ? { supported: false } : ask(settings);
+    return null";
+
+async fn assert_saves_video(page: Page, is_mp4: bool) {
+    share(&page).await;
+    page.press("Save as video").await;
+    // As long as the video is, and more where others work on the machine.
+    let page = page.with_patience(Duration::from_secs(60));
+    let (extension, at, signature, duration) = match is_mp4 {
+        true => ("mp4", 4, *b"ftyp", MP4_DURATION),
+        false => ("webm", 0, [0x1a, 0x45, 0xdf, 0xa3], WEBM_DURATION),
+    };
+    says(&page, &format!("Saved late-proposer.{extension}: ")).await;
+    page.wait_until("the file is there", async |page| {
+        page.ask::<usize>("return saved.length").await == 1
+    })
+    .await;
+    let begins: Vec<u8> = page.ask("return [...saved[0].bytes.slice(0, 8)]").await;
+    assert_eq!(begins[at..at + 4], signature);
+    let duration: Option<f64> = page.ask(duration).await;
+    let duration = duration.expect("it says how long it is");
+    assert!((4_000.0..30_000.0).contains(&duration), "{duration}");
+    let warns =
+        "return document.querySelector('.destinations').innerText.includes('cannot encode MP4')";
+    assert_eq!(page.ask::<bool>(warns).await, !is_mp4);
+    assert!(
+        page.has_button("Save as video").await,
+        "there can be another"
+    );
+}
 
 #[test]
 fn a_run_is_saved_as_a_video() {
     story(async |page| {
         begin(&page).await;
-        share(&page).await;
         // On Linux it falls over its own encoder, and the page does not ask it.
         if site_tests::skipped_in_webkit("its video encoder fails on Linux") {
             return;
         }
-        page.press("Save as video").await;
-        // As long as the video is, and more where others work on the machine.
-        let page = page.with_patience(Duration::from_secs(60));
-        says(&page, "Saved late-proposer.webm: ").await;
-        page.wait_until("the file is there", async |page| {
-            page.ask::<usize>("return saved.length").await == 1
-        })
-        .await;
-        let begins: Vec<u8> = page.ask("return [...saved[0].bytes.slice(0, 4)]").await;
-        assert_eq!(begins, [0x1a, 0x45, 0xdf, 0xa3], "as every WebM does");
-        let duration: Option<f64> = page.ask(DURATION).await;
-        let duration = duration.expect("it says how long it is");
-        assert!((4_000.0..30_000.0).contains(&duration), "{duration}");
-        assert!(
-            page.has_button("Save as video").await,
-            "there can be another"
-        );
+        let is_mp4 = page.promised(ENCODES_H264).await;
+        assert_saves_video(page, is_mp4).await;
+    });
+}
+
+#[test]
+fn without_an_h264_encoder_the_video_is_a_webm_with_a_warning() {
+    story(async |page| {
+        begin(&page).await;
+        if site_tests::skipped_in_webkit("its video encoder fails on Linux") {
+            return;
+        }
+        page.ask::<()>(WITHOUT_H264).await;
+        assert_saves_video(page, false).await;
     });
 }
 
