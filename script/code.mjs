@@ -1,5 +1,6 @@
 // @ts-check
-// Bundles the code editor in www/code with its libraries and the programs in examples/programs, and its worker.
+// Bundles the code editor in www/code with its libraries and the programs in examples/programs, and the classic workers
+// that run programs.
 //
 // node script/code.mjs [FOLDER]
 
@@ -47,11 +48,12 @@ async function bundle(/** @type {string} */ tools) {
   // Firefox has module workers only from version 114.
   await build({
     ...options,
-    entryPoints: [join(root, 'www/code/worker.js')],
-    outfile: join(folder, 'code-worker.js'),
+    entryPoints: { 'code-worker': join(root, 'www/code/worker.js'), 'program-worker-classic': join(root, 'www/program-worker.js') },
+    outdir: folder,
     format: 'iife',
-    define: { 'import.meta.url': 'self.location.href' },
-    banner: { js: '/*! With quickjs-emscripten-core, MIT: https://github.com/justjake/quickjs-emscripten */' },
+    // A worker of another origin starts from a blob, so www/program.js tells it where its script is.
+    define: { 'import.meta.url': 'self.scriptURL' },
+    banner: { js: '/*! With quickjs-emscripten-core, MIT: https://github.com/justjake/quickjs-emscripten */self.scriptURL??=location.href;' },
   });
 }
 

@@ -3,25 +3,32 @@
 
 /** How long a worker may take to obey a stop, in milliseconds, before it is terminated. */
 const PATIENCE = 2_000;
+/** program-worker.js with its imports, for Firefox before version 114, which has no module workers. */
+const CLASSIC = 'program-worker-classic.js';
 
 /**
  * @typedef {import('./program-jobs.js').Job} Job
  * @typedef {(progress: object) => void} OnProgress
  */
 
+/** A worker whose script is `source`. A script must have the page's origin, but may import from another one. */
+function fromSource(/** @type {string} */ source, /** @type {WorkerOptions} */ options) {
+  const url = URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
+  const worker = new Worker(url, options);
+  return { worker, end: () => [worker.terminate(), URL.revokeObjectURL(url)] };
+}
+
 /** A worker, and the function that ends it. */
-function startWorker() {
-  const { protocol, origin } = new URL(import.meta.url);
-  // Bundlers replace `import.meta.url` with a `file:` URL, and recognize a worker only in this exact form.
+function startWorker(/** @type {boolean} */ isClassic) {
+  const { protocol, origin, href } = new URL(import.meta.url);
+  // Bundlers replace `import.meta.url` with a `file:` URL, and recognize a worker only in the exact form below.
   if (protocol === 'file:' || origin === globalThis.location?.origin) {
-    const worker = new Worker(new URL('program-worker.js', import.meta.url), { type: 'module' });
+    const worker = isClassic ? new Worker(href.replace(/[^/]*$/, CLASSIC)) : new Worker(new URL('program-worker.js', import.meta.url), { type: 'module' });
     return { worker, end: () => worker.terminate() };
   }
-  // A worker's script must have the page's origin, but may import from another one.
-  const source = `import ${JSON.stringify(new URL('program-worker.js', import.meta.url))};`;
-  const url = URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
-  const worker = new Worker(url, { type: 'module' });
-  return { worker, end: () => [worker.terminate(), URL.revokeObjectURL(url)] };
+  return isClassic
+    ? fromSource(`importScripts(self.scriptURL = ${JSON.stringify(new URL(CLASSIC, href))});`, {})
+    : fromSource(`import ${JSON.stringify(new URL('program-worker.js', import.meta.url))};`, { type: 'module' });
 }
 
 /**
@@ -30,8 +37,8 @@ function startWorker() {
  * @param {OnProgress} onProgress
  * @returns {Promise<unknown>}
  */
-function inWorker(job, signal, onProgress) {
-  const { worker, end } = startWorker();
+function inWorker(job, signal, onProgress, isClassic = false) {
+  const { worker, end } = startWorker(isClassic);
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
   const listening = new AbortController();
@@ -40,7 +47,12 @@ function inWorker(job, signal, onProgress) {
       worker.postMessage({ stop: true });
       timer = setTimeout(() => reject(signal?.reason), PATIENCE);
     };
-    worker.addEventListener('error', ({ message }) => reject(new Error(`the worker for programs failed: ${message || 'it did not load'}`)));
+    worker.addEventListener('error', event => {
+      event.preventDefault();
+      // A browser without module workers reads the script as a classic one.
+      if (!isClassic && event.message?.startsWith('SyntaxError')) resolve(inWorker(job, signal, onProgress, true));
+      else reject(new Error(`the worker for programs failed: ${event.message || 'it did not load'}`));
+    });
     worker.addEventListener('message', ({ data }) => {
       try {
         if (data.progress) onProgress(data.progress);

@@ -1,6 +1,7 @@
 // The built site in the oldest supported Firefox, which lacks light-dark(), :has(), color-mix() and module workers.
 
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { By } from "selenium-webdriver";
@@ -56,6 +57,17 @@ test("the oldest Firefox", async (t) => {
     await until(browser, "document.querySelector('.cm-line.runs') && document.querySelector('.flight')");
     assert.equal(await style(".cm-scroller", "display"), "flex");
     assert.equal(await style(".result", "backgroundColor"), "rgb(60, 27, 27)");
+  });
+
+  await t.test("checks a program with the module, from its own origin and from another", async () => {
+    const script = `const [url, done] = arguments;
+      import(url).then(({ checkProgram }) => checkProgram("function propose(value) { learn(value); }"))
+        .then(({ verdict }) => done(verdict), error => done(String(error)))`;
+    writeFileSync("post.html", "<!doctype html><title>Post</title>");
+    for (const page of [`${site}example`, `${await host(t, ".")}post`]) {
+      await browser.get(page);
+      assert.equal(await browser.executeAsyncScript(script, `${site}program.js`), "violated");
+    }
   });
 
   await t.test("shows an article with a live embed", async () => {
