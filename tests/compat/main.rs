@@ -9,6 +9,7 @@ mod cli;
 mod describe;
 mod fixtures;
 mod matching;
+mod narration;
 mod stored;
 mod urls;
 

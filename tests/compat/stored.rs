@@ -96,7 +96,7 @@ fn local_storage_shows_what_the_released_page_showed() {
 }
 
 /// The values of the page's `data-` attributes for this run.
-fn attributes(run: &Run) -> Value {
+pub fn attributes(run: &Run) -> Value {
     let state = json!(Snapshot::of(
         run.scenario(),
         run.cluster(),

@@ -7,6 +7,7 @@ import test from "node:test";
 
 import * as paxos from "paxos-playground";
 import { check } from "paxos-playground/check";
+import { checkProgram, runProgram } from "paxos-playground/program";
 
 const fixtures = join(process.env.PAXOS_REPOSITORY, "tests/compat");
 
@@ -79,10 +80,19 @@ for (const release of ["1fe3534", "3deb79d", "1187049"]) {
       }
     }
   });
+}
 
+for (const release of ["1fe3534", "3deb79d", "1187049", "03d36b2c"]) {
   test(`the element keeps the attributes and methods of ${release}`, () => {
-    const { attributes, methods } = JSON.parse(read("element.json"));
+    const { attributes, methods } = JSON.parse(readFileSync(join(fixtures, release, "element.json"), "utf8"));
     for (const name of attributes) assert.ok(Element.observedAttributes.includes(name), name);
     for (const name of methods) assert.equal(typeof Element.prototype[name], "function", name);
   });
 }
+
+test("the program file of 03d36b2c gives the same run and verdict", async () => {
+  const read = (file) => readFileSync(join(fixtures, "03d36b2c/files", file), "utf8");
+  const [{ file, run: { status: _ran, ...run }, check: { status: _checked, ...verdict } }] = JSON.parse(read("expected.json"));
+  assertCompatible(run, (await runProgram(read(file))).end, "runProgram()");
+  assertCompatible(verdict, await checkProgram(read(file)), "checkProgram()");
+});

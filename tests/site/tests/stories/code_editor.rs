@@ -9,19 +9,19 @@ use crate::offline::controlled;
 
 const LEARNS_AT_ONCE: &str = "function propose(value) { learn(value); }";
 
-async fn open(page: Page, id: &str) -> Page {
+pub async fn open(page: Page, id: &str) -> Page {
     let page = page.with_patience(Duration::from_secs(60));
     page.open(&format!("?code={id}")).await;
     page
 }
 
-async fn text(page: &Page, selector: &str) -> String {
+pub async fn text(page: &Page, selector: &str) -> String {
     let script =
         "return [...document.querySelectorAll(arguments[0])].map(it => it.textContent).join('\\n')";
     page.ask_with(script, vec![selector.into()]).await
 }
 
-async fn shows(page: &Page, selector: &str, expected: &str) {
+pub async fn shows(page: &Page, selector: &str, expected: &str) {
     let what = format!("{selector} shows {expected:?}");
     page.wait_until(&what, async |page| {
         text(page, selector).await.contains(expected)
@@ -40,7 +40,7 @@ async fn click(page: &Page, selector: &str) {
 }
 
 /// Replaces a text in the editor, or all of the code, and returns the verdict directly afterward.
-async fn edit(page: &Page, old: Option<&str>, new: &str) -> String {
+pub async fn edit(page: &Page, old: Option<&str>, new: &str) -> String {
     let script = "const [old, insert] = arguments, { view } = document.querySelector('.cm-content').cmTile.root;
         const code = String(view.state.doc), from = old === null ? 0 : code.indexOf(old);
         view.dispatch({ changes: { from, to: from + (old ?? code).length, insert } });
@@ -48,7 +48,7 @@ async fn edit(page: &Page, old: Option<&str>, new: &str) -> String {
     page.ask_with(script, vec![json!(old), new.into()]).await
 }
 
-async fn seek(page: &Page, step: u32) {
+pub async fn seek(page: &Page, step: u32) {
     let script = "const slider = document.querySelector('.transport input');
         slider.value = arguments[0];
         slider.dispatchEvent(new Event('input'));

@@ -13,6 +13,7 @@ mod canvas;
 mod checking;
 mod code_editor;
 mod comparing;
+mod editor_storage;
 mod element;
 mod embedded;
 mod embedding;
