@@ -29,5 +29,6 @@ export function openHelp() {
     h('h3', {}, 'The stage'),
     paragraph('Select a card to propose, crash or partition, a message to deliver, drop or duplicate it, or a link to cut it. Other messages arrive in the order they were sent. Acting in the past opens a branch. After an edit, the same schedule runs with the new code.'),
     h('h3', {}, 'Keys'),
-    paragraph('`Ctrl+Enter` (or `⌘+Enter`) runs the code, `Ctrl+Space` completes a name, and `Tab` leaves the editor. On the stage, `←` and `→` step.'));
+    paragraph('`Ctrl+Enter` (or `⌘+Enter`) runs the code, `Ctrl+Space` completes a name, and `Tab` leaves the editor. On the stage, `←` and `→` step.'),
+    h('p', {}, h('a', { href: './THIRD-PARTY-NOTICES.txt', target: '_blank' }, 'Third-party licenses')));
 }

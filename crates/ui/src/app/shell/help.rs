@@ -61,6 +61,7 @@ fn Help(props: &HelpProps) -> Html {
             <h3>{ "Check every schedule" }</h3>
             <p>{ "Play shows one schedule: one order in which messages arrive. The model checker tries every schedule, with every delay, loss and duplicate, up to the number of ballots you choose. Either the property holds, or you see the shortest counterexample. If only one value is proposed, the checker adds a proposer with a second value. If a check proves nothing, for example because a broken rule needs more ballots to cause a violation, the result says so." }</p>
             <p>{ "You can also ask your own questions. “Find a run in which …” plays the shortest run that reaches a state you describe. “Does it always terminate?” checks liveness, and plays the livelock if there is one." }</p>
+            <p><a href="./THIRD-PARTY-NOTICES.txt" target="_blank">{ "Third-party licenses" }</a></p>
         </>
     }
 }
