@@ -8,9 +8,12 @@ import chrome from "selenium-webdriver/chrome.js";
 import firefox from "selenium-webdriver/firefox.js";
 import handler from "serve-handler";
 
-/** Serves a folder as `serve` does until the test ends, and returns its URL. */
+/** Serves a folder as `serve --cors` does until the test ends, and returns its URL. */
 export async function host(t, folder) {
-  const server = createServer((request, response) => handler(request, response, { public: folder }));
+  const server = createServer((request, response) => {
+    response.setHeader("Access-Control-Allow-Origin", "*");
+    return handler(request, response, { public: folder });
+  });
   await once(server.listen(0, "127.0.0.1"), "listening");
   t.after(() => server.close().closeAllConnections());
   return `http://127.0.0.1:${server.address().port}/`;
