@@ -86,6 +86,7 @@ fn notes_on_a_lesson_join_the_saved_session_and_are_offered_on_the_next_visit() 
     assert_eq!((user.runs(), &*user.page.scenario().id), (2, "duel"));
     user.step();
     assert!(!user.page.history.has_work && user.page.feedback.notices.is_empty());
+    assert!(!user.page.has_left_url("duel", false));
     user.act(Action::Narrate(NarrateAction::Add));
     user.act(Action::Narrate(NarrateAction::SetText(0, "Mine".into())));
     assert!(user.page.history.has_work);

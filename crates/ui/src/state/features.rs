@@ -150,6 +150,8 @@ pub struct EditHistory {
     pub(super) started_together: Vec<(RunId, Range<u64>)>,
     /// Whether the user has changed or written anything on this page, as opposed to only watching.
     pub has_work: bool,
+    /// How many runs came from the saved session, behind those that the URL names.
+    pub(super) included_runs: usize,
 }
 
 /// The files and traces that the user has brought.

@@ -132,7 +132,7 @@ impl Page {
             // Only its link can restore a comparison.
             true => self.beside().is_none(),
             false => {
-                self.session.borrow().runs().len() > 1
+                self.session.borrow().runs().len() > 1 + self.history.included_runs
                     || self.is_own()
                     || self.scenario().id != scenario
             }
@@ -157,6 +157,7 @@ impl Page {
 
     /// Puts the saved session's runs behind those that the URL names, so that saving this page's work keeps them.
     pub fn include_saved(&mut self, mut saved: Session) {
+        self.history.included_runs = saved.runs().len();
         let lesson = self.scenario().id.clone();
         let has_notes = |run: &&Run| run.narration().is_some_and(|its| !its.notes.is_empty());
         let mut noted = saved.runs().iter().filter(has_notes);
