@@ -186,3 +186,42 @@ fn the_scenario_reference_has_a_working_example_and_every_field_and_command() {
     found.retain(|name| !text.contains(&format!("{name}`")));
     assert_eq!(found, Vec::<String>::new());
 }
+
+/// The numbers in a text, each with its count of decimals.
+fn numbers(text: &str) -> Vec<(f64, i32)> {
+    let words = text.split(|sign: char| !sign.is_ascii_digit() && !".,".contains(sign));
+    let words = words.map(|word| word.trim_matches(['.', ',']).replace(',', ""));
+    let decimals = |word: &str| {
+        word.split_once('.')
+            .map_or(0, |(_, rest)| rest.len() as i32)
+    };
+    words
+        .filter_map(|word| Some((word.parse().ok()?, decimals(&word))))
+        .collect()
+}
+
+#[test]
+fn headline_figures_are_those_of_the_benchmarks() {
+    let [readme, benchmarks] =
+        ["README.md", "docs/benchmarks.md"].map(|path| fs::read_to_string(path).unwrap());
+    let section = |heading| {
+        let (_, rest) = benchmarks.split_once(&format!("\n## {heading}\n")).unwrap();
+        numbers(rest.split("\n## ").next().unwrap())
+    };
+    // A row of the README, the sections that it quotes, and how many of their units are one of its own.
+    let rows: [(&str, &[&str], f64); 3] = [
+        ("| Model checking", &["Model checker"], 1.0),
+        ("| Script time per frame", &["Script time per frame"], 1.0),
+        ("| Download, gzip", &["Download size", "Figures"], 1000.0),
+    ];
+    for (row, headings, unit) in rows {
+        let row = readme.lines().find(|line| line.starts_with(row)).unwrap();
+        let measured = Vec::from_iter(headings.iter().flat_map(section));
+        for (quoted, decimals) in numbers(row) {
+            let rounds_to_it = |(exact, _): &(f64, i32)| {
+                ((exact / unit - quoted) * 10_f64.powi(decimals)).abs() <= 0.5
+            };
+            assert!(measured.iter().any(rounds_to_it), "{quoted} in {row}");
+        }
+    }
+}
