@@ -9,6 +9,7 @@ import { videoControls } from './video.js';
 /** @typedef {(text: string) => void} Say */
 
 const DESTINATIONS = [['site', 'My own site'], ['readme', 'A README'], ['platform', 'Medium, Substack or dev.to']];
+const HOW_TO_TRIM = 'choose Add note, then Start here and End here';
 const WIDTHS = [['Blog', '680px'], ['Phone', '358px']];
 
 /**
@@ -22,7 +23,7 @@ async function report(say, task) {
     say(await task());
   } catch (error) {
     const { message } = /** @type {Error} */ (error);
-    const advice = message.includes('too long') ? ' To trim it, choose Add note, then Start here and End here. Or export it as a Scenario file.' : '';
+    const advice = message.includes('too long') ? ` To trim it, ${HOW_TO_TRIM}. Or export it as a Scenario file.` : '';
     say(`The export failed: ${message}.${advice}`);
   }
 }
@@ -126,7 +127,7 @@ function platform(say, closed) {
       return await withFilm(async film => {
         let remark = '';
         const onPlan = (/** @type {number | undefined} */ rate) => {
-          remark = rate ? ` To fit upload limits, it has ${Number(rate.toPrecision(2))} frames per second. For smoother motion, trim the run: choose Add note, then Start here and End here.` : '';
+          remark = rate ? ` To fit upload limits, it has ${Number(rate.toPrecision(2))} frames per second. For smoother motion, trim the run: ${HOW_TO_TRIM}.` : '';
           say(`Encoding the GIF. Closing this dialog cancels it.${remark}`);
         };
         const { blob, frames } = await encodeGif(film, closed, onPlan, share => { progress.value = share; });

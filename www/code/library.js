@@ -140,6 +140,9 @@ export function remove(/** @type {string} */ id) {
   savePending();
 }
 
+/** Whether a storage event is about the editor. Its key is null when the whole storage is cleared. */
+export const isEditorKey = (/** @type {string | null} */ key) => key === null || key === PASSED || key.startsWith(PREFIX);
+
 export const isKeyOf = (/** @type {string | null} */ key, /** @type {string} */ id) => key === PREFIX + id;
 
 export const passed = () => stored(storage => storage.getItem(PASSED))?.split(' ') ?? [];

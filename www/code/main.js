@@ -55,7 +55,10 @@ function listenToBrowser(/** @type {Studio} */ studio) {
     // Older versions of Chrome ask only if this is set.
     event.returnValue = 'unsaved';
   });
-  addEventListener('storage', ({ key }) => library.isKeyOf(key, studio.doc.id) ? studio.refresh() : studio.header.show(studio.doc));
+  addEventListener('storage', ({ key }) => {
+    if (library.isKeyOf(key, studio.doc.id)) studio.refresh();
+    else if (library.isEditorKey(key)) studio.header.show(studio.doc);
+  });
   // A page in the back/forward cache gets no storage events.
   addEventListener('pageshow', ({ persisted }) => persisted && studio.refresh());
   addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault());

@@ -415,7 +415,7 @@ impl About {
         let others = self.not_asked.len();
         vec![
             format!("property: {}{expected}", self.property),
-            format!("not checked: the {others} other invariants; the property `all` checks them"),
+            format!("not checked: the {others} other invariants; to check them, use property all"),
         ]
     }
 

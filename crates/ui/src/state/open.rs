@@ -159,8 +159,7 @@ impl Page {
     pub fn include_saved(&mut self, mut saved: Session) {
         self.history.included_runs = saved.runs().len();
         let lesson = self.scenario().id.clone();
-        let has_notes = |run: &&Run| run.narration().is_some_and(|its| !its.notes.is_empty());
-        let mut noted = saved.runs().iter().filter(has_notes);
+        let mut noted = saved.runs().iter().filter(|run| run.has_notes());
         let noted = noted.rfind(|run| run.scenario().id == lesson).map(Run::id);
         {
             let mut session = self.session.borrow_mut();
@@ -364,7 +363,7 @@ impl Page {
             let opened = count - wrong.len();
             self.notify(
                 format!(
-                    "Opened {opened} of {count} files. This is run {runs}; the Run menu in the diagram has the others."
+                    "Opened {opened} of {count} files. This is run {runs}; the scenario menu lists the others."
                 ),
                 false,
             );

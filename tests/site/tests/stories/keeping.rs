@@ -20,7 +20,7 @@ pub async fn kept(page: &Page) -> String {
     .await
 }
 
-async fn crash_a(page: &Page) {
+pub async fn crash_a(page: &Page) {
     page.step().await;
     page.select_process("A").await;
     page.press("Crash A").await;

@@ -149,7 +149,26 @@ fn the_scenario_menu_leads_back_to_a_narrated_run_after_a_reload() {
             .await;
         page.reload().await;
         page.press("Scenarios: Lessons").await;
-        page.press("Run 1: Hello").await;
+        page.press("Run 1: Hello, with notes").await;
         page.press("Close the notes").await;
+    });
+}
+
+#[test]
+fn the_scenario_menu_leads_back_to_a_run_without_notes() {
+    story(async |page| {
+        page.open("?scenario=duel").await;
+        crate::keeping::crash_a(&page).await;
+        crate::keeping::kept(&page).await;
+        narrate(&page).await;
+        assert!(page.is_up("A").await);
+        page.press("Scenarios: Hello").await;
+        page.ask::<()>("document.querySelector('.other-runs button').click(); return null")
+            .await;
+        page.wait_until("the duel is back", async |page| {
+            page.processes().await.contains(&"Q".to_owned())
+        })
+        .await;
+        assert!(!page.is_up("A").await);
     });
 }

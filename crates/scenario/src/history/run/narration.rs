@@ -16,6 +16,12 @@ impl<P: Protocol> Run<P> {
         self.narration.as_deref()
     }
 
+    /// Whether the author has written at least one note.
+    #[doc(hidden)]
+    pub fn has_notes(&self) -> bool {
+        self.narration().is_some_and(|it| !it.notes.is_empty())
+    }
+
     /// Replaces the author's notes. With `None`, the scenario's timed notes apply again.
     pub fn set_narration(&mut self, narration: Option<Narration>) {
         self.narration = narration.map(Arc::new);

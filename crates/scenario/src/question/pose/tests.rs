@@ -225,7 +225,7 @@ fn a_scenario_is_asked_about_what_it_expects_to_fail_unless_somebody_asks_otherw
         (usual.property, usual.property_because),
         ("agreement", "usual")
     );
-    let says = "not checked: the 7 other invariants; the property `all` checks them";
+    let says = "not checked: the 7 other invariants; to check them, use property all";
     assert!(usual.says.contains(&says.into()), "{usual:?}");
 }
 

@@ -13,8 +13,8 @@ use crate::app::import::file_picker::OpenFiles;
 use crate::app::session::file::to_json;
 use crate::app::session::file::{of_run, save};
 use crate::app::session::storage;
-use crate::app::state::{Action, Dialog, Dispatch, NoticeAction, OpenAction, Page};
-use crate::app::widgets::buttons::edit_notes;
+use crate::app::state::{Action, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page};
+use crate::app::widgets::buttons::{edit_notes, press};
 use crate::app::widgets::dialog::{self, dialog};
 use crate::simulation::shorten;
 
@@ -39,11 +39,12 @@ pub fn shown_title<'s>(page: &Page, run: &'s Run) -> &'s str {
     if run.narration().is_some() && !run.title().is_empty() {
         return run.title();
     }
+    let is_shown = run.id() == page.session.borrow().run().id();
     let mut lessons = COURSE.iter();
     let lesson = lessons.find(|lesson| page.teaching.asks() && lesson.id == scenario.id);
     match lesson {
         Some(lesson) => lesson.question,
-        None if page.teaching.hides_future() => "Your guess",
+        None if is_shown && page.teaching.hides_future() => "Your guess",
         None => title(scenario),
     }
 }
@@ -120,7 +121,7 @@ pub fn Library(props: &LibraryProps) -> Html {
     html! {
         <>
             <p>{ "Each lesson builds on the previous one. Prefer to read? " }<a href="./paxos-explained.html">{ "Paxos, explained by breaking it" }</a>{ " and " }<a href="./paxos-log.html">{ "From one value to a log" }</a></p>
-            { narrated_runs(page, dispatch) }
+            { other_runs(page, dispatch) }
             <input type="search" aria-label="Search scenarios" placeholder="search: crash, duel, quorum" value={(*word).clone()} {oninput} />
             <p class="unseen" role="status">
                 { if wanted.is_empty() { String::new() } else { format!("{} scenarios", found.len()) } }
@@ -134,22 +135,26 @@ pub fn Library(props: &LibraryProps) -> Html {
     }
 }
 
-/// Buttons that open the editor on the other runs of the session that have an author's notes.
-fn narrated_runs(page: &Page, dispatch: &Dispatch) -> Html {
+/// Buttons that show the session's other runs, newest first. A run with notes opens in the note editor.
+fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
-    let has_notes = |run: &&Run| run.narration().is_some_and(|it| !it.notes.is_empty());
-    let others = session.runs().iter().zip(1..);
-    let others = others.filter(|(run, _)| has_notes(run) && run.id() != session.run().id());
-    let buttons = Vec::from_iter(others.map(|(run, number): (&Run, u32)| {
-        let onclick = edit_notes(dispatch, run.id());
-        let label = format!("Run {number}: {}", shorten(shown_title(page, run), 40));
+    let others = session.runs().iter().enumerate().rev();
+    let others = others.filter(|(_, run)| run.id() != session.run().id());
+    let buttons = Vec::from_iter(others.map(|(index, run)| {
+        let show = Action::History(HistoryAction::ShowRun(run.id()));
+        let (onclick, notes) = match run.has_notes() {
+            true => (edit_notes(dispatch, run.id()), ", with notes"),
+            false => (press(dispatch, show, None), ""),
+        };
+        let title = shorten(shown_title(page, run), 40);
+        let label = format!("Run {}: {title}{notes}", index + 1);
         html! { <button type="button" {onclick}>{ label }</button> }
     }));
     html! {
         if !buttons.is_empty() {
-            <section class="own" aria-label="Your narrated runs">
-                <h3>{ "Your narrated runs" }</h3>
-                <div class="actions">{ buttons }</div>
+            <section class="own" aria-label="Your other runs">
+                <h3>{ "Your other runs" }</h3>
+                <div class="actions other-runs">{ buttons }</div>
             </section>
         }
     }
