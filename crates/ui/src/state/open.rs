@@ -273,9 +273,14 @@ impl Page {
 
     /// Whether the reader made something of the run that is shown: such a run is kept.
     pub fn is_own(&self) -> bool {
-        let left = self.scenario();
-        let own = built_in(&left.id).is_none_or(|known| known != *left);
-        own || self.is_narrated() || self.session.borrow().run().is_touched()
+        Self::is_own_run(self.session.borrow().run())
+    }
+
+    /// Whether a run is more than an unchanged built-in scenario.
+    pub fn is_own_run(run: &Run) -> bool {
+        let scenario = run.scenario();
+        let own = built_in(&scenario.id).is_none_or(|known| known != **scenario);
+        own || run.narration().is_some() || run.is_touched()
     }
 
     /// Show the run of a link, beside those that are there. One that differs from it only in what
@@ -400,10 +405,13 @@ impl Page {
         match Session::restore(text) {
             Ok(opened) => {
                 self.switch_run(OPEN, |session| {
-                    opened
-                        .runs()
-                        .iter()
-                        .for_each(|run| session.add(run.clone()));
+                    // The sessions of two tabs share their older runs. The last run is the one to show.
+                    let known = Vec::from_iter(session.runs().iter().map(Run::to_link));
+                    for (run, number) in opened.runs().iter().zip(1..) {
+                        if number == opened.runs().len() || !known.contains(&run.to_link()) {
+                            session.add(run.clone());
+                        }
+                    }
                     true
                 });
                 Ok(())

@@ -434,3 +434,31 @@ fn undo_after_a_link_returns_to_an_edited_scenario_of_the_same_tab() {
         assert!(!page.is_up("A").await);
     });
 }
+
+#[test]
+fn three_tabs_lose_no_work_and_leave_one_session_each() {
+    story(async |page| {
+        let scenarios = ["duel", "hello", "late-proposer"];
+        for (tab, id) in scenarios.into_iter().enumerate() {
+            if tab > 0 {
+                page.open_tab().await;
+            }
+            page.open(&format!("?scenario={id}")).await;
+        }
+        let mut sessions = Vec::new();
+        for tab in 0..scenarios.len() {
+            page.go_to_tab(tab).await;
+            crash_a(&page).await;
+            sessions.push(kept(&page).await);
+        }
+        page.go_to_tab(0).await;
+        page.step().await;
+        sessions[0] = kept(&page).await;
+        let stored = "return Object.entries(localStorage)
+            .filter(([key]) => /^paxos-session(-other.*)?$/.test(key)).map(([, text]) => text)";
+        let mut stored: Vec<String> = page.ask(stored).await;
+        stored.sort();
+        sessions.sort();
+        assert_eq!(stored, sessions);
+    });
+}

@@ -23,6 +23,13 @@ async fn press_in_figure(page: &Page, index: usize) {
     .await;
 }
 
+/// Presses the first button under "Your other runs".
+async fn open_other_run(page: &Page) {
+    let press = "const button = document.querySelector('.other-runs button'); button?.click(); return !!button";
+    page.wait_until("another run is listed", async |page| page.ask(press).await)
+        .await;
+}
+
 /// Adds a note to a lesson, after its first event.
 async fn narrate(page: &Page) {
     page.use_screen(1280, 800).await;
@@ -149,7 +156,7 @@ fn the_scenario_menu_leads_back_to_a_narrated_run_after_a_reload() {
             .await;
         page.reload().await;
         page.press("Scenarios: Lessons").await;
-        page.press("Run 1: Hello, with notes").await;
+        open_other_run(&page).await;
         page.press("Close the notes").await;
     });
 }
@@ -163,8 +170,7 @@ fn the_scenario_menu_leads_back_to_a_run_without_notes() {
         narrate(&page).await;
         assert!(page.is_up("A").await);
         page.press("Scenarios: Hello").await;
-        page.ask::<()>("document.querySelector('.other-runs button').click(); return null")
-            .await;
+        open_other_run(&page).await;
         page.wait_until("the duel is back", async |page| {
             page.processes().await.contains(&"Q".to_owned())
         })

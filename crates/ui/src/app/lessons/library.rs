@@ -13,8 +13,10 @@ use crate::app::import::file_picker::OpenFiles;
 use crate::app::session::file::to_json;
 use crate::app::session::file::{of_run, save};
 use crate::app::session::storage;
-use crate::app::state::{Action, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page};
-use crate::app::widgets::buttons::{edit_notes, press};
+use crate::app::state::{
+    Action, Dialog, DialogAction, Dispatch, HistoryAction, NoticeAction, OpenAction, Page,
+};
+use crate::app::widgets::buttons::{edit_notes, open_session, press};
 use crate::app::widgets::dialog::{self, dialog};
 use crate::simulation::shorten;
 
@@ -135,26 +137,51 @@ pub fn Library(props: &LibraryProps) -> Html {
     }
 }
 
-/// Buttons that show the session's other runs, newest first. A run with notes opens in the note editor.
+/// What tells a run from others with the same title.
+fn run_details(run: &Run) -> String {
+    let setup = &run.scenario().setup;
+    let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
+    let mut details = vec![match acceptors.count() {
+        1 => "1 acceptor".into(),
+        count => format!("{count} acceptors"),
+    }];
+    let values = run.values().iter().take(3);
+    details.extend(values.map(|value| format!("“{}”", shorten(value, 16))));
+    details.extend(setup.rules().iter().map(|rule| rule.label().to_string()));
+    details.extend(run.has_notes().then(|| "with notes".into()));
+    details.join(" · ")
+}
+
+/// Buttons for the user's other runs, newest first, and for the sessions of other tabs. A run with notes opens in the
+/// note editor.
 fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let others = session.runs().iter().enumerate().rev();
-    let others = others.filter(|(_, run)| run.id() != session.run().id());
-    let buttons = Vec::from_iter(others.map(|(index, run)| {
+    let others = others.filter(|(_, run)| run.id() != session.run().id() && Page::is_own_run(run));
+    let runs = others.map(|(index, run)| {
         let show = Action::History(HistoryAction::ShowRun(run.id()));
-        let (onclick, notes) = match run.has_notes() {
-            true => (edit_notes(dispatch, run.id()), ", with notes"),
-            false => (press(dispatch, show, None), ""),
+        let onclick = match run.has_notes() {
+            true => edit_notes(dispatch, run.id()),
+            false => press(dispatch, show, None),
         };
-        let title = shorten(shown_title(page, run), 40);
-        let label = format!("Run {}: {title}{notes}", index + 1);
-        html! { <button type="button" {onclick}>{ label }</button> }
-    }));
+        let title = format!("Run {}: {} ", index + 1, shorten(shown_title(page, run), 60));
+        html! { <button type="button" {onclick}>{ title }<small>{ run_details(run) }</small></button> }
+    });
+    let names = storage::sessions_of_other_tabs().into_iter().zip(1..);
+    let tabs = names.map(|(name, number): (String, u32)| {
+        let dispatch = dispatch.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            dispatch.dispatch(Action::Dialog(DialogAction::Close(Dialog::Scenarios)));
+            open_session(&dispatch, storage::read(&name));
+        });
+        html! { <button type="button" {onclick}>{ format!("Add the runs of other tab {number}") }</button> }
+    });
+    let buttons = Vec::from_iter(tabs.chain(runs));
     html! {
         if !buttons.is_empty() {
             <section class="own" aria-label="Your other runs">
                 <h3>{ "Your other runs" }</h3>
-                <div class="actions other-runs">{ buttons }</div>
+                <div class="other-runs">{ buttons }</div>
             </section>
         }
     }
@@ -283,7 +310,7 @@ fn PutAside() -> Html {
     html! {
         <>
             <h3>{ "Recovered sessions" }</h3>
-            <p>{ "This page could not read these sessions, or another tab replaced them. You can save each one as a file. A session from another tab can then be opened again." }</p>
+            <p>{ "This page could not read these sessions, or another tab replaced them. You can save each one as a file. Those of other tabs are also under Your other runs." }</p>
             { for names.iter().map(entry) }
         </>
     }

@@ -16,7 +16,7 @@ use crate::app::browser::dom::is_framed;
 pub const SESSION: &str = "paxos-session";
 /// Where one is that could not be read; where the next ones are, with a number behind.
 const QUARANTINE: &str = "paxos-session-broken";
-/// Where the latest one is that another page had saved in its place.
+/// Where one is that another page had saved in its place; where the next ones are, with a number behind.
 const OTHER: &str = "paxos-session-other";
 
 thread_local! {
@@ -24,6 +24,8 @@ thread_local! {
     static LAST: RefCell<Option<String>> = const { RefCell::new(None) };
     /// Where the session is that this page could not read.
     static UNREADABLE: RefCell<String> = const { RefCell::new(String::new()) };
+    /// Where this page last moved another page's session.
+    static DISPLACED: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
 /// The storage, if the browser has one and lets the page use it. In a frame the page is a part of
@@ -81,13 +83,18 @@ pub fn load_in_background() -> Option<Session> {
     })
 }
 
-/// Moves the saved session to where none was put before; `false` if it does not fit.
-fn quarantine(text: &str) -> bool {
-    let numbered = (2..).map(|number| format!("{QUARANTINE}-{number}"));
-    let mut names = std::iter::once(QUARANTINE.to_owned()).chain(numbered);
+/// The first name with this prefix under which a session can be stored without replacing another.
+fn free_name(prefix: &str, text: &str) -> String {
+    let numbered = (2..).map(|number| format!("{prefix}-{number}"));
+    let mut names = std::iter::once(prefix.to_owned()).chain(numbered);
     // The same text may lie there already, and needs no second place.
     let free = |name: &String| read(name).is_none_or(|before| before == text);
-    let name = names.find(free).unwrap_or_default();
+    names.find(free).unwrap_or_default()
+}
+
+/// Moves the saved session to where none was put before; `false` if it does not fit.
+fn quarantine(text: &str) -> bool {
+    let name = free_name(QUARANTINE, text);
     let moved = move_session_to(&name, text);
     UNREADABLE.set(if moved { name } else { SESSION.to_owned() });
     moved
@@ -111,7 +118,14 @@ pub fn unreadable_session() -> Option<String> {
 
 /// The session that another page had saved where this one has saved its own since, as text.
 pub fn session_of_other_page() -> Option<String> {
-    read(OTHER)
+    DISPLACED.with_borrow(|name| read(name))
+}
+
+/// The names of the sessions that other tabs had saved before one tab replaced them.
+pub fn sessions_of_other_tabs() -> Vec<String> {
+    let mut names = sessions_put_aside();
+    names.retain(|name| name.starts_with(OTHER));
+    names
 }
 
 /// The names of all sessions that gave way to others, whenever that was.
@@ -123,7 +137,7 @@ pub fn sessions_put_aside() -> Vec<String> {
     let names = (0..count).filter_map(|index| storage.key(index).ok().flatten());
     // A browser has them in no particular order.
     let mut names: Vec<_> = names
-        .filter(|name| name.starts_with(QUARANTINE) || name == OTHER)
+        .filter(|name| name.starts_with(QUARANTINE) || name.starts_with(OTHER))
         .collect();
     names.sort_unstable();
     names
@@ -155,12 +169,20 @@ pub fn save_session(text: String) -> Saved {
     }
     // What this page has neither saved nor loaded is another page's.
     let other = read(SESSION).filter(|now| !is_last(now));
-    if other
-        .as_ref()
-        .is_some_and(|other| !move_session_to(OTHER, other))
-        || !write(SESSION, &text)
-    {
+    if let Some(other) = &other {
+        DISPLACED.set(free_name(OTHER, other));
+        if !DISPLACED.with_borrow(|name| move_session_to(name, other)) {
+            return Saved::No;
+        }
+    }
+    if !write(SESSION, &text) {
         return Saved::No;
+    }
+    // Another tab may have put this page's previous session aside, which the new one supersedes.
+    for name in sessions_of_other_tabs() {
+        if read(&name).is_some_and(|aside| is_last(&aside)) {
+            delete(&name);
+        }
     }
     LAST.set(Some(text));
     match other {
