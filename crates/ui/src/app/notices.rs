@@ -11,7 +11,7 @@ use crate::app::session::storage::{session_of_other_page, unreadable_session};
 use crate::app::state::{
     Action, Dispatch, HistoryAction, Notice, NoticeAction, Offer, OpenAction, Page,
 };
-use crate::app::widgets::buttons::{edit_notes, open_session};
+use crate::app::widgets::buttons::edit_notes;
 
 /// The notices: above the stage, so that nothing moves when they come and go.
 pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
@@ -77,7 +77,13 @@ fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
             let onclick = Callback::from(move |_: MouseEvent| {
                 focus_stage();
                 dispatch.dispatch(Action::Notice(NoticeAction::Dismiss(id)));
-                open_session(&dispatch, session_of_other_page());
+                if let Some(text) = session_of_other_page() {
+                    let name = "The saved session".into();
+                    dispatch.dispatch(Action::Open(OpenAction::Files {
+                        files: vec![(name, Ok(text))],
+                        left: 0,
+                    }));
+                }
             });
             html! { <button type="button" {onclick}>{ "Open it here too" }</button> }
         }

@@ -436,7 +436,7 @@ fn undo_after_a_link_returns_to_an_edited_scenario_of_the_same_tab() {
 }
 
 #[test]
-fn three_tabs_lose_no_work_and_leave_one_session_each() {
+fn the_work_of_three_tabs_is_saved_and_joins_one_session() {
     story(async |page| {
         let scenarios = ["duel", "hello", "late-proposer"];
         for (tab, id) in scenarios.into_iter().enumerate() {
@@ -460,5 +460,11 @@ fn three_tabs_lose_no_work_and_leave_one_session_each() {
         stored.sort();
         sessions.sort();
         assert_eq!(stored, sessions);
+
+        page.open_tab().await;
+        page.open("").await;
+        let sizes = "return Object.entries(localStorage)
+            .filter(([key]) => /^paxos-session(-other.*)?$/.test(key)).map(([, text]) => JSON.parse(text).runs.length)";
+        assert_eq!(page.ask::<Vec<usize>>(sizes).await, [3]);
     });
 }

@@ -13,10 +13,8 @@ use crate::app::import::file_picker::OpenFiles;
 use crate::app::session::file::to_json;
 use crate::app::session::file::{of_run, save};
 use crate::app::session::storage;
-use crate::app::state::{
-    Action, Dialog, DialogAction, Dispatch, HistoryAction, NoticeAction, OpenAction, Page,
-};
-use crate::app::widgets::buttons::{edit_notes, open_session, press};
+use crate::app::state::{Action, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page};
+use crate::app::widgets::buttons::{edit_notes, press};
 use crate::app::widgets::dialog::{self, dialog};
 use crate::simulation::shorten;
 
@@ -126,7 +124,7 @@ pub fn Library(props: &LibraryProps) -> Html {
             { other_runs(page, dispatch) }
             <input type="search" aria-label="Search scenarios" placeholder="search: crash, duel, quorum" value={(*word).clone()} {oninput} />
             <p class="unseen" role="status">
-                { if wanted.is_empty() { String::new() } else { format!("{} scenarios", found.len()) } }
+                { if wanted.is_empty() { String::new() } else { format!("{} scenario{}", found.len(), if found.len() == 1 { "" } else { "s" }) } }
             </p>
             if found.is_empty() {
                 <p class="nothing">{ "No scenario matches." }</p>
@@ -152,8 +150,7 @@ fn run_details(run: &Run) -> String {
     details.join(" · ")
 }
 
-/// Buttons for the user's other runs, newest first, and for the sessions of other tabs. A run with notes opens in the
-/// note editor.
+/// Buttons for the user's other runs, newest first. A run with notes opens in the note editor.
 fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let others = session.runs().iter().enumerate().rev();
@@ -167,16 +164,7 @@ fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
         let title = format!("Run {}: {} ", index + 1, shorten(shown_title(page, run), 60));
         html! { <button type="button" {onclick}>{ title }<small>{ run_details(run) }</small></button> }
     });
-    let names = storage::sessions_of_other_tabs().into_iter().zip(1..);
-    let tabs = names.map(|(name, number): (String, u32)| {
-        let dispatch = dispatch.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            dispatch.dispatch(Action::Dialog(DialogAction::Close(Dialog::Scenarios)));
-            open_session(&dispatch, storage::read(&name));
-        });
-        html! { <button type="button" {onclick}>{ format!("Add the runs of other tab {number}") }</button> }
-    });
-    let buttons = Vec::from_iter(tabs.chain(runs));
+    let buttons = Vec::from_iter(runs);
     html! {
         if !buttons.is_empty() {
             <section class="own" aria-label="Your other runs">
@@ -310,7 +298,7 @@ fn PutAside() -> Html {
     html! {
         <>
             <h3>{ "Recovered sessions" }</h3>
-            <p>{ "This page could not read these sessions, or another tab replaced them. You can save each one as a file. Those of other tabs are also under Your other runs." }</p>
+            <p>{ "This page could not read these sessions, or another tab replaced them. You can save each one as a file. The runs of another tab also join this session when the page next loads, if they fit." }</p>
             { for names.iter().map(entry) }
         </>
     }

@@ -55,9 +55,32 @@ pub fn delete(name: &str) {
     }
 }
 
+/// Adds the runs of the sessions that tabs have replaced to the saved one. A session that cannot be read, or does not
+/// fit, stays where it is.
+fn merge_other_tabs() {
+    let merged = |name: &str| {
+        let restore = |name: &str| Session::restore(&read(name)?).ok();
+        let (mut session, other) = (restore(SESSION)?, restore(name)?);
+        let shown = session.run().id();
+        for run in other.runs() {
+            if !session.runs().iter().any(|known| known.is_same_choice(run)) {
+                session.add(run.clone());
+            }
+        }
+        session.show(shown);
+        (session.work() < KEPT_EVENTS / 2).then(|| session.save())
+    };
+    for name in sessions_of_other_tabs() {
+        if merged(&name).is_some_and(|text| text.len() <= KEPT && write(SESSION, &text)) {
+            delete(&name);
+        }
+    }
+}
+
 /// Loads the saved session, if there is one. If it cannot be read it is put in quarantine, and the
 /// error is two sentences: what is wrong with it, and where it is now.
 pub fn load_session() -> Option<Result<Session, String>> {
+    merge_other_tabs();
     let text = read(SESSION)?;
     let restored = Session::restore(&text);
     if restored.is_ok() {
@@ -75,6 +98,7 @@ pub fn load_session() -> Option<Result<Session, String>> {
 /// Loads the saved session for a page that shows something else. One that is unreadable, or would leave that page too
 /// little room, stays where it is until the page saves and so puts it aside.
 pub fn load_in_background() -> Option<Session> {
+    merge_other_tabs();
     let text = read(SESSION)?;
     let session = Session::restore(&text).ok()?;
     (session.work() < KEPT_EVENTS / 2).then(|| {
@@ -122,7 +146,7 @@ pub fn session_of_other_page() -> Option<String> {
 }
 
 /// The names of the sessions that other tabs had saved before one tab replaced them.
-pub fn sessions_of_other_tabs() -> Vec<String> {
+fn sessions_of_other_tabs() -> Vec<String> {
     let mut names = sessions_put_aside();
     names.retain(|name| name.starts_with(OTHER));
     names

@@ -7,7 +7,7 @@ use crate::simulation::{Cluster, Command, refusal};
 
 use crate::app::browser::focus::focus_soon;
 use crate::app::state::{
-    Action, ClusterAction, Dispatch, HistoryAction, NarrateAction, NoticeAction, OpenAction,
+    Action, ClusterAction, Dispatch, HistoryAction, NarrateAction, NoticeAction,
 };
 
 /// A button for a command.
@@ -73,12 +73,4 @@ pub fn edit_notes(dispatch: &Dispatch, run: RunId) -> Callback<MouseEvent> {
         dispatch.dispatch(Action::Narrate(NarrateAction::Edit(true)));
         focus_soon(".add-note");
     })
-}
-
-/// Adds the runs of a session from the browser's storage, if it is still there.
-pub fn open_session(dispatch: &Dispatch, text: Option<String>) {
-    if let Some(text) = text {
-        let files = vec![("The saved session".into(), Ok(text))];
-        dispatch.dispatch(Action::Open(OpenAction::Files { files, left: 0 }));
-    }
 }
