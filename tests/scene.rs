@@ -26,7 +26,8 @@ fn laid_out(run: &Run, (width, height): (f64, f64)) -> (Layout, Scene) {
     let (scenario, cluster) = (run.scenario(), run.cluster());
     let size = Frame::new(width, height);
     let layout = Layout::of(scenario, cluster, size, Extent::Processes, View::default());
-    let moment = Moment::new(&scenario.setup, cluster, layout.frame);
+    let mut moment = Moment::new(&scenario.setup, cluster, layout.frame);
+    moment.key_ballot = run.key_ballot();
     let scene = Stage::default().scene(&moment, layout.placement(&[]), Focus::default());
     (layout, scene)
 }
@@ -65,9 +66,9 @@ fn texts(scene: &Scene, class: &str) -> Vec<String> {
 
 #[test]
 fn the_last_frame_of_an_export_has_every_part_of_the_scene() {
-    for (id, until, width) in [("late-proposer", 700, 960.0), ("log-lease", 900, 540.0)] {
+    for (id, until, width) in [("late-proposer", 700, 688.0), ("log-lease", 900, 550.0)] {
         let run = played(id, until);
-        let (scene, film) = (scene(&run, (width, 424.0)), Film::of_run(&run).unwrap());
+        let (scene, film) = (scene(&run, (width, 376.0)), Film::of_run(&run).unwrap());
         let still = film.still(film.duration());
         let tree = roxmltree::Document::parse(&still).unwrap();
         let timers: Vec<Element> = scene.timers.iter().map(|timer| timer.draw()).collect();
@@ -318,7 +319,8 @@ fn a_new_value_redraws_only_what_it_changes() {
     let mut links = Vec::new();
     for until in (0..400).step_by(20) {
         run.run_until(Millis(until));
-        let moment = Moment::new(&run.scenario().setup, run.cluster(), layout.frame);
+        let mut moment = Moment::new(&run.scenario().setup, run.cluster(), layout.frame);
+        moment.key_ballot = run.key_ballot();
         let cached = stage.scene(&moment, layout.placement(&[]), Focus::default());
         assert_eq!(cached.items, scene(&run, (900.0, 500.0)).items, "{until}");
         links.extend(cached.items.into_iter().find(|it| it.layer == Layer::Links));
@@ -338,4 +340,43 @@ fn messages_fly_under_the_captions_of_processes_without_cards() {
     };
     assert_eq!(captions(Layer::Processes), 0);
     assert!(captions(Layer::Words) >= 5);
+}
+
+#[test]
+fn the_stage_has_one_emphasis_at_a_time() {
+    for id in [
+        "late-proposer",
+        "duel",
+        "own-value-always",
+        "ps-five-acceptors",
+    ] {
+        let (mut run, mut emphasized) = (played(id, 0), 0);
+        while run.cursor().time < Millis(3_000) && run.step() {
+            let scene = scene(&run, (1040.0, 470.0));
+            let count = |layer, class: Option<&str>| {
+                let paths = drawn(&scene, layer)
+                    .into_iter()
+                    .filter(|it| it.tag == "path");
+                paths
+                    .filter(|it| class.is_none() || attribute(it, "class") == class)
+                    .count()
+            };
+            let emphases = count(Layer::Quorums, None) + count(Layer::Threads, Some("line"));
+            assert!(emphases <= 1, "{id} at {}", run.cursor().time);
+            emphasized += emphases;
+        }
+        assert!(emphasized > 5, "{id}");
+    }
+}
+
+#[test]
+fn a_crashed_card_says_down() {
+    let says_down = |run: &Run| {
+        let scene = scene(run, (1040.0, 470.0));
+        drawn(&scene, Layer::Processes)
+            .iter()
+            .any(|it| it.text == "down")
+    };
+    assert!(!says_down(&played("one-boss", 10)));
+    assert!(says_down(&played("one-boss", 100)));
 }

@@ -101,9 +101,9 @@ fn notes_and_titles_stay_text() {
     let svg = written(&played, Format::SvgAnimated);
     let svg = roxmltree::Document::parse(&svg).unwrap();
     let is_caption = |node: roxmltree::Node| node.attribute("class") == Some("prose");
-    let caption = svg.descendants().find(|&node| is_caption(node)).unwrap();
-    let text = caption.text().unwrap();
-    assert_eq!(text.replace(['\u{2068}', '\u{2069}'], ""), AWKWARD);
+    let captions = svg.descendants().filter(|&node| is_caption(node));
+    let mut texts = captions.filter_map(|node| node.text());
+    assert!(texts.any(|text| text.replace(['\u{2068}', '\u{2069}'], "") == AWKWARD));
 }
 
 #[test]
@@ -157,4 +157,30 @@ fn an_invalid_narration_names_its_field() {
         let error = Narration::parse(&format!(r#"{{"narration": {narration}}}"#)).unwrap_err();
         assert!(error.to_string().starts_with(field), "{error}");
     }
+}
+
+#[test]
+fn the_run_narrates_itself_around_a_note_unless_its_author_turns_that_off() {
+    let notes = r#""notes": [{"on": {"event": "crashed", "process": "C"}, "text": "crash"}]"#;
+    let remarks = |played: &Played| {
+        let html = html(played);
+        let spans = html.split("<span data-from=").skip(1);
+        let inner = spans.filter_map(|it| it.split_once('>')?.1.split_once("</span>"));
+        Vec::from_iter(inner.map(|(text, _)| text.to_owned()))
+    };
+    let all = remarks(&narrated(&format!("{{{notes}}}")));
+    assert_eq!(all[0], "The run begins.");
+    assert!(all.iter().any(|it| it.contains("“x” is chosen")), "{all:?}");
+
+    let silent = narrated(&format!(r#"{{"commentary": false, {notes}}}"#));
+    assert_eq!(remarks(&silent), ["Mine"]);
+    let narration = silent.narration();
+    let file = narration.unwrap().to_json(silent.scenario());
+    assert_eq!(Narration::parse(&file).unwrap().as_ref(), narration);
+    let mut run = Run::new(silent.scenario().clone().into()).unwrap();
+    run.set_narration(narration.cloned());
+    assert_eq!(
+        Run::from_link(&run.to_link()).unwrap().narration(),
+        narration
+    );
 }

@@ -14,6 +14,8 @@ const MOST: usize = 60_000;
 
 /// A message that flies: when it is where, in milliseconds.
 struct Flight {
+    kind: String,
+    /// Its label, if that is ever shown.
     says: String,
     way: Vec<(f64, String)>,
     /// Whether it is gone in the end.
@@ -75,13 +77,18 @@ fn read(svg: &str) -> Film {
     let moving = tree
         .descendants()
         .filter(|node| class(node).starts_with("f "));
-    let flights = moving.filter_map(|node| {
-        let way = ways[class(&node).strip_prefix("f ")?].clone();
-        (!way.is_empty()).then(|| Flight {
-            says: text(&node),
-            way,
+    let has = |node: &Node, part: &str| node.descendants().any(|it| class(&it) == part);
+    let (markers, labels): (Vec<_>, Vec<_>) = moving.partition(|node| has(node, "sign"));
+    let flights = markers.iter().map(|node| {
+        // A label has the keyframes of its marker.
+        let label = labels.iter().find(|it| class(it) == class(node));
+        let classes = class(&node.first_element_child().unwrap());
+        Flight {
+            kind: classes.split(' ').nth(1).unwrap().to_owned(),
+            says: label.map(text).unwrap_or_default(),
+            way: ways[class(node).strip_prefix("f ").unwrap()].clone(),
             ends: node.attribute("opacity") == Some("0"),
-        })
+        }
     });
     Film {
         duration,
@@ -128,18 +135,16 @@ fn messages_arrive_in_the_order_of_the_run() {
         }
         compared += 1;
         landed.sort_by(|one, other| one.arrives().total_cmp(&other.arrives()));
-        let kind = |flight: &&Flight| flight.says.split(' ').next().unwrap().to_lowercase();
-        let landed: Vec<String> = landed.iter().map(kind).collect();
-        // A marker has no label to tell its kind by.
-        let shown = delivered
-            .iter()
-            .zip(&landed)
-            .map(|(kind, label)| if label.is_empty() { "" } else { kind });
-        assert_eq!(landed, Vec::from_iter(shown), "{id}");
-        assert!(
-            landed.iter().filter(|label| label.is_empty()).count() * 2 < landed.len(),
-            "{id}: {landed:?}"
+        assert_eq!(
+            Vec::from_iter(landed.iter().map(|it| &*it.kind)),
+            delivered,
+            "{id}"
         );
+        for kind in ["prepare", "promise", "accept", "accepted"] {
+            let is_labeled =
+                |it: &&Flight| it.kind == kind && it.says.to_lowercase().starts_with(kind);
+            assert!(landed.iter().any(is_labeled), "{id}: {kind}");
+        }
     }
     assert!(compared >= 2, "{compared}");
 }

@@ -1,11 +1,12 @@
 //! How a program's processes and messages are drawn.
 
 use paxos_sim::base::{Phrase, ProcessId, Token, phrase, shorten};
-use paxos_sim::simulation::{Cluster, Names, Process, Setup};
+use paxos_sim::simulation::{Names, Process, Setup};
 use paxos_view::view::description::{Described, Moment};
 use paxos_view::view::face::Tint;
 use paxos_view::view::node::{Badge, Field, Node};
 use paxos_view::view::style::Style;
+use paxos_view::view::table::Tone;
 
 use crate::protocol::{Message, Programmed};
 
@@ -58,11 +59,14 @@ impl Described for Programmed {
         ]
     }
 
-    fn outcome(cluster: &Cluster<Self>) -> Option<(String, bool)> {
-        let monitor = cluster.observer();
+    fn status(moment: &Moment<Self>) -> Option<(String, Tone)> {
+        let monitor = moment.cluster.observer();
         let violation = monitor.violations.first();
-        let violation = violation.map(|it| (format!("Violated: {}", it.property.name()), true));
+        let violation =
+            violation.map(|it| (format!("Violated: {}", it.property.name()), Tone::Violation));
         let learned = monitor.first.as_ref();
-        violation.or(learned.map(|(_, it)| (format!("Learned: {}", shorten(&it.text, 24)), false)))
+        violation
+            .or(learned
+                .map(|(_, it)| (format!("Learned: {}", shorten(&it.text, 24)), Tone::Chosen)))
     }
 }

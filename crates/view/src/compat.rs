@@ -71,6 +71,7 @@ pub fn flights(
         cluster,
         names: *names,
         viewer: None,
+        key_ballot: None,
     };
     let placement = Placement {
         frame,

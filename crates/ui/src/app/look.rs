@@ -89,6 +89,7 @@ impl<'a> Look<'a> {
             cluster: self.cluster,
             names: self.names,
             viewer: None,
+            key_ballot: None,
         };
         Any::lines(&moment, id, process)
     }

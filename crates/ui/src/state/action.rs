@@ -269,6 +269,8 @@ pub enum NarrateAction {
     Delete(usize),
     /// Replace the run's title.
     SetTitle(String),
+    /// Let exports narrate the run between the notes, or show only the notes.
+    SetCommentary(bool),
     /// Start at the latest event, or at the run's own start again.
     TrimStart(bool),
     /// End at the latest event, or at the run's own end again.

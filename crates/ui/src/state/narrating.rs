@@ -116,6 +116,10 @@ impl Page {
                 narration.title = title;
                 "edit the title".into()
             }
+            NarrateAction::SetCommentary(is_on) => {
+                narration.notes_only = !is_on;
+                "switch the commentary".into()
+            }
             NarrateAction::TrimStart(true) if is_reversed.0 => {
                 return self.notify("The start must come before the end.".into(), false);
             }

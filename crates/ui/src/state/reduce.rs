@@ -203,10 +203,7 @@ impl Page {
                 let run = self.session.borrow().run().id();
                 self.stage.seen_as = id.map(|id| (run, id));
                 // The card would cover the panel.
-                self.stage.selected = self
-                    .stage
-                    .selected
-                    .filter(|_| self.profile().panel.is_none());
+                self.stage.selected = self.stage.selected.filter(|_| !self.profile().has_panel);
             }
         }
     }

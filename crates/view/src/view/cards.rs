@@ -144,6 +144,16 @@ impl Cards {
         })
     }
 
+    /// The label on the top edge of a crashed node.
+    pub(crate) fn down_label(&self, (at, shape): (Point, Shape)) -> Area {
+        let (w, h) = (22.0 * self.scale, 8.0 * self.scale);
+        let at = Point {
+            x: at.x + (shape.half_width() - 1.5 * w).max(0.0),
+            y: at.y - shape.half_height() - h / 4.0,
+        };
+        Area { at, w, h }
+    }
+
     /// All that a node needs for itself, around its centre: its rectangle, and how much further
     /// what is written reaches down.
     fn extent(&self, roles: Roles) -> (f64, f64, f64) {

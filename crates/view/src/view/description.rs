@@ -3,15 +3,16 @@
 use crate::base::{Amnesia, Ballot, Phrase, ProcessId, Value, shorten_name};
 use crate::protocol::Protocol;
 use crate::scenario::About;
-use crate::simulation::{Cluster, Command, Envelope, Fact, Names, Process, Setup};
+use crate::simulation::{Cluster, Command, Envelope, Event, Fact, Names, Process, Setup};
 
 use super::area::Area;
-use super::element::Element;
 use super::floor::Floor;
 use super::frame::Frame;
 use super::geometry::{Point, Shape};
 use super::node::{Countdown, Node};
+use super::profile::Symbol;
 use super::style::{Style, Weight};
+use super::table::{Table, Tone};
 use super::thread::Thread;
 
 /// A cluster at one moment, and from whose point of view it is shown.
@@ -24,6 +25,8 @@ pub struct Moment<'a, P: Protocol> {
     pub names: Names<'a, P>,
     /// The process whose knowledge is shown, if not everything is.
     pub viewer: Option<ProcessId>,
+    /// The ballot of the latest key event, whose quorum is outlined.
+    pub key_ballot: Option<Ballot>,
 }
 
 impl<'a, P: Described> Moment<'a, P> {
@@ -34,6 +37,7 @@ impl<'a, P: Described> Moment<'a, P> {
             cluster,
             names: P::names(setup, cluster).shortened(frame.shown()),
             viewer: None,
+            key_ballot: None,
         }
     }
 
@@ -75,6 +79,21 @@ pub(crate) fn power_switch<P: Protocol>(
         true => (format!("Crash {name}"), Command::Crash { process, amnesia }),
         false => (format!("Restart {name}"), Command::Restart { process }),
     }
+}
+
+/// Follows the events of a run, and builds a table of it.
+pub trait Tabulator<P: Protocol> {
+    /// Takes the next event.
+    fn record(&mut self, _: &Event<P>) {}
+
+    /// Whether the events so far need a table, because cards cannot show them.
+    fn is_needed(&self) -> bool;
+
+    /// The least width of a column, and how many columns a wide picture has.
+    fn columns(&self) -> (f64, usize);
+
+    /// The table after the recorded events, with at most this many columns.
+    fn table(&self, moment: &Moment<P>, most: usize) -> Table;
 }
 
 /// A protocol that describes its nodes, messages and steps. The defaulted methods add optional annotations.
@@ -136,9 +155,9 @@ pub trait Described: Protocol {
         None
     }
 
-    /// The quorum outlines, and the areas that have text.
-    fn floor<'a>(_: &Moment<Self>, placement: Placement<'a>) -> Floor<'a> {
-        Floor::without_quorums(placement.frame, placement.figures)
+    /// The outline of a quorum, and the areas that have text.
+    fn floor<'a>(moment: &Moment<Self>, placement: Placement<'a>) -> Floor<'a> {
+        Floor::without_quorums(moment.cluster, placement.frame, placement.figures)
     }
 
     /// Labeled lines between processes, clear of the `taken` areas.
@@ -146,13 +165,18 @@ pub trait Described: Protocol {
         Vec::new()
     }
 
-    /// The parts of a panel to the right of an exported stage. The page has an HTML table instead.
-    fn panel(_: &Moment<Self>, _: Frame) -> Vec<Element> {
+    /// Builds the table that an export shows with its stage.
+    fn tabulator(_: &Setup) -> Option<Box<dyn Tabulator<Self>>> {
+        None
+    }
+
+    /// The symbols on the stage, with their meanings.
+    fn legend(_: &Setup) -> Vec<(Symbol, &'static str)> {
         Vec::new()
     }
 
-    /// What holds for the whole cluster, and whether that is a violation.
-    fn outcome(_: &Cluster<Self>) -> Option<(String, bool)> {
+    /// What holds for the whole cluster, in a few words.
+    fn status(_: &Moment<Self>) -> Option<(String, Tone)> {
         None
     }
 }

@@ -1,7 +1,7 @@
 //! What is on the floor of the stage at one moment: the quorums that grow there, and what is written.
 
 use crate::base::ProcessId;
-use crate::scenario::About;
+use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Names};
 
 use super::area::Area;
@@ -9,7 +9,7 @@ use super::captions;
 use super::face::round::caption_area;
 use super::frame::Frame;
 use super::geometry::{Point, Shape};
-use super::outlines::{CAPTIONS, Outline, Tag, crack, outlines};
+use super::outlines::{self, CAPTIONS, Outline, OutlineKind, Tag};
 use super::partial_quorums::{PartialQuorum, in_both, partial_quorums};
 use super::protocols::multi::crowns;
 
@@ -32,79 +32,93 @@ pub struct Floor<'a> {
 }
 
 impl<'a> Floor<'a> {
-    /// The floor on which processes stand like this.
+    /// The floor with all quorums. The stage itself outlines only one.
     pub fn new(
         cluster: &Cluster,
         names: &Names,
         frame: Frame,
         figures: &'a [(Point, Shape)],
     ) -> Self {
-        Self::focused(cluster, names, frame, figures, &[])
+        let mut floor = Self::with_quorum(cluster, names, frame, figures, None);
+        if !frame.has_ring() {
+            let all = partial_quorums(cluster);
+            (floor.outlines, floor.tags) =
+                outlines::outlines(names, &all, figures, frame, &floor.taken());
+            floor.written.extend(floor.tags.iter().map(|tag| tag.area));
+            floor.in_both = in_both(cluster, &all);
+            floor.crack = outlines::crack(&all, figures);
+            floor.partial_quorums = all;
+        }
+        floor
     }
 
     /// The floor of a protocol that has no quorums to show.
-    pub(crate) fn without_quorums(frame: Frame, figures: &'a [(Point, Shape)]) -> Self {
+    pub(crate) fn without_quorums<P: Protocol>(
+        cluster: &Cluster<P>,
+        frame: Frame,
+        figures: &'a [(Point, Shape)],
+    ) -> Self {
         let caption = |figure: &(Point, Shape)| match frame.cards() {
             Some(_) => frame.caption(*figure),
             None if frame.has_ring() => Some(caption_area(figure)),
             None => frame.has_captions().then(|| captions_of(figure)),
         };
+        let down = cluster.processes().filter(|(_, process)| !process.up);
+        let down = down.filter_map(|(id, _)| {
+            Some(frame.cards()?.down_label(*figures.get(usize::from(id.0))?))
+        });
         Self {
             figures,
             partial_quorums: Vec::new(),
             in_both: Vec::new(),
-            written: figures.iter().filter_map(caption).collect(),
+            written: figures.iter().filter_map(caption).chain(down).collect(),
             crack: None,
             outlines: Vec::new(),
             tags: Vec::new(),
         }
     }
 
-    /// Like [`Floor::new`], but if a caption has a subject, only quorums within that subject are drawn.
-    #[doc(hidden)]
-    pub fn focused(
+    /// The floor with at most one quorum.
+    pub(crate) fn with_quorum(
         cluster: &Cluster,
         names: &Names,
         frame: Frame,
         figures: &'a [(Point, Shape)],
-        subject: &[About],
+        quorum: Option<PartialQuorum>,
     ) -> Self {
-        // A log has a quorum in every slot, and its table shows them.
-        let mut partial_quorums = match frame.has_ring() {
-            true => Vec::new(),
-            false => partial_quorums(cluster),
-        };
-        let is_subject = |id: &ProcessId| subject.contains(&About::Process(*id));
-        partial_quorums.retain(|its| subject.is_empty() || its.members.iter().all(is_subject));
-        let mut written = Self::without_quorums(frame, figures).written;
-        written.extend(crowns(cluster, figures));
-        let nodes = figures.iter().map(|&figure| Area::around(figure));
-        let taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
-        let (outlines, tags) = outlines(names, &partial_quorums, figures, frame, &taken);
-        // Messages are to keep off these as well.
-        written.extend(tags.iter().map(|tag| tag.area));
-        Self {
-            figures,
-            // The caption's subject is the only emphasis on a process.
-            in_both: match subject {
-                [] => in_both(cluster, &partial_quorums),
-                _ => Vec::new(),
-            },
-            crack: crack(&partial_quorums, figures),
-            partial_quorums,
-            written,
-            outlines,
-            tags,
+        let mut floor = Self::without_quorums(cluster, frame, figures);
+        floor.written.extend(crowns(cluster, figures));
+        if let Some(quorum) = quorum {
+            let kind = match quorum.chosen {
+                false => OutlineKind::Forming,
+                true if quorum.value == cluster.chosen().map(|vote| vote.value) => {
+                    OutlineKind::Chosen
+                }
+                true => OutlineKind::Rival,
+            };
+            let (outline, tag) =
+                outlines::outline(names, (0, &quorum, kind), figures, frame, &floor.taken());
+            floor.written.extend(tag.as_ref().map(|tag| tag.area));
+            floor.outlines.extend(outline);
+            floor.tags.extend(tag);
+            floor.partial_quorums.push(quorum);
         }
+        floor
+    }
+
+    /// The areas of the processes and of all text.
+    pub(crate) fn taken(&self) -> Vec<Area> {
+        let nodes = self.figures.iter().map(|&figure| Area::around(figure));
+        nodes.chain(self.written.iter().copied()).collect()
     }
 }
 
-/// Where the captions of a process are: the first of them, since there is seldom more.
+/// The first two lines below a process. It seldom has more.
 fn captions_of(&(at, shape): &(Point, Shape)) -> Area {
-    let y = at.y + shape.half_height() + CAPTIONS * 0.5;
+    let y = at.y + shape.half_height() + CAPTIONS * 0.8;
     Area {
         at: Point { y, ..at },
         w: captions::CAPTION,
-        h: 9.0,
+        h: captions::LINE,
     }
 }

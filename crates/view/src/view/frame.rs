@@ -188,7 +188,10 @@ impl Frame {
                 cards: Some(cards),
                 ..self
             },
-            None => self,
+            None => Self {
+                area: (start, end),
+                ..self
+            },
         }
     }
 
@@ -250,7 +253,10 @@ impl Frame {
             return Self { view, ..self };
         }
         // As if all were seen: zooming in moves them apart, and `size` multiplies by that.
-        let whole = Self::new(self.width, self.height);
+        let whole = Self {
+            area: self.area,
+            ..Self::new(self.width, self.height)
+        };
         let points: Vec<Point> = places.iter().map(|&place| whole.point(place)).collect();
         // Side by side their outlines must not touch; above each other there are captions.
         let (mut apart, mut bare): (f64, f64) = (1.0, 1.0);

@@ -2,7 +2,7 @@
 //!
 //! The widths are those of DejaVu Sans, which is wider than the other fonts that the page asks for.
 
-use crate::base::{Phrase, Token};
+use crate::base::{Phrase, Token, shorten};
 
 /// The width of a text in letters of this size, in pixels.
 pub fn width(text: &str, size: f64) -> f64 {
@@ -14,7 +14,16 @@ pub fn bold_width(text: &str, size: f64) -> f64 {
     1.15 * width(text, size)
 }
 
-/// The same for a phrase, whose values are bold, and whose ballots have letters that are all of one width.
+/// As much of a text as fits this width in bold letters.
+pub(crate) fn fitting(text: &str, size: f64, room: f64) -> String {
+    let mut shorter = (2..=text.chars().count())
+        .rev()
+        .map(|length| shorten(text, length));
+    let fits = shorter.find(|text| bold_width(text, size) <= room);
+    fits.unwrap_or_else(|| shorten(text, 1))
+}
+
+/// The width of a phrase, whose values are bold, and whose ballots have letters that are all of one width.
 pub fn phrase_width(phrase: &Phrase, size: f64) -> f64 {
     let token = |token: &Token| match token {
         Token::Words(text) => width(text, size),

@@ -8,6 +8,7 @@
 //! | [`wall`] | the wall of a partition: straight if it fits, and otherwise along Voronoi edges |
 //! | [`partial_quorums`], [`outlines`], [`thread`] | quorums that are forming, and the vote that a proposer adopts |
 //! | [`flights`], [`pose`], [`traffic`] | message labels, where paused messages rest, and which moving ones have room for a label |
+//! | `table`, `commentary` | the ballot table and the log as exports draw them; the captions between notes |
 //! | [`diagram`], [`rails`] | the space-time diagram of one run, and of two |
 //! | [`narration`], [`pace`] | what a caption says about the user's changes, and playback speed |
 //! | [`ring`], [`server`] | where Multi-Paxos servers and clients stand, and what is written on them |
@@ -22,6 +23,7 @@ pub mod arrange;
 pub mod barriers;
 pub mod captions;
 pub mod cards;
+pub(crate) mod commentary;
 pub mod counts;
 #[doc(hidden)]
 pub mod description;
@@ -60,6 +62,8 @@ pub mod scene;
 pub mod seats;
 #[doc(hidden)]
 pub mod style;
+#[doc(hidden)]
+pub mod table;
 pub mod terms;
 pub mod thread;
 pub mod time_scale;

@@ -5,14 +5,14 @@ use crate::simulation::Names;
 
 use super::area::Area;
 use super::frame::Frame;
-use super::geometry::{Point, Shape, hull_path, length, within};
+use super::geometry::{Point, Shape, Way, hull_path, length, within};
 use super::letters::width;
 use super::partial_quorums::{PartialQuorum, QuorumKind};
 
-/// Room around the members of a quorum, beyond their shapes; each further one has more of it, so
-/// that two outlines around the same acceptors can be told apart.
-const ROOM: f64 = 11.0;
-const MORE_ROOM: f64 = 5.0;
+/// Room around the members of a quorum, beyond their shapes.
+const ROOM: f64 = 9.0;
+/// Half the width of the band that joins members around a process that is not one.
+const BAND: f64 = 6.0;
 /// A card is so much less at its corners, which are round.
 const CORNER: f64 = 14.0;
 /// An outline keeps so far away from the sides of the stage.
@@ -70,72 +70,91 @@ pub fn outlines(
     let chosen = || all.iter().filter(|quorum| quorum.chosen);
     let first = chosen().next().and_then(|quorum| quorum.value);
     let has_rivals = chosen().any(|quorum| quorum.value != first);
-    let mut drawn = Vec::new();
-    let mut tags: Vec<Tag> = Vec::new();
+    let (mut drawn, mut tags, mut taken) = (Vec::new(), Vec::new(), taken.to_vec());
     for (index, quorum) in all.iter().enumerate() {
-        let members = quorum.members.iter();
-        let members: Vec<(Point, Shape)> = members
-            .map(|&ProcessId(id)| figures[usize::from(id)])
-            .collect();
-        let tag = Tag::new(names, quorum, index);
-        if members.len() > MANY && !quorum.chosen {
-            // No outline could be followed around so many: its proposer carries the count.
-            let at = above_proposer(quorum, figures, tag.area.w, frame);
-            tags.push(tag.clone().at(at));
-        }
-        if members.len() > MANY || members.is_empty() {
-            continue;
-        }
-        let room = ROOM + MORE_ROOM * index as f64;
-        drawn.push(Outline {
-            path: islands(&quorum.members, figures)
-                .iter()
-                .map(|island| around(island, room, frame))
-                .collect(),
-            quorum: index,
-            kind: match quorum.chosen {
-                true if has_rivals => OutlineKind::Rival,
-                true => OutlineKind::Chosen,
-                false => OutlineKind::Forming,
-            },
-        });
-        // The one value that is chosen stands below the stage.
-        if !quorum.chosen || has_rivals {
-            let places = places(&members, room, tag.area.w, frame);
-            // Beside a member of the rival quorum only, it would be taken for that quorum's label.
-            let is_at_member = |at: &Point| {
-                let away = |id: &ProcessId| {
-                    let (center, _) = figures[usize::from(id.0)];
-                    (length(center.x - at.x, center.y - at.y), *id)
-                };
-                let voters = chosen().flat_map(|it| &it.members).map(away);
-                let nearest = voters.min_by(|a, b| a.0.total_cmp(&b.0));
-                !quorum.chosen || nearest.is_some_and(|(_, id)| quorum.members.contains(&id))
-            };
-            let mut tried = places.filter(is_at_member).map(|at| tag.clone().at(at));
-            // Without cards, a member of two chosen quorums has three lines of captions.
-            let has_captions = quorum.chosen && frame.cards().is_none() && frame.has_captions();
-            let caption = |&(at, shape): &(Point, Shape)| Area {
-                at: Point {
-                    y: at.y + shape.half_height() + 0.8 * CAPTIONS,
-                    ..at
-                },
-                w: CAPTIONS,
-                h: 0.8 * CAPTIONS,
-            };
-            let captions = Vec::from_iter(members.iter().filter(|_| has_captions).map(caption));
-            let others = || {
-                taken
-                    .iter()
-                    .chain(&captions)
-                    .chain(tags.iter().map(|tag| &tag.area))
-            };
-            // Where there is no room, its proposer says how many are missing.
-            let free = tried.find(|tag| others().all(|other| tag.area.covers(other) == 0.0));
-            tags.extend(free);
-        }
+        let kind = match quorum.chosen {
+            true if has_rivals => OutlineKind::Rival,
+            true => OutlineKind::Chosen,
+            false => OutlineKind::Forming,
+        };
+        let (outline, tag) = outline(names, (index, quorum, kind), figures, frame, &taken);
+        taken.extend(tag.as_ref().map(|tag| tag.area));
+        drawn.extend(outline);
+        tags.extend(tag);
     }
     (drawn, tags)
+}
+
+/// The outline of one quorum, and its label if that has room. The path's parts overlap, and their union is one shape.
+pub(super) fn outline(
+    names: &Names,
+    (index, quorum, kind): (usize, &PartialQuorum, OutlineKind),
+    figures: &[(Point, Shape)],
+    frame: Frame,
+    taken: &[Area],
+) -> (Option<Outline>, Option<Tag>) {
+    let tag = Tag::new(names, quorum, index);
+    if !(1..=MANY).contains(&quorum.members.len()) {
+        // No outline could be followed around so many: its proposer carries the count.
+        let has_count = !quorum.chosen && !quorum.members.is_empty();
+        let at = has_count.then(|| above_proposer(quorum, figures, tag.area.w, frame));
+        return (None, at.map(|at| tag.at(at)));
+    }
+    let islands = islands(&quorum.members, figures);
+    let members = islands.concat();
+    let others = figures.iter().filter(|figure| !members.contains(figure));
+    let others = Vec::from_iter(others.map(|&figure| Area::around(figure)));
+    let pockets = islands.iter().map(|island| around(island, frame));
+    let bands = (1..islands.len())
+        .map(|next| band(&islands[..next].concat(), &islands[next], &others, frame));
+    let outline = Outline {
+        path: pockets.chain(bands).collect(),
+        quorum: index,
+        kind,
+    };
+    let mut tried = places(&members, tag.area.w, frame).map(|at| tag.clone().at(at));
+    let free = tried.find(|tag| taken.iter().all(|other| tag.area.covers(other) == 0.0));
+    // The status line names the value that is chosen.
+    (Some(outline), free.filter(|_| kind != OutlineKind::Chosen))
+}
+
+/// A band between the nearest members of two groups. It bends as little as it must to pass the `others`.
+fn band(one: &[(Point, Shape)], other: &[(Point, Shape)], others: &[Area], frame: Frame) -> String {
+    let long = |way: &Way| length(way.end.x - way.start.x, way.end.y - way.start.y);
+    let ways = one
+        .iter()
+        .flat_map(|&(start, _)| other.iter().map(move |&(end, _)| Way { start, end }));
+    let Some(straight) = ways.min_by(|a, b| long(a).total_cmp(&long(b))) else {
+        return String::new();
+    };
+    let Way { start, end } = straight;
+    let shifted = |by: f64| {
+        let by = by / long(&straight).max(1.0);
+        let [start, end] = [start, end].map(|at| Point {
+            x: at.x + by * (start.y - end.y),
+            y: at.y + by * (end.x - start.x),
+        });
+        Way { start, end }
+    };
+    let is_clear = |way: &Way| {
+        (0..=16).all(|step| {
+            let at = way.at(f64::from(step) / 16.0);
+            let area = Area {
+                at,
+                w: BAND,
+                h: BAND,
+            };
+            area.is_inside((frame.width, frame.height))
+                && others
+                    .iter()
+                    .all(|other| area.grown(5.0).covers(other) == 0.0)
+        })
+    };
+    let offsets = (0..32).flat_map(|step| [BAND, -BAND].map(|by| by * f64::from(step)));
+    let middle = offsets.map(shifted).find(is_clear).unwrap_or(straight);
+    let corners = [start, middle.start, middle.end, end];
+    let legs = corners.windows(2).filter(|leg| leg[0] != leg[1]);
+    legs.map(|leg| hull_path(leg, BAND)).collect()
 }
 
 impl Tag {
@@ -222,8 +241,8 @@ fn is_outside(other: &Area, hull: &[Area]) -> bool {
         .any(|slope| separates((1.0, slope)) || separates((slope, 1.0)))
 }
 
-/// The outline around these nodes, with so much room.
-fn around(members: &[(Point, Shape)], room: f64, frame: Frame) -> String {
+/// The outline around these nodes.
+fn around(members: &[(Point, Shape)], frame: Frame) -> String {
     let cards = frame.cards().is_some();
     let below = match frame.has_captions() && !cards {
         true => CAPTIONS,
@@ -249,7 +268,7 @@ fn around(members: &[(Point, Shape)], room: f64, frame: Frame) -> String {
             .map(|(_, shape)| shape.half_height())
             .fold(0.0, f64::max),
     };
-    let radius = radius + room;
+    let radius = radius + ROOM;
     // On a narrow stage the cards reach its edges, and the line would run outside.
     let inside = |at: &Point| Point {
         x: within(at.x, radius + EDGE, frame.width - radius - EDGE),
@@ -261,23 +280,18 @@ fn around(members: &[(Point, Shape)], room: f64, frame: Frame) -> String {
 
 /// Where something can be written at an outline: above its highest member or below its lowest, or
 /// beside that.
-fn places(
-    members: &[(Point, Shape)],
-    room: f64,
-    half: f64,
-    frame: Frame,
-) -> impl Iterator<Item = Point> {
+fn places(members: &[(Point, Shape)], half: f64, frame: Frame) -> impl Iterator<Item = Point> {
     let by_height = |a: &&(Point, Shape), b: &&(Point, Shape)| a.0.y.total_cmp(&b.0.y);
     let top = members.iter().min_by(by_height).copied();
     let bottom = members.iter().max_by(by_height).copied();
     let captions = match frame.has_captions() && frame.cards().is_none() {
-        true => CAPTIONS + HALF_HEIGHT,
+        true => CAPTIONS + 1.5 * HALF_HEIGHT,
         false => 0.0,
     };
     let (width, height) = (frame.width, frame.height);
     let ends = [
-        top.map(|(at, shape)| (at, -shape.half_height() - room)),
-        bottom.map(|(at, shape)| (at, shape.half_height() + room + captions)),
+        top.map(|(at, shape)| (at, -shape.half_height() - ROOM - 1.0)),
+        bottom.map(|(at, shape)| (at, shape.half_height() + ROOM + 1.0 + captions)),
     ];
     ends.into_iter().flatten().flat_map(move |(at, beyond)| {
         [0.0, 0.8, -0.8, 1.6, -1.6].map(|aside| Point {

@@ -19,8 +19,8 @@ pub struct Profile {
     pub example: &'static str,
     /// How processes are arranged until the user moves them.
     pub arrangement: Arrangement,
-    /// The width of the panel beside an exported stage, if the protocol has one.
-    pub panel: Option<f64>,
+    /// Whether the page shows a table beside the stage.
+    pub has_panel: bool,
     /// The kinds of process that the user can add.
     pub palette: &'static [(Roles, &'static str)],
     /// What the user types for a process to propose.

@@ -16,6 +16,10 @@ pub fn write(out: &mut Writer, narration: &Narration) {
         out.text(&note.text);
         out.list(note.about.iter(), write_subject);
     });
+    // Older links end here, and so does one without this flag.
+    if narration.notes_only {
+        out.byte(1);
+    }
 }
 
 pub fn read(from: &mut Reader) -> Narration {
@@ -29,6 +33,8 @@ pub fn read(from: &mut Reader) -> Narration {
             text: from.text().into(),
             about: from.list(read_subject),
         }),
+        notes_only: from.has_more()
+            && (from.flag() || from.is_wrong("narration has unknown flags")),
     }
 }
 

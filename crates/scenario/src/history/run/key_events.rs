@@ -1,5 +1,6 @@
 //! A run without notes narrates itself from its key events.
 
+use crate::base::Ballot;
 use crate::protocol::{Milestone, Protocol};
 use crate::simulation::{Fact, LossReason, Names};
 
@@ -8,6 +9,8 @@ use super::Run;
 
 /// A run stops at no more key events than this. The least important ones go first.
 const MOST: usize = 24;
+/// How many events back the latest key event is looked for.
+const RECENT: usize = 2_000;
 
 /// Why an event is worth a stop, from the least important reason to the most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,6 +69,35 @@ pub(super) fn sentence<P: Protocol>(names: &Names<P>, fact: &Fact<P>) -> String 
 }
 
 impl<P: Protocol> Run<P> {
+    /// The ballot of the latest key event that has one.
+    #[doc(hidden)]
+    pub fn key_ballot(&self) -> Option<Ballot> {
+        let recent = self.events().iter().rev().take(RECENT);
+        let mut key_events = recent.filter(|event| importance(&event.fact).is_some());
+        key_events.find_map(|event| match &event.fact {
+            Fact::Chosen { vote, .. } => Some(vote.ballot),
+            Fact::Step { step, .. } => P::summary(step).ballot,
+            _ => None,
+        })
+    }
+
+    /// A caption for the events after the first `steps` steps: the latest key event, or else the first notable event.
+    #[doc(hidden)]
+    pub fn caption_since(
+        &self,
+        steps: u64,
+        names: &Names<P>,
+        is_notable: &dyn Fn(&Fact<P>) -> bool,
+    ) -> Option<String> {
+        let events = self.events();
+        let start = self.line.events_at(steps);
+        let events = events.range(start.max(events.len().saturating_sub(RECENT))..usize::MAX);
+        let mut facts = events.iter().map(|event| &event.fact);
+        let key_event = facts.rfind(|fact| importance(fact).is_some());
+        let fact = key_event.or_else(|| events.iter().map(|it| &it.fact).find(|it| is_notable(it)));
+        fact.map(|fact| sentence(names, fact))
+    }
+
     /// Returns `stops` with a stop at each recorded key event of its shown part.
     #[doc(hidden)]
     pub fn with_key_events(&self, mut stops: Stops, names: &Names<P>) -> Stops {

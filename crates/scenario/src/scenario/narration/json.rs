@@ -33,6 +33,9 @@ impl Narration {
         }
         write_anchor(out, "start", self.start.as_ref());
         write_anchor(out, "end", self.end.as_ref());
+        if self.notes_only {
+            out.raw("commentary", false);
+        }
         out.lines("notes", &self.notes, |out, note| {
             write_anchor(out, "on", note.event.as_ref());
             if !note.title.is_empty() {
@@ -63,12 +66,14 @@ fn write_anchor(out: &mut Out, name: &str, anchor: Option<&Anchor>) {
 }
 
 fn read(field: &Field) -> Read<Narration> {
-    let narration = field.object(&["title", "start", "end", "notes"])?;
+    let narration = field.object(&["title", "start", "end", "commentary", "notes"])?;
+    let commentary = narration.get("commentary").map(|it| it.bool());
     Ok(Narration {
         title: text(&narration, "title", limits::TITLE)?,
         notes: list(&narration, "notes", limits::NOTES, note)?,
         start: anchor(&narration, "start")?,
         end: anchor(&narration, "end")?,
+        notes_only: commentary.transpose()? == Some(false),
     })
 }
 

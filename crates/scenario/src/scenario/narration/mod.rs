@@ -23,6 +23,8 @@ pub struct Narration {
     pub start: Option<Anchor>,
     /// The last event that is shown, if the end is trimmed.
     pub end: Option<Anchor>,
+    /// Whether an export shows only the notes. Otherwise the run narrates itself between them.
+    pub notes_only: bool,
 }
 
 /// A note that is read when its event happens.

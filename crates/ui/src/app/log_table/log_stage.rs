@@ -30,7 +30,7 @@ pub fn stage_of(
         dispatch: dispatch.clone(),
         svg: svg.clone(),
     };
-    match page.profile().panel.is_some() {
+    match page.profile().has_panel {
         true => html! { <LogStage ..props /> },
         false => html! { <Stage ..props /> },
     }

@@ -35,6 +35,13 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
         let dispatch = dispatch.clone();
         on_typed(move |title| dispatch.dispatch(Action::Narrate(NarrateAction::SetTitle(title))))
     };
+    let onchange = {
+        let (dispatch, action) = (
+            dispatch.clone(),
+            NarrateAction::SetCommentary(narration.notes_only),
+        );
+        Callback::from(move |_: Event| dispatch.dispatch(Action::Narrate(action.clone())))
+    };
     let trim = |names, anchor, moment, action| trim(run, dispatch, names, (anchor, moment), action);
     html! {
         <section class="card inspector narration" aria-labelledby="narration-title">
@@ -59,6 +66,10 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
                 <p>{ "Without notes, the key events narrate this run. Go to a moment and choose Add note." }</p>
             } else {
                 <ol>{ for order.into_iter().map(|index| note(page, run, dispatch, index)) }</ol>
+                <label class="check">
+                    <input type="checkbox" checked={!narration.notes_only} {onchange} />
+                    <span>{ "Narrate between my notes in exports" }</span>
+                </label>
             }
         </section>
     }

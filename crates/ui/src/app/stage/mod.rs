@@ -82,7 +82,7 @@ pub fn Stage(props: &StageProps) -> Html {
         known.as_ref().unwrap_or(run.cluster()),
     );
     let mut moment = Moment::new(setup, cluster, frame);
-    moment.viewer = seen_as;
+    (moment.viewer, moment.key_ballot) = (seen_as, run.key_ballot());
     if let Some((id, place)) = drag.dragged(run.id()) {
         layout.drag(id, place);
     }

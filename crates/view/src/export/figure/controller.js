@@ -17,31 +17,42 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   const duration = Number(host.getAttribute('data-duration'));
   const reduced = matchMedia('(prefers-reduced-motion:reduce)');
 
+  /** @type {(item: Element) => HTMLElement} */
+  const captionOf = item => {
+    const caption = document.createElement('p');
+    caption.dir = 'auto';
+    caption.setAttribute('aria-hidden', 'true');
+    caption.append(...item.cloneNode(true).childNodes);
+    return caption;
+  };
   // At each stop, the caption appears at `from`, and the picture stands still from `rest` to `until`.
   const stops = [...host.querySelectorAll('li')].map(item => {
     const [from, rest, until] = String(item.dataset.times).split(' ').map(Number);
-    const caption = document.createElement('p');
-    caption.dir = 'auto';
-    caption.append(...item.cloneNode(true).childNodes);
     const tick = document.createElement('i');
     tick.style.left = `calc(6px + (100% - 16px) * ${rest / duration})`;
     slider.before(tick);
-    return { from, rest, until, caption };
+    return { from, rest, until, caption: captionOf(item) };
   });
-  captions.replaceChildren(...stops.map(stop => stop.caption));
+  // Between the stops, the run narrates itself.
+  const remarks = all('[data-from]').map(item => ({ from: Number(item.dataset.from), caption: captionOf(item) }));
+  const lines = [...stops, ...remarks].sort((one, other) => one.from - other.from);
+  captions.replaceChildren(...lines.map(line => line.caption));
 
   // While the figure plays, it was at `time` when the clock showed `since`, and it pauses at `goal`.
   let time = 0, since = 0, goal = 0, timer = 0, isVisible = false, hasStarted = false;
+  /** @type {typeof lines[number] | undefined} */
+  let current;
   const now = () => since ? Math.min(goal, time + performance.now() - since) : time;
   /** @type {(at: number) => number} */
   const stopAt = at => stops.filter(stop => at >= stop.from).length - 1;
   /** @type {(at: number) => number} */
   const restAfter = at => stops.find(stop => stop.rest > at)?.rest ?? duration;
 
+  // With reduced motion, the picture jumps from stop to stop.
+  const shown = () => !since || !reduced.matches || now() >= duration ? now() : stops[stopAt(now())]?.rest ?? 0;
+
   const pose = () => {
-    // With reduced motion, the picture jumps from stop to stop.
-    const moves = since ? !reduced.matches : false;
-    const at = !since || moves || now() >= duration ? now() : stops[stopAt(now())]?.rest ?? 0;
+    const moves = since ? !reduced.matches : false, at = shown();
     for (const animation of root.getAnimations()) {
       if (moves) animation.play();
       else animation.pause();
@@ -54,13 +65,17 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
     slider.value = at;
     back.setAttribute('aria-disabled', !at);
     next.setAttribute('aria-disabled', at >= duration);
-    // A caption is about its own moment, so it fades once the run has moved on.
-    captions.classList.toggle('gone', stops[index + 1] ? at > stops[index]?.until + 2500 : false);
+    const picture = shown(), line = lines.filter(({ from }) => picture >= from).pop();
+    if (line !== current) {
+      current?.caption.setAttribute('aria-hidden', 'true');
+      line?.caption.removeAttribute('aria-hidden');
+      current = line;
+    }
+    // A note is about its own moment, so it fades if nothing replaces it after the run has moved on.
+    captions.classList.toggle('gone', line === stops[index] ? at > (stops[index + 1] ? stops[index]?.until + 2500 : duration) : false);
     if (count.textContent === label) return;
     count.textContent = label;
     slider.setAttribute('aria-valuetext', index === -1 ? 'Start' : `Note ${index + 1} of ${stops.length}`);
-    for (const { caption } of stops) caption.setAttribute('aria-hidden', 'true');
-    stops[index]?.caption.removeAttribute('aria-hidden');
     if (reduced.matches) pose();
   };
 

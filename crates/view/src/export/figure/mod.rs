@@ -11,16 +11,16 @@ use crate::history::{LINK_LIMIT, Run};
 use crate::scenario::{Played, Scenario, built_in};
 use crate::view::description::Described;
 
-use super::film::{DARK, STYLE, Script, Shot, Size, TIMING, animate};
+use super::film::{BEGINS, DARK, STYLE, Script, Shot, Size, animate};
 use super::format::{ExportError, ExportFile};
 use super::markup::escape;
 use super::names::{put, stem_of};
 use super::style::{BASE, BASE_DARK};
 
 /// The stage in a blog's column and on a phone. The style sheet shows one of them.
-const LAYOUTS: [(&str, Size); 2] = [
-    ("wide", Size::beside(680.0, 340.0)),
-    ("narrow", Size::stacked(350.0, 400.0)),
+pub(super) const LAYOUTS: [(&str, Size); 2] = [
+    ("wide", Size::beside(680.0, 392.0)),
+    ("narrow", Size::stacked(350.0, 448.0)),
 ];
 
 const CONTROLS: &str = "<div class=\"bar\" role=\"group\" aria-label=\"Playback\" hidden>\
@@ -46,14 +46,8 @@ pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, E
         Some(Err(why)) => (String::new(), Some(why.to_owned())),
         None => Default::default(),
     };
-    let (text, first_caption) = html(&script, played.title(), &link);
-    let silence = first_caption / 1_000;
-    let silence = (silence >= 10).then(|| {
-        format!(
-            "the first caption appears after {silence} seconds, so trim the start or add a note"
-        )
-    });
-    let note = [script.warning(), silence, note]
+    let text = html(&script, played.title(), &link);
+    let note = [script.warning(), note]
         .into_iter()
         .flatten()
         .reduce(|one, other| format!("{one}; {other}"));
@@ -80,7 +74,7 @@ pub fn figure_of_program<P: Described>(
             text(url)
         )
     });
-    let (file, _) = html(
+    let file = html(
         &Script::of_run("html", run)?,
         run.title(),
         &link.unwrap_or_default(),
@@ -97,13 +91,19 @@ pub fn figure_of_program<P: Described>(
     ))
 }
 
-/// The figure's file, and when its first caption appears, in milliseconds.
-fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> (String, u32) {
+/// The figure's file.
+fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
+    // Without commentary, the opening stays until the first note.
+    let stays = script.run.narration().is_some_and(|it| it.notes_only) && !title.trim().is_empty();
+    let opening = [String::new(), if stays { title } else { BEGINS }.into()];
     let title = text(title);
     let (mut stages, mut keyframes, mut shot) = (String::new(), Vec::new(), Shot::default());
     for (class, size) in LAYOUTS {
-        shot = script.shoot(size, 0);
-        let ((width, height), body) = (shot.size, animate(&shot, &mut keyframes));
+        shot = script.shoot(size, opening.clone(), 0);
+        let ((width, height), body) = (
+            shot.size,
+            animate(&shot.pieces, shot.duration, &mut keyframes),
+        );
         let _ = write!(
             stages,
             "<svg class=\"{class}\" viewBox=\"0 0 {width} {height}\" role=\"img\" \
@@ -112,7 +112,7 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> (String, u
     }
     let duration = shot.duration;
     let mut style = format!(
-        "{BASE}{STYLE}{}.live .f{{animation-duration:{duration}ms;animation-timing-function:{TIMING}}}",
+        "{BASE}{STYLE}{}.live .f,.live .s{{animation-duration:{duration}ms}}",
         compact(include_str!("figure.css"))
     );
     for (name, keys) in keyframes.iter().enumerate() {
@@ -136,6 +136,10 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> (String, u
         }
         put(&mut captions, &[&says, "</li>"]);
     }
+    let mut remarks = String::new();
+    for (from, [_, says]) in &shot.remarks {
+        let _ = write!(remarks, "<span data-from=\"{from}\">{}</span>", text(says));
+    }
     let (dark, controller) = (
         compact(include_str!("dark.css")),
         compact(include_str!("controller.js")),
@@ -144,16 +148,15 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> (String, u
         "<div class=\"paxos-figure\" data-duration=\"{duration}\"><template shadowrootmode=\"open\">\
          <style>{style}</style><style media=\"(prefers-color-scheme:dark)\">{BASE_DARK}{DARK}{dark}</style>\
          <section aria-label=\"{title}\"><header><slot name=\"title\"></slot>{link}</header>{stages}\
-         <div class=\"captions\"><slot></slot></div>{CONTROLS}</section></template>\
+         <div class=\"captions\"><slot></slot></div><span hidden>{remarks}</span>{CONTROLS}</section></template>\
          <b slot=\"title\" dir=\"auto\">{title}</b><ol>{captions}</ol><script>{controller}</script></div>"
     );
     // Markdown leaves a line alone that starts with `<div`. Hugo's parser knows only an uppercase DOCTYPE.
-    let file = format!(
+    format!(
         "<!DOCTYPE html><html lang=\"en\"><meta charset=\"utf-8\">\
          <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>{title}</title>\n{}\n",
         html.replace('\n', "")
-    );
-    (file, shot.cues.first().map_or(0, |cue| cue.from))
+    )
 }
 
 /// A user's text as HTML. Hugo and Jekyll would treat some uses of `{` as commands.

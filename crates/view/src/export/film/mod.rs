@@ -1,14 +1,20 @@
 //! A run as a moving picture: the stage on which messages fly, what is said of it, and how far it has got.
 //!
 //! It is one drawing that moves by itself, or a still one of each of its instants, which a browser makes a video of:
-//! both are made of the same [`Piece`]s.
+//! both are made of the same [`Piece`](piece::Piece)s.
 
 mod caption;
+mod footer;
+mod keyframes;
+mod labels;
 mod piece;
 mod script;
 mod shooting;
 mod stage;
 mod style;
+mod table;
+#[cfg(test)]
+mod tests;
 
 use std::fmt::Write as _;
 
@@ -17,16 +23,15 @@ use crate::history::{Caption, Run};
 use crate::scenario::{Played, reading};
 use crate::simulation::visible;
 use crate::view::description::Described;
-use crate::view::geometry::px;
 
 use super::format::ExportError;
 use super::markup::escape;
-use super::names::put;
 use super::style::{BASE, BASE_DARK};
 use super::told::told;
-use piece::{FADE, Piece, Track};
+use piece::Timeline;
+use stage::Part;
 
-pub(super) use piece::TIMING;
+pub(super) use keyframes::animate;
 pub(super) use script::Script;
 pub(super) use shooting::Shot;
 pub(super) use stage::Size;
@@ -43,6 +48,8 @@ const MARGIN: f64 = 24.0;
 /// The size of the stage, and where captions begin and how wide they are.
 const SIZE: Size = Size::beside(WIDTH as f64, STAGE);
 const BELOW: ((f64, f64), f64) = ((MARGIN, STAGE + 32.0), WIDTH as f64 - 2.0 * MARGIN);
+/// The first caption of a run that has no title and does not start with a note.
+pub(super) const BEGINS: &str = "The run begins.";
 const DESCRIPTION: &str = "An animation of the run's processes and their messages.";
 
 /// How often the line of time grows in still drawings, in milliseconds.
@@ -90,13 +97,13 @@ impl Film {
     }
 
     fn of_script<P: Described>(script: &Script<P>, title: &str, description: String) -> Self {
-        let opening = [title.to_owned(), String::new()];
-        let lead = match script.opens_with_caption() {
-            true => 0,
-            false => reading(&opening).as_millis() as u32,
+        let opening = match title.trim() {
+            "" => [String::new(), BEGINS.into()],
+            _ => [title.to_owned(), String::new()],
         };
-        let mut shot = script.shoot(SIZE, lead);
-        write_below(&mut shot, (&opening, lead), &script.stops.captions);
+        let lead = reading(&opening).as_millis() as u32;
+        let mut shot = script.shoot(SIZE, opening, lead);
+        write_below(&mut shot, &script.stops.captions);
         Self {
             title: visible(title),
             description,
@@ -118,10 +125,10 @@ impl Film {
     #[inline(never)]
     pub fn animated(&self) -> String {
         let mut moves = Vec::new();
-        let body = animate(&self.shot, &mut moves);
+        let body = animate(&self.shot.pieces, self.shot.duration, &mut moves);
         let seconds = hundredths(f64::from(self.shot.duration) / 1_000.0);
         let mut rules = format!(
-            ".f,.past{{animation:{seconds}s {TIMING} infinite}}.past{{animation-name:past;animation-timing-function:linear}}\n\
+            ".f,.s,.past{{animation:{seconds}s linear infinite}}.s{{animation-timing-function:step-end}}.past{{animation-name:past}}\n\
              @keyframes past{{0%{{transform:scaleX(0)}}}}\n"
         );
         for (name, keys) in moves.iter().enumerate() {
@@ -140,21 +147,7 @@ impl Film {
     /// What is seen at this time, in milliseconds, as a drawing in light colours.
     #[inline(never)]
     pub fn still(&self, at: u32) -> String {
-        let mut body = String::new();
-        for piece in &self.shot.pieces {
-            let opacity = piece.opacity(at);
-            if opacity <= 0.0 {
-                continue;
-            }
-            body.push_str("<g");
-            if opacity < 1.0 {
-                let _ = write!(body, " opacity=\"{}\"", hundredths(opacity));
-            }
-            if let Some(place) = piece.place(at) {
-                let _ = write!(body, " transform=\"translate({place})\"");
-            }
-            let _ = writeln!(body, ">{}</g>", piece.markup);
-        }
+        let body = frame(&self.shot, at);
         // In steps: while nothing else moves, many instants look alike, and are drawn once.
         let past = f64::from(at - at % TICK) / f64::from(self.shot.duration);
         self.drawing(STYLE, &body, past.min(1.0))
@@ -177,123 +170,48 @@ impl Film {
     }
 }
 
-/// Adds the captions and the outcome below the stage. The title is read during the lead, if there is one.
-fn write_below(shot: &mut Shot, (opening, lead): (&Caption, u32), captions: &[Caption]) {
-    let [mut told, mut state] = [(); 2].map(|()| Track {
-        waits: FADE,
-        ..Track::default()
-    });
-    let ((x, y), room) = BELOW;
-    let cues = shot
-        .cues
-        .iter()
-        .map(|cue| (&captions[cue.note], cue.from, cue.until));
-    for (caption, from, until) in (lead > 0)
-        .then_some((opening, 0, lead))
-        .into_iter()
-        .chain(cues)
-    {
-        let pages = caption::pages(caption, (x, y), room);
-        let each = (until - from) / pages.len().max(1) as u32;
-        told.show(from, pages.first().cloned().unwrap_or_default());
-        for (index, page) in (0..).zip(pages).skip(1) {
-            told.show(from + index * each, page);
-        }
-    }
-    for (at, outcome) in &shot.outcomes {
-        let markup = outcome.as_ref().map(|(says, is_violation)| {
-            let class = if *is_violation { "bad" } else { "gives-way" };
-            let (x, y, says) = (hundredths(x + room), hundredths(y), escape(says));
-            format!(
-                "<text class=\"outcome {class}\" x=\"{x}\" y=\"{y}\" font-size=\"15\">{says}</text>"
-            )
-        });
-        state.show(*at, markup.unwrap_or_default());
-    }
-    shot.pieces
-        .extend(told.pieces.into_iter().chain(state.pieces));
-}
-
-/// The markup of a shot. A piece that changes has the class `k<n>`, where `moves[n]` has its keyframes.
-#[inline(never)]
-pub(super) fn animate(shot: &Shot, moves: &mut Vec<String>) -> String {
+/// The markup of what a shot shows at this time.
+fn frame(shot: &Shot, at: u32) -> String {
     let mut body = String::new();
     for piece in &shot.pieces {
-        let keys = keys(piece, shot.duration);
-        if keys.is_empty() {
-            body += &piece.markup;
-            body.push('\n');
+        let opacity = piece.opacity(at);
+        if opacity <= 0.0 {
             continue;
         }
-        let known = moves.iter().position(|known| *known == keys);
-        let name = known.unwrap_or_else(|| {
-            moves.push(keys);
-            moves.len() - 1
-        });
-        let _ = write!(body, "<g class=\"f k{name}\"");
-        if !piece.stays() {
-            body.push_str(" opacity=\"0\"");
+        body.push_str("<g");
+        if opacity < 1.0 {
+            let _ = write!(body, " opacity=\"{}\"", hundredths(opacity));
         }
-        if let Some((_, place)) = piece.way.last() {
-            let _ = write!(body, " transform=\"translate({place})\"");
+        if let Some(trip) = &piece.trip {
+            let _ = write!(body, " transform=\"translate({})\"", trip.place(at));
         }
         let _ = writeln!(body, ">{}</g>", piece.markup);
     }
     body
 }
 
-/// The key frames of a piece, in a film of this length; none if it never changes.
-#[inline(never)]
-fn keys(piece: &Piece, duration: u32) -> String {
-    // To thousandths of a hundredth: of a minute that is less than a frame.
-    let parts = |at: u32| u64::from(at.min(duration)) * 100_000 / u64::from(duration.max(1));
-    let mut keys: Vec<(u64, String)> = Vec::new();
-    let mut add = |at: u32, what: &str| {
-        let at = parts(at);
-        let index = keys.partition_point(|(other, _)| *other < at);
-        match keys.get_mut(index).filter(|(other, _)| *other == at) {
-            Some((_, known)) => put(known, &[";", what]),
-            None => keys.insert(index, (at, what.to_owned())),
+/// Adds the captions below the stage. A long one is shown in pages.
+fn write_below(shot: &mut Shot, captions: &[Caption]) {
+    let cues = shot
+        .cues
+        .iter()
+        .map(|cue| (cue.from, cue.until, &captions[cue.note]));
+    let mut all = Vec::from_iter(cues);
+    for (from, caption) in &shot.remarks {
+        let index = all.partition_point(|(other, ..)| other < from);
+        all.insert(index, (*from, shot.duration, caption));
+    }
+    let (mut timeline, (corner, room)) = (Timeline::new(), BELOW);
+    for (index, &(from, until, caption)) in all.iter().enumerate() {
+        let until = all
+            .get(index + 1)
+            .map_or(until, |(next, ..)| until.min(*next));
+        let pages = caption::pages(caption, corner, room);
+        let each = (until - from) / pages.len().max(1) as u32;
+        for (index, page) in (0..).zip(pages) {
+            timeline.show(from + index * each, vec![(Part::Annotation, page)]);
         }
-    };
-    let mut opacity = |at, is_seen| add(at, if is_seen { "opacity:1" } else { "opacity:0" });
-    if piece.from > 0 {
-        // It is there at the end, and so it would be from the beginning on.
-        if piece.stays() {
-            opacity(0, false);
-        }
-        opacity(piece.from, false);
-        opacity(piece.from + FADE, true);
-    } else if !piece.stays() {
-        opacity(0, true);
     }
-    if !piece.stays() {
-        opacity(piece.to, true);
-        opacity(piece.to + FADE, false);
-    }
-    for (at, place) in &piece.way {
-        let (x, y) = (px(place.x), px(place.y));
-        add(
-            *at,
-            &["transform:translate(", &x, "px,", &y, "px)"].concat(),
-        );
-    }
-    let mut rule = String::new();
-    for (at, what) in keys {
-        let fraction = format!("{:03}", at % 1_000);
-        let whole = (at / 1_000).to_string();
-        let dot = if at % 1_000 == 0 { "" } else { "." };
-        put(
-            &mut rule,
-            &[
-                &whole,
-                dot,
-                fraction.trim_end_matches('0'),
-                "%{",
-                &what,
-                "}",
-            ],
-        );
-    }
-    rule
+    shot.pieces
+        .extend(timeline.pieces().map(|(_, piece)| piece));
 }

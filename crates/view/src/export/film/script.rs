@@ -5,9 +5,10 @@ use std::sync::Arc;
 use crate::base::shorten;
 use crate::export::format::ExportError;
 use crate::export::names::put;
-use crate::history::{Run, Stops};
+use crate::history::{Caption, Run, Stops};
 use crate::protocol::Any;
 use crate::scenario::{Played, ScenarioError, When};
+use crate::view::commentary::commentary;
 use crate::view::description::Described;
 
 use super::shooting::{Shooting, Shot};
@@ -70,9 +71,14 @@ impl<P: Described> Script<P> {
         Ok(Self { run, stops })
     }
 
-    /// Follows the run on a stage of this size, after a still `lead` in milliseconds.
-    pub fn shoot(&self, size: Size, lead: u32) -> Shot {
-        let mut shooting = Shooting::new(self.run.scenario(), size, lead);
+    /// Follows the run on a stage of this size. Unless it starts with a note, the `opening` caption comes first, and
+    /// the picture stands still for `lead` milliseconds.
+    pub fn shoot(&self, size: Size, opening: Caption, lead: u32) -> Shot {
+        let has_opening = !self.opens_with_caption();
+        let mut shooting = Shooting::new(&self.run, size, if has_opening { lead } else { 0 });
+        if has_opening {
+            shooting.remark(opening);
+        }
         let (mut replay, end) = (self.run.clone(), self.run.cursor().steps);
         replay.seek_to(self.stops.start.unwrap_or_default());
         let (mut beats, mut events) = (&self.stops.story.beats[..], Vec::new());
@@ -80,7 +86,10 @@ impl<P: Described> Script<P> {
             let steps = replay.cursor().steps;
             let due;
             (due, beats) = beats.split_at(beats.partition_point(|beat| beat.steps <= steps));
-            shooting.see(replay.cluster(), &events, due);
+            shooting.see(&replay, &events, due);
+            if let Some(text) = commentary(&replay, &self.stops) {
+                shooting.remark([String::new(), text]);
+            }
             if steps >= end || !replay.step() {
                 return shooting.end();
             }
@@ -103,7 +112,7 @@ impl<P: Described> Script<P> {
     }
 
     /// Whether a caption is read before anything moves.
-    pub fn opens_with_caption(&self) -> bool {
+    fn opens_with_caption(&self) -> bool {
         let first = self.stops.story.beats.first();
         first.is_some_and(|beat| beat.steps == self.stops.start.unwrap_or_default().steps)
     }

@@ -3,19 +3,19 @@
 //! The order of events decides, not their milliseconds: a message that takes a minute flies as long as one that takes
 //! none, nobody waits where nothing happens, and a run whose every act is one tick is told like any other.
 
-use std::collections::BTreeMap;
-
-use crate::scenario::{Beat, Scenario};
-use crate::simulation::{Cluster, Event, Fact, LossReason, MessageId};
+use crate::base::ProcessId;
+use crate::history::{Caption, Run};
+use crate::scenario::Beat;
+use crate::simulation::{Cluster, Event, Fact, LossReason, MessageId, Setup};
 use crate::view::area::Area;
 use crate::view::description::Described;
 use crate::view::flights::Flight;
 use crate::view::geometry::{Point, Way};
-use crate::view::pose::SIGN;
 use crate::view::scene::Layer;
 use crate::view::style::Style;
 
-use super::piece::{FADE, Piece, Track};
+use super::labels::{Candidate, Surroundings, labels};
+use super::piece::{FADE, FOREVER, Piece, Timeline, Trip};
 use super::stage::{Part, Size, Stage, message};
 
 /// How long a message flies at least, in milliseconds of the film.
@@ -36,13 +36,14 @@ const HOLD: u32 = 900;
 const CROSS: u32 = 900;
 /// How long the end can be looked at.
 const REST: u32 = 3_500;
+/// How long a remark stays before another one replaces it.
+const REMARK: u32 = 1_500;
 
 /// A message on its way.
 struct Aloft {
     id: MessageId,
-    markup: String,
-    /// Half of its width and height.
-    half: (f64, f64),
+    marker: String,
+    label: Option<Candidate>,
     way: Way,
     /// Where it can be read.
     pose: Point,
@@ -62,7 +63,7 @@ impl Aloft {
 
     /// All of its way, now that it ends at this time and place.
     #[inline(never)]
-    fn land(mut self, at: u32, end: Point) -> Piece {
+    fn land(&mut self, at: u32, end: Point) -> Trip {
         if self.stops.is_empty() && at - self.since > LONGEST {
             self.stops.push((self.since + HALF, at - HALF, self.pose));
         }
@@ -74,12 +75,7 @@ impl Aloft {
         }
         way.push((at, end));
         way.dedup();
-        Piece {
-            markup: self.markup,
-            from: self.since,
-            to: at,
-            way,
-        }
+        Trip { way, end: at }
     }
 
     #[inline(never)]
@@ -120,9 +116,9 @@ pub struct Shot {
     pub pieces: Vec<Piece>,
     /// The captions.
     pub cues: Vec<Cue>,
-    /// Each change of what holds for the whole cluster: when, what, and whether it is a violation.
-    pub outcomes: Vec<(u32, Option<(String, bool)>)>,
-    /// The width and height of the stage with its panel.
+    /// The captions before and between those, each with its start.
+    pub remarks: Vec<(u32, Caption)>,
+    /// The width and height of the picture.
     pub size: (f64, f64),
     /// How long it takes, in milliseconds.
     pub duration: u32,
@@ -130,79 +126,84 @@ pub struct Shot {
 
 /// A run while it is followed.
 pub struct Shooting<'a, P: Described> {
-    scenario: &'a Scenario,
+    setup: &'a Setup,
     stage: Stage<'a, P>,
     /// How long the first picture stands still.
     lead: u32,
     /// When the next thing can happen.
     now: u32,
-    parts: BTreeMap<Part, Track>,
+    parts: Timeline<Part>,
+    /// From each of these times on, labels must not cover these areas.
+    taken: Vec<(u32, Vec<Area>)>,
     shot: Shot,
     aloft: Vec<Aloft>,
-    landed: Vec<Piece>,
+    /// The markers, crosses and pointers that are complete, each with its start.
+    landed: Vec<(u32, Piece)>,
+    labels: Vec<(Candidate, Trip)>,
+    /// The text of each group of labels, and the process that they all leave or reach.
+    groups: Vec<(String, ProcessId)>,
 }
 
 impl<'a, P: Described> Shooting<'a, P> {
-    /// Before the run, on a stage of this size.
-    pub fn new(scenario: &'a Scenario, size: Size, lead: u32) -> Self {
+    /// Before a run whose cursor is at its end, on a stage of this size.
+    pub fn new(run: &'a Run<P>, size: Size, lead: u32) -> Self {
         Self {
-            scenario,
-            stage: Stage::new(scenario, size),
+            setup: &run.scenario().setup,
+            stage: Stage::new(run, size),
             lead,
             now: 0,
-            parts: BTreeMap::new(),
+            parts: Timeline::new(),
+            taken: Vec::new(),
             shot: Shot::default(),
             aloft: Vec::new(),
             landed: Vec::new(),
+            labels: Vec::new(),
+            groups: Vec::new(),
         }
     }
 
-    /// Sees the cluster after a step that has brought these events, and stops for these beats. The first call has no
+    /// Sees the run after a step that has brought these events, and stops for these beats. The first call has no
     /// events.
     #[inline(never)]
-    pub fn see(&mut self, cluster: &Cluster<P>, events: &[Event<P>], beats: &[Beat]) {
-        let at = self.time_of(events);
-        self.now = at;
-        self.end_flights(cluster, events, at);
+    pub fn see(&mut self, run: &Run<P>, events: &[Event<P>], beats: &[Beat]) {
+        self.now = self.time_of(events);
+        self.end_flights(run.cluster(), events, self.now);
         let is_new = events
             .iter()
             .any(|event| matches!(event.fact, Fact::Sent(_) | Fact::Duplicated { .. }));
-        let wants_flights = is_new || events.is_empty() || !beats.is_empty();
-        let (parts, flights) = self.stage.see(cluster, wants_flights);
-        self.begin_flights(&flights, at);
+        let flights = self.show(run, None, is_new || events.is_empty());
+        self.begin_flights(&flights, self.now);
         self.now += std::mem::take(&mut self.lead);
         for beat in beats {
-            let from = self.now;
+            let (from, flights) = (self.now, self.show(run, Some(beat), true));
             let rest = self.hold(&flights, beat.reading.as_millis() as u32);
             let (note, until) = (beat.note, self.now);
+            self.shot.remarks.retain(|(start, _)| *start < from);
             self.shot.cues.push(Cue {
                 note,
                 from,
                 rest,
                 until,
             });
-            let markup = self.stage.pointers(&beat.about, &|id| {
-                let aloft = self.aloft.iter().find(|aloft| aloft.id == id)?;
-                let ((w, h), at) = (aloft.half, aloft.stops.last()?.2);
-                Some(Area { at, w, h })
-            });
+            let markup = self.stage.pointers(&beat.about, &flights);
             if !markup.is_empty() {
-                self.land(Piece {
-                    to: until,
-                    ..Piece::still(markup, rest - FADE)
-                });
+                self.land(rest, Piece::still(markup, rest..until));
             }
         }
-        let outcome = P::outcome(cluster);
-        if self
-            .shot
-            .outcomes
-            .last()
-            .is_none_or(|last| last.1 != outcome)
-        {
-            self.shot.outcomes.push((at, outcome));
-        }
-        self.show(at, parts);
+    }
+
+    /// Shows a caption that does not stop the run. It waits until the remark before it was read.
+    pub fn remark(&mut self, caption: Caption) {
+        let Shot { cues, remarks, .. } = &mut self.shot;
+        let is_shown =
+            |(from, _): &&mut (u32, Caption)| cues.last().is_none_or(|cue| cue.from < *from);
+        let from = match remarks.last_mut().filter(is_shown) {
+            Some((_, shown)) if *shown == caption => return,
+            Some((from, waiting)) if *from > self.now => return *waiting = caption,
+            Some((from, _)) => self.now.max(*from + REMARK),
+            None => self.now,
+        };
+        remarks.push((from, caption));
     }
 
     /// The film, once all was seen.
@@ -213,42 +214,44 @@ impl<'a, P: Described> Shooting<'a, P> {
             if aloft.stops.is_empty() {
                 way.push((aloft.since + HALF, aloft.pose));
             }
-            let piece = Piece {
-                markup: aloft.markup,
-                from: aloft.since,
-                to: u32::MAX,
-                way,
-            };
-            self.land(piece);
+            self.complete(aloft, Trip { way, end: FOREVER });
         }
-        let is_above = |(part, _): &(Part, Track)| matches!(part, Part::Item(Layer::Words, _));
-        let (above, below): (Vec<_>, Vec<_>) = self.parts.into_iter().partition(is_above);
-        let mut pieces: Vec<Piece> = below.into_iter().flat_map(|(_, it)| it.pieces).collect();
-        pieces.append(&mut self.landed);
-        pieces.extend(above.into_iter().flat_map(|(_, it)| it.pieces));
+        let around = Surroundings {
+            taken: self.taken,
+            pauses: Vec::from_iter(self.shot.cues.iter().map(|cue| cue.rest..cue.until)),
+            size: (self.stage.size.width, self.stage.size.height),
+            duration: self.now + REST,
+        };
+        let is_above = |(part, _): &(Part, Piece)| matches!(part, Part::Item(Layer::Words, _));
+        let (above, below): (Vec<_>, Vec<_>) = self.parts.pieces().partition(is_above);
+        let mut pieces = Vec::from_iter(below.into_iter().map(|(_, piece)| piece));
+        pieces.extend(self.landed.into_iter().map(|(_, piece)| piece));
+        pieces.extend(labels(self.labels, &around));
+        pieces.extend(above.into_iter().map(|(_, piece)| piece));
         Shot {
             pieces,
             size: self.stage.whole,
-            duration: self.now + REST,
+            duration: around.duration,
             ..self.shot
         }
     }
 
-    fn show(&mut self, at: u32, parts: Vec<(Part, String)>) {
-        for (part, track) in &mut self.parts {
-            if parts.iter().all(|(shown, _)| shown != part) {
-                track.show(at, String::new());
-            }
+    /// Shows the stage from now on, and returns its messages if they are wanted.
+    fn show(
+        &mut self,
+        run: &Run<P>,
+        beat: Option<&Beat>,
+        wants_flights: bool,
+    ) -> Vec<Flight<Style>> {
+        let (parts, flights) = self
+            .stage
+            .see(run, beat.map_or(&[], |it| &it.about), wants_flights);
+        self.parts.show(self.now, parts);
+        let taken = self.stage.taken();
+        if self.taken.last().is_none_or(|(_, known)| *known != taken) {
+            self.taken.push((self.now, taken));
         }
-        for (part, markup) in parts {
-            // A card covers its predecessor, which can stay while it appears.
-            let covers = matches!(part, Part::Item(Layer::Processes, _) | Part::Panel(_));
-            let new = || Track {
-                lasts: if covers { FADE } else { 0 },
-                ..Track::default()
-            };
-            self.parts.entry(part).or_insert_with(new).show(at, markup);
-        }
+        flights
     }
 
     /// When a step happens: after the one before, and when the messages that it ends have flown long enough.
@@ -261,9 +264,7 @@ impl<'a, P: Described> Shooting<'a, P> {
         let next = match events.first().map(|event| &event.fact) {
             None => self.now,
             // There are too many of these to give each its moment.
-            Some(Fact::Delivered(envelope))
-                if P::style_of(&self.scenario.setup, envelope).is_quiet =>
-            {
+            Some(Fact::Delivered(envelope)) if P::style_of(self.setup, envelope).is_quiet => {
                 self.now + SIBLING
             }
             Some(_) => self.now + NEXT,
@@ -282,7 +283,7 @@ impl<'a, P: Described> Shooting<'a, P> {
             let index = self.aloft.iter().position(|aloft| aloft.id == envelope.id);
             let cross = match (index, lost) {
                 (Some(index), _) => {
-                    let aloft = self.aloft.remove(index);
+                    let mut aloft = self.aloft.remove(index);
                     let end = match lost {
                         // Somebody took it from where it was.
                         Some(LossReason::ByHand) => {
@@ -292,7 +293,8 @@ impl<'a, P: Described> Shooting<'a, P> {
                         None => None,
                     };
                     let place = end.unwrap_or(aloft.way.end);
-                    self.land(aloft.land(at, place));
+                    let trip = aloft.land(at, place);
+                    self.complete(aloft, trip);
                     end
                 }
                 // Lost as soon as it was sent: nobody could have read it.
@@ -300,12 +302,11 @@ impl<'a, P: Described> Shooting<'a, P> {
                     let Some((markup, way)) = self.stage.lost(cluster, envelope, why) else {
                         continue;
                     };
-                    self.land(Piece {
-                        markup,
-                        from: at,
-                        to: at + HALF,
+                    let trip = Trip {
                         way: vec![(at, way.start), (at + HALF, way.end)],
-                    });
+                        end: at + HALF,
+                    };
+                    self.land(at, Piece::moving(markup, trip));
                     self.cross(at + HALF, way.end);
                     continue;
                 }
@@ -317,51 +318,76 @@ impl<'a, P: Described> Shooting<'a, P> {
         }
     }
 
+    fn complete(&mut self, aloft: Aloft, trip: Trip) {
+        self.labels
+            .extend(aloft.label.map(|label| (label, trip.clone())));
+        self.land(aloft.since, Piece::moving(aloft.marker, trip));
+    }
+
     /// Who flies over whom is decided by who left first, as on the page.
     #[inline(never)]
-    fn land(&mut self, piece: Piece) {
-        let after = self
-            .landed
-            .partition_point(|other| other.from <= piece.from);
-        self.landed.insert(after, piece);
+    fn land(&mut self, start: u32, piece: Piece) {
+        let after = self.landed.partition_point(|(other, _)| *other <= start);
+        self.landed.insert(after, (start, piece));
     }
 
     /// A cross where a message was lost.
     fn cross(&mut self, at: u32, place: Point) {
-        self.land(Piece {
-            markup: self.stage.cross(place),
-            from: at,
-            to: at + CROSS,
-            way: Vec::new(),
-        });
+        self.land(
+            at,
+            Piece::still(self.stage.cross(place), at..at + CROSS + FADE),
+        );
     }
 
     /// Lets those fly that were not seen before.
     #[inline(never)]
     fn begin_flights(&mut self, flights: &[Flight<Style>], at: u32) {
-        let is_new = |flight: &&Flight<Style>| {
-            let id = flight.envelope.id;
-            !self.aloft.iter().any(|aloft| aloft.id == id)
-        };
-        let new = flights
-            .iter()
-            .filter(is_new)
-            .zip(0..)
-            .map(|(flight, index)| Aloft {
-                id: flight.envelope.id,
-                markup: message(flight),
-                half: match flight.labelled && !flight.envelope.message.is_quiet {
-                    true => flight.half,
-                    false => (SIGN, SIGN),
-                },
+        let mut since = at;
+        for flight in flights {
+            let (id, style) = (flight.envelope.id, flight.envelope.message);
+            if self.aloft.iter().any(|aloft| aloft.id == id) {
+                continue;
+            }
+            let label = (!style.is_quiet).then(|| Candidate {
+                markup: message(flight, true),
+                half: flight.half,
+                group: self.group_of(flight),
+                rests: Vec::new(),
+            });
+            self.aloft.push(Aloft {
+                id,
+                marker: message(flight, false),
+                label,
                 way: flight.way,
                 pose: flight.pose.at,
-                // However many there are, the last is not left behind.
-                since: at + (SIBLING * index).min(HALF / 2),
+                since,
                 stops: Vec::new(),
             });
-        let new: Vec<Aloft> = new.collect();
-        self.aloft.extend(new);
+            // However many there are, the last is not left behind.
+            since = (since + SIBLING).min(at + HALF / 2);
+        }
+    }
+
+    /// A number that the copies of a broadcast share, as do equal replies to one process.
+    fn group_of(
+        &mut self,
+        Flight {
+            envelope, label, ..
+        }: &Flight<Style>,
+    ) -> usize {
+        let end = if envelope.message.is_answer {
+            envelope.to
+        } else {
+            envelope.from
+        };
+        let group = (label.to_string(), end);
+        self.groups
+            .iter()
+            .rposition(|known| *known == group)
+            .unwrap_or_else(|| {
+                self.groups.push(group);
+                self.groups.len() - 1
+            })
     }
 
     /// The picture stands still, with all messages where they can be read, until a text is read. Returns from when.
@@ -371,13 +397,18 @@ impl<'a, P: Described> Shooting<'a, P> {
         let just_left = self.aloft.iter().filter(|aloft| aloft.stops.is_empty());
         let lead = just_left.map(|aloft| aloft.since + HALF).max();
         let from = lead.unwrap_or(0).max(self.now + ASIDE);
-        // It is still read while the messages fly on.
-        let until = (self.now + reading)
-            .saturating_sub(SHORTEST)
-            .max(from + HOLD);
+        // It is still read while the messages fly on, until the first one arrives.
+        let until = (self.now + reading).saturating_sub(HALF).max(from + HOLD);
         for aloft in &mut self.aloft {
             let flight = flights.iter().find(|flight| flight.envelope.id == aloft.id);
             let place = flight.map_or(aloft.pose, |flight| flight.pose.at);
+            if let Some(label) = aloft
+                .label
+                .as_mut()
+                .filter(|_| flight.is_some_and(|it| it.labelled))
+            {
+                label.rests.push(from);
+            }
             match aloft.stops.last_mut() {
                 // It stays where it is.
                 Some(last) if last.2 == place => last.1 = until,

@@ -4,18 +4,21 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::export::markup::markup;
+use crate::history::Run;
 use crate::scenario::{About, Scenario};
-use crate::simulation::{Cluster, Envelope, LossReason, MessageId};
+use crate::simulation::{Cluster, Envelope, LossReason, Roles};
 use crate::view::area::Area;
-use crate::view::description::{Described, Moment};
+use crate::view::description::{Described, Moment, Tabulator};
 use crate::view::element::Element;
 use crate::view::flights::Flight;
 use crate::view::frame::{Frame, View};
 use crate::view::geometry::{Point, Shape, Way};
-use crate::view::registry::profile;
 use crate::view::scene::message::Appearance;
 use crate::view::scene::{self, Extent, Focus, Layer, Layout, Scene, cross};
 use crate::view::style::Style;
+
+use super::footer::{self, LEGEND, STATUS};
+use super::table::{self, Grid};
 
 /// A ring runs down in steps of this many percent, because each step is a piece of the film.
 const RING_STEP: f64 = 25.0;
@@ -25,13 +28,15 @@ const RING_STEP: f64 = 25.0;
 pub enum Part {
     /// An item of the scene.
     Item(Layer, u16),
-    /// A timer, by its position on the stage and its size.
-    Timer([i32; 3]),
-    /// A row of the panel beside the stage.
-    Panel(usize),
+    /// A timer.
+    Timer,
+    /// The ground of a table's column.
+    Ground,
+    /// Any other part of the table, a legend or the status line.
+    Annotation,
 }
 
-/// The room for a stage, and where a protocol's panel goes.
+/// The room for a stage with its legend and status line, and where a protocol's table goes.
 #[derive(Clone, Copy)]
 pub struct Size {
     width: f64,
@@ -40,7 +45,7 @@ pub struct Size {
 }
 
 impl Size {
-    /// The panel is at the right. The picture gets wider if that would leave the stage too little room.
+    /// The table is at the right.
     pub const fn beside(width: f64, height: f64) -> Self {
         Self {
             width,
@@ -49,7 +54,7 @@ impl Size {
         }
     }
 
-    /// The panel is below the stage, and the picture is as wide as the panel.
+    /// The table is below the stage, and the picture is as high as both need.
     pub const fn stacked(width: f64, height: f64) -> Self {
         Self {
             is_stacked: true,
@@ -58,17 +63,26 @@ impl Size {
     }
 }
 
-/// The least width of a stage beside a panel, and the heights of a stage and a panel that are stacked.
+/// The least width of a stage beside a table.
 const NARROWEST: f64 = 360.0;
-const STACKED: (f64, f64) = (330.0, 250.0);
+/// The height of a stage above a table, without and with a row of learners.
+const STACKED: (f64, f64) = (300.0, 380.0);
+
+/// A table, its place, and how many events it has recorded.
+struct Panel<P: Described> {
+    tabulator: Box<dyn Tabulator<P>>,
+    grid: Grid,
+    recorded: usize,
+}
 
 /// The stage of one scenario.
 pub struct Stage<'a, P: Described> {
     scenario: &'a Scenario,
-    size: Frame,
-    /// The width and height of the stage with its panel.
+    /// The size of the stage alone.
+    pub size: Frame,
+    /// The width and height of the whole picture.
     pub whole: (f64, f64),
-    is_stacked: bool,
+    panel: Option<Panel<P>>,
     scenes: scene::Stage<P>,
     /// The latest scene.
     shown: Option<(Layout, Scene)>,
@@ -76,42 +90,85 @@ pub struct Stage<'a, P: Described> {
     written: BTreeMap<Part, (Rc<Element>, String)>,
 }
 
+/// Whether a run, up to its cursor, has more to show than the cards on this stage can.
+fn needs_table<P: Described>(run: &Run<P>, stage: Frame) -> bool {
+    let (scenario, cluster) = (run.scenario(), run.cluster());
+    P::tabulator(&scenario.setup).is_some_and(|mut tabulator| {
+        run.events()
+            .iter()
+            .for_each(|event| tabulator.record(event));
+        let layout = Layout::of(scenario, cluster, stage, Extent::Processes, View::default());
+        tabulator.is_needed() || layout.frame.cards().is_none()
+    })
+}
+
 impl<'a, P: Described> Stage<'a, P> {
-    /// The stage in this size.
-    pub fn new(scenario: &'a Scenario, size: Size) -> Self {
-        let Size { width, height, .. } = size;
-        let (stage, whole) = match profile(scenario.setup.protocol).panel {
-            None => (Frame::new(width, height), (width, height)),
-            Some(panel) if size.is_stacked => {
-                (Frame::new(panel, STACKED.0), (panel, STACKED.0 + STACKED.1))
+    /// The stage for a run whose cursor is at its end. A table has its place from the start, so nothing moves later.
+    pub fn new(run: &'a Run<P>, size: Size) -> Self {
+        let (scenario, Size { width, height, .. }) = (&**run.scenario(), size);
+        let mut stage = Frame::new(width, height - LEGEND - STATUS);
+        let mut bottom = height - STATUS;
+        let tabulator = P::tabulator(&scenario.setup).filter(|_| needs_table(run, stage));
+        let panel = tabulator.map(|tabulator| {
+            let corner = if size.is_stacked {
+                let acceptors = scenario
+                    .setup
+                    .processes
+                    .iter()
+                    .filter(|it| it.roles.acceptor);
+                let mut roles = scenario.setup.processes.iter().map(|it| it.roles);
+                let has_learners = roles.any(|it| it == Roles::LEARNER);
+                stage = Frame::new(width, if has_learners { STACKED.1 } else { STACKED.0 });
+                bottom = stage.height + LEGEND + table::height_for(acceptors.count());
+                Point {
+                    x: 0.0,
+                    y: stage.height + LEGEND,
+                }
+            } else {
+                let rest = width - table::width_for(tabulator.columns());
+                stage = Frame::new(rest.max(NARROWEST), stage.height);
+                Point {
+                    x: stage.width,
+                    y: 0.0,
+                }
+            };
+            let (w, h) = ((width - corner.x) / 2.0, (bottom - corner.y) / 2.0);
+            let at = Point {
+                x: corner.x + w,
+                y: corner.y + h,
+            };
+            let grid = Grid::new(Area { at, w, h }, tabulator.columns().0);
+            Panel {
+                tabulator,
+                grid,
+                recorded: 0,
             }
-            Some(panel) => {
-                let width = (width - panel).max(NARROWEST);
-                (Frame::new(width, height), (width + panel, height))
-            }
-        };
+        });
         Self {
             scenario,
             size: stage,
-            whole,
-            is_stacked: size.is_stacked,
+            whole: (width, bottom + STATUS),
+            panel,
             scenes: scene::Stage::default(),
             shown: None,
             written: BTreeMap::new(),
         }
     }
 
-    /// What is on the stage now, and its messages at rest if they are wanted: finding their places takes the longest.
+    /// What is on the stage at a run's cursor, under a caption with this subject. Also its messages at rest, if they
+    /// are wanted: finding their places takes the longest.
     #[inline(never)]
     pub fn see(
         &mut self,
-        cluster: &Cluster<P>,
+        run: &Run<P>,
+        subject: &[About],
         wants_flights: bool,
     ) -> (Vec<(Part, String)>, Vec<Flight<Style>>) {
-        let (scenario, view) = (self.scenario, View::default());
+        let (scenario, cluster, view) = (self.scenario, run.cluster(), View::default());
         let layout = Layout::of(scenario, cluster, self.size, Extent::Processes, view);
-        let (frame, placement) = (layout.frame, layout.placement(&[]));
-        let moment = Moment::new(&scenario.setup, cluster, frame);
+        let (frame, placement) = (layout.frame, layout.placement(subject));
+        let mut moment = Moment::new(&scenario.setup, cluster, frame);
+        moment.key_ballot = run.key_ballot();
         let scene = self.scenes.scene(&moment, placement, Focus::default());
         let mut parts = Vec::new();
         for item in &scene.items {
@@ -133,21 +190,12 @@ impl<'a, P: Described> Stage<'a, P> {
         }
         for timer in &scene.timers {
             let dashes = timer.dashes(cluster.now().0 as f64, RING_STEP);
-            let key = [timer.area.at.x, timer.area.at.y, timer.area.w].map(|it| it as i32);
             parts.push((
-                Part::Timer(key),
+                Part::Timer,
                 markup(&timer.draw().set("stroke-dasharray", dashes)),
             ));
         }
-        let (beside, below) = match self.is_stacked {
-            true => (Frame::new(0.0, STACKED.1), STACKED.0),
-            false => (frame, 0.0),
-        };
-        for (index, row) in P::panel(&moment, beside).into_iter().enumerate() {
-            let at = Point { x: 0.0, y: below };
-            let row = Element::new("g", &[]).placed(at, 1.0).with(row);
-            parts.push((Part::Panel(index), markup(&row)));
-        }
+        parts.extend(self.annotations(run, &moment));
         let most = if wants_flights { usize::MAX } else { 0 };
         let mut flights = scene.flights(&moment, placement, most, true);
         // A message to oneself takes no time, and is not seen flying.
@@ -156,16 +204,70 @@ impl<'a, P: Described> Stage<'a, P> {
         (parts, flights)
     }
 
-    /// Outlines the processes and the resting messages that a caption is about.
-    pub fn pointers(&self, about: &[About], resting: &dyn Fn(MessageId) -> Option<Area>) -> String {
+    /// The table, the legend and the status line.
+    fn annotations(&mut self, run: &Run<P>, moment: &Moment<P>) -> Vec<(Part, String)> {
+        let (mut grounds, mut others) = (Vec::new(), Vec::new());
+        if let Some(Panel {
+            tabulator,
+            grid,
+            recorded,
+        }) = &mut self.panel
+        {
+            let events = run.events();
+            events
+                .range(*recorded..usize::MAX)
+                .iter()
+                .for_each(|event| tabulator.record(event));
+            *recorded = events.len();
+            [grounds, others] = grid.draw(&tabulator.table(moment, grid.columns), moment.setup);
+        }
+        let ((width, height), stage) = (self.whole, self.size);
+        let below = Point {
+            x: stage.width / 2.0,
+            y: stage.height + LEGEND / 2.0,
+        };
+        others.push(footer::messages(&P::legend(moment.setup), below));
+        let last = Point {
+            x: width / 2.0,
+            y: height - STATUS / 2.0,
+        };
+        others
+            .extend(P::status(moment).map(|(text, tone)| footer::status(&text, tone, last, width)));
+        let grounds = grounds.iter().map(|it| (Part::Ground, markup(it)));
+        grounds
+            .chain(others.iter().map(|it| (Part::Annotation, markup(it))))
+            .collect()
+    }
+
+    /// The areas that labels must not cover.
+    pub fn taken(&self) -> Vec<Area> {
+        let Some((layout, scene)) = &self.shown else {
+            return Vec::new();
+        };
+        let nodes = layout
+            .placement(&[])
+            .figures
+            .iter()
+            .map(|&it| Area::around(it));
+        nodes.chain(scene.written.iter().copied()).collect()
+    }
+
+    /// Outlines the processes and the resting messages that a caption is about, unless a quorum's outline does.
+    pub fn pointers(&self, about: &[About], resting: &[Flight<Style>]) -> String {
         let outline = |about: &About| {
+            let (layout, scene) = self.shown.as_ref()?;
             let (at, shape) = match *about {
                 About::Process(id) => {
-                    let placement = self.shown.as_ref()?.0.placement(&[]);
+                    let placement = layout.placement(&[]);
                     let figure = placement.figures[usize::from(id.0)];
-                    placement.is_on_stage(id).then_some(figure)?
+                    (placement.is_on_stage(id) && !scene.outlined.contains(&id))
+                        .then_some(figure)?
                 }
-                About::Message(id) => resting(id).map(|it| (it.at, Shape::Box(it.w, it.h)))?,
+                About::Message(id) => {
+                    let flight = resting.iter().find(|it| it.envelope.id == id)?;
+                    let Area { at, w, h } = flight.label_area(flight.pose.at);
+                    (at, Shape::Box(w, h))
+                }
             };
             let area = Area::around((at, shape)).grown(4.0);
             let corner = match shape {
@@ -211,10 +313,10 @@ impl<'a, P: Described> Stage<'a, P> {
 }
 
 /// A message around its own center. The film rests all messages alike, so none looks held.
-pub fn message(flight: &Flight<Style>) -> String {
+pub fn message(flight: &Flight<Style>, has_label: bool) -> String {
     let appearance = Appearance {
         is_held: false,
-        ..Appearance::of(flight, flight.labelled)
+        ..Appearance::of(flight, has_label)
     };
     markup(&appearance.draw(flight.way))
 }

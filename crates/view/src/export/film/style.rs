@@ -4,38 +4,41 @@
 
 /// The colours of the page for the scene's classes, and a line pattern for each proposer's ballots.
 pub const STYLE: &str = "\
-.prose{text-anchor:start}.outcome{text-anchor:end;fill:currentColor}.value,.who,.outcome{font-weight:650}
+.prose{text-anchor:start}.value,.who,.status{font-weight:650}
 .ballot{font-family:ui-monospace,Menlo,Consolas,'DejaVu Sans Mono',monospace;font-size:.94em;fill:currentColor}
-.none,.nack,.request,.reply,.ask,.tell{color:#6b7280;stroke-dasharray:none}.known,.grant{color:#1b6e4b}.gives-way{color:#855c00}.bad{color:#a4262c}
-.doing,text.label,.old,.caption{fill:#565e6d}.old{text-decoration:line-through}.old .value{font-weight:400}
+.none,.gray,.nack,.request,.reply,.ask,.tell{color:#6b7280;stroke-dasharray:none}.known,.grant{color:#1b6e4b}.gives-way{color:#855c00}.bad{color:#a4262c}
+.doing,text.label,.old,.caption,.note{fill:#565e6d}.old{text-decoration:line-through}.old .value{font-weight:400}
 .process .doing,.bare .caption{font-size:12.5px}.small .who{font-size:12px}.plate{fill:#fbfaf7}
 .outline{fill:#fff;stroke:#8d8f95;stroke-width:2}.detailed .outline{stroke:#d5d1c6;stroke-width:1}
 .process .lone{stroke:#8d8f95;stroke-width:2}.process .owner{stroke:currentColor;stroke-width:2}
 .ring{fill:#fff;stroke:currentColor;stroke-width:4.5}.ring.none{stroke-width:1.5}.vote,.slot{fill:currentColor;fill-opacity:.12}
 .vote,.framed{stroke:currentColor;stroke-dasharray:none}.vote.none,.slot.none{fill:none;stroke:#e2dfd6}.slot.none{stroke-dasharray:3 3}
 .learned .lone,.learned .outline.ring{fill:#e3f4ea;stroke:#1b6e4b;stroke-width:3}.meter{fill:currentColor}.track{opacity:.22}
-.mark{fill:none;stroke:#855c00;stroke-width:3}.halo{fill:none;stroke:#d9a520;stroke-width:3}
+.mark{fill:none;stroke:#855c00;stroke-width:3}
 .server .vote,.heartbeat .heading,.grant .heading{display:none}.leader .ring{fill:currentColor}.leader .who{fill:#fff}.crown{fill:#d9a520}.stale .crown{fill:#8d8f95}
 .process.down .outline,.process.down .ring{fill:#3b4250}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#f0f1f4}.down .slot,.down .vote{opacity:.4}
 .timeout,circle.grant,.lease{fill:none;stroke:#8d8f95;stroke-width:3}circle.grant{stroke:#1b6e4b}.lease{stroke:#fff}
-.links,.wall,.ghost-of,.crack,.threads path{fill:none}.whole{stroke:#dedcd2;stroke-width:1.5}.severed{stroke:#a4262c;stroke-dasharray:3 7}
-.bars,.ghost-of,.crack{stroke:#a4262c;stroke-width:3;stroke-linecap:round}.wall{stroke:#b3a68c}.stones{stroke:#e4dbc8;stroke-dasharray:22 2}
-.forming,.rival{fill:currentColor;fill-opacity:.1;stroke:currentColor;stroke-width:2;stroke-dasharray:2 5;stroke-linecap:round}.rival{stroke-width:3;stroke-dasharray:none}
+.links,.wall,.ghost-of,.threads path{fill:none}.whole{stroke:#dedcd2;stroke-width:1.5}.severed{stroke:#a4262c;stroke-dasharray:3 7}
+.bars,.ghost-of{stroke:#a4262c;stroke-width:3;stroke-linecap:round}.wall{stroke:#b3a68c}.stones{stroke:#e4dbc8;stroke-dasharray:22 2}
+.quorum path{paint-order:stroke;stroke-width:4}.forming{fill:#f0eee7;stroke:currentColor;stroke-dasharray:3 4}.rival,.down-label rect{fill:#fdeceb;stroke:#a4262c;stroke-dasharray:none}
 .chosen,.threads rect{fill:#fff3cf;stroke:#d9a520;stroke-width:2;stroke-dasharray:none}.tag .plate{stroke:currentColor}.tag text{font-size:12px}
 .line{stroke:#d9a520;stroke-width:3}.end{fill:#d9a520}
 .body{fill:#fff;stroke:currentColor;stroke-width:2}.heading,.filled .body,.heartbeat .body{fill:currentColor}.filled .body{stroke-dasharray:none}
 .inlay{fill:none;stroke:#fff}.flight text{font-size:13px}.flight .ballot{fill:inherit}.filled text{fill:#fff}.quiet{opacity:.6}
 .server .caption,.bare .caption{paint-order:stroke;stroke:#fbfaf7;stroke-width:4px;stroke-linejoin:round}.server tspan{stroke-dasharray:none}
+.down-label text{font-size:12px;fill:#a4262c}.ground{fill:#fff3cf}.ground.bad{fill:#fdeceb}.note.gives-way,.note.bad,.solid{fill:currentColor}.inverse{fill:#fff}
+.promise-mark,.source{fill:none;stroke:currentColor;stroke-width:2;stroke-dasharray:none}.source{stroke:#d9a520;stroke-width:2.5}
 .pointer{fill:none;stroke:#0b62a8;stroke-width:5;opacity:.45}.time{fill:#e2dfd6}.past{fill:#855c00}
 ";
 
 /// What of it is otherwise in the dark.
 pub const DARK: &str = "\
-.none,.nack,.request,.reply,.ask,.tell{color:#a2aab8}.known,.grant{color:#6fd0a3}.gives-way{color:#f0c04a}.bad{color:#ff9a94}
-.doing,text.label,.old,.caption{fill:#a2aab8}.plate{fill:#14171d}.outline,.ring,.body,.leader .who,.filled text{fill:#262c37}
+.none,.gray,.nack,.request,.reply,.ask,.tell{color:#a2aab8}.known,.grant{color:#6fd0a3}.gives-way{color:#f0c04a}.bad{color:#ff9a94}
+.doing,text.label,.old,.caption,.note{fill:#a2aab8}.plate{fill:#14171d}.outline,.ring,.body,.leader .who,.filled text{fill:#262c37}
 .detailed .outline,.vote.none,.slot.none,.whole{stroke:#4b5363}.process .lone{stroke:#8d8f95}.process .owner{stroke:currentColor}
 .learned .lone,.learned .outline.ring{fill:#14301f;stroke:#6fd0a3}circle.grant{stroke:#6fd0a3}.lease,.inlay{stroke:#262c37}.mark{stroke:#f0c04a}
 .process.down .outline,.process.down .ring{fill:#090b0e}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#a2aab8}
-.severed,.bars,.ghost-of,.crack{stroke:#ff9a94}.wall{stroke:#626a7a}.stones{stroke:#363c48}.chosen,.threads rect{fill:#3a2e10}
+.severed,.bars,.ghost-of{stroke:#ff9a94}.wall{stroke:#626a7a}.stones{stroke:#363c48}.chosen,.threads rect{fill:#3a2e10}
+.forming{fill:#20252e}.rival,.down-label rect{fill:#3c1b1b;stroke:#ff9a94}.down-label text{fill:#ff9a94}.ground{fill:#3a2e10}.ground.bad{fill:#3c1b1b}.inverse{fill:#14171d}
 .server .caption,.bare .caption{stroke:#14171d}.pointer{stroke:#6db3f2}.time{fill:#2a2f39}.past{fill:#f0c04a}
 ";

@@ -5,7 +5,7 @@ use crate::simulation::ProcessSpec;
 use crate::view::area::Area;
 use crate::view::cards::{Cards, Form};
 use crate::view::geometry::Point;
-use crate::view::letters::{bold_width, phrase_width, width};
+use crate::view::letters::{bold_width, fitting, phrase_width, width};
 use crate::view::node::{Field, Node};
 
 use super::parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
@@ -364,11 +364,7 @@ impl Writer {
 
     /// As much of a text as has room.
     fn fitting(&self, text: &str, room: f64) -> String {
-        let count = text.chars().count();
-        let short = |length: usize| shorten(text, length);
-        let fits = (2..=count).rev().map(short);
-        let mut fits = fits.filter(|text| bold_width(text, self.letters) <= room);
-        fits.next().unwrap_or_else(|| short(1))
+        fitting(text, self.letters, room)
     }
 
     /// As much of a name as has room.

@@ -3,20 +3,21 @@
 use crate::base::{Ballot, Phrase, ProcessId, Value, phrase};
 use crate::protocol::{Any, AnyMessage, AnyStep, Invariant, Kind, Unfinished};
 use crate::scenario::About;
-use crate::simulation::{Cluster, Command, Fact, Names, Process, Setup, shorten_value};
+use crate::simulation::{Cluster, Command, Fact, Names, Process, Setup};
 use crate::view::area::Area;
-use crate::view::description::{Described, Moment, Placement, power_switch};
+use crate::view::description::{Described, Moment, Placement, Tabulator, power_switch};
 use crate::view::diagram::class;
-use crate::view::element::Element;
 use crate::view::floor::Floor;
-use crate::view::frame::Frame;
 use crate::view::hues::Hues;
 use crate::view::log_status::chosen_slots;
-use crate::view::log_table::slots_in_use;
 use crate::view::node::{Countdown, Node};
+use crate::view::partial_quorums::partial_quorums;
+use crate::view::profile::Symbol;
 use crate::view::style::{Outline, Style, Weight};
+use crate::view::table::Tone;
 use crate::view::thread::{GivesWay, Thread, gives_way, threads};
 
+use super::registry::profile;
 use super::{multi, single};
 
 /// The speed of a slowed clock, in percent: slow enough for a lease to outlast an election.
@@ -136,30 +137,72 @@ impl Described for Any {
 
     fn floor<'a>(moment: &Moment<Self>, it: Placement<'a>) -> Floor<'a> {
         let Moment { cluster, names, .. } = moment;
-        Floor::focused(cluster, names, it.frame, it.figures, it.subject)
+        // A log has a quorum in every slot, which its table shows. A thread is the only emphasis while it is drawn.
+        let all = match it.frame.has_ring() || has_threads(moment, it) {
+            true => Vec::new(),
+            false => partial_quorums(cluster),
+        };
+        let marked = single::quorums::marked(&all, it.subject, moment.key_ballot);
+        Floor::with_quorum(cluster, names, it.frame, it.figures, marked.cloned())
     }
 
     fn threads(moment: &Moment<Self>, it: Placement, taken: &[Area]) -> Vec<Thread> {
-        let is_subject = |its: &GivesWay| it.subject.contains(&About::Process(its.proposer));
-        match it.subject.is_empty() || gives_way(moment.cluster).iter().any(is_subject) {
+        match has_threads(moment, it) {
             true => threads(&moment.names, moment.cluster, it.frame, it.figures, taken),
             false => Vec::new(),
         }
     }
 
-    fn panel(moment: &Moment<Self>, frame: Frame) -> Vec<Element> {
-        multi::table(moment.setup, &moment.names, moment.cluster, frame)
+    fn tabulator(setup: &Setup) -> Option<Box<dyn Tabulator<Self>>> {
+        match (setup.protocol.has_log(), setup.protocol.has_ballots()) {
+            (true, _) => Some(Box::new(multi::Log)),
+            (false, true) => Some(Box::<single::Ballots>::default()),
+            (false, false) => None,
+        }
     }
 
-    fn outcome(cluster: &Cluster) -> Option<(String, bool)> {
-        if cluster.failure(Invariant::Agreement).is_some() {
-            return Some(("Two values are chosen".into(), true));
-        }
-        let first = shorten_value(cluster.text(cluster.chosen()?.value));
-        let text = match slots_in_use(cluster) {
-            0 => format!("◆ “{first}” is chosen"),
-            _ => format!("◆ {}", chosen_slots(cluster)),
-        };
-        Some((text, false))
+    fn legend(setup: &Setup) -> Vec<(Symbol, &'static str)> {
+        (profile(setup.protocol).legend)(setup)
     }
+
+    fn status(
+        Moment {
+            setup,
+            cluster,
+            names,
+            ..
+        }: &Moment<Self>,
+    ) -> Option<(String, Tone)> {
+        let first = cluster.chosen().map(|vote| names.value(vote.value));
+        let violated = cluster.invariants().find(|(_, failure)| failure.is_some());
+        let has_log = setup.protocol.has_log();
+        let rival = single::quorums::rival(cluster).filter(|_| !has_log);
+        Some(match (first, rival, violated) {
+            (Some(first), Some(rival), _) => {
+                let values = phrase![first, " and ", names.value(rival)];
+                (
+                    format!("✗ Two values are chosen: {values}"),
+                    Tone::Violation,
+                )
+            }
+            _ if cluster.failure(Invariant::Agreement).is_some() => {
+                ("✗ Two values are chosen".into(), Tone::Violation)
+            }
+            (.., Some((invariant, _))) => (
+                format!("✗ {} is violated", invariant.name()),
+                Tone::Violation,
+            ),
+            (None, ..) => ("Nothing is chosen yet".into(), Tone::Plain),
+            _ if has_log => (format!("◆ {}", chosen_slots(cluster)), Tone::Chosen),
+            (Some(first), ..) => (phrase!["◆ ", first, " is chosen"].to_string(), Tone::Chosen),
+        })
+    }
+}
+
+/// Whether a line leads from a vote to the proposer that adopts it.
+fn has_threads(moment: &Moment<Any>, it: Placement) -> bool {
+    let is_subject = |its: &GivesWay| {
+        it.subject.is_empty() || it.subject.contains(&About::Process(its.proposer))
+    };
+    it.frame.cards().is_some() && gives_way(moment.cluster).iter().any(is_subject)
 }

@@ -39,50 +39,18 @@ impl Timer {
     }
 }
 
-/// The outlines of quorums, hatched where two meet, and the crack between two chosen values.
+/// The outline of the quorum. Its fill is painted over its stroke, which hides the lines between the path's parts.
 #[inline(never)]
 pub fn outlines(hues: Hues, floor: &Floor) -> Element {
-    let quorums = &floor.partial_quorums;
-    let (mut all, mut overlaps) = (Element::default(), Element::default().page_only());
-    for (index, outline) in floor.outlines.iter().enumerate() {
+    Element::default().with_all(floor.outlines.iter().map(|outline| {
         let kind = match outline.kind {
             OutlineKind::Forming => "forming",
             OutlineKind::Chosen => "chosen",
             OutlineKind::Rival => "rival",
         };
-        let quorum = &quorums[outline.quorum];
-        all = all.with(Element::path(
-            &[CLASSES[hues.of_quorum(quorum)], kind],
-            &outline.path,
-        ));
-        let before = floor.outlines[..index].iter().enumerate();
-        for (other, first) in before.filter(|(_, it)| quorums[it.quorum].meets(quorum)) {
-            // The overlap is one outline clipped by the other.
-            let id = format!("meet-{other}-{index}");
-            let meet = Element::path(&["meet"], &outline.path)
-                .set("fill", "url(#hatch)")
-                .set("clip-path", format!("url(#{id})"));
-            let clip = Element::new("clipPath", &[]).set("id", id);
-            overlaps = overlaps
-                .with(clip.with(Element::path(&[], &first.path)))
-                .with(meet);
-        }
-    }
-    if !overlaps.children.is_empty() {
-        let size = |element: Element, width| element.length("width", width).length("height", 14.0);
-        let stripe = |class, x| size(Element::new("rect", &[class]).length("x", x), 7.0);
-        let hatch = size(Element::new("pattern", &[]).set("id", "hatch"), 14.0)
-            .set("patternUnits", "userSpaceOnUse")
-            .set("patternTransform", "rotate(45)")
-            .with_all([stripe("one", 0.0), stripe("other", 7.0)]);
-        all = all.with(overlaps.with(hatch));
-    }
-    all.with_all(
-        floor
-            .crack
-            .as_ref()
-            .map(|data| Element::path(&["crack"], data)),
-    )
+        let hue = hues.of_quorum(&floor.partial_quorums[outline.quorum]);
+        Element::path(&[CLASSES[hue], kind], &outline.path)
+    }))
 }
 
 /// The labels of the outlines.

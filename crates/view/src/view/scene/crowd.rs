@@ -9,6 +9,7 @@ use crate::view::face::parts::{Meter, Tint};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape};
 use crate::view::hues::Hues;
+use crate::view::letters::phrase_width;
 use crate::view::node::Node;
 
 use super::text::{line, meter, spans, tint};
@@ -21,8 +22,6 @@ const SMALL: f64 = 7.4;
 const PLATE: f64 = 8.0;
 /// A name in small letters has so many in any case.
 const SHORTEST: usize = 3;
-/// That two quorums meet at a process.
-pub const BOTH: &str = "in both quorums";
 
 /// Everything that the drawing of a process depends on, besides its description.
 #[derive(Clone, Copy, PartialEq)]
@@ -32,8 +31,6 @@ pub struct Marks {
     pub is_selected: bool,
     /// Whether its vote is one of those that made the value chosen.
     pub is_chooser: bool,
-    /// Whether it is where two quorums meet.
-    pub is_in_both: bool,
     /// Whether it is drawn as another process knows it.
     pub is_remote: bool,
     /// Whether the caption is about other processes.
@@ -138,7 +135,7 @@ impl Figure<'_> {
             Shape::Box(w, h) if self.has_doing() => {
                 let doing = line(
                     "doing",
-                    at(h * 0.36),
+                    at((h * 0.36).max(9.0)),
                     spans(Some(self.hues), &self.shown_doing()),
                 );
                 (line("who", at(-h * 0.22), name).with(doing), Some(w - 4.0))
@@ -168,7 +165,6 @@ impl Figure<'_> {
         parts.extend(self.shown_lines().iter().map(ToString::to_string));
         if self.frame.has_captions() {
             whole.extend(self.all_lines());
-            whole.extend(self.marks.is_in_both.then(|| Phrase(vec![BOTH.into()])));
         }
         let roles: Vec<&str> = self.spec.roles.names().collect();
         let roles = roles.join(" and ");
@@ -216,18 +212,22 @@ impl Figure<'_> {
         }
     }
 
-    /// The same, and that two quorums meet here.
+    /// The lines that have room, shortened to fit.
     fn shown_lines(&self) -> Vec<Phrase> {
         let mut lines = self.all_lines();
         // What it holds last tells most; the ring and the disc tell the rest.
         // That it is down is the first line, and is never left out.
         let first = usize::from(!self.is_up);
-        // A single line is for the vote: the halo also says that two quorums meet.
-        let says_both = self.marks.is_in_both && self.marks.room > 1;
-        let room = (self.marks.room - usize::from(says_both)).max(first);
+        let room = self.marks.room.max(first);
         lines.drain(first..first + lines.len().saturating_sub(room));
         for (line, reach) in lines.iter_mut().zip(self.marks.reach) {
-            let is_wide = |line: &Phrase| width(line) > 2.0 * reach + PLATE;
+            // A proposer's line has a value in bold letters, and its neighbors' lines are as long.
+            let is_proposer = !self.spec.roles.acceptor && self.spec.roles.proposer;
+            let has_value = is_proposer && line.0.iter().any(|it| matches!(it, Token::Value(_)));
+            let is_wide = |line: &Phrase| {
+                width(line) > 2.0 * reach + PLATE
+                    || has_value && phrase_width(line, 12.5) > 2.0 * reach
+            };
             if is_wide(line) {
                 // The ballot of a vote gives way first: its colour is there as well.
                 let end = line.0.iter().position(|part| *part == " in ".into());
@@ -236,7 +236,7 @@ impl Figure<'_> {
             if is_wide(line) {
                 // The ring of an acceptor tells a promise from a vote, and nothing else does.
                 let circle = matches!(self.marks.shape, Shape::Circle(_));
-                *line = if circle {
+                *line = if circle || has_value {
                     main_token(line)
                 } else {
                     Phrase::default()
@@ -247,19 +247,7 @@ impl Figure<'_> {
             }
         }
         lines.retain(|line| !line.0.is_empty());
-        if says_both {
-            lines.push(Phrase(vec![self.both_in_words().into()]));
-        }
         lines
-    }
-
-    fn both_in_words(&self) -> &'static str {
-        let reach = self.marks.reach.into_iter().fold(f64::INFINITY, f64::min);
-        if width(&Phrase(vec![BOTH.into()])) > 2.0 * reach + PLATE {
-            "in both"
-        } else {
-            BOTH
-        }
     }
 
     /// Each line of the caption, with the plate that keeps links off its words.

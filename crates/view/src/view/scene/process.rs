@@ -1,6 +1,7 @@
 //! Draws one process: as a card, in a ring, or as one of a crowd.
 
 use crate::base::{Phrase, shorten_name};
+use crate::view::area::Area;
 use crate::view::cards::Cards;
 use crate::view::element::{Element, ORIGIN, class_if};
 use crate::view::face::card::{card, diamond};
@@ -10,7 +11,7 @@ use crate::view::geometry::{Point, Shape};
 use crate::view::hues::CLASSES;
 use crate::view::node::Badge;
 
-use super::crowd::{BOTH, Figure};
+use super::crowd::Figure;
 use super::text;
 
 /// The process as a button. The words of a card stand beside it, because its accessible name has them as sentences.
@@ -27,8 +28,6 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
         class_if(is_server, "server"),
         node.role.unwrap_or(state),
         class_if(marks.is_selected, "selected"),
-        class_if(marks.is_chooser, "chooser"),
-        class_if(marks.is_in_both, "both"),
         class_if(marks.is_dim, "dim"),
         class_if(marks.is_remote, "stranger"),
         class_if(node.has(Badge::Learned), "learned"),
@@ -96,14 +95,36 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
                 .with_all(shapes),
         )
         .with_all(crown);
+    let down = cards
+        .filter(|_| !figure.is_up)
+        .map(|it| down_label(it, marks.at, marks.shape));
     let words = words("words", lines);
     match is_server {
         true => [button, words],
         false => [
-            Element::default().with(button).with(words),
+            Element::default().with(button).with(words).with_all(down),
             Element::default(),
         ],
     }
+}
+
+/// The word "down" on the card of a crashed process, whose darker color alone is hard to see in the dark theme.
+fn down_label(cards: Cards, at: Point, shape: Shape) -> Element {
+    let Area { at, w, h } = cards.down_label((at, shape));
+    let plate = Area {
+        at: ORIGIN,
+        w: w / cards.scale,
+        h: h / cards.scale,
+    };
+    Element::new("g", &["down-label"])
+        .set("aria-hidden", "true")
+        .placed(at, cards.scale)
+        .with(Element::rectangle(&[], plate, plate.h))
+        .with(text::line(
+            "",
+            Point { x: 0.0, y: 4.0 },
+            Element::text("down"),
+        ))
 }
 
 fn card_face(figure: &Figure, cards: Cards) -> Face {
@@ -122,9 +143,7 @@ fn halo(figure: &Figure) -> Element {
         // Its sides move out as far as those of the others, which takes its corners further.
         Shape::Diamond(half) => Shape::Diamond(half + 9.8),
     };
-    let mut halo = Element::shape(&["halo"], shape);
-    halo.is_page_only = !figure.marks.is_in_both;
-    halo
+    Element::shape(&["halo"], shape).page_only()
 }
 
 /// The accessible name, which begins with the name as it is seen.
@@ -141,7 +160,6 @@ fn label(figure: &Figure, face: &Face) -> String {
         parts.extend(spec.roles.names().map(str::to_owned));
         parts.extend(first(&node.activity).filter(|_| spec.roles.proposer));
         parts.extend(figure.lines.iter().map(ToString::to_string));
-        parts.extend(figure.marks.is_in_both.then(|| BOTH.to_owned()));
         parts.push(spec.shown());
     }
     let is_new = |(index, part): &(usize, &String)| !parts[..*index].contains(part);

@@ -4,6 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::base::{ProcessId, ProcessSet};
+use crate::protocol::Invariant;
 use crate::scenario::About;
 use crate::simulation::Process;
 use crate::view::area::Area;
@@ -23,9 +24,6 @@ use super::annotations::{self, Timer};
 use super::crowd::{Figure, Marks};
 use super::network::{Network, has_too_many_links};
 use super::process;
-
-/// Without cards, at most this many processes are marked as being in both quorums.
-const MARKED: usize = 4;
 
 /// The layers of a scene, from the bottom up. Timers and messages lie below the last one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -82,6 +80,8 @@ pub struct Scene {
     pub written: Vec<Area>,
     /// Whether two values are chosen.
     pub is_split: bool,
+    /// The members of the quorum that is outlined.
+    pub outlined: Vec<ProcessId>,
     pub(super) wall: Option<Wall>,
 }
 
@@ -167,9 +167,7 @@ impl<P: Described> Stage<P> {
         let ids: Vec<_> = ids.filter(|id| placement.is_on_stage(*id)).collect();
 
         let floor = P::floor(moment, placement);
-        let nodes = figures.iter().map(|&figure| Area::around(figure));
-        let taken: Vec<Area> = nodes.chain(floor.written.iter().copied()).collect();
-        let threads = P::threads(moment, placement, &taken);
+        let threads = P::threads(moment, placement, &floor.taken());
         let hues = Hues(moment.setup);
         let item = |layer, drawing| Item {
             layer,
@@ -203,7 +201,8 @@ impl<P: Described> Stage<P> {
             items,
             timers: timers(moment, placement, &ids),
             written,
-            is_split: floor.crack.is_some(),
+            is_split: moment.cluster.failure(Invariant::Agreement).is_some(),
+            outlined: Vec::from_iter(floor.partial_quorums.into_iter().flat_map(|it| it.members)),
             wall,
         }
     }
@@ -280,14 +279,15 @@ impl<P: Described> Stage<P> {
 
 fn marks(id: ProcessId, is_remote: bool, frame: Frame, floor: &Floor, focus: Focus) -> Marks {
     let figure = floor.figures[usize::from(id.0)];
-    // Among captions, marking most of a large cluster would only add clutter.
-    let is_in_both =
-        floor.in_both.contains(&id) && (frame.cards().is_some() || floor.in_both.len() <= MARKED);
-    let chosen = floor.partial_quorums.iter().find(|quorum| quorum.chosen);
+    // A quorum that is too large for an outline has a check mark on each member.
+    let chosen = floor
+        .partial_quorums
+        .iter()
+        .find(|quorum| quorum.chosen && floor.outlines.is_empty());
     // Finding the room for captions compares each process with all others.
     let (room, reach) = match frame.has_captions() && frame.cards().is_none() && !frame.has_ring() {
         true => (
-            captions::lines(floor.figures, figure, is_in_both)
+            captions::lines(floor.figures, figure, false)
                 .min(captions::lines_above(frame.height, figure)),
             captions::reach(floor.figures, figure),
         ),
@@ -298,7 +298,6 @@ fn marks(id: ProcessId, is_remote: bool, frame: Frame, floor: &Floor, focus: Foc
         shape: figure.1,
         is_selected: focus.inspected == Some(id) || focus.picked.contains(&id),
         is_chooser: chosen.is_some_and(|quorum| quorum.members.contains(&id)),
-        is_in_both,
         is_remote,
         is_dim: !focus.spotlight.is_empty() && !focus.spotlight.contains(&About::Process(id)),
         room,

@@ -21,7 +21,7 @@ pub const MULTI_PAXOS: Profile = Profile {
     starter: Some(LIVE),
     example: "log-asked-twice",
     arrangement: Arrangement::Ring,
-    panel: Some(420.0),
+    has_panel: true,
     palette: &[(SERVER, "server"), (Roles::CLIENT, "client")],
     input: Input {
         label: "Command",

@@ -1,88 +1,64 @@
 //! The end of the replicated log, for exports.
 
-use crate::base::{Phrase, phrase, shorten, shorten_name};
-use crate::simulation::{Cluster, Names, Setup};
-use crate::view::area::Area;
-use crate::view::element::Element;
-use crate::view::face::parts::{Anchor, Text};
-use crate::view::frame::Frame;
-use crate::view::geometry::Point;
-use crate::view::hues::{CLASSES, Hues};
-use crate::view::log_table::{LogTable, Row, State, in_cell};
-use crate::view::scene::text::text;
+use crate::base::phrase;
+use crate::protocol::Any;
+use crate::view::description::{Moment, Tabulator};
+use crate::view::hues::Hues;
+use crate::view::log_table::{self, LogTable, State, in_cell};
+use crate::view::table::{Cell, Column, Mark, Row, Table};
 
-/// How many slots and servers it shows.
-const SLOTS: usize = 6;
-const ROWS: usize = 15;
-/// The width of a slot, and of the servers' names before the first one.
-const SLOT: f64 = 62.0;
-const NAMES: f64 = 44.0;
+const LEGEND: [(Mark, &str); 2] = [(Mark::Pale, "voted"), (Mark::Framed, "known to be chosen")];
 
-/// Draws the head and each row of the table, to the right of the stage. Empty if the cluster has no log.
-pub fn table(setup: &Setup, names: &Names, cluster: &Cluster, stage: Frame) -> Vec<Element> {
-    let Some(table) = LogTable::newest(cluster, SLOTS) else {
-        return Vec::new();
-    };
-    let hues = Hues(setup);
-    let rows = &table.rows[..table.rows.len().min(ROWS)];
-    let high = ((stage.height - 24.0) / (rows.len() + 1) as f64).min(48.0);
-    let top = (stage.height - high * rows.len() as f64) / 2.0;
-    let center = |row: usize, column: usize| Point {
-        x: stage.width + NAMES + SLOT * (column as f64 + 0.5),
-        y: top + high * row as f64,
-    };
-    let write = |Point { x, y }: Point, by: f64, kind, says: Phrase| {
-        let words = Text {
-            at: Point { x, y: y + by + 4.0 },
-            anchor: Anchor::Middle,
-            size: 11.5,
-            kind,
-            says,
+/// The log is part of the cluster's state, so this needs no events.
+pub struct Log;
+
+impl Tabulator<Any> for Log {
+    fn is_needed(&self) -> bool {
+        true
+    }
+
+    fn columns(&self) -> (f64, usize) {
+        (62.0, 6)
+    }
+
+    fn table(&self, moment: &Moment<Any>, most: usize) -> Table {
+        let Some(log) = LogTable::newest(moment.cluster, most) else {
+            return Table::default();
         };
-        text(hues, &words)
-    };
-    let head = table.slots.iter().enumerate().map(|(index, column)| {
-        write(
-            center(0, index),
-            0.0,
-            "label",
-            phrase![format!("slot {}", column.slot)],
-        )
-    });
-    let draw = |(line, row): (usize, &Row)| {
-        let at = Point {
-            x: stage.width + NAMES / 2.0,
-            ..center(line, 0)
+        let column = |column: &log_table::Column| Column {
+            title: phrase![format!("slot {}", column.slot)],
+            ..Column::default()
         };
-        let name = phrase![shorten_name(&setup.spec(row.id).name, 5)];
-        let mut parts = vec![write(at, 0.0, "who", name)];
-        for (index, cell) in row.cells.iter().enumerate() {
-            let at = center(line, index);
-            let (w, h) = (SLOT / 2.0 - 1.5, high / 2.0 - 3.0);
-            let hue = cell.vote.map_or("none", |vote| CLASSES[hues.of_vote(vote)]);
-            let classes = match cell.state {
-                _ if table.is_wrong(row, index, cluster) => ["slot", "bad", "framed"],
-                State::Empty | State::Voted => ["slot", hue, ""],
-                State::Chosen | State::Executed => ["slot", hue, "framed"],
-            };
-            parts.push(Element::rectangle(&classes, Area { at, w, h }, 7.0));
-            let Some(vote) = cell.vote else { continue };
-            let command = phrase![shorten(&in_cell(cluster, vote.value).0, 8)];
-            if h < 16.0 {
-                parts.push(write(at, 0.0, "says", command));
-            } else {
-                let state = phrase![names.ballot(vote.ballot), " ", cell.state.sign()];
-                parts.extend([
-                    write(at, -8.0, "says", command),
-                    write(at, 8.0, "label", state),
-                ]);
-            }
+        let row = |row: &log_table::Row| Row {
+            id: row.id,
+            is_up: row.up,
+            cells: Vec::from_iter((0..row.cells.len()).map(|it| cell(moment, &log, row, it))),
+        };
+        Table {
+            columns: log.slots.iter().map(column).collect(),
+            rows: log.rows.iter().map(row).collect(),
+            legend: &LEGEND,
         }
-        Element::default().with_all(parts)
+    }
+}
+
+fn cell(moment: &Moment<Any>, log: &LogTable, row: &log_table::Row, index: usize) -> Cell {
+    let log_table::Cell { state, vote, .. } = row.cells[index];
+    let Some(vote) = vote else {
+        return Cell {
+            mark: Mark::Empty,
+            ..Cell::default()
+        };
     };
-    let head = Element::default().with_all(head);
-    [head]
-        .into_iter()
-        .chain((1..).zip(rows).map(draw))
-        .collect()
+    Cell {
+        mark: match state {
+            _ if log.is_wrong(row, index, moment.cluster) => Mark::Wrong,
+            State::Empty | State::Voted => Mark::Pale,
+            State::Chosen | State::Executed => Mark::Framed,
+        },
+        hue: Some(Hues(moment.setup).of_vote(vote)),
+        text: in_cell(moment.cluster, vote.value).0,
+        detail: phrase![moment.names.ballot(vote.ballot), " ", state.sign()],
+        is_source: false,
+    }
 }

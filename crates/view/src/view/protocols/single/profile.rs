@@ -25,7 +25,7 @@ pub const PAXOS: Profile = Profile {
     starter: None,
     example: "late-proposer",
     arrangement: Arrangement::Columns,
-    panel: None,
+    has_panel: false,
     palette: &[
         (Roles::PROPOSER, "proposer"),
         (Roles::ACCEPTOR, "acceptor"),

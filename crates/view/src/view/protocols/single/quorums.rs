@@ -1,8 +1,9 @@
 //! The quorums that are forming, and the votes that proposers adopt.
 
-use crate::base::{Ballot, ProcessId, ProcessSet, Vote};
+use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote};
 use crate::protocol::Kind;
 use crate::protocol::single::Phase;
+use crate::scenario::About;
 use crate::simulation::Cluster;
 use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
 
@@ -39,6 +40,29 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
         }
     }
     all
+}
+
+/// The one quorum that the stage outlines: the one that the caption is about, or else the one that chose last.
+pub fn marked<'a>(
+    all: &'a [PartialQuorum],
+    subject: &[About],
+    key_ballot: Option<Ballot>,
+) -> Option<&'a PartialQuorum> {
+    let is_subject = |id: &ProcessId| subject.contains(&About::Process(*id));
+    let candidates = || {
+        all.iter()
+            .filter(|it| subject.is_empty() || it.members.iter().all(is_subject))
+    };
+    let chosen = candidates().rfind(|it| it.chosen);
+    let is_violated = candidates().filter(|it| it.chosen).count() > 1;
+    let current = candidates().find(|it| Some(it.ballot) == key_ballot && !it.ballot.is_none());
+    let only = candidates().next().filter(|_| candidates().count() == 1);
+    current.filter(|_| !is_violated).or(chosen).or(only)
+}
+
+/// A chosen value other than the first, which violates agreement.
+pub fn rival(cluster: &Cluster) -> Option<Value> {
+    chosen(cluster).get(1)?.value
 }
 
 /// The acceptors whose promise for a ballot has reached its proposer.

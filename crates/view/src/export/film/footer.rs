@@ -1,0 +1,101 @@
+//! The legend and the status line below an exported stage.
+
+use crate::view::area::Area;
+use crate::view::element::{Element, ORIGIN, class_if};
+use crate::view::geometry::Point;
+use crate::view::letters::{bold_width, fitting, width};
+use crate::view::profile::Symbol;
+use crate::view::style::Outline;
+use crate::view::table::Tone;
+
+/// The heights of a legend and of the status line.
+pub const LEGEND: f64 = 20.0;
+pub const STATUS: f64 = 28.0;
+const LETTERS: f64 = 11.5;
+
+/// The CSS class of a tone.
+pub fn tone_class(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Plain => "",
+        Tone::Chosen => "gives-way",
+        Tone::Violation => "bad",
+    }
+}
+
+/// A line of text around its center.
+pub fn line(classes: &[&str], at: Point, size: f64, text: &str) -> Element {
+    Element::new("text", classes)
+        .length("x", at.x)
+        .length("y", at.y + 0.35 * size)
+        .length("font-size", size)
+        .with(Element::text(text))
+}
+
+/// A row of symbols with their meanings, around its center.
+pub fn legend(entries: Vec<(Element, &str)>, at: Point) -> Element {
+    const SYMBOL: f64 = 18.0;
+    const GAP: f64 = 10.0;
+    let whole: f64 = entries
+        .iter()
+        .map(|(_, means)| SYMBOL + width(means, LETTERS) + GAP)
+        .sum();
+    let (mut x, mut row) = (at.x - (whole - GAP) / 2.0, Element::default());
+    for (symbol, means) in entries {
+        let symbol = Element::new("g", &[])
+            .placed(Point { x: x + 7.0, ..at }, 1.0)
+            .with(symbol);
+        row = row.with(symbol).with(line(
+            &["note", "prose"],
+            Point {
+                x: x + SYMBOL,
+                ..at
+            },
+            LETTERS,
+            means,
+        ));
+        x += SYMBOL + width(means, LETTERS) + GAP;
+    }
+    row
+}
+
+/// The legend of the kinds of message, which tells the markers apart.
+pub fn messages(symbols: &[(Symbol, &'static str)], at: Point) -> Element {
+    let entry = |&(symbol, means): &(Symbol, &'static str)| {
+        let Symbol::Message(outline, is_filled) = symbol else {
+            return None;
+        };
+        let area = Area {
+            at: ORIGIN,
+            w: 5.0,
+            h: 5.0,
+        };
+        let body = Element::rectangle(
+            &["body"],
+            area,
+            if outline == Outline::Round { 5.0 } else { 1.5 },
+        );
+        Some((
+            Element::new("g", &["gray", class_if(is_filled, "filled")]).with(body),
+            means,
+        ))
+    };
+    legend(symbols.iter().filter_map(entry).take(4).collect(), at)
+}
+
+/// The status line around its center, at most this wide.
+pub fn status(text: &str, tone: Tone, at: Point, room: f64) -> Element {
+    let room = room - 16.0;
+    let size = (room / bold_width(text, 1.0)).clamp(11.0, 14.0).floor();
+    let text = fitting(text, size, room);
+    let ground = Area {
+        at,
+        w: bold_width(&text, size) / 2.0 + 6.0,
+        h: STATUS / 2.0 - 3.0,
+    };
+    let class = tone_class(tone);
+    Element::default()
+        .with_all(
+            (tone != Tone::Plain).then(|| Element::rectangle(&["ground", class], ground, 7.0)),
+        )
+        .with(line(&["note", "status", class], at, size, &text))
+}

@@ -1,0 +1,121 @@
+//! Writes the pieces of a film as SVG with CSS keyframes.
+
+use std::fmt::Write as _;
+use std::ops::Range;
+
+use crate::export::names::put;
+use crate::view::geometry::{Point, px};
+
+use super::piece::{FADE, FOREVER, Piece, Trip};
+
+/// The markup of the pieces. A group that changes has the class `k<n>`, where `rules[n]` has its keyframes. It also has
+/// the class `f` if it moves smoothly, and `s` if it changes in steps. Its attributes show the end of the film.
+#[inline(never)]
+pub fn animate(pieces: &[Piece], duration: u32, rules: &mut Vec<String>) -> String {
+    let mut body = String::new();
+    let mut open = |body: &mut String, class: &str, keys: Vec<(u32, String)>, stays: bool| {
+        let rule = rule(keys, duration);
+        let name = rules
+            .iter()
+            .position(|known| *known == rule)
+            .unwrap_or_else(|| {
+                rules.push(rule);
+                rules.len() - 1
+            });
+        let hidden = if stays { "" } else { " opacity=\"0\"" };
+        let _ = write!(body, "<g class=\"{class} k{name}\"{hidden}");
+    };
+    for Piece {
+        markup,
+        spans,
+        trip,
+    } in pieces
+    {
+        let is_constant = spans.first() == Some(&(0..FOREVER));
+        if let Some(trip) = trip {
+            open(&mut body, "f", moves(trip), trip.end == FOREVER);
+            let _ = write!(
+                body,
+                " transform=\"translate({})\">",
+                rounded(trip.place(FOREVER))
+            );
+        }
+        if !is_constant {
+            let stays = spans.last().is_some_and(|span| span.end == FOREVER);
+            open(&mut body, "s", steps(spans), stays);
+            body.push('>');
+        }
+        let groups = usize::from(trip.is_some()) + usize::from(!is_constant);
+        put(&mut body, &[markup, &"</g>".repeat(groups), "\n"]);
+    }
+    body
+}
+
+/// Fractions of a pixel cannot be seen on a message, and they compress badly.
+fn rounded(Point { x, y }: Point) -> Point {
+    Point {
+        x: x.round(),
+        y: y.round(),
+    }
+}
+
+fn opacity(at: u32, is_shown: bool) -> (u32, String) {
+    (at, format!("opacity:{}", u8::from(is_shown)))
+}
+
+fn steps(spans: &[Range<u32>]) -> Vec<(u32, String)> {
+    let keys = spans
+        .iter()
+        .flat_map(|it| [opacity(it.start, true), opacity(it.end, false)]);
+    let hidden = spans
+        .first()
+        .is_some_and(|it| it.start > 0)
+        .then(|| opacity(0, false));
+    hidden
+        .into_iter()
+        .chain(keys)
+        .filter(|(at, _)| *at != FOREVER)
+        .collect()
+}
+
+fn moves(trip: &Trip) -> Vec<(u32, String)> {
+    let (start, stays) = (trip.start(), trip.end == FOREVER);
+    let mut keys = Vec::new();
+    if start > 0 {
+        // Without a first keyframe, the group would start as it ends.
+        keys.extend(stays.then(|| opacity(0, false)));
+        keys.extend([opacity(start, false), opacity(start + FADE, true)]);
+    } else if !stays {
+        keys.push(opacity(0, true));
+    }
+    if !stays {
+        keys.extend([opacity(trip.end, true), opacity(trip.end + FADE, false)]);
+    }
+    for (at, place) in &trip.way {
+        let place = rounded(*place);
+        let (x, y) = (px(place.x), px(place.y));
+        keys.push((*at, format!("transform:translate({x}px,{y}px)")));
+    }
+    keys
+}
+
+/// The body of a `@keyframes` rule. Offsets have no more digits than a frame needs.
+fn rule(keys: Vec<(u32, String)>, duration: u32) -> String {
+    let mut merged: Vec<(u64, String)> = Vec::new();
+    for (at, declaration) in keys {
+        let offset = u64::from(at.min(duration)) * 100_000 / u64::from(duration.max(1));
+        let offset = offset - offset % if duration <= 150_000 { 10 } else { 1 };
+        let index = merged.partition_point(|(other, _)| *other < offset);
+        match merged.get_mut(index).filter(|(other, _)| *other == offset) {
+            Some((_, known)) => put(known, &[";", &declaration]),
+            None => merged.insert(index, (offset, declaration)),
+        }
+    }
+    let mut rule = String::new();
+    for (offset, declarations) in merged {
+        let percent = format!("{}.{:03}", offset / 1_000, offset % 1_000);
+        let percent = percent.trim_end_matches('0').trim_end_matches('.');
+        put(&mut rule, &[percent, "%{", &declarations, "}"]);
+    }
+    rule
+}

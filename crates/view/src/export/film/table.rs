@@ -1,0 +1,241 @@
+//! Draws the ballot table or the log.
+
+use crate::base::{Phrase, ProcessId, phrase, shorten_name};
+use crate::simulation::Setup;
+use crate::view::area::Area;
+use crate::view::element::Element;
+use crate::view::geometry::Point;
+use crate::view::hues::{CLASSES, Hues};
+use crate::view::letters::{fitting, width};
+use crate::view::scene::text::spans;
+use crate::view::table::{Cell, Column, Mark, Table, Tone};
+
+use super::footer::{self, LEGEND, line, tone_class};
+
+/// The width of the acceptors' names, and of the margin behind the last column.
+const NAMES: f64 = 34.0;
+const MARGIN: f64 = 4.0;
+/// The heights of the columns' heads and summaries.
+const HEAD: f64 = 38.0;
+const FOOT: f64 = 20.0;
+/// The height of a row with one line of text, and of one with two.
+const ROW: (f64, f64) = (24.0, 42.0);
+/// More acceptors than this are counted, and not listed.
+const MOST: usize = 14;
+const LETTERS: f64 = 12.0;
+
+/// The width of a table with this many columns of this width.
+pub fn width_for((column, count): (f64, usize)) -> f64 {
+    NAMES + column * count as f64 + MARGIN
+}
+
+/// The height of a table with this many rows of one line.
+pub fn height_for(rows: usize) -> f64 {
+    HEAD + ROW.0 * rows.min(MOST + 1) as f64 + FOOT + LEGEND
+}
+
+/// Where a table is drawn.
+#[derive(Clone, Copy)]
+pub struct Grid {
+    area: Area,
+    /// How many columns have room.
+    pub columns: usize,
+}
+
+impl Grid {
+    /// A grid in this area, whose columns have at least this width.
+    pub fn new(area: Area, column: f64) -> Self {
+        let columns = ((2.0 * area.w - NAMES - MARGIN) / column).max(1.0) as usize;
+        Self { area, columns }
+    }
+
+    /// The grounds of the columns, and then the other parts. Each part changes independently.
+    pub fn draw(&self, table: &Table, setup: &Setup) -> [Vec<Element>; 2] {
+        let (Area { at, w, h }, hues) = (self.area, Hues(setup));
+        let left_out = table.rows.len().saturating_sub(MOST);
+        let rows = &table.rows[..table.rows.len() - left_out];
+        let count = (rows.len() + usize::from(left_out > 0)) as f64;
+        let room = 2.0 * h - HEAD - FOOT - LEGEND;
+        let wide = (2.0 * w - NAMES - MARGIN) / self.columns as f64;
+        let high = (room / count.max(1.0)).min(ROW.1).floor();
+        let top = at.y - h + HEAD + (room - high * count) / 2.0;
+        let x = |column: usize| at.x - w + NAMES + wide * (column as f64 + 0.5);
+        let y = |row: usize| top + high * (row as f64 + 0.5);
+        let (mut grounds, mut parts) = (Vec::new(), Vec::new());
+        for (index, column) in table.columns.iter().enumerate() {
+            let area = Area {
+                at: Point {
+                    x: x(index),
+                    y: top + (high * count + FOOT - HEAD) / 2.0,
+                },
+                w: wide / 2.0 - 0.5,
+                h: (HEAD + high * count + FOOT) / 2.0,
+            };
+            let tone = tone_class(column.tone);
+            grounds.extend(
+                (column.tone != Tone::Plain)
+                    .then(|| Element::rectangle(&["ground", tone], area, 8.0)),
+            );
+            let summary = Point {
+                y: area.at.y + area.h - 10.0,
+                ..area.at
+            };
+            parts.extend([
+                head(hues, column, area),
+                line(&["note", tone], summary, 11.0, &column.summary),
+            ]);
+        }
+        if table.columns.is_empty() {
+            let at = Point {
+                x: at.x,
+                y: top - HEAD / 2.0,
+            };
+            parts.push(line(&["note"], at, LETTERS, "No ballot has started."));
+        }
+        let name = |row: usize| Point {
+            x: at.x - w + NAMES / 2.0,
+            y: y(row),
+        };
+        for (index, row) in rows.iter().enumerate() {
+            let class = if row.is_up { "who" } else { "old" };
+            parts.push(line(
+                &[class],
+                name(index),
+                LETTERS,
+                &short_name(setup, row.id),
+            ));
+            parts.extend(row.cells.iter().enumerate().map(|(column, it)| {
+                let at = Point {
+                    x: x(column),
+                    y: y(index),
+                };
+                let h = if it.detail.0.is_empty() && it.mark != Mark::Empty {
+                    12.0
+                } else {
+                    ROW.1
+                };
+                cell(
+                    hues,
+                    it,
+                    Area {
+                        at,
+                        w: wide / 2.0 - 4.0,
+                        h: h.min(high / 2.0 - 2.5),
+                    },
+                )
+            }));
+        }
+        parts.extend((left_out > 0).then(|| {
+            line(
+                &["note"],
+                name(rows.len()),
+                LETTERS,
+                &format!("+{left_out}"),
+            )
+        }));
+        let swatch = |&(mark, means): &(Mark, &'static str)| {
+            let area = Area {
+                at: Point { x: 0.0, y: 0.0 },
+                w: 7.0,
+                h: 5.0,
+            };
+            (
+                cell(
+                    hues,
+                    &Cell {
+                        mark,
+                        ..Cell::default()
+                    },
+                    area,
+                ),
+                means,
+            )
+        };
+        let below = Point {
+            x: at.x,
+            y: top + high * count + FOOT + LEGEND / 2.0 + 1.0,
+        };
+        parts.push(footer::legend(
+            table.legend.iter().map(swatch).collect(),
+            below,
+        ));
+        [grounds, parts]
+    }
+}
+
+fn short_name(setup: &Setup, id: ProcessId) -> String {
+    shorten_name(&setup.spec(id).name, 4)
+}
+
+fn phrase_line(hues: Hues, class: &str, at: Point, says: &Phrase) -> Element {
+    line(&[class], at, LETTERS, "").with(spans(Some(hues), says))
+}
+
+/// The title of a column, and below it the proposer's value after the one that it gave up.
+fn head(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
+    let row = |y: f64| Point {
+        y: at.y - h + y,
+        ..at
+    };
+    let Some(value) = &column.value else {
+        return phrase_line(hues, "note", row(28.0), &column.title);
+    };
+    // `fitting` measures bold letters, and these are not.
+    let fit = |text: &str, room: f64| fitting(text, LETTERS / 1.15, room);
+    let room = 2.0 * w - 2.0;
+    let old = column
+        .displaced
+        .as_ref()
+        .map(|it| fit(it, (room / 2.0).max(room - width(value, LETTERS) - 4.0)));
+    let new = fit(
+        value,
+        room - old.as_ref().map_or(0.0, |it| width(it, LETTERS) + 4.0),
+    );
+    let old = old.map(|it| {
+        [
+            Element::new("tspan", &["old"]).with(Element::text(it)),
+            Element::text(" "),
+        ]
+    });
+    let values = line(&[], row(27.0), LETTERS, "").with_all(old.into_iter().flatten());
+    Element::default()
+        .with(phrase_line(hues, "who", row(12.0), &column.title))
+        .with(values.with(spans(None, &phrase![new])))
+}
+
+fn cell(hues: Hues, cell: &Cell, area: Area) -> Element {
+    let Area { at, w, h } = area;
+    let hue = cell.hue.map_or("gray", |hue| CLASSES[hue]);
+    let classes = match cell.mark {
+        Mark::Blank => return Element::default(),
+        Mark::Ring => {
+            return Element::circle(&["promise-mark", hue], at, (h - 1.0).clamp(4.0, 7.0));
+        }
+        Mark::Empty => ["slot", "none", ""],
+        Mark::Pale => ["slot", hue, ""],
+        Mark::Filled => ["solid", hue, ""],
+        Mark::Framed => ["slot", hue, "framed"],
+        Mark::Wrong => ["slot", "bad", "framed"],
+    };
+    let text = fitting(&cell.text, LETTERS / 1.15, 2.0 * w - 2.0);
+    let class = if cell.mark == Mark::Filled {
+        "inverse"
+    } else {
+        ""
+    };
+    let row = |by: f64| Point { y: at.y + by, ..at };
+    let has_detail = h >= 16.0 && !cell.detail.0.is_empty();
+    Element::default()
+        .with(Element::rectangle(&classes, area, h.min(12.0) * 0.6))
+        .with_all(
+            cell.is_source
+                .then(|| Element::rectangle(&["source"], area.grown(2.5), 9.0)),
+        )
+        .with(line(
+            &[class],
+            row(if has_detail { -8.0 } else { 0.0 }),
+            LETTERS,
+            &text,
+        ))
+        .with_all(has_detail.then(|| phrase_line(hues, "note", row(8.0), &cell.detail)))
+}

@@ -1,0 +1,213 @@
+//! Samples the frames of exports, and measures how often text covers text or a caption is missing.
+
+use roxmltree::{Document, Node};
+
+use crate::export::figure::LAYOUTS;
+use crate::scenario::{COURSE, Played, Scenario, built_in};
+use crate::view::area::Area;
+use crate::view::geometry::Point;
+use crate::view::letters::{bold_width, width};
+
+use super::{BEGINS, SIZE, Script, Shot, frame};
+
+const FRAMES: u32 = 60;
+
+/// Two proposers compete, while an acceptor crashes and the network splits.
+fn seeded(acceptors: usize, seed: usize) -> Scenario {
+    let names = &["A", "B", "C", "D", "E", "F", "G", "H", "J"][..acceptors];
+    let process = |id: &str, role: &str| format!(r#"{{"id": "{id}", "roles": ["{role}"]}}"#);
+    let mut processes = vec![process("P", "proposer"), process("Q", "proposer")];
+    processes.extend(names.iter().map(|id| process(id, "acceptor")));
+    let (one, other) = names.split_at(acceptors / 2);
+    let (one, mut other) = ([&["P"], one].concat(), [&["Q"], other].concat());
+    if seed % 2 == 1 {
+        processes.push(process("L", "learner"));
+        other.push("L");
+    }
+    let (processes, crashed) = (processes.join(","), names[seed % acceptors]);
+    let file = format!(
+        r#"{{"version": 1, "id": "{acceptors}-acceptors-{seed}", "seed": {seed}, "processes": [{processes}],
+        "retry": {{"timeout": 300, "backoff": "random"}}, "script": [
+            {{"at": 0, "do": "propose", "process": "P", "value": "pizza"}},
+            {{"at": 20, "do": "propose", "process": "Q", "value": "sushi"}},
+            {{"at": 150, "do": "crash", "process": "{crashed}"}},
+            {{"at": 170, "do": "partition", "groups": [{one:?}, {other:?}]}},
+            {{"at": 600, "do": "heal"}}]}}"#
+    );
+    Scenario::parse(&file).unwrap()
+}
+
+/// The animation and both layouts of the figure.
+fn shots(scenario: Scenario) -> [Shot; 3] {
+    let script = Script::of("html", &Played::of(scenario).unwrap(), usize::MAX).unwrap();
+    [SIZE, LAYOUTS[0].1, LAYOUTS[1].1]
+        .map(|size| script.shoot(size, [String::new(), BEGINS.into()], 0))
+}
+
+fn has_class(node: Node, wanted: &str) -> bool {
+    let mut classes = node.ancestors().filter_map(|it| it.attribute("class"));
+    classes.any(|class| class.split(' ').any(|it| it == wanted))
+}
+
+/// The estimated box of a text on the picture, with the font sizes of the style sheet.
+fn text_box(node: Node, text: &str) -> Area {
+    let number = |name| {
+        node.attribute(name)
+            .map(|it: &str| it.parse::<f64>().unwrap())
+    };
+    let sizes = [
+        ("flight", 13.0),
+        ("caption", 12.5),
+        ("doing", 12.5),
+        ("small", 12.0),
+        ("who", 16.0),
+    ];
+    let by_class = sizes.into_iter().find(|(class, _)| has_class(node, class));
+    let size = number("font-size").unwrap_or(by_class.map_or(12.0, |(_, size)| size));
+    let is_bold = has_class(node, "who") || has_class(node, "status");
+    let w = if is_bold {
+        bold_width(text, size)
+    } else {
+        width(text, size)
+    } / 2.0;
+    let shift = match node.attribute("text-anchor") {
+        Some("end") => -w,
+        Some("start") => w,
+        _ if has_class(node, "prose") => w,
+        _ => 0.0,
+    };
+    let at = Point {
+        x: number("x").unwrap_or(0.0) + shift,
+        y: number("y").unwrap_or(0.0) - 0.3 * size,
+    };
+    let mut area = Area {
+        at,
+        w,
+        h: 0.45 * size,
+    };
+    for transform in node.ancestors().filter_map(|it| it.attribute("transform")) {
+        let arguments = |name: &str| {
+            let (list, _) = transform.split_once(name)?.1.split_once(')')?;
+            Some(Vec::from_iter(
+                list.split(' ').map(|it| it.parse::<f64>().unwrap()),
+            ))
+        };
+        let scale = arguments("scale(").map_or(1.0, |it| it[0]);
+        let (x, y) = arguments("translate(").map_or((0.0, 0.0), |it| (it[0], it[1]));
+        let at = Point {
+            x: x + area.at.x * scale,
+            y: y + area.at.y * scale,
+        };
+        area = Area {
+            at,
+            w: area.w * scale,
+            h: area.h * scale,
+        };
+    }
+    area
+}
+
+fn texts(shot: &Shot, at: u32) -> Vec<(String, Area)> {
+    let svg = format!("<svg>{}</svg>", frame(shot, at));
+    let tree = Document::parse(&svg).unwrap();
+    let text = |node: Node| {
+        let parts = node.descendants().filter(Node::is_text);
+        let text: String = parts.filter_map(|it| it.text()).collect();
+        let area = text_box(node, &text);
+        (!text.is_empty()).then_some((text, area))
+    };
+    let nodes = tree.descendants().filter(|it| it.has_tag_name("text"));
+    nodes.filter_map(text).collect()
+}
+
+fn first_overlap(texts: &[(String, Area)]) -> Option<String> {
+    texts.iter().enumerate().find_map(|(index, (one, area))| {
+        let (other, _) = texts[..index]
+            .iter()
+            .find(|(_, it)| area.covers(it) > 0.0)?;
+        Some(format!("“{one}” over “{other}”"))
+    })
+}
+
+#[test]
+fn at_most_one_frame_in_a_hundred_has_text_over_text_and_none_lacks_a_caption() {
+    let lessons = COURSE.iter().map(|lesson| built_in(lesson.id).unwrap());
+    let clusters = [3, 5, 7, 9]
+        .into_iter()
+        .flat_map(|count| [2, 3].map(|seed| seeded(count, seed)));
+    let (mut frames, mut faults) = (0, Vec::new());
+    for scenario in lessons.chain(clusters) {
+        let id = scenario.id.clone();
+        for shot in shots(scenario) {
+            // A caption stays until the next one, so only the first can be missing.
+            let starts = shot.cues.iter().map(|cue| cue.from);
+            let first = starts
+                .chain(shot.remarks.iter().map(|(from, _)| *from))
+                .min();
+            assert_eq!(first, Some(0), "{id}");
+            for at in (0..FRAMES).map(|index| shot.duration * index / FRAMES) {
+                frames += 1;
+                let fault = first_overlap(&texts(&shot, at));
+                faults.extend(fault.map(|it| format!("{id} at {} px, {at} ms: {it}", shot.size.0)));
+            }
+        }
+    }
+    println!("{} of {frames} frames have text over text", faults.len());
+    assert!(
+        faults.len() * 100 <= frames,
+        "{} of {frames}:\n{}",
+        faults.len(),
+        faults.join("\n")
+    );
+}
+
+#[test]
+fn a_phone_shows_every_vote_and_uses_the_whole_stage() {
+    for acceptors in [3, 5, 7, 9] {
+        let scenario = seeded(acceptors, 2);
+        let cluster = scenario.play(|_, _| {}).unwrap();
+        let chosen = cluster.chosen().unwrap();
+        let tally = cluster
+            .votes_cast()
+            .iter()
+            .find(|it| it.vote == chosen)
+            .unwrap();
+        let [.., phone] = shots(scenario);
+        let texts = texts(&phone, phone.duration);
+        let find = |wanted: &str| texts.iter().find(|(text, _)| text == wanted).unwrap().1.at;
+        let column = find("◆ chosen");
+        // The table's rows are below the stage's legend and the heads of the columns.
+        let rows = find("Prepare").y + 48.0;
+        let is_vote = |(text, area): &&(String, Area)| {
+            *text == **cluster.text(chosen.value) && area.at.x == column.x && area.at.y > rows
+        };
+        assert_eq!(
+            texts.iter().filter(is_vote).count(),
+            usize::from(tally.voted_by.len())
+        );
+        let legend = find("Prepare").y;
+        let on_stage = texts
+            .iter()
+            .map(|(_, area)| area.at.y)
+            .filter(|y| *y < legend);
+        let lowest = on_stage.fold(0.0, f64::max);
+        assert!(
+            lowest > 2.0 / 3.0 * legend,
+            "{acceptors} acceptors: {lowest}"
+        );
+    }
+}
+
+#[test]
+fn a_violation_ends_in_red_and_in_words() {
+    for shot in shots(built_in("own-value-always").unwrap()) {
+        let last = frame(&shot, shot.duration);
+        assert!(
+            last.contains("class=\"note status bad\"") && last.contains("✗ Two values are chosen")
+        );
+        assert!(last.contains("✗ also chosen"));
+        for class in ["rival\"", "\"source\""] {
+            assert_eq!(last.matches(class).count(), 1, "{class}");
+        }
+    }
+}

@@ -1,0 +1,317 @@
+//! The ballot table: what each acceptor did in each ballot, including the earlier votes that it no longer stores.
+
+use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, phrase};
+use crate::protocol::{Any, StepSummary};
+use crate::simulation::{Cluster, Event, Fact};
+use crate::view::description::{Moment, Tabulator};
+use crate::view::hues::Hues;
+use crate::view::table::{Cell, Column, Mark, Row, Table, Tone};
+
+const LEGEND: [(Mark, &str); 3] = [
+    (Mark::Ring, "promised"),
+    (Mark::Filled, "voted"),
+    (Mark::Pale, "earlier vote"),
+];
+
+/// One use of a ballot. With a broken rule, a ballot can be used twice.
+struct Attempt {
+    ballot: Ballot,
+    proposer: ProcessId,
+    own_value: Value,
+    /// The value of phase 2, once that has begun.
+    proposal: Option<Value>,
+    /// The highest vote in the promises that the proposer counted, and who reported it.
+    highest: Option<(ProcessId, Vote)>,
+    promised_by: ProcessSet,
+    voted_by: ProcessSet,
+}
+
+impl Attempt {
+    fn vote(&self) -> Option<Vote> {
+        let (ballot, value) = (self.ballot, self.proposal?);
+        Some(Vote { ballot, value })
+    }
+
+    /// The highest reported vote, if the proposer gave up its own value or ignored that vote.
+    fn source(&self) -> Option<(ProcessId, Vote)> {
+        let proposal = self.proposal?;
+        self.highest
+            .filter(|(_, vote)| proposal != self.own_value || proposal != vote.value)
+    }
+
+    fn tone(&self, cluster: &Cluster) -> Tone {
+        let Some((vote, first)) = self.vote().zip(cluster.chosen()) else {
+            return Tone::Plain;
+        };
+        let mut tallies = cluster.votes_cast().iter();
+        let quorum = cluster.quorums().votes();
+        match tallies.any(|it| it.vote == vote && quorum.is_filled_by(&it.voted_by)) {
+            false => Tone::Plain,
+            true if vote.value == first.value => Tone::Chosen,
+            true => Tone::Violation,
+        }
+    }
+}
+
+/// The ballots of a run, in the order in which they started.
+#[derive(Default)]
+pub struct Ballots {
+    attempts: Vec<Attempt>,
+    /// The sender of the latest delivered message, and the vote that it reports.
+    delivered: Option<(ProcessId, Option<Vote>)>,
+}
+
+impl Ballots {
+    fn record_step(&mut self, process: ProcessId, step: &StepSummary) -> Option<()> {
+        let ballot = step.ballot?;
+        if step.name == "ballot-started" {
+            self.attempts.push(Attempt {
+                ballot,
+                proposer: process,
+                own_value: step.value?,
+                proposal: None,
+                highest: None,
+                promised_by: ProcessSet::new(),
+                voted_by: ProcessSet::new(),
+            });
+            return Some(());
+        }
+        let (sender, reported) = self.delivered?;
+        let proposer = match step.role {
+            "proposer" => process,
+            _ => sender,
+        };
+        let attempts = self.attempts.iter_mut().rev();
+        let mut attempts = attempts.filter(|it| (it.ballot, it.proposer) == (ballot, proposer));
+        match step.name {
+            "promised" | "promised-again" => _ = attempts.next()?.promised_by.insert(process),
+            "voted" => {
+                let attempt = attempts.find(|it| it.proposal == step.value)?;
+                attempt.voted_by.insert(process);
+            }
+            "promise-counted" | "promise-quorum" => {
+                let attempt = attempts.next()?;
+                let ballot = |vote: Option<Vote>| vote.map(|it| it.ballot);
+                if ballot(reported) > ballot(attempt.highest.map(|(_, vote)| vote)) {
+                    attempt.highest = reported.map(|vote| (sender, vote));
+                }
+                attempt.proposal = step.value;
+            }
+            _ => {}
+        }
+        Some(())
+    }
+
+    /// The cell that explains an attempt's value: its acceptor, and the index of its attempt.
+    fn source_of(&self, attempt: &Attempt) -> Option<(ProcessId, usize)> {
+        let (acceptor, vote) = attempt.source()?;
+        // With a broken rule, an acceptor reports a higher ballot than it voted in.
+        let was_cast = |it: &Attempt| {
+            it.proposal == Some(vote.value)
+                && it.ballot <= vote.ballot
+                && it.voted_by.contains(acceptor)
+        };
+        Some((acceptor, self.attempts.iter().rposition(was_cast)?))
+    }
+}
+
+impl Tabulator<Any> for Ballots {
+    fn record(&mut self, event: &Event) {
+        match &event.fact {
+            Fact::Delivered(it) => self.delivered = Some((it.from, it.message.reported())),
+            Fact::Step { process, step } => _ = self.record_step(*process, &step.summary()),
+            _ => {}
+        }
+    }
+
+    fn is_needed(&self) -> bool {
+        self.attempts.len() > 1
+    }
+
+    fn columns(&self) -> (f64, usize) {
+        (78.0, 3)
+    }
+
+    fn table(&self, moment: &Moment<Any>, most: usize) -> Table {
+        let (cluster, all) = (moment.cluster, &self.attempts);
+        let first = |tone| all.iter().position(|it| it.tone(cluster) == tone);
+        let chosen = all
+            .iter()
+            .position(|it| it.vote().is_some() && it.vote() == cluster.chosen());
+        let rival = first(Tone::Violation);
+        let explained = rival.or_else(|| all.iter().rposition(|it| it.source().is_some()));
+        let source = explained.and_then(|index| self.source_of(&all[index]));
+        // The columns that matter stay in view, and the newest ballots take the other places.
+        let newest = all.len().checked_sub(1);
+        let pinned = [chosen, rival, newest, explained, source.map(|it| it.1)];
+        let mut shown = Vec::new();
+        for index in pinned.into_iter().flatten().chain((0..all.len()).rev()) {
+            if shown.len() < most && !shown.contains(&index) {
+                let place = shown.partition_point(|&it: &usize| {
+                    (all[it].ballot, it) < (all[index].ballot, index)
+                });
+                shown.insert(place, index);
+            }
+        }
+        let source = source.filter(|_| explained.is_some_and(|it| shown.contains(&it)));
+        let row = |id: ProcessId| {
+            let process = cluster.process(id)?;
+            let stored = process.node.acceptor()?.vote();
+            let cell = |&index: &usize| Cell {
+                is_source: source == Some((id, index)),
+                ..cell(moment, &all[index], id, stored)
+            };
+            let cells = shown.iter().map(cell).collect();
+            Some(Row {
+                id,
+                is_up: process.up,
+                cells,
+            })
+        };
+        Table {
+            columns: shown.iter().map(|&it| column(moment, &all[it])).collect(),
+            rows: moment.setup.ids().filter_map(row).collect(),
+            legend: &LEGEND,
+        }
+    }
+}
+
+fn column(Moment { cluster, names, .. }: &Moment<Any>, attempt: &Attempt) -> Column {
+    let (tone, quorums) = (attempt.tone(cluster), cluster.quorums());
+    let value = attempt.proposal.unwrap_or(attempt.own_value);
+    let summary = match tone {
+        Tone::Chosen => "◆ chosen".into(),
+        Tone::Violation => "✗ also chosen".into(),
+        Tone::Plain if attempt.voted_by.is_empty() => match attempt.promised_by.len() {
+            1 => "1 promise".into(),
+            count => format!("{count} promises"),
+        },
+        Tone::Plain => {
+            let (have, need) = quorums.votes().count(&attempt.voted_by);
+            format!("{have} of {need} votes")
+        }
+    };
+    Column {
+        title: phrase![names.ballot(attempt.ballot)],
+        value: Some(names.value_text(value)),
+        displaced: (value != attempt.own_value).then(|| names.value_text(attempt.own_value)),
+        summary,
+        tone,
+    }
+}
+
+/// What an acceptor did in an attempt. `stored` is the vote that it holds now.
+fn cell(moment: &Moment<Any>, attempt: &Attempt, id: ProcessId, stored: Option<Vote>) -> Cell {
+    let vote = attempt.vote().filter(|_| attempt.voted_by.contains(id));
+    Cell {
+        mark: match vote {
+            Some(_) if vote == stored => Mark::Filled,
+            Some(_) => Mark::Pale,
+            None if attempt.promised_by.contains(id) => Mark::Ring,
+            None => Mark::Blank,
+        },
+        hue: Some(Hues(moment.setup).of(attempt.ballot.proposer)),
+        text: vote.map_or(String::new(), |it| moment.names.value_text(it.value)),
+        ..Cell::default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::{BUILT_IN, built_in};
+    use crate::view::frame::Frame;
+
+    /// The table after each step of a built-in scenario.
+    fn tables(id: &str, most: usize, mut check: impl FnMut(&Cluster, Table)) {
+        let (scenario, mut ballots) = (built_in(id).unwrap(), Ballots::default());
+        let played = scenario.play(|cluster, events| {
+            events.iter().for_each(|event| ballots.record(event));
+            let moment = Moment::new(&scenario.setup, cluster, Frame::UNMEASURED);
+            check(cluster, ballots.table(&moment, most));
+        });
+        played.unwrap();
+    }
+
+    /// The last table as text: the heads, a row for each acceptor, and the summaries.
+    fn last(id: &str) -> Vec<String> {
+        let mut last = Table::default();
+        tables(id, 3, |_, table| last = table);
+        let head = |it: &Column| {
+            let displaced = it
+                .displaced
+                .as_ref()
+                .map_or(String::new(), |old| format!("~{old}~ "));
+            format!("{} {displaced}{}", it.title, it.value.as_ref().unwrap())
+        };
+        let cell = |it: &Cell| {
+            format!(
+                "{:?} {}{}",
+                it.mark,
+                it.text,
+                if it.is_source { "!" } else { "" }
+            )
+            .trim()
+            .to_owned()
+        };
+        let mut lines = vec![Vec::from_iter(last.columns.iter().map(head))];
+        lines.extend(
+            last.rows
+                .iter()
+                .map(|row| row.cells.iter().map(cell).collect()),
+        );
+        lines.push(last.columns.iter().map(|it| it.summary.clone()).collect());
+        lines.iter().map(|line| line.join(" | ")).collect()
+    }
+
+    #[test]
+    fn an_adopted_vote_is_marked_and_the_own_value_is_displaced() {
+        assert_eq!(
+            last("late-proposer"),
+            [
+                "1.P Hello | 1.Q ~World~ Hello",
+                "Pale Hello | Filled Hello",
+                "Pale Hello! | Filled Hello",
+                "Ring | Filled Hello",
+                "◆ chosen | ◆ chosen"
+            ]
+        );
+    }
+
+    #[test]
+    fn an_ignored_vote_is_marked_beside_two_chosen_values() {
+        assert_eq!(
+            last("own-value-always"),
+            [
+                "1.P Hello | 1.Q World",
+                "Pale Hello! | Filled World",
+                "Pale Hello | Filled World",
+                "Pale Hello | Filled World",
+                "◆ chosen | ✗ also chosen"
+            ]
+        );
+    }
+
+    #[test]
+    fn the_table_has_every_vote_that_was_cast_and_keeps_the_chosen_ballot_in_view() {
+        for (id, _) in BUILT_IN {
+            let protocol = built_in(id).unwrap().setup.protocol;
+            if protocol.has_log() || !protocol.has_ballots() {
+                continue;
+            }
+            tables(id, usize::MAX, |cluster, table| {
+                let cells = table.rows.iter().flat_map(|row| &row.cells);
+                let shown = cells.filter(|it| matches!(it.mark, Mark::Filled | Mark::Pale));
+                let cast = cluster
+                    .votes_cast()
+                    .iter()
+                    .map(|it| usize::from(it.voted_by.len()));
+                assert_eq!(shown.count(), cast.sum(), "{id} at {}", cluster.now());
+            });
+            tables(id, 2, |cluster, table| {
+                let has_chosen = table.columns.iter().any(|it| it.tone == Tone::Chosen);
+                assert_eq!(has_chosen, cluster.chosen().is_some(), "{id}");
+            });
+        }
+    }
+}
