@@ -254,6 +254,16 @@ const PROMISES: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "why-promise",
+        &[
+            "A votes for “Hello” in ballot 1.P",
+            "No vote was reported, so it is free to send Accept(1.Q, World)",
+            "“World” is chosen: B and C",
+            "B votes for “Hello” in ballot 1.P",
+            "Two values are chosen!",
+        ],
+    ),
+    (
         "own-value-always",
         &[
             "but it sends Accept(1.Q, World) (broken rule)",

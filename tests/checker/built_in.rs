@@ -25,7 +25,7 @@ type Known = (
     &'static [&'static str],
 );
 
-const KNOWN: [Known; 53] = [
+const KNOWN: [Known; 54] = [
     ("accept-ignores-promise", Some(("agreement", 12)), &[]),
     ("accept-keeps-promise", Some(("agreement", 17)), &[]),
     ("amnesia", Some(("agreement", 13)), &[]),
@@ -87,6 +87,7 @@ const KNOWN: [Known; 53] = [
     ("so-29880949-broken", Some(("agreement", 17)), &[]),
     ("stale-promise", Some(("agreement", 10)), &[]),
     ("strict-accept", None, &["Q"]),
+    ("why-promise", Some(("agreement", 12)), &[]),
 ];
 
 /// Those with five acceptors and three ballots: nearly two million states, too many to search here.

@@ -32,6 +32,7 @@ pub const TRANSCRIPTS: &[(&str, &str)] = transcripts![
     "quorum-loss",
     "chained",
     "accept-ignores-promise",
+    "why-promise",
     "own-value-always",
     "shared-ballots",
     "accept-keeps-promise",

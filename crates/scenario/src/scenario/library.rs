@@ -32,6 +32,7 @@ pub const BUILT_IN: &[(&str, &str)] = library![
     "quorum-loss",
     "chained",
     "accept-ignores-promise",
+    "why-promise",
     "own-value-always",
     "shared-ballots",
     "accept-keeps-promise",
@@ -104,7 +105,7 @@ pub const GROUPS: &[(&str, usize)] = &[
     ("Rival proposers and late messages", 4),
     ("Crashes", 4),
     ("Broken networks", 5),
-    ("Without a rule", 7),
+    ("Without a rule", 8),
     ("Bugs from real code", 7),
     ("Rule variants", 5),
     ("Well-known questions", 16),
@@ -178,20 +179,29 @@ pub const LESSONS: [Lesson; 12] = [
     },
 ];
 
-/// The page's course: two simpler protocols that fail, and then [`LESSONS`].
+/// The page's course: two simpler protocols that fail, and then [`LESSONS`], with one on promises after the second.
 #[doc(hidden)]
 pub const COURSE: &[Lesson] = &{
     let mut course = [Lesson {
         id: "one-boss",
         question: "Why not let one machine decide?",
         seen: "A single machine is a single point of failure, so several must vote.",
-    }; LESSONS.len() + 2];
+    }; LESSONS.len() + 3];
     course[1] = Lesson {
         id: "first-vote-wins",
         question: "Why not just vote?",
         seen: "Votes can split, so acceptors must be able to vote again without overturning a chosen value.",
     };
-    course.split_at_mut(2).1.copy_from_slice(&LESSONS);
+    (course[2], course[3]) = (LESSONS[0], LESSONS[1]);
+    course[4] = Lesson {
+        id: "why-promise",
+        question: "Why must acceptors promise?",
+        seen: "A promise keeps a report true: no lower ballot can get that acceptor’s vote afterward.",
+    };
+    course
+        .split_at_mut(5)
+        .1
+        .copy_from_slice(LESSONS.split_at(2).1);
     course
 };
 
