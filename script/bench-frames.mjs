@@ -118,6 +118,14 @@ try {
       await report(window, compares);
     });
   }
+  for (const acceptors of [5, 9]) {
+    await inWindow(async window => {
+      await ask('POST', `${window}/url`, { url: address });
+      await run(window, keep(session(scenario(2, acceptors, [40, 80], 100, 0))));
+      await ask('POST', `${window}/url`, { url: `${address}?bench` });
+      await report(window, false, `a duel with ${acceptors} acceptors`);
+    });
+  }
   for (const minutes of [1, 30]) {
     await inWindow(async window => {
       await ask('POST', `${window}/timeouts`, { script: 600_000 });

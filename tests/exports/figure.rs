@@ -6,7 +6,7 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use paxos_playground::export::{Format, figure};
 use paxos_playground::history::Run;
-use paxos_playground::scenario::{LESSONS, Narration, Played, Scenario};
+use paxos_playground::scenario::{COURSE, Narration, Played, Scenario};
 
 use super::{all, play, written};
 
@@ -35,7 +35,7 @@ fn captions(html: &str) -> Vec<&str> {
 
 #[test]
 fn figures_of_lessons_are_small() {
-    let lessons = LESSONS.iter().map(|lesson| lesson.id);
+    let lessons = COURSE.iter().map(|lesson| lesson.id);
     let single_decree = lessons.filter(|id| !id.starts_with("log"));
     for id in single_decree.chain(["log-election"]) {
         let mut gzip = GzEncoder::new(Vec::new(), Compression::best());

@@ -18,7 +18,7 @@ fn a_drawing_is_xml_without_anything_active() {
         let elements = tree.descendants().filter(roxmltree::Node::is_element);
         let known: BTreeSet<&str> = elements.clone().map(|its| its.tag_name().name()).collect();
         let allowed = [
-            "circle", "desc", "g", "path", "rect", "style", "svg", "text", "title",
+            "circle", "desc", "g", "path", "rect", "style", "svg", "text", "title", "tspan",
         ];
         assert!(known.iter().all(|name| allowed.contains(name)), "{known:?}");
         let attributes = elements.flat_map(|its| its.attributes());

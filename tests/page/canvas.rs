@@ -420,3 +420,12 @@ fn a_check_uses_the_values_that_are_typed() {
         ["cats".into(), "dogs".into()]
     );
 }
+
+#[test]
+fn a_notice_names_a_rule_by_its_label() {
+    let mut user = prepared();
+    user.play();
+    let rule = paxos_playground::protocol::Mutation::OwnValueAlways.into();
+    user.edit(ClusterAction::SetMutation(rule, true));
+    assert!(user.is_told("“Proposers insist on their own value” is on."));
+}

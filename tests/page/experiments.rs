@@ -19,6 +19,23 @@ fn play_for(user: &mut User, millis: u64) {
     ))));
 }
 
+fn assert_result_is_true(user: &User, experiment: Experiment, context: &str) {
+    let (result, run) = (user.page.watch().expect(context), user.run());
+    let name = |id| run.scenario().setup.spec(id).shown();
+    let leader = leader(run.cluster()).map(name).unwrap_or_default();
+    let expected = match experiment {
+        Experiment::CrashLeader => format!(", {leader} had a quorum of promises"),
+        Experiment::IsolateLeader => format!("elected {leader} and chose slot"),
+        Experiment::LeaveGap => "with “no-op”, so “set z 2".into(),
+        Experiment::ReplaceServer => format!(
+            "{} caught up",
+            name(run.cluster().processes().last().unwrap().0)
+        ),
+        Experiment::StaleRead => "answered a read with an old value".into(),
+    };
+    assert!(result.contains(&expected), "{context}: {result}");
+}
+
 /// Clicks the experiment, lets it play out, and checks its result.
 fn try_out(user: &mut User, experiment: Experiment, context: &str) {
     user.edit(ClusterAction::Experiment(experiment));
@@ -26,6 +43,9 @@ fn try_out(user: &mut User, experiment: Experiment, context: &str) {
     let watch = user.page.watch().expect(&context).to_owned();
     assert_eq!(user.page.time.mode, Mode::Playing, "{context}");
     let before = user.events().len();
+    user.wait(10_000);
+    assert_eq!(user.page.time.mode, Mode::Paused, "{context}");
+    assert_result_is_true(user, experiment, &context);
     play_for(user, 4_000);
     let events = user.events().split_off(before);
     let sees = |words: &str| events.iter().any(|row| row.contains(words));
@@ -120,4 +140,29 @@ fn a_paused_client_sends_nothing_and_the_cluster_keeps_running() {
     });
     assert!(user.sees("becomes leader") && !user.sees("add x"));
     try_out(&mut user, Experiment::LeaveGap, "with a paused client");
+}
+
+#[test]
+fn with_reduced_motion_an_experiment_takes_no_longer() {
+    for (experiment, _) in Experiment::ALL {
+        let mut user = User::open_with("scenario=live-cluster", || true);
+        try_out(&mut user, experiment, "with reduced motion");
+    }
+}
+
+#[test]
+fn an_experiment_without_a_result_says_so() {
+    let mut user = User::open("scenario=live-cluster");
+    ["C", "D", "E"]
+        .into_iter()
+        .for_each(|name| user.remove(name));
+    user.edit(ClusterAction::Experiment(Experiment::CrashLeader));
+    user.wait(10_000);
+    assert_eq!(user.page.time.mode, Mode::Paused);
+    assert!(
+        user.page
+            .watch()
+            .unwrap()
+            .ends_with("no new leader had been elected.")
+    );
 }

@@ -146,3 +146,37 @@ fn a_lesson_and_its_challenge_lead_to_the_same_next_lesson() {
         assert_eq!(Onward::after_challenge(goal).unwrap().place(), end.place());
     }
 }
+
+#[test]
+fn a_lesson_always_has_a_caption_and_no_note_outlasts_a_choice() {
+    for lesson in COURSE {
+        let mut user = User::open("");
+        user.act(Action::Open(OpenAction::BuiltIn(lesson.id)));
+        user.act(Action::Story(StoryAction::Begin));
+        let mut notes = Vec::new();
+        while user.page.time.mode.is_playing() {
+            let (note, commentary) = (
+                user.page.latest_note(&user.run()),
+                user.page.commentary(&user.run()),
+            );
+            assert!(note.is_some() || commentary.is_some(), "{}", lesson.id);
+            if commentary.is_none() {
+                notes.push((note, user.chosen()));
+            } else {
+                assert_eq!(
+                    (user.note(), user.page.spotlight(&user.run())),
+                    (None, &[][..]),
+                    "{}",
+                    lesson.id
+                );
+            }
+            user.wait(100);
+        }
+        notes.dedup();
+        assert!(
+            notes.windows(2).all(|two| two[0].0 < two[1].0),
+            "{}: {notes:?}",
+            lesson.id
+        );
+    }
+}

@@ -1,6 +1,7 @@
 //! The page's reducer and clock, driven natively the way a user drives the page.
 
 mod actions;
+mod ballots;
 mod canvas;
 mod demo;
 #[path = "../../examples/support/dice.rs"]

@@ -273,20 +273,15 @@ fn in_the_editor_a_pointer_applies_only_at_its_own_moment() {
 }
 
 #[test]
-fn a_figure_warns_of_a_long_wait_for_its_first_caption() {
+fn a_figure_with_a_late_note_narrates_the_run_from_its_start() {
     let mut user = User::open("scenario=duel");
     seek(&mut user, 10);
     user.crash("C");
     seek(&mut user, 1_500);
     add(&mut user, "Late.");
-    let note = |user: &User| figure(&user.run().played().unwrap(), None).unwrap().note;
-    assert!(
-        note(&user)
-            .unwrap()
-            .starts_with("the first caption appears after")
-    );
-    narrate(&mut user, NarrateAction::TrimStart(true));
-    assert_eq!(note(&user), None);
+    let file = figure(&user.run().played().unwrap(), None).unwrap();
+    assert_eq!(file.note, None);
+    assert!(file.text.contains("<span data-from=\"0\">") && file.text.contains("C crashes"));
 }
 
 #[test]
@@ -299,4 +294,26 @@ fn add_note_selects_a_lessons_own_note_for_the_moment() {
         narration.notes[user.page.notes.selected.unwrap()].text,
         first
     );
+}
+
+#[test]
+fn the_run_narrates_itself_before_and_between_notes_unless_the_author_declines() {
+    let mut user = own_run();
+    seek(&mut user, 60);
+    add(&mut user, "Nothing is chosen.");
+    let commentary = |user: &mut User, time| {
+        seek(user, time);
+        user.page.commentary(&user.run())
+    };
+    assert!(commentary(&mut user, 20).unwrap().contains("C crashes"));
+    assert_eq!(commentary(&mut user, 60), None);
+    seek_to_choice(&mut user);
+    assert!(
+        user.page
+            .commentary(&user.run())
+            .unwrap()
+            .contains("is chosen")
+    );
+    narrate(&mut user, NarrateAction::SetCommentary(false));
+    assert_eq!(user.page.commentary(&user.run()), None);
 }

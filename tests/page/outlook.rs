@@ -2,7 +2,7 @@
 
 use paxos_playground::scenario::BUILT_IN;
 use paxos_playground::simulation::Millis;
-use paxos_ui::state::{Action, Mark, TimeAction};
+use paxos_ui::state::{Action, Mark, OpenAction, TimeAction};
 
 use crate::user::User;
 
@@ -55,4 +55,19 @@ fn marks_follow_the_users_faults() {
     );
     user.undo();
     assert_eq!(times(&user, Mark::Choice).len(), 1);
+}
+
+#[test]
+fn a_stalled_run_does_not_stretch_the_slider() {
+    let mut user = User::open("");
+    user.act(Action::Open(OpenAction::Sandbox));
+    user.step();
+    user.crash("A");
+    user.crash("B");
+    assert!(user.run().scenario().until >= Millis(60_000));
+    assert!(
+        (1_000..=3_000).contains(&user.page.outlook().end.0),
+        "{:?}",
+        user.page.outlook()
+    );
 }

@@ -13,7 +13,7 @@ use crate::app::state::{
 };
 use crate::app::widgets::buttons::edit_notes;
 
-/// The notices: above the stage, so that nothing moves when they come and go.
+/// The notices. They cover the legend and never the stage, which gives way if they need more than one line.
 pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
     let notice = |notice: &Notice| {
         let (send, id) = (dispatch.clone(), notice.id);

@@ -269,7 +269,7 @@ pub enum NarrateAction {
     Delete(usize),
     /// Replace the run's title.
     SetTitle(String),
-    /// Let exports narrate the run between the notes, or show only the notes.
+    /// Let the run narrate itself between the notes, or show only the notes.
     SetCommentary(bool),
     /// Start at the latest event, or at the run's own start again.
     TrimStart(bool),
@@ -299,6 +299,8 @@ pub enum ViewAction {
     ShowDetails(bool),
     /// Open or close the space-time diagram.
     ShowDiagram(bool),
+    /// Open or close the ballot table.
+    ShowBallots(bool),
     /// Type a value on a process, without proposing it yet.
     Draft(ProcessId, String),
     /// Show another part of the plane.
@@ -361,6 +363,7 @@ impl Action {
                         | ViewAction::ShowTab(_)
                         | ViewAction::ShowDetails(_)
                         | ViewAction::ShowDiagram(_)
+                        | ViewAction::ShowBallots(_)
                 ) | Self::Notice(NoticeAction::Announce(_))
                     | Self::Story(_)
                     | Self::Teach(_)

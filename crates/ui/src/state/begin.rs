@@ -214,12 +214,11 @@ impl Page {
     pub(super) fn set_mutation(&mut self, mutation: AnyMutation, broken: bool) {
         let mut scenario = self.repeated();
         scenario.setup.set_rule(mutation, broken);
-        self.begin_by_rules(scenario, mutation.name(), broken);
-    }
-
-    fn begin_by_rules(&mut self, scenario: Scenario, rule: &str, broken: bool) {
-        let word = if broken { "broken" } else { "switched off" };
-        let why = format!("{rule} is {word}.");
+        let why = format!(
+            "“{}” is {}.",
+            mutation.label(),
+            if broken { "on" } else { "off" }
+        );
         self.begin_repeated(scenario, why, "Rules are fixed within a run");
     }
 

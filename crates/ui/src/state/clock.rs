@@ -70,11 +70,18 @@ impl Page {
             Mode::Reading => Action::Story(StoryAction::GoOn),
             Mode::Stepping => FINISH_STEP,
             _ => {
-                let due = self.next_due(self.session.borrow().run());
-                if let Some(due) = due.filter(|_| !self.is_in_hand()) {
+                let session = self.session.borrow();
+                let run = session.run();
+                if let Some(due) = self.next_due(run).filter(|_| !self.is_in_hand()) {
+                    // An experiment has too many events to show each one.
+                    let leap = self
+                        .sandbox
+                        .experiment_ahead(run)
+                        .map_or(0.0, |(_, pace)| pace * STILL_TIME);
+                    let instant = (due.0 as f64).max(self.time.instant.get() + leap);
                     self.time
                         .instant
-                        .set((due.0 as f64).min(self.time.next_note_at.get()));
+                        .set(instant.min(self.time.next_note_at.get()));
                 }
                 DUE
             }

@@ -3,9 +3,19 @@
 use crate::base::ProcessId;
 use crate::scenario::{Scenario, first};
 use crate::view::address::{Controls, Wanted};
+use crate::view::frame::Frame;
 
 use super::experiments::crash;
 use super::{Mode, Page, Screen};
+
+/// The stage of the front page in a place of this size. It is the `viewBox` of the still picture in `index.html`, so the
+/// first click moves no process.
+pub fn front_frame(size: Frame) -> Frame {
+    match size.width <= 400.0 {
+        true => Frame::new(390.0, 360.0),
+        false => Frame::new(980.0, 380.0),
+    }
+}
 
 impl Page {
     /// A running page of its own, so that the user's session stays as it is. The named processes start out crashed.
@@ -30,7 +40,8 @@ impl Page {
         page
     }
 
-    pub(super) fn is_demo(&self) -> bool {
+    /// Whether this is the cluster on the front page.
+    pub fn is_demo(&self) -> bool {
         self.screen == Screen::Front && self.embed.is_some()
     }
 

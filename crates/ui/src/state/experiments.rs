@@ -1,14 +1,18 @@
 //! One-click experiments on a live Multi-Paxos cluster. Each consists of ordinary commands.
 
-use crate::base::{Amnesia, ProcessId};
+use std::rc::Rc;
+
+use crate::base::{Amnesia, Ballot, ProcessId};
 use crate::clients::{History, Linearizability};
 use crate::history::Run;
-use crate::protocol::{Kind, LeaseTerms};
+use crate::protocol::{Invariant, Kind, LeaseTerms};
 use crate::scenario::Scenario;
-use crate::simulation::{Cluster, Command, Millis, Names, Selector};
+use crate::simulation::{Cluster, Command, Fact, Millis, Names, Selector};
 use crate::view::log_status::leader;
+use crate::view::server::{Role, Status};
 
 use super::begin::Change;
+use super::watch::{Plan, Watch};
 use super::{Experiment, Mode, NoticeAction, Page};
 
 /// How many steps an experiment waits for the cluster to get ready.
@@ -18,10 +22,11 @@ const LEASE_HEARTBEATS: u32 = 4;
 /// The speed of the old leader's clock, in percent.
 const SLOW_CLOCK: u8 = 5;
 
-/// What to watch, or why the experiment is not possible.
-type Outcome = Result<String, &'static str>;
+/// What to expect, or why the experiment is not possible.
+type Outcome = Result<Plan, &'static str>;
 
 const NO_LEADER: &str = "this cluster does not elect a leader";
+const NO_ELECTION: &str = "no new leader had been elected";
 
 /// A crash that keeps the disk.
 pub(super) fn crash(process: ProcessId) -> Command {
@@ -45,11 +50,48 @@ fn name(run: &Run, id: ProcessId) -> String {
     names.name(id).to_string()
 }
 
-/// Plays a copy of the run until `attempt` succeeds on it with the current leader. Failed attempts leave no trace.
+/// The leader, if no other server leads or tries to.
+fn sole_leader(cluster: &Cluster) -> Option<ProcessId> {
+    let roles = cluster
+        .processes()
+        .filter_map(|(id, _)| Some(Status::of(cluster, id, None)?.role));
+    let contenders = roles.filter(|role| matches!(role, Role::Leader | Role::Candidate));
+    leader(cluster).filter(|_| contenders.count() == 1)
+}
+
+fn ballot_of(run: &Run, server: ProcessId) -> Option<Ballot> {
+    Status::of(run.cluster(), server, None)?.ballot
+}
+
+/// The leader, if its ballot is higher than this one.
+fn successor(run: &Run, ballot: Option<Ballot>) -> Option<ProcessId> {
+    leader(run.cluster()).filter(|&new| ballot_of(run, new) > ballot)
+}
+
+/// Searches the events of the run's latest step.
+fn in_last_step<T>(run: &Run, find: impl Fn(&Fact) -> Option<T>) -> Option<T> {
+    let events = run.events().range(run.last_step()..usize::MAX);
+    events.iter().find_map(|event| find(&event.fact))
+}
+
+/// Whether a server has executed this slot or a later one in the run's latest step.
+fn has_just_executed(run: &Run, server: ProcessId, slot: u32) -> bool {
+    let executed = |fact: &Fact| match fact {
+        Fact::Step { process, step } if *process == server => {
+            Some(step.summary())
+                .filter(|it| it.name == "executed")?
+                .slot
+        }
+        _ => None,
+    };
+    in_last_step(run, |fact| executed(fact).filter(|it| *it >= slot)).is_some()
+}
+
+/// Plays a copy of the run until `attempt` succeeds on it with an unrivaled leader. Failed attempts leave no trace.
 fn when_ready<T>(run: &mut Run, attempt: fn(&mut Run, ProcessId) -> Option<T>) -> Option<T> {
     let mut waiting = run.clone();
     for _ in 0..PATIENCE {
-        if let Some(leader) = leader(waiting.cluster()) {
+        if let Some(leader) = sole_leader(waiting.cluster()) {
             let mut tried = waiting.clone();
             if let Some(result) = attempt(&mut tried, leader) {
                 *run = tried;
@@ -76,45 +118,93 @@ fn repair(run: &mut Run) {
     repairs.into_iter().for_each(|command| run.apply(command));
 }
 
-fn crash_leader(run: &mut Run, leader: ProcessId) -> Option<String> {
+fn crash_leader(run: &mut Run, leader: ProcessId) -> Option<Plan> {
+    let (old, ballot, start) = (name(run, leader), ballot_of(run, leader), run.cursor().time);
     run.apply(crash(leader));
-    Some(format!(
-        "{} has crashed. Watch the election timers: the first server whose timer runs out asks for promises.",
-        name(run, leader)
-    ))
+    Some(Plan {
+        intro: format!(
+            "{old} has crashed. Watch the election timers: the first server whose timer runs out asks for promises."
+        ),
+        result: Box::new(move |run| {
+            let (new, wait) = (
+                name(run, successor(run, ballot)?),
+                run.cursor().time.since(start),
+            );
+            Some(format!(
+                "{wait} ms after {old} crashed, {new} had a quorum of promises and became the leader."
+            ))
+        }),
+        otherwise: NO_ELECTION,
+    })
 }
 
-fn isolate_leader(run: &mut Run, leader: ProcessId) -> Option<String> {
+fn isolate_leader(run: &mut Run, leader: ProcessId) -> Option<Plan> {
+    let (old, ballot) = (name(run, leader), ballot_of(run, leader));
+    let has_commands = run.scenario().setup.workload.is_some();
     run.apply(isolate(run.cluster(), leader));
-    Some(format!(
-        "{} is cut off but still acts as leader. Watch the others elect a second one: only its commands get chosen.",
-        name(run, leader)
-    ))
+    Some(Plan {
+        intro: format!(
+            "{old} was cut off while it led. Watch the others elect a new leader: only its commands get chosen."
+        ),
+        result: Box::new(move |run| {
+            let new = name(run, successor(run, ballot)?);
+            let work = match has_commands {
+                false => String::new(),
+                true => in_last_step(run, |fact| match fact {
+                    Fact::Chosen { slot, vote, .. } if Some(vote.ballot) > ballot => {
+                        Some(format!(" and chose slot {}", (*slot)?))
+                    }
+                    _ => None,
+                })?,
+            };
+            Some(format!(
+                "While {old} was cut off, the majority elected {new}{work} without it."
+            ))
+        }),
+        otherwise: "the others had not taken over",
+    })
 }
 
-/// Gives the leader a command, and returns the Accepts that it sends at once.
-fn send_accepts(run: &mut Run, leader: ProcessId, command: &str) -> Option<Vec<Selector>> {
+/// Gives the leader a command, and returns its slot and the Accepts that the leader sends at once.
+fn send_accepts(run: &mut Run, leader: ProcessId, command: &str) -> Option<(u32, Vec<Selector>)> {
     let newest = run.cluster().in_flight().map(|its| its.id).max();
     run.apply(propose(run.cluster(), leader, command));
     let sent = run
         .cluster()
         .in_flight()
         .filter(|its| Some(its.id) > newest);
-    let accepts = sent.filter(|its| its.message.kind() == Kind::Accept);
-    let accepts: Vec<_> = accepts.map(|its| Selector::Id(its.id)).collect();
-    (!accepts.is_empty()).then_some(accepts)
+    let accepts = Vec::from_iter(sent.filter(|its| its.message.kind() == Kind::Accept));
+    let slot = accepts.first()?.message.slot()?;
+    Some((
+        slot,
+        accepts.iter().map(|its| Selector::Id(its.id)).collect(),
+    ))
 }
 
-fn leave_gap(run: &mut Run, leader: ProcessId) -> Option<String> {
-    for message in send_accepts(run, leader, "set y 1")? {
+fn leave_gap(run: &mut Run, leader: ProcessId) -> Option<Plan> {
+    let (old, ballot) = (name(run, leader), ballot_of(run, leader));
+    let (gap, lost) = send_accepts(run, leader, "set y 1")?;
+    for message in lost {
         run.apply(Command::Drop { message });
     }
-    send_accepts(run, leader, "set z 2")?;
+    let (next, _) = send_accepts(run, leader, "set z 2")?;
     run.apply(crash(leader));
-    Some(format!(
-        "{} lost its Accepts for “set y 1” and crashed. Watch the log: “set z 2” waits until the next leader fills the empty slot before it.",
-        name(run, leader)
-    ))
+    Some(Plan {
+        intro: format!(
+            "{old} lost its Accepts for slot {gap} and crashed. Watch the log: slot {next} waits until the next leader fills the gap."
+        ),
+        result: Box::new(move |run| {
+            let new = successor(run, ballot).filter(|&new| has_just_executed(run, new, next))?;
+            let command = |slot| Some(run.cluster().text(run.cluster().chosen_in(slot)?.value));
+            Some(format!(
+                "{} took over from {old} and filled slot {gap} with “{}”, so “{}” in slot {next} could be executed.",
+                name(run, new),
+                command(gap)?,
+                command(next)?
+            ))
+        }),
+        otherwise: "the gap had not been filled",
+    })
 }
 
 /// A member other than the leader, preferably one that has lost its disk or is down.
@@ -172,12 +262,12 @@ impl Page {
         self.is_sandbox() && is_live && is_free && !self.is_in_hand()
     }
 
-    /// What to watch, while the latest experiment is part of the shown run.
+    /// What to watch during the latest experiment, and then what happened.
     pub fn watch(&self) -> Option<&str> {
-        let (id, commands, text) = self.sandbox.watch.as_ref()?;
-        let session = self.session.borrow();
-        let run = session.run();
-        (run.id() == *id && run.commands_done() == *commands).then_some(text)
+        self.sandbox
+            .watch
+            .as_ref()?
+            .text(self.session.borrow().run())
     }
 
     pub(super) fn run_experiment(&mut self, experiment: Experiment) {
@@ -195,14 +285,14 @@ impl Page {
             Experiment::ReplaceServer => self.replace_any(),
             Experiment::StaleRead => self.stage_stale_read(),
         };
-        let watch = match outcome {
-            Ok(watch) => watch,
+        let plan = match outcome {
+            Ok(plan) => plan,
             Err(why) => return self.reduce_notice(NoticeAction::Explain(why)),
         };
         {
             let session = self.session.borrow();
             let run = session.run();
-            self.sandbox.watch = Some((run.id(), run.commands_done(), watch.into()));
+            self.sandbox.watch = Some(Rc::new(Watch::new(run, plan)));
             // Undo takes back all of its commands at once.
             if let Some((first, _)) = run.commands().nth(before) {
                 self.history
@@ -239,10 +329,22 @@ impl Page {
         if self.session.borrow().run().commands_done() == before {
             return Err("this run cannot take another server");
         }
-        Ok(format!(
-            "Replacing {} is a command in the log. Watch it get chosen: the new server votes a few slots later, and catches up.",
-            name(self.session.borrow().run(), server)
-        ))
+        let session = self.session.borrow();
+        let (old, cluster) = (name(session.run(), server), session.run().cluster());
+        let new = cluster.processes().last().map_or(server, |(id, _)| id);
+        Ok(Plan {
+            intro: format!(
+                "Replacing {old} is a command in the log. Watch it get chosen: the new server votes a few slots later, and catches up."
+            ),
+            result: Box::new(move |run| {
+                let members = run.cluster().membership()?.current();
+                let from = Some(members.from).filter(|_| members.quorums.is_acceptor(new))?;
+                has_just_executed(run, new, from - 1).then(|| {
+                    format!("The change was chosen in the log: {} caught up, and replaced {old} from slot {from} on.", name(run, new))
+                })
+            }),
+            otherwise: "the new server had not caught up",
+        })
     }
 
     /// Leases are fixed within a run, so this begins a new one.
@@ -271,9 +373,18 @@ impl Page {
         );
         self.feedback.notices.clear();
         self.session.borrow_mut().run_mut().run_until(start);
-        Ok(format!(
-            "In this new run, {0} holds a lease, is cut off, and has a clock that is far too slow. Watch a new leader change x; at {end} ms, {0} answers a read with the old value.",
-            name(self.session.borrow().run(), process)
-        ))
+        let old = name(self.session.borrow().run(), process);
+        Ok(Plan {
+            intro: format!(
+                "In this new run, {old} holds a lease, is cut off, and has a clock that is far too slow. Watch a new leader change x; at {end} ms, {old} answers a read with the old value."
+            ),
+            result: Box::new(move |run| {
+                run.cluster().failure(Invariant::FreshReads)?;
+                Some(format!(
+                    "{old} answered a read with an old value of x: by its slow clock, its lease had not yet expired."
+                ))
+            }),
+            otherwise: "no read had been stale",
+        })
     }
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::base::ProcessId;
-use crate::history::RunId;
+use crate::history::{Run, RunId};
 use crate::simulation::Millis;
 use crate::view::acts::HeldBack;
 use crate::view::frame::View;
@@ -14,6 +14,7 @@ use crate::view::frame::View;
 use super::bookmark::Bookmark;
 use super::outlook::OutlookCache;
 use super::undo_step::UndoStep;
+use super::watch::Watch;
 use super::{Brought, Mode, Notice, OwnLog, Tab, Thing, Tool};
 
 /// Values that are typed but not proposed yet, by process name.
@@ -91,6 +92,8 @@ pub struct Panels {
     pub diagram: bool,
     /// The same in a lesson, which starts without it whatever the sandbox shows.
     pub(super) lesson_diagram: bool,
+    /// Whether the user has opened or closed the ballot table, and during which of [`Checks::visits`].
+    pub(super) ballots: Option<(u32, bool)>,
 }
 
 /// What the sandbox remembers besides its runs.
@@ -100,12 +103,19 @@ pub struct SandboxState {
     pub(super) drafts: Drafts,
     /// What was typed in each run when the user left it.
     pub(super) left_drafts: Vec<(RunId, Drafts)>,
-    /// What to watch after an experiment on a live cluster, with its run and how many commands that had then.
-    pub(super) watch: Option<(RunId, usize, Rc<str>)>,
+    /// The latest experiment on a live cluster.
+    pub(super) watch: Option<Rc<Watch>>,
     /// The run in which chaos is on.
     pub(super) chaos: Option<RunId>,
     /// The run that was last left with the protocol switch, and the label of its sandbox.
     pub(super) left_by_switch: Option<(RunId, &'static str)>,
+}
+
+impl SandboxState {
+    /// The step at which the running experiment pauses, and the least pace that gets there in time.
+    pub(super) fn experiment_ahead(&self, run: &Run) -> Option<(u64, f64)> {
+        self.watch.as_ref()?.ahead(run)
+    }
 }
 
 /// Where the user is among the notes of a lesson.

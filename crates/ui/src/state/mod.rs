@@ -11,6 +11,7 @@
 mod action;
 mod announce;
 mod asking;
+mod ballots;
 mod begin;
 mod bookmark;
 mod by_hand;
@@ -46,6 +47,7 @@ mod story;
 mod teaching;
 mod time;
 mod undo_step;
+mod watch;
 
 pub use crate::view::profile::Timing;
 pub use action::{
@@ -56,6 +58,7 @@ pub use action::{
 pub use choices::{Dialog, Experiment, LineRef, Mode, Screen, Stop, Tab, Thing, Tool};
 pub use clock::Clock;
 pub use compare::{line_name, line_of};
+pub use demo::front_frame;
 pub use edition::{enable_tools, has_tools};
 pub use judged::{Judged, LogAction, OwnLog};
 pub use next_move::Advice;

@@ -5,8 +5,10 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::history::{BranchId, Position, Run, RunId};
+use crate::protocol::Any;
 use crate::scenario::Story;
 use crate::simulation::{Command, Fact, LossReason, Millis};
+use crate::view::description::Described as _;
 
 /// The forecast plays at most this many steps ahead.
 const STEPS_AHEAD: usize = 5_000;
@@ -14,6 +16,9 @@ const STEPS_AHEAD: usize = 5_000;
 const SCANNED_EVENTS: usize = 20_000;
 /// More marks of one kind could not be told apart.
 const MARKS: usize = 40;
+
+/// A run that never comes to rest is shown for this long after its last key moment, or for four timeouts.
+const STALL: u64 = 2_000;
 
 /// What a mark on the scrubber stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,10 +38,18 @@ pub struct Outlook {
     pub end: Millis,
     /// The key moments.
     pub marks: Vec<(Mark, Millis)>,
+    /// The index of the event from which on the run needs its protocol's table.
+    pub needs_table: Option<usize>,
 }
 
-/// The run, the branch and the last command, with its index, that an outlook holds for.
-type Key = (RunId, BranchId, Option<(usize, Position, Command)>);
+/// The run, the branch and the last command, with its index, that an outlook holds for. Manual delivery has no
+/// forecast, so its outlook also depends on the number of recorded steps.
+type Key = (
+    RunId,
+    BranchId,
+    Option<(usize, Position, Command)>,
+    Option<u64>,
+);
 
 /// Only a command or a note changes an outlook, so it is cached until the next one.
 #[derive(Default)]
@@ -48,7 +61,8 @@ impl OutlookCache {
     pub(super) fn of(&self, run: &Run) -> Rc<Outlook> {
         let last = run.commands().enumerate().last();
         let last = last.map(|(index, (at, command))| (index, at, command.clone()));
-        let key = (run.id(), run.branch().id(), last);
+        let steps = run.cluster().is_in_hand().then(|| run.end().steps);
+        let key = (run.id(), run.branch().id(), last, steps);
         let cached = self.0.take();
         let cached = cached.filter(|(known, story, _)| *known == key && story == run.story());
         let outlook = cached.map_or_else(|| Rc::new(Outlook::of(run)), |(.., outlook)| outlook);
@@ -94,9 +108,28 @@ impl Outlook {
                 *its != kind || excess < MARKS
             });
         }
-        let times = marks.iter().map(|(_, at)| *at);
-        let end = times.fold(ahead.end().time, Millis::max);
-        Self { end, marks }
+        let last_mark = marks.iter().map(|(_, at)| *at).max().unwrap_or_default();
+        let mut end = ahead.end().time.max(last_mark);
+        if ahead.next_due().is_some() {
+            let commands = run.commands().map(|(at, _)| at.time);
+            let last = commands
+                .chain(scenario.script.iter().map(|(at, _)| *at))
+                .fold(last_mark, Millis::max);
+            end = end.min(last.after(Millis(
+                STALL.max(scenario.setup.retry.timeout.0.saturating_mul(4)),
+            )));
+        }
+        let needs_table = Any::tabulator(&scenario.setup).and_then(|mut tabulator| {
+            ahead.recorded().iter().position(|event| {
+                tabulator.record(event);
+                tabulator.is_needed()
+            })
+        });
+        Self {
+            end,
+            marks,
+            needs_table,
+        }
     }
 }
 

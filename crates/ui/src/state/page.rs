@@ -180,7 +180,13 @@ impl Page {
                     .next_fault(run)
                     .filter(|_| run.cluster().count_under_way() == 0);
                 let wait = fault.map_or(0, |at| at.since(run.cluster().now()).0);
-                self.time.pace.set(pace(run).max(wait as f64 / 1_000.0));
+                let least = self
+                    .sandbox
+                    .experiment_ahead(run)
+                    .map_or(0.0, |(_, pace)| pace);
+                self.time
+                    .pace
+                    .set(pace(run).max(least).max(wait as f64 / 1_000.0));
                 run.next_beat()
             }
         };

@@ -197,6 +197,7 @@ impl Page {
                 self.panels.lesson_diagram = open
             }
             ViewAction::ShowDiagram(open) => self.panels.diagram = open,
+            ViewAction::ShowBallots(open) => self.panels.ballots = Some((self.checks.visits, open)),
             ViewAction::Draft(id, text) => self.set_draft(id, text),
             ViewAction::SetView(view) => self.stage.view = view,
             ViewAction::SeeAs(id) => {

@@ -4,6 +4,7 @@ use crate::history::Run;
 use crate::scenario::About;
 
 use crate::view::address::Controls;
+use crate::view::commentary::commentary;
 
 use super::full::room;
 use super::{Mode, Page, Progress, Screen, StoryAction};
@@ -48,6 +49,12 @@ impl Page {
         self.notes.shown.or_else(|| run.beat())
     }
 
+    /// What the run says about itself, once it has moved on from the latest note.
+    pub fn commentary(&self, run: &Run) -> Option<String> {
+        let passed = self.latest_note(run).map_or(0, |note| note + 1);
+        commentary(run, run.stops(), passed).filter(|_| self.time.mode != Mode::Rewinding)
+    }
+
     /// For how long the note that is read stands, in milliseconds, if time passes again then.
     pub fn reading_time(&self) -> Option<u32> {
         // Whoever is in a hurry also reads faster.
@@ -83,7 +90,8 @@ impl Page {
             .filter(|_| (self.tells() || self.notes.is_editing) && !run.is_changed());
         let beat = beat.and_then(|beat| run.beats().get(beat));
         // The editor shows any moment, and a pointer belongs only to its own.
-        let beat = beat.filter(|beat| self.tells() || beat.steps == run.cursor().steps);
+        let is_current = || self.tells() && self.commentary(run).is_none();
+        let beat = beat.filter(|beat| beat.steps == run.cursor().steps || is_current());
         beat.map_or(&[], |beat| &beat.about)
     }
 

@@ -135,6 +135,7 @@ impl Page {
         let question = self.question_stop(run);
         let asks = |run: &Run| has_reached(run, question);
         let before = length(run);
+        let result = self.sandbox.experiment_ahead(run).map(|(steps, _)| steps);
         // One event at a time, since each may be the one at which time is to stop.
         while self.time.mode == Mode::Playing && self.next_due(run).is_some_and(|due| due <= time) {
             if is_full(run, room) {
@@ -146,7 +147,8 @@ impl Page {
                 None => drop(run.step()),
             }
             let is_found = self.has_chaos(run) && violation(run.cluster()).is_some();
-            if arrived(run) || asks(run) || length(run) > before || is_found {
+            let has_result = result == Some(run.cursor().steps);
+            if arrived(run) || asks(run) || length(run) > before || is_found || has_result {
                 self.time.mode = Mode::Paused;
             }
         }

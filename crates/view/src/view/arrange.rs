@@ -2,13 +2,15 @@
 //! and a link keep the places that they have always had.
 
 use crate::scenario::{FIRST, PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario, tidy};
-use crate::simulation::ProcessSpec;
+use crate::simulation::{ProcessSpec, Roles};
 
 use super::profile::Arrangement;
 use super::registry::profile;
 
 /// More acceptors than this do not stand above each other.
 const MOST: usize = 9;
+/// How far to the right the acceptors stand, as a share of the plane: usually, without learners, and without proposers.
+pub(super) const BOW: [f64; 3] = [0.55, 0.83, 0.23];
 /// Where the acceptors of the first scenario stand: its file says so, and links count on it.
 const FIRST_PLACES: [(f64, f64); 3] = [(420.0, 90.0), (600.0, 300.0), (420.0, 510.0)];
 
@@ -43,7 +45,7 @@ fn is_unmoved(scenario: &Scenario, place: Place, usual: Place) -> bool {
 }
 
 /// A few acceptors evenly above each other, on an arc that bulges to the right like a bow drawn by the
-/// proposers; everybody else in their tidy place.
+/// proposers; everybody else in their tidy place. The acceptors take the side of a role that is absent.
 pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     let mut places = tidy(processes);
     let is_acceptor = |spec: &&ProcessSpec| spec.roles.acceptor;
@@ -53,6 +55,20 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     if processes.iter().all(alone) || count > MOST {
         return places;
     }
+    let others = || {
+        processes
+            .iter()
+            .map(|spec| spec.roles)
+            .filter(|roles| !roles.acceptor)
+    };
+    let x = match (
+        others().any(Roles::can_be_asked),
+        others().any(|roles| !roles.can_be_asked()),
+    ) {
+        (true, true) => BOW[0],
+        (true, false) => BOW[1],
+        (false, _) => BOW[2],
+    };
     let acceptors = processes.iter().zip(&mut places);
     let acceptors = acceptors.filter(|(spec, _)| spec.roles.acceptor);
     for (index, (_, place)) in acceptors.enumerate() {
@@ -62,7 +78,7 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
             _ => 2.0 * index as f64 / (count - 1) as f64 - 1.0,
         };
         *place = Place {
-            x: PLANE_WIDTH * 0.55 - 60.0 * share * share,
+            x: PLANE_WIDTH * x - 60.0 * share * share,
             y: PLANE_HEIGHT / 2.0 + 230.0 * share,
         };
     }
@@ -73,6 +89,16 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
 mod tests {
     use super::*;
     use crate::scenario::built_in;
+
+    #[test]
+    fn acceptors_take_the_side_of_an_absent_role() {
+        let all = built_in("hello").unwrap().setup.processes;
+        for processes in [&all[..], &all[..4], &all[1..]] {
+            let across = || in_bow(processes).into_iter().map(|place| place.x);
+            let span = across().fold(0.0, f64::max) - across().fold(f64::MAX, f64::min);
+            assert!(span > 0.7 * PLANE_WIDTH, "{processes:?}: {span}");
+        }
+    }
 
     #[test]
     fn only_who_was_moved_stays_where_it_is() {

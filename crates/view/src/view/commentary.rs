@@ -6,16 +6,14 @@ use crate::simulation::Fact;
 use super::description::Described;
 use super::style::Weight;
 
-/// The caption at the cursor, if the run has moved on from its latest stop.
-pub fn commentary<P: Described>(run: &Run<P>, stops: &Stops) -> Option<String> {
+/// The caption at the cursor, if the run has moved on from the last of the `passed` stops.
+pub fn commentary<P: Described>(run: &Run<P>, stops: &Stops, passed: usize) -> Option<String> {
     let has_notes = match run.narration() {
         Some(narration) if narration.notes_only && run.has_notes() => return None,
         Some(_) => run.has_notes(),
         None => !run.scenario().notes.is_empty(),
     };
-    let beats = &stops.story.beats;
-    let (passed, ahead) =
-        beats.split_at(beats.partition_point(|it| it.steps <= run.cursor().steps));
+    let (passed, ahead) = stops.story.beats.split_at_checked(passed)?;
     // A note describes a state, which the next step may end. A key event's sentence stays true, and the last note is
     // the conclusion, so only a key event replaces those.
     let expires = passed.is_empty() || has_notes && !ahead.is_empty();

@@ -4,7 +4,7 @@ use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
 use crate::simulation::{ProcessSpec, Roles};
 
 use super::area::Area;
-use super::arrange::in_bow;
+use super::arrange::{BOW, in_bow};
 use super::cards::{Cards, Edge, MOST, NARROW, cards, inside, is_upright, on_canvas, parts};
 use super::geometry::{Point, Shape, within};
 use super::ring::{self, Ring, in_ring};
@@ -160,7 +160,18 @@ impl Frame {
         if processes.len() > MOST {
             return self;
         }
-        let tidy = in_bow(processes);
+        let mut tidy = in_bow(processes);
+        // Acceptors that were placed by hand leave no room where learners would be.
+        if !processes.iter().all(|spec| spec.roles.acceptor) {
+            let rightmost = places
+                .iter()
+                .fold(BOW[0] * PLANE_WIDTH, |most, place| place.x.max(most));
+            let acceptors = tidy
+                .iter_mut()
+                .zip(processes)
+                .filter(|(_, spec)| spec.roles.acceptor);
+            acceptors.for_each(|(place, _)| place.x = place.x.min(rightmost));
+        }
         let span = |of: fn(&Place) -> f64, whole: f64| {
             // The tidy places count as well: else the stage would come closer whenever the process
             // at its edge is moved inwards.

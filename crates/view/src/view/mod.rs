@@ -8,7 +8,7 @@
 //! | [`wall`] | the wall of a partition: straight if it fits, and otherwise along Voronoi edges |
 //! | [`partial_quorums`], [`outlines`], [`thread`] | quorums that are forming, and the vote that a proposer adopts |
 //! | [`flights`], [`pose`], [`traffic`] | message labels, where paused messages rest, and which moving ones have room for a label |
-//! | `table`, `commentary` | the ballot table and the log as exports draw them; the captions between notes |
+//! | `table`, `commentary` | the content of the ballot table and of the exported log; the captions between notes |
 //! | [`diagram`], [`rails`] | the space-time diagram of one run, and of two |
 //! | [`narration`], [`pace`] | what a caption says about the user's changes, and playback speed |
 //! | [`ring`], [`server`] | where Multi-Paxos servers and clients stand, and what is written on them |
@@ -23,7 +23,8 @@ pub mod arrange;
 pub mod barriers;
 pub mod captions;
 pub mod cards;
-pub(crate) mod commentary;
+#[doc(hidden)]
+pub mod commentary;
 pub mod counts;
 #[doc(hidden)]
 pub mod description;
@@ -31,6 +32,8 @@ pub mod diagram;
 #[doc(hidden)]
 pub mod element;
 mod enclosure;
+#[doc(hidden)]
+pub mod event_reader;
 pub mod events;
 pub mod face;
 pub mod flights;

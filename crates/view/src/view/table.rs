@@ -2,6 +2,9 @@
 
 use crate::base::{Phrase, ProcessId};
 
+/// More acceptors than this are counted, and not listed.
+pub const MOST_ROWS: usize = 14;
+
 /// The content of a table. Its back end shortens the texts to fit.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Table {
@@ -11,6 +14,8 @@ pub struct Table {
     pub rows: Vec<Row>,
     /// The marks in its cells, with their meanings.
     pub legend: &'static [(Mark, &'static str)],
+    /// What became of the vote that is marked as a source, such as "adopted by 3.P".
+    pub source: Option<String>,
 }
 
 /// A ballot or a slot.
@@ -64,6 +69,8 @@ pub struct Cell {
     pub detail: Phrase,
     /// Whether a proposer adopted this vote, or should have.
     pub is_source: bool,
+    /// The index of the event in which the acceptor promised or voted.
+    pub event: Option<usize>,
 }
 
 /// The shape of a cell.

@@ -67,7 +67,7 @@ async fn lesson(page: &Page, id: &str) {
 fn play_tells_the_story_and_holds_each_note_as_long_as_it_takes_to_read() {
     story(async |page| {
         page.arrive().await;
-        page.press("Play lesson 1 of 14").await;
+        page.press("Play lesson 1 of 15").await;
         arrives(&page, 0).await;
         page.ask::<()>(WATCH).await;
         arrives(&page, 1).await;
@@ -154,7 +154,7 @@ fn with_reduced_motion_nothing_is_between_two_notes() {
 fn nothing_runs_while_a_note_is_read() {
     story(async |page| {
         page.arrive().await;
-        page.press("Play lesson 1 of 14").await;
+        page.press("Play lesson 1 of 15").await;
         arrives(&page, 0).await;
         page.press("Next").await;
         arrives(&page, 1).await;
@@ -186,7 +186,7 @@ fn the_end_of_a_lesson_leads_to_the_next() {
         page.go_to_step(7).await;
         arrives(&page, 6).await;
         assert!(page.has_button("Challenge: One crash stops it all").await);
-        page.press("Lesson 4 of 14 →").await;
+        page.press("Lesson 4 of 15 →").await;
         is_lesson(4).await;
         page.go_to_step(7).await;
         arrives(&page, 6).await;
@@ -201,7 +201,7 @@ fn the_end_of_a_lesson_leads_to_the_next() {
             .await;
         assert!(diagram.matches("” is chosen").count() == 2 && diagram.contains("chosen again"));
         // The keyboard leads on as well.
-        page.tab_to("Lesson 5 of 14 →").await;
+        page.tab_to("Lesson 5 of 15 →").await;
         page.strike(key::SPACE).await;
         is_lesson(5).await;
     });

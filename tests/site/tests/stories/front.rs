@@ -93,7 +93,7 @@ fn a_click_crashes_a_process_of_its_cluster() {
 fn play_begins_the_first_lesson_and_the_browser_leads_back_and_on() {
     story(async |page| {
         page.arrive().await;
-        page.press("Play lesson 1 of 14").await;
+        page.press("Play lesson 1 of 15").await;
         page.wait_until("it plays", async |page| page.state().await.time > 0.0)
             .await;
         assert!(is_lesson(&page).await);

@@ -110,7 +110,7 @@ fn a_page_whose_program_is_missing_says_so_and_can_try_again() {
     story(async |page| {
         let (host, page) = without_program(&page).await;
         page.arrive().await;
-        page.press("Play lesson 1 of 14").await;
+        page.press("Play lesson 1 of 15").await;
         says_that_it_is_missing(&page).await;
         page.visit(&format!("{}?scenario=duel", host.base())).await;
         says_that_it_is_missing(&page).await;

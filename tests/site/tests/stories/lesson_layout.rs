@@ -4,14 +4,14 @@ use site_tests::{Page, key, story};
 
 /// The stage's share of the window, the caption's corner, and whether the two overlap.
 const LAYOUT: &str =
-    "const stage = document.querySelector('.log-stage, svg.stage').getBoundingClientRect();
+    "const stage = document.querySelector('.table-stage, svg.stage').getBoundingClientRect();
     const caption = document.querySelector('.telling').getBoundingClientRect();
     return [stage.width * stage.height / innerWidth / innerHeight, [caption.left, caption.top],
         caption.left < stage.right - 1 && caption.top < stage.bottom - 1]";
 
-/// Every visible control that is not part of the stage.
+/// Every visible control that is not part of the stage or its table.
 const CONTROLS: &str = "return [...document.querySelectorAll('a[href], button, input, select, summary, [role=button], [role=slider]')]
-    .filter(e => e.checkVisibility({ visibilityProperty: true }) && e.getBoundingClientRect().width > 1 && !e.closest('svg.stage'))
+    .filter(e => e.checkVisibility({ visibilityProperty: true }) && e.getBoundingClientRect().width > 1 && !e.closest('svg.stage, .ballots'))
     .map(e => e.ariaLabel ?? e.textContent)";
 
 async fn at_step(page: &Page, step: usize) {
@@ -29,12 +29,12 @@ fn every_lesson_has_a_large_stage_and_few_controls() {
         page.use_screen(1366, 650).await;
         page.prefer("prefers-reduced-motion", "reduce").await;
         page.arrive().await;
-        page.press("Play lesson 1 of 14").await;
+        page.press("Play lesson 1 of 15").await;
         page.press("Scenarios: Lessons").await;
         page.centre_of("dialog[open] .fold").await;
         let lessons = "return [...document.querySelector('dialog[open] .fold').querySelectorAll('[data-scenario]')].map(e => e.dataset.scenario)";
         let lessons: Vec<String> = page.ask(lessons).await;
-        assert_eq!(lessons.len(), 14);
+        assert_eq!(lessons.len(), 15);
         page.press("Close scenarios").await;
         for id in lessons {
             page.open_lesson("Lessons", &id).await;
@@ -73,7 +73,7 @@ fn on_a_phone_an_experiment_is_discarded_with_one_tap() {
         assert!(!overlaps);
         page.select_process("A").await;
         page.press("Crash A").await;
-        page.button("Lesson 4 of 14 →").await;
+        page.button("Lesson 4 of 15 →").await;
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
         page.press("Back to the lesson").await;
         page.wait_until("A is up again", async |page| page.is_up("A").await)
@@ -93,7 +93,7 @@ fn the_live_cluster_offers_experiments_and_short_panels() {
                 .await
         })
         .await;
-        page.press("Pause").await;
+        page.button("Play").await;
         for (panel, content) in [("Settings", ".settings"), ("Rules", ".rules")] {
             page.press(panel).await;
             page.centre_of(content).await;

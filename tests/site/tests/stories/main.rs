@@ -4,6 +4,7 @@
 //! that is in `dist`.
 
 mod article;
+mod ballots;
 mod beats;
 mod breaking;
 mod building;

@@ -64,7 +64,14 @@ pub(super) fn importance<P: Protocol>(fact: &Fact<P>) -> Option<Importance> {
 
 /// An event as a caption. Unlike a row of the event list, it ends with a period.
 pub(super) fn sentence<P: Protocol>(names: &Names<P>, fact: &Fact<P>) -> String {
-    let text = names.fact(fact).to_string();
+    let text = match fact {
+        Fact::Partitioned { groups } if groups.len() == 2 => {
+            let [one, other] =
+                [0, 1].map(|side| names.list(&groups[side].iter().copied().collect()));
+            format!("A partition separates {one} from {other}")
+        }
+        _ => names.fact(fact).to_string(),
+    };
     format!("{}.", text.trim_end_matches('.'))
 }
 

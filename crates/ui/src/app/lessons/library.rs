@@ -139,11 +139,14 @@ pub fn Library(props: &LibraryProps) -> Html {
 fn run_details(run: &Run) -> String {
     let setup = &run.scenario().setup;
     let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
+    let has_log = setup.protocol.has_log();
+    let role = if has_log { "server" } else { "acceptor" };
     let mut details = vec![match acceptors.count() {
-        1 => "1 acceptor".into(),
-        count => format!("{count} acceptors"),
+        1 => format!("1 {role}"),
+        count => format!("{count} {role}s"),
     }];
-    let values = run.values().iter().take(3);
+    // A log's first value is the no-op.
+    let values = run.values().iter().skip(has_log.into()).take(3);
     details.extend(values.map(|value| format!("“{}”", shorten(value, 16))));
     details.extend(setup.rules().iter().map(|rule| rule.label().to_string()));
     details.extend(run.has_notes().then(|| "with notes".into()));

@@ -15,6 +15,8 @@ use crate::app::state::{Mode, Onward, Page};
 const NO_SUMMARY: &str = "Press Play, or Next for the first note.";
 /// This many of the longest captions reserve room.
 const RESERVED: usize = 3;
+/// A run's commentary may be longer than its author's notes, so this many words reserve room too.
+const COMMENTARY_WORDS: usize = 20;
 
 /// A title, which may be empty, and a text.
 type Caption = (String, String);
@@ -38,7 +40,7 @@ fn opening(run: &Run) -> Caption {
 }
 
 /// The caption of this moment, unless there is neither a lesson nor a question.
-fn current(page: &Page, run: &Run) -> Option<Caption> {
+fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
     if let Some(question) = asked_note(page) {
         return Some(question);
     }
@@ -55,6 +57,12 @@ fn current(page: &Page, run: &Run) -> Option<Caption> {
             text.truncate(text.trim_end_matches(PRESS_PLAY).len());
         }
         return Some(("Your experiment".into(), visible(&text)));
+    }
+    if let Some(text) = page
+        .commentary(run)
+        .filter(|_| has_commentary && !beats.is_empty())
+    {
+        return Some((String::new(), visible(&text)));
     }
     let Some(index) = page.latest_note(run) else {
         return (!beats.is_empty()).then(|| opening(run));
@@ -75,7 +83,7 @@ pub fn note_aloud(page: &Page) -> Html {
     let passes = page.time.mode == Mode::Playing && page.notes.next_stop.is_none();
     html! {
         <div class="unseen" aria-live={if passes { "off" } else { "polite" }}>
-            if let Some((title, text)) = current(page, session.run()) {
+            if let Some((title, text)) = current(page, session.run(), page.time.mode == Mode::Paused) {
                 if !title.is_empty() { <p>{ title }</p> }
                 <p>{ text }</p>
                 { spoken_answers(page) }
@@ -86,7 +94,7 @@ pub fn note_aloud(page: &Page) -> Html {
 
 /// The caption. Hidden copies of the longest ones reserve its room, so nothing moves between steps.
 pub fn caption(page: &Page, run: &Run) -> Html {
-    let Some(shown) = current(page, run) else {
+    let Some(shown) = current(page, run, true) else {
         return Html::default();
     };
     let words = |(title, text): Caption| {
@@ -102,6 +110,9 @@ pub fn caption(page: &Page, run: &Run) -> Html {
     }
     if run.beats().first().is_some_and(|first| first.time.0 > 0) {
         reserved.push(opening(run));
+    }
+    if run.narration().is_some_and(|it| !it.notes_only) {
+        reserved.push((String::new(), "room ".repeat(COMMENTARY_WORDS)));
     }
     let step = page
         .latest_note(run)

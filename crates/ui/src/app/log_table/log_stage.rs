@@ -1,11 +1,14 @@
-//! The stage of a Multi-Paxos run: the canvas, with the log and the clients beside or below it.
+//! The canvas with its table beside or below it: the ballots, or the log and the clients.
 
 use yew::prelude::*;
 
+use crate::view::lecture::magnification;
 use crate::view::ledger::Ledger;
 
+use super::ballots::{Ballots, ballots, reply};
 use super::clients::{timeline, verdict};
 use super::table::{Room, table};
+use crate::app::browser::dom::window_size;
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::size::use_size;
 use crate::app::playback::painter::Painter;
@@ -16,6 +19,12 @@ use crate::app::state::{Dispatch, Page};
 const SIDE_BY_SIDE: f64 = 560.0;
 /// The share of the width that the log has beside the canvas, and of the height below it.
 const SHARE: f64 = 0.46;
+/// On a narrower stage the ballot table is below the canvas.
+const BALLOTS_BESIDE: f64 = 640.0;
+/// The least width of the ballot table beside the canvas, its share of the stage, and its greatest width, as in `log.css`.
+const BALLOTS: (f64, f64, f64) = (266.0, 0.27, 420.0);
+/// The part of that width that the names and the margins take.
+const NAMES: f64 = 32.0;
 
 /// The stage of a page.
 pub fn stage_of(
@@ -29,10 +38,81 @@ pub fn stage_of(
         painter: painter.clone(),
         dispatch: dispatch.clone(),
         svg: svg.clone(),
+        recalled: None,
     };
     match page.profile().has_panel {
         true => html! { <LogStage ..props /> },
-        false => html! { <Stage ..props /> },
+        false => html! { <BallotStage ..props /> },
+    }
+}
+
+/// The canvas stays mounted while the table comes and goes, so that it keeps the focus and a drag in progress.
+#[component]
+fn BallotStage(props: &StageProps) -> Html {
+    let StageProps {
+        page,
+        painter,
+        dispatch,
+        ..
+    } = props;
+    let place = use_node_ref();
+    let scale = if page.teaching.presents {
+        magnification(window_size())
+    } else {
+        1.0
+    };
+    let width = use_size(&place).width / scale;
+    let history = use_mut_ref(Ballots::default);
+    let pointed = use_state_eq(|| None);
+    let session = page.session.borrow();
+    let run = session.run();
+    let is_shown = page.shows_ballots();
+    let recalled = pointed
+        .filter(|_| is_shown)
+        .and_then(|event| reply(run, event));
+    let (painter, message) = (painter.0.clone(), recalled.as_ref().map(|it| it.id));
+    use_effect_with((message, run.cursor().steps), move |_| {
+        if message.is_some() {
+            painter.highlight(message);
+        }
+        move || {
+            if message.is_some() {
+                painter.highlight(None);
+            }
+        }
+    });
+    let is_stacked = width < BALLOTS_BESIDE;
+    let room = if is_stacked {
+        width
+    } else {
+        (width * BALLOTS.1).clamp(BALLOTS.0, BALLOTS.2)
+    };
+    let table = is_shown
+        .then(|| history.borrow_mut().at(run, room - NAMES))
+        .flatten();
+    let onpoint = Callback::from(move |event| pointed.set(event));
+    // The table has every vote, which no single process knows.
+    let viewer = page
+        .seen_as(run)
+        .map(|id| run.scenario().setup.spec(id).shown());
+    let class = match is_shown {
+        true => classes!(
+            "table-stage",
+            "ballot-stage",
+            is_stacked.then_some("stacked")
+        ),
+        false => classes!("bare-stage"),
+    };
+    html! {
+        <div {class} ref={place}>
+            <div class="canvas"><Stage {recalled} ..props.clone() /></div>
+            if let Some(table) = table {
+                <div class={classes!("ledger", viewer.is_some().then_some("unknown"))}>
+                    <div class="sheets">{ ballots(page, run, &table, dispatch, &onpoint) }</div>
+                    if let Some(viewer) = viewer { <p>{ format!("{viewer} cannot see this table of all votes.") }</p> }
+                </div>
+            }
+        </div>
     }
 }
 
@@ -58,7 +138,7 @@ fn LogStage(props: &StageProps) -> Html {
         },
     };
     html! {
-        <div class={classes!("log-stage", is_stacked.then_some("stacked"))} ref={place}>
+        <div class={classes!("table-stage", "log-stage", is_stacked.then_some("stacked"))} ref={place}>
             <div class="canvas"><Stage ..props.clone() /></div>
             <div class="ledger">
                 <div class="sheets" role="group" aria-label="Replicated log and clients" tabindex="0">

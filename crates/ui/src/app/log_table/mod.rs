@@ -1,5 +1,7 @@
-//! What stands beside the canvas of a Multi-Paxos cluster: the replicated log and the clients' timeline.
+//! What stands beside the canvas: the ballot table, or the replicated log and the clients' timeline.
 
+mod ballots;
 mod clients;
+mod grid;
 pub mod log_stage;
 mod table;

@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::grid::{self, Grid};
 use crate::app::browser::dom::closest;
 use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
 use crate::app::state::{Page, Thing};
-use crate::base::{Phrase, shorten_name};
+use crate::base::Phrase;
 use crate::history::Run;
 use crate::protocol::Any;
 use crate::scenario::About;
@@ -66,7 +67,6 @@ pub(super) fn table(
         let is_removed = Any::has_left(cluster, row.id);
         let class = classes!(
             is_removed.then_some("removed"),
-            (!row.up).then_some("down"),
             row.leads
                 .filter(|&(_, leads)| leads
                     && row.up
@@ -86,13 +86,13 @@ pub(super) fn table(
                 .collect();
             numbers.join(" ")
         };
-        html! {
-            <tr {class}>
-                <th scope="row">{ shorten_name(&setup.spec(row.id).name, 6) }</th>
+        let cells = html! {
+            <>
                 { for (0..table.slots.len()).map(|place| cell(&table, row, place, cluster, &look)) }
                 if has_stores { <td class="numbers" title={state.clone()}><div>{ state }</div></td> }
-            </tr>
-        }
+            </>
+        };
+        grid::row(setup, row.id, row.up, class, cells)
     };
     let point = |is_over: bool| {
         let painter = painter.clone();
@@ -102,25 +102,27 @@ pub(super) fn table(
         })
     };
     let is_tight = table.rows.len() as f64 * ROW + REST > room.height;
+    let heads = html! {
+        <>
+            { for table.slots.iter().map(|column| head(column, cluster)) }
+            if has_stores { <th scope="col">{ "state" }</th> }
+        </>
+    };
+    let sign = |state: State| html! { <span class={state.name()}><i>{ state.sign() }</i>{ state.name() }</span> };
+    let grid = Grid {
+        columns: html! { <>{ for table.slots.iter().map(column) }if has_stores { <col class="stores" /> }</> },
+        head: ("slot", heads),
+        subhead: configurations(&table, cluster, &look),
+        rows: table.rows.iter().map(row).collect(),
+        foot: None,
+        legend: [State::Voted, State::Chosen, State::Executed]
+            .map(sign)
+            .into_iter()
+            .collect(),
+    };
     html! {
         <table class={classes!(is_tight.then_some("tight"))} ref={painter.table.clone()} aria-label="Replicated log"
-            onpointerover={point(true)} onpointerout={point(false)}>
-            <colgroup><col class="names" />{ for table.slots.iter().map(column) }if has_stores { <col class="stores" /> }</colgroup>
-            <thead>
-                <tr>
-                    <th scope="col">{ "slot" }</th>
-                    { for table.slots.iter().map(|column| head(column, cluster)) }
-                    if has_stores { <th scope="col">{ "state" }</th> }
-                </tr>
-                { configurations(&table, cluster, &look) }
-            </thead>
-            <tbody>{ for table.rows.iter().map(row) }</tbody>
-            <caption>
-                { for [State::Voted, State::Chosen, State::Executed].map(|state| html! {
-                    <span class={state.name()}><i>{ state.sign() }</i>{ state.name() }</span>
-                }) }
-            </caption>
-        </table>
+            onpointerover={point(true)} onpointerout={point(false)}>{ grid.draw() }</table>
     }
 }
 

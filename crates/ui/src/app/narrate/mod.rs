@@ -68,7 +68,7 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
                 <ol>{ for order.into_iter().map(|index| note(page, run, dispatch, index)) }</ol>
                 <label class="check">
                     <input type="checkbox" checked={!narration.notes_only} {onchange} />
-                    <span>{ "Narrate between my notes in exports" }</span>
+                    <span>{ "Narrate between my notes" }</span>
                 </label>
             }
         </section>

@@ -283,6 +283,12 @@ impl Painter {
         });
     }
 
+    /// Highlights a message on the stage and in the diagram.
+    pub fn highlight(&self, message: Option<MessageId>) {
+        self.light(message);
+        self.onpoint.borrow().emit(message);
+    }
+
     /// Returns the slot that a message on the stage is about.
     pub fn slot_of(&self, id: MessageId) -> Option<u32> {
         let flights = self.flights.borrow();

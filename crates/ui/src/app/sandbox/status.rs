@@ -41,14 +41,24 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
             }
             (None, Obstacle::NoProposer | Obstacle::NoProposerUp) => "Nothing can be proposed",
         };
-        let mut says = format!("{effect}: {obstacle}.");
-        // The front page and the first lesson come before the word's definition.
+        // The front page and the first lesson come before the word "quorum".
         let is_early = page.screen == Screen::Front || !run.scenario().setup.protocol.has_ballots();
-        if is_early && says.contains("quorum") {
-            says += " A quorum is enough acceptors to decide.";
-        }
+        let cause = match obstacle {
+            Obstacle::TooFewAcceptors { of: 1, .. } if is_early => {
+                "the only machine that decides is down".into()
+            }
+            Obstacle::TooFewAcceptors { up, need, of } if is_early => {
+                format!("it takes {need} of {of} acceptors, and {up} can vote")
+            }
+            _ => obstacle.to_string(),
+        };
+        let says = format!("{effect}: {cause}.");
         html! { <p class="obstacle" data-obstacle="">{ says }</p> }
     });
+    let others = match is_log {
+        true => Vec::new(),
+        false => others(cluster, &look),
+    };
     let line = match cluster.chosen() {
         None if !why.is_empty() => {
             html! { <p class="open">{ format!("Nothing is chosen yet. {why}") }</p> }
@@ -104,14 +114,12 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
                     { ": " }{ look.phrase(&who) }
                     { look.phrase(&Phrase(voted(&look, vote.ballot))) }
                     { again.map(|ballot| look.phrase(&Phrase(vec!["; ".into(), ballot, " carries the same value".into()]))) }
-                    { ". " }{ knowledge(cluster, &look, vote.value) }
+                    { ". " }
+                    // A violation needs the room.
+                    if others.is_empty() { { knowledge(cluster, &look, vote.value) } }
                 </p>
             }
         }
-    };
-    let others = match is_log {
-        true => Vec::new(),
-        false => others(cluster, &look),
     };
     let mut others = others.into_iter().peekable();
     let broken = match others.peek() {

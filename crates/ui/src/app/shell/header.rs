@@ -63,6 +63,10 @@ pub fn header(
         page.shows_diagram(),
         ViewAction::ShowDiagram(!page.shows_diagram()),
     );
+    let ballots = page.offers_ballots().then(|| {
+        let is_shown = page.shows_ballots();
+        shows("Ballot table", is_shown, ViewAction::ShowBallots(!is_shown))
+    });
     if page.screen != Screen::Build {
         let leave = html! { <button type="button" class="leave" onclick={leave}>{ "Open in sandbox" }</button> };
         return html! {
@@ -75,6 +79,7 @@ pub fn header(
                     // A phone has no room for it in the header.
                     { leave }
                     { diagram }
+                    { ballots }
                     { opens(Panel::Log, "Events") }
                     { opens(Panel::Check, "Check") }
                     { any_rule(dispatch) }
@@ -132,6 +137,7 @@ pub fn header(
                 { panels }
                 { tab("Events", Tab::Events) }
                 { diagram }
+                { ballots }
                 { badge(page, dispatch) }
                 <button type="button" aria-pressed={page.is_in_hand().to_string()} onclick={press(dispatch, take_or_give_back(page), None)}
                     title="Be the network: no message arrives until you deliver it (H)">{ "Manual delivery" }</button>

@@ -8,7 +8,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::app::browser::dom::{closest, window_size};
+use crate::app::browser::dom::closest;
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, Thing, ViewAction};
 use crate::base::ProcessId;
@@ -20,7 +20,6 @@ use crate::view::description::Described as _;
 use crate::view::frame::Frame;
 use crate::view::free_place::landing;
 use crate::view::geometry::{Point, Shape, length};
-use crate::view::lecture::magnification;
 
 /// Less movement than this is a click.
 const SLACK: f64 = 5.0;
@@ -330,13 +329,16 @@ pub fn on_stage(svg: &NodeRef, event: &web_sys::MouseEvent) -> Point {
         return Point { x, y };
     };
     let area = svg.get_bounding_client_rect();
-    // In a hall the drawing is shown larger than it is laid out.
-    let by = match svg.has_attribute("viewBox") {
-        true => magnification(window_size()),
-        false => 1.0,
-    };
+    // With a `viewBox`, the drawing is scaled to fit, and centered.
+    let view_box = svg.get_attribute("viewBox").unwrap_or_default();
+    let mut size = view_box.split(' ').skip(2).filter_map(crate::base::decimal);
+    let (width, height) = size
+        .next()
+        .zip(size.next())
+        .unwrap_or((area.width(), area.height()));
+    let by = (area.width() / width).min(area.height() / height);
     Point {
-        x: (x - area.left()) / by,
-        y: (y - area.top()) / by,
+        x: (x - area.left() - area.width() / 2.0) / by + width / 2.0,
+        y: (y - area.top() - area.height() / 2.0) / by + height / 2.0,
     }
 }

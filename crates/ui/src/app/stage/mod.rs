@@ -16,9 +16,11 @@ use yew::prelude::*;
 use crate::base::ProcessId;
 use crate::history::Run;
 use crate::scenario::About;
-use crate::simulation::{Cluster, Fact, MessageId, Process, Setup};
+use crate::simulation::{Cluster, Envelope, Fact, MessageId, Process, Setup};
 
-use super::state::{Action, ClusterAction, Dispatch, Mode, Page, Thing, Tool, ViewAction};
+use super::state::{
+    Action, ClusterAction, Dispatch, Mode, Page, Thing, Tool, ViewAction, front_frame,
+};
 use crate::app::browser::dom::{prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::identity::{ByAddress, ByScenario};
@@ -54,6 +56,9 @@ pub struct StageProps {
     pub dispatch: Dispatch,
     /// The drawing, whose position on the screen others need to know.
     pub svg: NodeRef,
+    /// A message to highlight, which may have arrived long ago.
+    #[prop_or_default]
+    pub recalled: Option<Envelope>,
 }
 
 /// The stage.
@@ -64,11 +69,15 @@ pub fn Stage(props: &StageProps) -> Html {
         painter,
         dispatch,
         svg,
+        recalled,
     } = props;
     let scenario = page.scenario();
     let size = use_size(svg);
-    // Laid out for a smaller stage, and shown larger.
-    let reduced = page.teaching.presents.then(|| in_hall(size));
+    // Laid out for a stage of another size, and scaled.
+    let reduced = match page.is_demo() {
+        true => Some(front_frame(size)),
+        false => page.teaching.presents.then(|| in_hall(size)),
+    };
     let view_box = reduced.map(|frame| format!("0 0 {} {}", px(frame.width), px(frame.height)));
     let mut layout = page.layout(reduced.unwrap_or(size));
     let frame = layout.frame;
@@ -139,6 +148,9 @@ pub fn Stage(props: &StageProps) -> Html {
             }
             if let Some((from, to)) = ground.line() {
                 <path class="parting" d={format!("M{from}L{to}")} />
+            }
+            if let Some(envelope) = recalled {
+                <g aria-hidden="true">{ markup(&scene::message::recalled(&moment, placement, envelope)) }</g>
             }
             { hints(cluster, setup) }
         </svg>

@@ -19,8 +19,8 @@ use super::style::{BASE, BASE_DARK};
 
 /// The stage in a blog's column and on a phone. The style sheet shows one of them.
 pub(super) const LAYOUTS: [(&str, Size); 2] = [
-    ("wide", Size::beside(680.0, 392.0)),
-    ("narrow", Size::stacked(350.0, 448.0)),
+    ("wide", Size::beside(680.0, 430.0)),
+    ("narrow", Size::stacked(366.0, 448.0)),
 ];
 
 const CONTROLS: &str = "<div class=\"bar\" role=\"group\" aria-label=\"Playback\" hidden>\
@@ -118,7 +118,7 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
     for (name, keys) in keyframes.iter().enumerate() {
         let _ = write!(
             style,
-            ".live .k{name}{{animation-name:k{name}}}@keyframes k{name}{{{keys}}}"
+            ".live .k{name:x}{{animation-name:k{name:x}}}@keyframes k{name:x}{{{keys}}}"
         );
     }
     let mut captions = String::new();

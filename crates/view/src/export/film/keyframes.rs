@@ -8,8 +8,9 @@ use crate::view::geometry::{Point, px};
 
 use super::piece::{FADE, FOREVER, Piece, Trip};
 
-/// The markup of the pieces. A group that changes has the class `k<n>`, where `rules[n]` has its keyframes. It also has
-/// the class `f` if it moves smoothly, and `s` if it changes in steps. Its attributes show the end of the film.
+/// The markup of the pieces. A group that changes has the class `k<n>`, where `rules[n]` has its keyframes and `n` is
+/// hexadecimal. It also has the class `f` if it moves smoothly, and `s` if it changes in steps. Its attributes show
+/// the end of the film.
 #[inline(never)]
 pub fn animate(pieces: &[Piece], duration: u32, rules: &mut Vec<String>) -> String {
     let mut body = String::new();
@@ -23,7 +24,7 @@ pub fn animate(pieces: &[Piece], duration: u32, rules: &mut Vec<String>) -> Stri
                 rules.len() - 1
             });
         let hidden = if stays { "" } else { " opacity=\"0\"" };
-        let _ = write!(body, "<g class=\"{class} k{name}\"{hidden}");
+        let _ = write!(body, "<g class=\"{class} k{name:x}\"{hidden}");
     };
     for Piece {
         markup,
@@ -99,12 +100,17 @@ fn moves(trip: &Trip) -> Vec<(u32, String)> {
     keys
 }
 
-/// The body of a `@keyframes` rule. Offsets have no more digits than a frame needs.
+/// The body of a `@keyframes` rule. Offsets are rounded down, which compresses better.
 fn rule(keys: Vec<(u32, String)>, duration: u32) -> String {
+    // In thousandths of a percent: the largest round unit that lasts at most 50 ms.
+    let mut units = [100, 50, 10].into_iter();
+    let unit = units
+        .find(|unit| unit * u64::from(duration) <= 5_000_000)
+        .unwrap_or(1);
     let mut merged: Vec<(u64, String)> = Vec::new();
     for (at, declaration) in keys {
         let offset = u64::from(at.min(duration)) * 100_000 / u64::from(duration.max(1));
-        let offset = offset - offset % if duration <= 150_000 { 10 } else { 1 };
+        let offset = offset - offset % unit;
         let index = merged.partition_point(|(other, _)| *other < offset);
         match merged.get_mut(index).filter(|(other, _)| *other == offset) {
             Some((_, known)) => put(known, &[";", &declaration]),

@@ -35,7 +35,8 @@ pub(super) use keyframes::animate;
 pub(super) use script::Script;
 pub(super) use shooting::Shot;
 pub(super) use stage::Size;
-pub(super) use style::{DARK, STYLE};
+pub(super) use style::{DARK, STYLE, TABLE, TABLE_DARK};
+pub(super) use table::final_table;
 
 /// Its size: as wide as a README shows a picture, and in the form of a screen.
 const WIDTH: u32 = 960;
@@ -134,7 +135,7 @@ impl Film {
         for (name, keys) in moves.iter().enumerate() {
             let _ = writeln!(
                 rules,
-                ".k{name}{{animation-name:k{name}}}@keyframes k{name}{{{keys}}}"
+                ".k{name:x}{{animation-name:k{name:x}}}@keyframes k{name:x}{{{keys}}}"
             );
         }
         let style = format!(

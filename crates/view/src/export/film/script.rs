@@ -87,7 +87,8 @@ impl<P: Described> Script<P> {
             let due;
             (due, beats) = beats.split_at(beats.partition_point(|beat| beat.steps <= steps));
             shooting.see(&replay, &events, due);
-            if let Some(text) = commentary(&replay, &self.stops) {
+            let passed = self.stops.story.beats.len() - beats.len();
+            if let Some(text) = commentary(&replay, &self.stops, passed) {
                 shooting.remark([String::new(), text]);
             }
             if steps >= end || !replay.step() {

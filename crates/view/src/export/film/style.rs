@@ -2,17 +2,38 @@
 //!
 //! Without variables, which drawing programs do not know: a colour is said once, as `color`, and taken from there.
 
-/// The colours of the page for the scene's classes, and a line pattern for each proposer's ballots.
-pub const STYLE: &str = "\
+/// The rules that a table needs. The stage has several of its classes too.
+macro_rules! table {
+    (light) => {
+        "\
 .prose{text-anchor:start}.value,.who,.status{font-weight:650}
 .ballot{font-family:ui-monospace,Menlo,Consolas,'DejaVu Sans Mono',monospace;font-size:.94em;fill:currentColor}
 .none,.gray,.nack,.request,.reply,.ask,.tell{color:#6b7280;stroke-dasharray:none}.known,.grant{color:#1b6e4b}.gives-way{color:#855c00}.bad{color:#a4262c}
 .doing,text.label,.old,.caption,.note{fill:#565e6d}.old{text-decoration:line-through}.old .value{font-weight:400}
-.process .doing,.bare .caption{font-size:12.5px}.small .who{font-size:12px}.plate{fill:#fbfaf7}
+.vote,.slot{fill:currentColor;fill-opacity:.12}.vote,.framed{stroke:currentColor;stroke-dasharray:none}
+.vote.none,.slot.none{fill:none;stroke:#e2dfd6}.slot.none{stroke-dasharray:3 3}.plate{fill:#fbfaf7}
+.ground{fill:#fff3cf}.ground.bad{fill:#fdeceb}.note.gives-way,.note.bad,.solid{fill:currentColor}.inverse{fill:#fff}
+.promise-mark,.source{fill:none;stroke:currentColor;stroke-width:2;stroke-dasharray:none}.source{stroke:#d9a520;stroke-width:2.5}
+"
+    };
+    (dark) => {
+        "\
+.none,.gray,.nack,.request,.reply,.ask,.tell{color:#a2aab8}.known,.grant{color:#6fd0a3}.gives-way{color:#f0c04a}.bad{color:#ff9a94}
+.doing,text.label,.old,.caption,.note{fill:#a2aab8}.vote.none,.slot.none{stroke:#4b5363}.plate{fill:#14171d}
+.ground{fill:#3a2e10}.ground.bad{fill:#3c1b1b}.inverse{fill:#14171d}
+"
+    };
+}
+
+pub const TABLE: &str = table!(light);
+pub const TABLE_DARK: &str = table!(dark);
+
+/// The colours of the page for the scene's classes, and a line pattern for each proposer's ballots.
+pub const STYLE: &str = concat!(table!(light), "\
+.process .doing,.bare .caption{font-size:12.5px}.small .who{font-size:12px}
 .outline{fill:#fff;stroke:#8d8f95;stroke-width:2}.detailed .outline{stroke:#d5d1c6;stroke-width:1}
 .process .lone{stroke:#8d8f95;stroke-width:2}.process .owner{stroke:currentColor;stroke-width:2}
-.ring{fill:#fff;stroke:currentColor;stroke-width:4.5}.ring.none{stroke-width:1.5}.vote,.slot{fill:currentColor;fill-opacity:.12}
-.vote,.framed{stroke:currentColor;stroke-dasharray:none}.vote.none,.slot.none{fill:none;stroke:#e2dfd6}.slot.none{stroke-dasharray:3 3}
+.ring{fill:#fff;stroke:currentColor;stroke-width:4.5}.ring.none{stroke-width:1.5}
 .learned .lone,.learned .outline.ring{fill:#e3f4ea;stroke:#1b6e4b;stroke-width:3}.meter{fill:currentColor}.track{opacity:.22}
 .mark{fill:none;stroke:#855c00;stroke-width:3}
 .server .vote,.heartbeat .heading,.grant .heading{display:none}.leader .ring{fill:currentColor}.leader .who{fill:#fff}.crown{fill:#d9a520}.stale .crown{fill:#8d8f95}
@@ -26,19 +47,17 @@ pub const STYLE: &str = "\
 .body{fill:#fff;stroke:currentColor;stroke-width:2}.heading,.filled .body,.heartbeat .body{fill:currentColor}.filled .body{stroke-dasharray:none}
 .inlay{fill:none;stroke:#fff}.flight text{font-size:13px}.flight .ballot{fill:inherit}.filled text{fill:#fff}.quiet{opacity:.6}
 .server .caption,.bare .caption{paint-order:stroke;stroke:#fbfaf7;stroke-width:4px;stroke-linejoin:round}.server tspan{stroke-dasharray:none}
-.down-label text{font-size:12px;fill:#a4262c}.ground{fill:#fff3cf}.ground.bad{fill:#fdeceb}.note.gives-way,.note.bad,.solid{fill:currentColor}.inverse{fill:#fff}
-.promise-mark,.source{fill:none;stroke:currentColor;stroke-width:2;stroke-dasharray:none}.source{stroke:#d9a520;stroke-width:2.5}
+.down-label text{font-size:12px;fill:#a4262c}
 .pointer{fill:none;stroke:#0b62a8;stroke-width:5;opacity:.45}.time{fill:#e2dfd6}.past{fill:#855c00}
-";
+");
 
 /// What of it is otherwise in the dark.
-pub const DARK: &str = "\
-.none,.gray,.nack,.request,.reply,.ask,.tell{color:#a2aab8}.known,.grant{color:#6fd0a3}.gives-way{color:#f0c04a}.bad{color:#ff9a94}
-.doing,text.label,.old,.caption,.note{fill:#a2aab8}.plate{fill:#14171d}.outline,.ring,.body,.leader .who,.filled text{fill:#262c37}
-.detailed .outline,.vote.none,.slot.none,.whole{stroke:#4b5363}.process .lone{stroke:#8d8f95}.process .owner{stroke:currentColor}
+pub const DARK: &str = concat!(table!(dark), "\
+.outline,.ring,.body,.leader .who,.filled text{fill:#262c37}
+.detailed .outline,.whole{stroke:#4b5363}.process .lone{stroke:#8d8f95}.process .owner{stroke:currentColor}
 .learned .lone,.learned .outline.ring{fill:#14301f;stroke:#6fd0a3}circle.grant{stroke:#6fd0a3}.lease,.inlay{stroke:#262c37}.mark{stroke:#f0c04a}
 .process.down .outline,.process.down .ring{fill:#090b0e}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#a2aab8}
 .severed,.bars,.ghost-of{stroke:#ff9a94}.wall{stroke:#626a7a}.stones{stroke:#363c48}.chosen,.threads rect{fill:#3a2e10}
-.forming{fill:#20252e}.rival,.down-label rect{fill:#3c1b1b;stroke:#ff9a94}.down-label text{fill:#ff9a94}.ground{fill:#3a2e10}.ground.bad{fill:#3c1b1b}.inverse{fill:#14171d}
+.forming{fill:#20252e}.rival,.down-label rect{fill:#3c1b1b;stroke:#ff9a94}.down-label text{fill:#ff9a94}
 .server .caption,.bare .caption{stroke:#14171d}.pointer{stroke:#6db3f2}.time{fill:#2a2f39}.past{fill:#f0c04a}
-";
+");

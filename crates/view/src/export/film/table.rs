@@ -1,14 +1,15 @@
 //! Draws the ballot table or the log.
 
 use crate::base::{Phrase, ProcessId, phrase, shorten_name};
-use crate::simulation::Setup;
+use crate::simulation::{Event, Setup};
 use crate::view::area::Area;
-use crate::view::element::Element;
+use crate::view::description::{Described, Moment};
+use crate::view::element::{Element, ORIGIN};
 use crate::view::geometry::Point;
 use crate::view::hues::{CLASSES, Hues};
 use crate::view::letters::{fitting, width};
 use crate::view::scene::text::spans;
-use crate::view::table::{Cell, Column, Mark, Table, Tone};
+use crate::view::table::{Cell, Column, MOST_ROWS, Mark, Table, Tone};
 
 use super::footer::{self, LEGEND, line, tone_class};
 
@@ -18,10 +19,10 @@ const MARGIN: f64 = 4.0;
 /// The heights of the columns' heads and summaries.
 const HEAD: f64 = 38.0;
 const FOOT: f64 = 20.0;
+/// The height of the legend, whose second line explains the marked vote.
+const LEGENDS: f64 = LEGEND + 16.0;
 /// The height of a row with one line of text, and of one with two.
 const ROW: (f64, f64) = (24.0, 42.0);
-/// More acceptors than this are counted, and not listed.
-const MOST: usize = 14;
 const LETTERS: f64 = 12.0;
 
 /// The width of a table with this many columns of this width.
@@ -31,7 +32,7 @@ pub fn width_for((column, count): (f64, usize)) -> f64 {
 
 /// The height of a table with this many rows of one line.
 pub fn height_for(rows: usize) -> f64 {
-    HEAD + ROW.0 * rows.min(MOST + 1) as f64 + FOOT + LEGEND
+    HEAD + ROW.0 * rows.min(MOST_ROWS + 1) as f64 + FOOT + LEGENDS
 }
 
 /// Where a table is drawn.
@@ -52,10 +53,10 @@ impl Grid {
     /// The grounds of the columns, and then the other parts. Each part changes independently.
     pub fn draw(&self, table: &Table, setup: &Setup) -> [Vec<Element>; 2] {
         let (Area { at, w, h }, hues) = (self.area, Hues(setup));
-        let left_out = table.rows.len().saturating_sub(MOST);
+        let left_out = table.rows.len().saturating_sub(MOST_ROWS);
         let rows = &table.rows[..table.rows.len() - left_out];
         let count = (rows.len() + usize::from(left_out > 0)) as f64;
-        let room = 2.0 * h - HEAD - FOOT - LEGEND;
+        let room = 2.0 * h - HEAD - FOOT - LEGENDS;
         let wide = (2.0 * w - NAMES - MARGIN) / self.columns as f64;
         let high = (room / count.max(1.0)).min(ROW.1).floor();
         let top = at.y - h + HEAD + (room - high * count) / 2.0;
@@ -133,34 +134,62 @@ impl Grid {
                 &format!("+{left_out}"),
             )
         }));
-        let swatch = |&(mark, means): &(Mark, &'static str)| {
-            let area = Area {
-                at: Point { x: 0.0, y: 0.0 },
-                w: 7.0,
-                h: 5.0,
-            };
-            (
-                cell(
-                    hues,
-                    &Cell {
-                        mark,
-                        ..Cell::default()
-                    },
-                    area,
-                ),
-                means,
-            )
-        };
         let below = Point {
             x: at.x,
             y: top + high * count + FOOT + LEGEND / 2.0 + 1.0,
         };
-        parts.push(footer::legend(
-            table.legend.iter().map(swatch).collect(),
-            below,
-        ));
+        parts.extend(legends(hues, table, below));
         [grounds, parts]
     }
+}
+
+fn legends(hues: Hues, table: &Table, at: Point) -> Vec<Element> {
+    let area = Area {
+        at: ORIGIN,
+        w: 7.0,
+        h: 5.0,
+    };
+    let swatch = |&(mark, means): &(Mark, &'static str)| {
+        let sample = Cell {
+            mark,
+            ..Cell::default()
+        };
+        (cell(hues, &sample, area), means)
+    };
+    let mut lines = vec![footer::legend(
+        table.legend.iter().map(swatch).collect(),
+        at,
+    )];
+    lines.extend(table.source.as_deref().map(|means| {
+        let y = at.y + LEGENDS - LEGEND;
+        footer::legend(
+            vec![(Element::rectangle(&["source"], area, 4.0), means)],
+            Point { y, ..at },
+        )
+    }));
+    lines
+}
+
+/// The table after these events, at most this wide, and its height. `None` if the run needs no table.
+pub fn final_table<P: Described>(
+    moment: &Moment<P>,
+    events: &[Event<P>],
+    corner: Point,
+    width: f64,
+) -> Option<(Vec<Element>, f64)> {
+    const COLUMN: f64 = 110.0;
+    let mut tabulator = P::tabulator(moment.setup)?;
+    events.iter().for_each(|event| tabulator.record(event));
+    tabulator.is_needed().then_some(())?;
+    let table = tabulator.table(moment, ((width - NAMES - MARGIN) / COLUMN) as usize);
+    let w = width_for((COLUMN, table.columns.len().max(3))) / 2.0;
+    let h = height_for(table.rows.len()) / 2.0;
+    let at = Point {
+        x: corner.x + w,
+        y: corner.y + h,
+    };
+    let parts = Grid::new(Area { at, w, h }, COLUMN).draw(&table, moment.setup);
+    Some((parts.concat(), 2.0 * h))
 }
 
 fn short_name(setup: &Setup, id: ProcessId) -> String {
@@ -186,7 +215,7 @@ fn head(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
     let old = column
         .displaced
         .as_ref()
-        .map(|it| fit(it, (room / 2.0).max(room - width(value, LETTERS) - 4.0)));
+        .map(|it| fit(it, (room / 3.0).max(room - width(value, LETTERS) - 4.0)));
     let new = fit(
         value,
         room - old.as_ref().map_or(0.0, |it| width(it, LETTERS) + 4.0),
@@ -225,8 +254,12 @@ fn cell(hues: Hues, cell: &Cell, area: Area) -> Element {
     };
     let row = |by: f64| Point { y: at.y + by, ..at };
     let has_detail = h >= 16.0 && !cell.detail.0.is_empty();
+    let corner = h.min(12.0) * 0.6;
+    // A pale box is translucent, and would take on the color of its column.
+    let plate = cell.event.filter(|_| cell.mark == Mark::Pale);
     Element::default()
-        .with(Element::rectangle(&classes, area, h.min(12.0) * 0.6))
+        .with_all(plate.map(|_| Element::rectangle(&["plate"], area, corner)))
+        .with(Element::rectangle(&classes, area, corner))
         .with_all(
             cell.is_source
                 .then(|| Element::rectangle(&["source"], area.grown(2.5), 9.0)),

@@ -1,13 +1,24 @@
-//! Samples the frames of exports, and measures how often text covers text or a caption is missing.
+//! Samples the frames of exports and of the live stage, and measures how often text covers text or a caption is missing.
 
 use roxmltree::{Document, Node};
 
 use crate::export::figure::LAYOUTS;
+use crate::export::markup::markup;
+use crate::history::Run;
 use crate::scenario::{COURSE, Played, Scenario, built_in};
+use crate::simulation::Millis;
 use crate::view::area::Area;
+use crate::view::description::Moment;
+use crate::view::element::class_if;
+use crate::view::flights::Flight;
+use crate::view::frame::{Frame, View};
 use crate::view::geometry::Point;
 use crate::view::letters::{bold_width, width};
+use crate::view::scene::{Extent, Focus, Layout, Stage};
+use crate::view::style::Style;
+use crate::view::traffic::{Label, choose};
 
+use super::stage::message;
 use super::{BEGINS, SIZE, Script, Shot, frame};
 
 const FRAMES: u32 = 60;
@@ -107,8 +118,8 @@ fn text_box(node: Node, text: &str) -> Area {
     area
 }
 
-fn texts(shot: &Shot, at: u32) -> Vec<(String, Area)> {
-    let svg = format!("<svg>{}</svg>", frame(shot, at));
+fn texts(markup: &str) -> Vec<(String, Area)> {
+    let svg = format!("<svg>{markup}</svg>");
     let tree = Document::parse(&svg).unwrap();
     let text = |node: Node| {
         let parts = node.descendants().filter(Node::is_text);
@@ -129,14 +140,123 @@ fn first_overlap(texts: &[(String, Area)]) -> Option<String> {
     })
 }
 
-#[test]
-fn at_most_one_frame_in_a_hundred_has_text_over_text_and_none_lacks_a_caption() {
+fn lessons_and_clusters() -> impl Iterator<Item = Scenario> {
     let lessons = COURSE.iter().map(|lesson| built_in(lesson.id).unwrap());
     let clusters = [3, 5, 7, 9]
         .into_iter()
         .flat_map(|count| [2, 3].map(|seed| seeded(count, seed)));
+    lessons.chain(clusters)
+}
+
+fn assert_rare(faults: &[String], frames: usize) {
+    println!("{} of {frames} frames have text over text", faults.len());
+    assert!(
+        faults.len() * 100 <= frames,
+        "{} of {frames}:\n{}",
+        faults.len(),
+        faults.join("\n")
+    );
+}
+
+/// The canvas that the page has beside or above a table: in a lesson and in the sandbox at 1366×650, in an embed of
+/// 680 px, and in a lesson and in the sandbox at 390×844.
+fn canvases(scenario: &Scenario) -> [(Extent, Frame); 5] {
+    let acceptors = scenario
+        .setup
+        .processes
+        .iter()
+        .filter(|it| it.roles.acceptor);
+    let table = 76.0 + 24.0 * acceptors.count() as f64;
+    let [lesson, sandbox, embed] = match scenario.setup.protocol.has_log() {
+        true => [541.0, 738.0, 366.0],
+        false => [736.0, 997.0, 412.0],
+    };
+    [
+        (Extent::Processes, Frame::new(lesson, 520.0)),
+        (Extent::Plane, Frame::new(sandbox, 470.0)),
+        (Extent::Processes, Frame::new(embed, 400.0)),
+        (
+            Extent::Processes,
+            Frame::new(390.0, (520.0 - table).max(284.0)),
+        ),
+        (Extent::Plane, Frame::new(390.0, (590.0 - table).max(284.0))),
+    ]
+}
+
+/// The scene at a run's cursor with the labels that the page shows, either paused or moving.
+fn live_frame(run: &Run, (extent, size): (Extent, Frame), instant: f64, is_still: bool) -> String {
+    let (scenario, cluster) = (run.scenario(), run.cluster());
+    let layout = Layout::of(scenario, cluster, size, extent, View::default());
+    let placement = layout.placement(&[]);
+    let mut moment = Moment::new(&scenario.setup, cluster, layout.frame);
+    moment.key_ballot = run.key_ballot();
+    let scene = Stage::default().scene(&moment, placement, Focus::default());
+    let mut flights = scene.flights(&moment, placement, usize::MAX, is_still);
+    flights.retain(|it| {
+        if is_still {
+            it.labelled
+        } else {
+            !it.envelope.message.is_quiet
+        }
+    });
+    let label = |(index, it): (usize, &Flight<Style>)| Label {
+        area: Area {
+            at: if is_still || it.envelope.held {
+                it.pose.at
+            } else {
+                it.at(instant, None)
+            },
+            w: it.half.0,
+            h: it.half.1,
+        },
+        group: if is_still { index } else { it.group() },
+        shown: true,
+    };
+    let mut labels = Vec::from_iter(flights.iter().enumerate().map(label));
+    let mut taken = Vec::from_iter(placement.figures.iter().map(|&it| Area::around(it)));
+    taken.extend(&scene.written);
+    choose(&mut labels, &taken, (size.width, size.height));
+    let items = scene.items.iter().map(|it| markup(&it.drawing));
+    let shown = flights.iter().zip(labels).filter(|(_, label)| label.shown);
+    let messages = shown.map(|(it, label)| {
+        format!(
+            "<g transform=\"translate({})\">{}</g>",
+            label.area.at,
+            message(it, true)
+        )
+    });
+    let class = class_if(layout.frame.is_small(), "small");
+    format!(
+        "<g class=\"{class}\">{}</g>",
+        String::from_iter(items.chain(messages))
+    )
+}
+
+#[test]
+fn at_most_one_live_frame_in_a_hundred_has_text_over_text() {
     let (mut frames, mut faults) = (0, Vec::new());
-    for scenario in lessons.chain(clusters) {
+    for scenario in lessons_and_clusters() {
+        let end = scenario.play(|_, _| {}).unwrap().now().0;
+        let mut run = Run::new(scenario.clone().into()).unwrap();
+        for index in 0..u64::from(FRAMES) {
+            let at = end * index / u64::from(FRAMES);
+            run.run_until(Millis(at));
+            for canvas in canvases(&scenario) {
+                frames += 1;
+                let fault =
+                    first_overlap(&texts(&live_frame(&run, canvas, at as f64, index % 2 == 0)));
+                let (id, Frame { width, height, .. }) = (&scenario.id, canvas.1);
+                faults.extend(fault.map(|it| format!("{id} at {width}×{height}, {at} ms: {it}")));
+            }
+        }
+    }
+    assert_rare(&faults, frames);
+}
+
+#[test]
+fn at_most_one_exported_frame_in_a_hundred_has_text_over_text_and_none_lacks_a_caption() {
+    let (mut frames, mut faults) = (0, Vec::new());
+    for scenario in lessons_and_clusters() {
         let id = scenario.id.clone();
         for shot in shots(scenario) {
             // A caption stays until the next one, so only the first can be missing.
@@ -147,18 +267,12 @@ fn at_most_one_frame_in_a_hundred_has_text_over_text_and_none_lacks_a_caption() 
             assert_eq!(first, Some(0), "{id}");
             for at in (0..FRAMES).map(|index| shot.duration * index / FRAMES) {
                 frames += 1;
-                let fault = first_overlap(&texts(&shot, at));
+                let fault = first_overlap(&texts(&frame(&shot, at)));
                 faults.extend(fault.map(|it| format!("{id} at {} px, {at} ms: {it}", shot.size.0)));
             }
         }
     }
-    println!("{} of {frames} frames have text over text", faults.len());
-    assert!(
-        faults.len() * 100 <= frames,
-        "{} of {frames}:\n{}",
-        faults.len(),
-        faults.join("\n")
-    );
+    assert_rare(&faults, frames);
 }
 
 #[test]
@@ -173,7 +287,7 @@ fn a_phone_shows_every_vote_and_uses_the_whole_stage() {
             .find(|it| it.vote == chosen)
             .unwrap();
         let [.., phone] = shots(scenario);
-        let texts = texts(&phone, phone.duration);
+        let texts = texts(&frame(&phone, phone.duration));
         let find = |wanted: &str| texts.iter().find(|(text, _)| text == wanted).unwrap().1.at;
         let column = find("◆ chosen");
         // The table's rows are below the stage's legend and the heads of the columns.
@@ -206,8 +320,8 @@ fn a_violation_ends_in_red_and_in_words() {
             last.contains("class=\"note status bad\"") && last.contains("✗ Two values are chosen")
         );
         assert!(last.contains("✗ also chosen"));
-        for class in ["rival\"", "\"source\""] {
-            assert_eq!(last.matches(class).count(), 1, "{class}");
+        for once in ["rival\"", ">ignored by 1.Q<"] {
+            assert_eq!(last.matches(once).count(), 1, "{once}");
         }
     }
 }

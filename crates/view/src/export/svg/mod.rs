@@ -1,6 +1,7 @@
 //! The space-time diagram as a self-contained SVG file, in light and dark.
 //!
-//! [`Strip`] draws it, as in the page. This module adds a time axis that adapts to the run, tooltips and a legend.
+//! [`Strip`] draws it, as in the page. This module adds a time axis that adapts to the run, tooltips, a legend,
+//! and the ballot table or the log.
 
 mod axis;
 mod legend;
@@ -11,14 +12,16 @@ use std::fmt::Write as _;
 
 use crate::history::Run;
 use crate::scenario::Played;
-use crate::simulation::{Event, Millis, Names, visible};
-use crate::view::description::Described;
+use crate::simulation::{Cluster, Event, Millis, Names, visible};
+use crate::view::description::{Described, Moment};
 use crate::view::diagram::strip::{self, Labels, Strip, is_in, segment, text};
 use crate::view::diagram::{Diagram, Mark, Stroke, lane};
 use crate::view::element::{Element, class_if};
+use crate::view::frame::Frame;
 use crate::view::geometry::{Point, px};
 use crate::view::time_scale::TimeScale;
 
+use super::film::{TABLE, TABLE_DARK, final_table};
 use super::markup::{escape, markup};
 use super::style::{BASE, BASE_DARK};
 use super::told::told;
@@ -52,18 +55,37 @@ pub fn write(played: &Played) -> String {
     for (at, says) in told(played, usize::MAX) {
         let _ = write!(summary, " {}: {says}", played.moment(at.0));
     }
-    draw(played.names(), played.events(), played.title(), &summary)
+    draw(
+        played.names(),
+        played.cluster(),
+        played.events(),
+        played.title(),
+        &summary,
+    )
 }
 
 /// The space-time diagram of the shown branch of a run, as an SVG file. The run may be of an
 /// [`Actors`](crate::protocol::actor::Actors) protocol.
 pub fn space_time_diagram<P: Described>(run: &Run<P>) -> String {
-    let scenario = run.scenario();
+    let (scenario, mut run) = (run.scenario(), run.clone());
+    run.seek_to(run.end());
     let names = P::names(&scenario.setup, run.cluster()).knowing(run.values());
-    draw(names, &run.recorded().to_vec(), &scenario.title, "")
+    draw(
+        names,
+        run.cluster(),
+        &run.recorded().to_vec(),
+        &scenario.title,
+        "",
+    )
 }
 
-fn draw<P: Described>(names: Names<P>, events: &[Event<P>], title: &str, summary: &str) -> String {
+fn draw<P: Described>(
+    names: Names<P>,
+    cluster: &Cluster<P>,
+    events: &[Event<P>],
+    title: &str,
+    summary: &str,
+) -> String {
     let (setup, diagram) = (names.setup(), Diagram::of_events(events));
     let count = setup.processes.len();
     let moments = Moments::of(events, &diagram, count);
@@ -136,12 +158,18 @@ fn draw<P: Described>(names: Names<P>, events: &[Event<P>], title: &str, summary
             with_tooltip("", says, strip.mark(mark))
         }));
     }
-    let (legend, height) = sheet.legend(legend(setup, &diagram, &axis, unlabeled));
-    let body: String = parts
-        .iter()
-        .chain(&legend)
-        .map(|it| markup(it) + "\n")
-        .collect();
+    let (legend, mut height) = sheet.legend(legend(setup, &diagram, &axis, unlabeled));
+    parts.extend(legend);
+    let (moment, corner) = (
+        Moment::new(setup, cluster, Frame::UNMEASURED),
+        Point { x: 20.0, y: height },
+    );
+    let (mut light, mut dark) = ("", "");
+    if let Some((table, high)) = final_table(&moment, events, corner, sheet.width - 40.0) {
+        parts.extend(table);
+        (height, light, dark) = (height + high, TABLE, TABLE_DARK);
+    }
+    let body: String = parts.iter().map(|it| markup(it) + "\n").collect();
 
     let (title, summary) = (escape(&visible(title)), escape(summary));
     let (w, h, messages) = (px(sheet.width), px(height), strokes.len());
@@ -150,7 +178,7 @@ fn draw<P: Described>(names: Names<P>, events: &[Event<P>], title: &str, summary
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{w}\" height=\"{h}\" \
          viewBox=\"0 0 {w} {h}\" role=\"img\" aria-labelledby=\"t d\"{class}>\n<title id=\"t\">{title}</title>\n\
          <desc id=\"d\">A space-time diagram with one lane per process and {messages} messages.{summary}</desc>\n\
-         <style>\n{BASE}{STYLE}@media (prefers-color-scheme: dark) {{\n{BASE_DARK}{DARK}}}\n</style>\n\
+         <style>\n{BASE}{light}{STYLE}@media (prefers-color-scheme: dark) {{\n{BASE_DARK}{dark}{DARK}}}\n</style>\n\
          <rect class=\"paper\" width=\"{w}\" height=\"{h}\"/>\n<text class=\"title\" x=\"20\" y=\"32\">{title}</text>\n\
          {body}</svg>\n"
     )
@@ -270,6 +298,13 @@ mod tests {
     use super::*;
     use crate::scenario::built_in;
     use crate::simulation::Command;
+
+    #[test]
+    fn a_run_with_two_ballots_ends_with_its_table() {
+        let svg = |id| write(&Played::of(built_in(id).unwrap()).unwrap());
+        assert!(svg("late-proposer").contains(">adopted by 1.Q<"));
+        assert!(!svg("hello").contains(">earlier vote<"));
+    }
 
     #[test]
     fn a_description_has_values_as_they_are() {

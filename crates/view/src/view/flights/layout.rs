@@ -207,7 +207,7 @@ fn fitting_label<P: Described>(
 }
 
 /// Half of the width and of the height of a label.
-fn half(label: &Phrase, frame: Frame) -> (f64, f64) {
+pub(crate) fn half(label: &Phrase, frame: Frame) -> (f64, f64) {
     let wide = phrase_width(label, LETTERS) / 2.0 + 9.0;
     (wide * frame.letters(), HALF_HEIGHT * frame.letters())
 }

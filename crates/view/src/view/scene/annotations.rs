@@ -70,7 +70,18 @@ pub fn tags(hues: Hues, floor: &Floor) -> Element {
 
 /// The threads, each with its label.
 #[inline(never)]
-pub fn threads(hues: Hues, threads: &[Thread]) -> Element {
+pub fn threads(threads: &[Thread]) -> Element {
+    Element::default().with_all(threads.iter().flat_map(|thread| {
+        [
+            Element::path(&["glow"], &thread.path),
+            Element::path(&["line"], &thread.path),
+            Element::circle(&["end"], thread.start, 5.0),
+        ]
+    }))
+}
+
+/// The words on the threads.
+pub fn thread_labels(hues: Hues, threads: &[Thread]) -> Element {
     Element::default().with_all(threads.iter().map(|thread| {
         // Its words are as large as those on messages.
         let scale = thread.area.h / 14.0;
@@ -82,15 +93,9 @@ pub fn threads(hues: Hues, threads: &[Thread]) -> Element {
         let words = Element::new("text", &[])
             .set("y", "4.5")
             .set("font-size", "13");
-        let label = Element::new("g", &[])
+        Element::new("g", &["threads"])
             .placed(thread.area.at, scale)
             .with(Element::rectangle(&[], plate, 14.0))
-            .with(words.with(spans(Some(hues), &thread.says)));
-        Element::default().with_all([
-            Element::path(&["glow"], &thread.path),
-            Element::path(&["line"], &thread.path),
-            Element::circle(&["end"], thread.start, 5.0),
-            label,
-        ])
+            .with(words.with(spans(Some(hues), &thread.says)))
     }))
 }

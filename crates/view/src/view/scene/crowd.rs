@@ -252,23 +252,39 @@ impl Figure<'_> {
 
     /// Each line of the caption, with the plate that keeps links off its words.
     fn caption(&self) -> impl Iterator<Item = (Element, Element)> {
-        let lines = self.frame.has_captions().then(|| self.shown_lines());
-        lines.into_iter().flatten().zip(0..).map(|(words, row)| {
-            let y = self.marks.shape.half_height() + FIRST + LINE * f64::from(row);
-            let plate = Area {
-                at: Point {
-                    x: 0.0,
-                    y: y - 13.0 + LINE / 2.0,
-                },
-                w: width(&words) / 2.0,
-                h: LINE / 2.0,
-            };
-            let words = spans(Some(self.hues), &words);
-            (
-                Element::rectangle(&["plate"], plate, 0.0),
-                line("caption", Point { x: 0.0, y }, words),
-            )
-        })
+        let (has_captions, shape) = (self.frame.has_captions(), self.marks.shape);
+        let is_shown = has_captions || !self.is_up && self.frame.has_names();
+        let lines = is_shown.then(|| self.shown_lines());
+        lines
+            .into_iter()
+            .flatten()
+            .zip(0..)
+            .map(move |(words, row)| {
+                // In a column without room below it, a process that is down says so beside itself.
+                let at = match self.marks.room {
+                    0 if !self.frame.upright() => Point {
+                        x: shape.half_width() + width(&words) / 2.0,
+                        y: 4.0,
+                    },
+                    _ => Point {
+                        x: 0.0,
+                        y: shape.half_height() + FIRST + LINE * f64::from(row),
+                    },
+                };
+                let plate = Area {
+                    at: Point {
+                        y: at.y - 13.0 + LINE / 2.0,
+                        ..at
+                    },
+                    w: width(&words) / 2.0,
+                    h: LINE / 2.0,
+                };
+                let words = spans(Some(self.hues), &words);
+                (
+                    Element::rectangle(&["plate"], plate, 0.0),
+                    line("caption", at, words),
+                )
+            })
     }
 }
 

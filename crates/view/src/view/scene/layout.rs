@@ -2,7 +2,7 @@
 
 use crate::base::ProcessId;
 use crate::scenario::{About, Place, Scenario};
-use crate::simulation::{Cluster, ProcessSpec};
+use crate::simulation::Cluster;
 use crate::view::description::{Described, NOWHERE, Placement};
 use crate::view::enclosure::extent;
 use crate::view::frame::{Frame, View};
@@ -41,15 +41,19 @@ impl Layout {
         let (processes, mut places) = (&scenario.setup.processes, places(scenario, cluster));
         let frame = match (profile(scenario.setup.protocol).arrangement, extent) {
             (Arrangement::Ring, _) => ring_frame(size, scenario, cluster),
-            (Arrangement::Columns, Extent::Plane) => {
-                let canvas = size.canvas(processes);
-                // A card with several roles is tall. On a low stage, it may fit only if the empty margins go.
-                let is_tall = |spec: &ProcessSpec| spec.roles.names().count() > 1;
-                let needs_room = canvas.cards().is_none() && processes.iter().any(is_tall);
-                let fitted = needs_room.then(|| size.of(processes, &places));
-                fitted.filter(|it| it.cards().is_some()).unwrap_or(canvas)
+            (Arrangement::Columns, _) => {
+                let frame = |is_canvas| match is_canvas {
+                    true => size.canvas(processes),
+                    false => size.of(processes, &places),
+                };
+                // On a low stage, cards may fit only with the other extent.
+                let wanted = frame(extent == Extent::Plane);
+                let other = wanted
+                    .cards()
+                    .is_none()
+                    .then(|| frame(extent != Extent::Plane));
+                other.filter(|it| it.cards().is_some()).unwrap_or(wanted)
             }
-            (Arrangement::Columns, Extent::Processes) => size.of(processes, &places),
         };
         let frame = frame.showing(view, &places);
         let figure = |(id, &place): (ProcessId, &Place)| {

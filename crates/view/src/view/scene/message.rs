@@ -3,10 +3,12 @@
 use std::rc::Rc;
 
 use crate::base::Phrase;
+use crate::simulation::Envelope;
 use crate::view::area::Area;
+use crate::view::description::{Described, Moment, Placement};
 use crate::view::element::{Element, ORIGIN, class_if};
-use crate::view::flights::layout::{Flight, HALF_HEIGHT};
-use crate::view::geometry::{Way, length, px};
+use crate::view::flights::layout::{Flight, HALF_HEIGHT, half};
+use crate::view::geometry::{Shape, Way, length, px};
 use crate::view::hues::CLASSES;
 use crate::view::pose::SIGN;
 use crate::view::style::{Outline, Style};
@@ -145,4 +147,33 @@ impl Appearance {
             }
         }
     }
+}
+
+/// Highlights the link of a message. One that is no longer in flight is drawn halfway along it, with its label.
+pub fn recalled<P: Described>(
+    moment: &Moment<P>,
+    placement: Placement,
+    envelope: &Envelope<P::Message>,
+) -> Element {
+    let [from, to] = [envelope.from, envelope.to].map(|id| placement.figures[usize::from(id.0)]);
+    let way = Way::between(from, to, 0.0);
+    let label = P::label(&moment.names, &envelope.message, false);
+    let (w, h) = half(&label, placement.frame);
+    let appearance = Appearance {
+        style: P::style_of(moment.setup, envelope),
+        is_copy: false,
+        is_held: false,
+        is_selected: false,
+        label: Some((label.into(), (w, h))),
+    };
+    let at = placement.frame.kept_inside(way.at(0.5), Shape::Box(w, h));
+    let is_past = moment.cluster.under_way().all(|it| it.id != envelope.id);
+    let marker = is_past.then(|| {
+        Element::new("g", &[])
+            .placed(at, 1.0)
+            .with(appearance.draw(way))
+    });
+    Element::new("g", &["recalled"])
+        .with(Element::path(&[], &format!("M{}L{}", way.start, way.end)))
+        .with_all(marker)
 }

@@ -40,7 +40,7 @@ pub enum Layer {
     Processes,
     /// The labels of quorums.
     Tags,
-    /// The words of processes that have no card.
+    /// The words of threads, and of processes that have no card.
     Words,
 }
 
@@ -64,7 +64,7 @@ impl Layer {
 pub struct Item {
     /// Its layer.
     pub layer: Layer,
-    /// The id of a process, and otherwise 0.
+    /// The id of a process, or another number that is unique in its layer.
     pub index: u16,
     /// Its drawing. A process or the network keeps its address while it does not change.
     pub drawing: Rc<Element>,
@@ -179,7 +179,7 @@ impl<P: Described> Stage<P> {
             item(Layer::Quorums, annotations::outlines(hues, &floor).into()),
             item(Layer::Boundary, boundary),
             item(Layer::Links, links),
-            item(Layer::Threads, annotations::threads(hues, &threads).into()),
+            item(Layer::Threads, annotations::threads(&threads).into()),
         ];
         let mut words = Vec::new();
         for &id in &ids {
@@ -195,6 +195,13 @@ impl<P: Described> Stage<P> {
         }
         items.push(item(Layer::Tags, annotations::tags(hues, &floor).into()));
         items.append(&mut words);
+        items.extend((!threads.is_empty()).then(|| Item {
+            index: u16::MAX,
+            ..item(
+                Layer::Words,
+                annotations::thread_labels(hues, &threads).into(),
+            )
+        }));
         let mut written = floor.written;
         written.extend(threads.iter().map(|thread| thread.area));
         Scene {

@@ -4,12 +4,13 @@ use std::ops::Range;
 
 use crate::base::{ProcessId, Value};
 use crate::clients::{Answer, History, Linearizability};
-use crate::history::{LineId, Run};
+use crate::history::Run;
 use crate::protocol::AnyStep;
 use crate::protocol::multi::{
     self, ClientStep, LeaderStep, LeaseStep, ReplicaStep, Request, Step, Store,
 };
 use crate::simulation::{Cluster, Event, Fact, Millis};
+use crate::view::event_reader::EventReader;
 
 /// One command of a client, from its first request to its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,8 +33,7 @@ pub struct Operation {
 /// The operations of all clients and the state of all replicas, at a run's cursor.
 #[derive(Clone, Debug)]
 pub struct Ledger {
-    /// The line that was read, how many of its events, and the last of them.
-    read: Option<(LineId, usize, Option<Event>)>,
+    reader: EventReader,
     stores: Vec<Store>,
     /// By command: when a server first worked on it, and its place in `operations`.
     commands: Vec<(Option<Millis>, Option<usize>)>,
@@ -53,7 +53,7 @@ pub struct Ledger {
 impl Default for Ledger {
     fn default() -> Self {
         Self {
-            read: None,
+            reader: EventReader::default(),
             stores: Vec::new(),
             commands: Vec::new(),
             operations: Vec::new(),
@@ -68,22 +68,20 @@ impl Default for Ledger {
 impl Ledger {
     /// Follows a run to its cursor. Going forward reads only the new events; anything else starts over.
     pub fn update(&mut self, run: &Run) {
-        let (events, cluster) = (run.events(), run.cluster());
-        let read = self.read.take().filter(|(line, count, last)| {
-            *line == run.line_id()
-                && count.checked_sub(1).and_then(|last| events.get(last)) == last.as_ref()
-        });
-        if read.is_none() {
-            *self = Self::default();
+        let ((starts_over, events), cluster) = (self.reader.read(run), run.cluster());
+        if starts_over {
+            *self = Self {
+                reader: self.reader.clone(),
+                ..Self::default()
+            };
         }
         self.stores
             .resize_with(run.scenario().setup.processes.len(), Store::default);
         self.commands.resize(cluster.values().len(), (None, None));
         let mut has_replies = false;
-        for event in events.iter().skip(read.map_or(0, |(_, count, _)| count)) {
+        for event in events.iter() {
             has_replies |= self.see(event, cluster);
         }
-        self.read = Some((run.line_id(), events.len(), events.last().cloned()));
         // Only a reply can change the verdict.
         if has_replies {
             let (history, verdict) = History::checked(cluster);

@@ -26,7 +26,10 @@ impl Tabulator<Any> for Log {
             return Table::default();
         };
         let column = |column: &log_table::Column| Column {
-            title: phrase![format!("slot {}", column.slot)],
+            title: phrase![match column.chosen {
+                Some(_) => format!("◆ slot {}", column.slot),
+                None => format!("slot {}", column.slot),
+            }],
             ..Column::default()
         };
         let row = |row: &log_table::Row| Row {
@@ -38,6 +41,7 @@ impl Tabulator<Any> for Log {
             columns: log.slots.iter().map(column).collect(),
             rows: log.rows.iter().map(row).collect(),
             legend: &LEGEND,
+            source: None,
         }
     }
 }
@@ -59,6 +63,6 @@ fn cell(moment: &Moment<Any>, log: &LogTable, row: &log_table::Row, index: usize
         hue: Some(Hues(moment.setup).of_vote(vote)),
         text: in_cell(moment.cluster, vote.value).0,
         detail: phrase![moment.names.ballot(vote.ballot), " ", state.sign()],
-        is_source: false,
+        ..Cell::default()
     }
 }

@@ -1,7 +1,7 @@
 //! The ballot table: what each acceptor did in each ballot, including the earlier votes that it no longer stores.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, phrase};
-use crate::protocol::{Any, StepSummary};
+use crate::protocol::{Any, Invariant, StepSummary};
 use crate::simulation::{Cluster, Event, Fact};
 use crate::view::description::{Moment, Tabulator};
 use crate::view::hues::Hues;
@@ -24,6 +24,8 @@ struct Attempt {
     highest: Option<(ProcessId, Vote)>,
     promised_by: ProcessSet,
     voted_by: ProcessSet,
+    /// The index of the event of each acceptor's first promise and first vote.
+    events: Vec<(ProcessId, usize)>,
 }
 
 impl Attempt {
@@ -59,6 +61,8 @@ pub struct Ballots {
     attempts: Vec<Attempt>,
     /// The sender of the latest delivered message, and the vote that it reports.
     delivered: Option<(ProcessId, Option<Vote>)>,
+    /// How many events are recorded.
+    recorded: usize,
 }
 
 impl Ballots {
@@ -73,6 +77,7 @@ impl Ballots {
                 highest: None,
                 promised_by: ProcessSet::new(),
                 voted_by: ProcessSet::new(),
+                events: Vec::new(),
             });
             return Some(());
         }
@@ -84,10 +89,17 @@ impl Ballots {
         let attempts = self.attempts.iter_mut().rev();
         let mut attempts = attempts.filter(|it| (it.ballot, it.proposer) == (ballot, proposer));
         match step.name {
-            "promised" | "promised-again" => _ = attempts.next()?.promised_by.insert(process),
+            "promised" | "promised-again" => {
+                let attempt = attempts.next()?;
+                if attempt.promised_by.insert(process) && !attempt.voted_by.contains(process) {
+                    attempt.events.push((process, self.recorded));
+                }
+            }
             "voted" => {
                 let attempt = attempts.find(|it| it.proposal == step.value)?;
-                attempt.voted_by.insert(process);
+                if attempt.voted_by.insert(process) {
+                    attempt.events.push((process, self.recorded));
+                }
             }
             "promise-counted" | "promise-quorum" => {
                 let attempt = attempts.next()?;
@@ -122,6 +134,7 @@ impl Tabulator<Any> for Ballots {
             Fact::Step { process, step } => _ = self.record_step(*process, &step.summary()),
             _ => {}
         }
+        self.recorded += 1;
     }
 
     fn is_needed(&self) -> bool {
@@ -134,11 +147,13 @@ impl Tabulator<Any> for Ballots {
 
     fn table(&self, moment: &Moment<Any>, most: usize) -> Table {
         let (cluster, all) = (moment.cluster, &self.attempts);
-        let first = |tone| all.iter().position(|it| it.tone(cluster) == tone);
         let chosen = all
             .iter()
             .position(|it| it.vote().is_some() && it.vote() == cluster.chosen());
-        let rival = first(Tone::Violation);
+        let rival = cluster.failure(Invariant::Agreement).and_then(|_| {
+            all.iter()
+                .position(|it| it.tone(cluster) == Tone::Violation)
+        });
         let explained = rival.or_else(|| all.iter().rposition(|it| it.source().is_some()));
         let source = explained.and_then(|index| self.source_of(&all[index]));
         // The columns that matter stay in view, and the newest ballots take the other places.
@@ -153,7 +168,16 @@ impl Tabulator<Any> for Ballots {
                 shown.insert(place, index);
             }
         }
-        let source = source.filter(|_| explained.is_some_and(|it| shown.contains(&it)));
+        let explained = explained.filter(|it| shown.contains(it));
+        let source = source.filter(|(_, index)| explained.is_some() && shown.contains(index));
+        let fate = |(attempt, (_, cast)): (usize, (ProcessId, usize))| {
+            let is_adopted = all[attempt].proposal == all[cast].proposal;
+            let verb = if is_adopted { "adopted" } else { "ignored" };
+            format!(
+                "{verb} by {}",
+                moment.names.ballot_text(all[attempt].ballot)
+            )
+        };
         let row = |id: ProcessId| {
             let process = cluster.process(id)?;
             let stored = process.node.acceptor()?.vote();
@@ -172,6 +196,7 @@ impl Tabulator<Any> for Ballots {
             columns: shown.iter().map(|&it| column(moment, &all[it])).collect(),
             rows: moment.setup.ids().filter_map(row).collect(),
             legend: &LEGEND,
+            source: explained.zip(source).map(fate),
         }
     }
 }
@@ -203,7 +228,9 @@ fn column(Moment { cluster, names, .. }: &Moment<Any>, attempt: &Attempt) -> Col
 /// What an acceptor did in an attempt. `stored` is the vote that it holds now.
 fn cell(moment: &Moment<Any>, attempt: &Attempt, id: ProcessId, stored: Option<Vote>) -> Cell {
     let vote = attempt.vote().filter(|_| attempt.voted_by.contains(id));
+    let event = attempt.events.iter().rfind(|(acceptor, _)| *acceptor == id);
     Cell {
+        event: event.map(|(_, index)| *index),
         mark: match vote {
             Some(_) if vote == stored => Mark::Filled,
             Some(_) => Mark::Pale,
@@ -261,6 +288,7 @@ mod tests {
                 .map(|row| row.cells.iter().map(cell).collect()),
         );
         lines.push(last.columns.iter().map(|it| it.summary.clone()).collect());
+        lines.push(Vec::from_iter(last.source));
         lines.iter().map(|line| line.join(" | ")).collect()
     }
 
@@ -273,7 +301,8 @@ mod tests {
                 "Pale Hello | Filled Hello",
                 "Pale Hello! | Filled Hello",
                 "Ring | Filled Hello",
-                "◆ chosen | ◆ chosen"
+                "◆ chosen | ◆ chosen",
+                "adopted by 1.Q"
             ]
         );
     }
@@ -287,9 +316,33 @@ mod tests {
                 "Pale Hello! | Filled World",
                 "Pale Hello | Filled World",
                 "Pale Hello | Filled World",
-                "◆ chosen | ✗ also chosen"
+                "◆ chosen | ✗ also chosen",
+                "ignored by 1.Q"
             ]
         );
+    }
+
+    #[test]
+    fn a_cell_names_the_event_of_its_promise_or_vote() {
+        let played = crate::scenario::Played::of(built_in("highest-ballot-wins").unwrap()).unwrap();
+        tables("highest-ballot-wins", 3, |_, table| {
+            for (id, cell) in table
+                .rows
+                .iter()
+                .flat_map(|row| row.cells.iter().map(|it| (row.id, it)))
+            {
+                let step = cell.event.map(|index| match &played.events()[index].fact {
+                    Fact::Step { process, step } => (*process, step.summary().name),
+                    other => panic!("{other:?}"),
+                });
+                let expected = match cell.mark {
+                    Mark::Blank => None,
+                    Mark::Ring => Some((id, "promised")),
+                    _ => Some((id, "voted")),
+                };
+                assert_eq!(step, expected);
+            }
+        });
     }
 
     #[test]

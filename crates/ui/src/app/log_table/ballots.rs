@@ -1,0 +1,227 @@
+//! The ballot table. Pointing at a cell highlights its message, and clicking goes to its moment.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use super::grid::{self, Grid};
+use crate::app::browser::dom::closest;
+use crate::app::look::Look;
+use crate::app::state::{Action, Dispatch, Page, TimeAction};
+use crate::history::Run;
+use crate::protocol::Any;
+use crate::simulation::{Envelope, Fact};
+use crate::view::address::Controls;
+use crate::view::description::{Described, Moment, Tabulator};
+use crate::view::event_reader::EventReader;
+use crate::view::frame::Frame;
+use crate::view::hues::CLASSES;
+use crate::view::table::{Cell, Column, MOST_ROWS, Mark, Row, Table, Tone};
+
+/// The table of the shown run, kept up to date event by event.
+#[derive(Default)]
+pub(super) struct Ballots {
+    reader: EventReader,
+    tabulator: Option<Box<dyn Tabulator<Any>>>,
+}
+
+impl Ballots {
+    /// The table at the run's cursor, with as many columns as fit this width.
+    pub(super) fn at(&mut self, run: &Run, width: f64) -> Option<Table> {
+        let ((starts_over, events), setup) = (self.reader.read(run), &run.scenario().setup);
+        if starts_over {
+            self.tabulator = Any::tabulator(setup);
+        }
+        let tabulator = self.tabulator.as_mut()?;
+        events.iter().for_each(|event| tabulator.record(event));
+        let most = ((width / tabulator.columns().0) as usize).max(2);
+        Some(tabulator.table(&Moment::new(setup, run.cluster(), Frame::UNMEASURED), most))
+    }
+}
+
+/// The reply that an acceptor sent after this event: the one to the proposer, if there are several.
+pub(super) fn reply(run: &Run, event: usize) -> Option<Envelope> {
+    let later = run.events().range(event..usize::MAX);
+    let step = later
+        .iter()
+        .take_while(|it| !matches!(it.fact, Fact::Delivered(_)));
+    let sent = step.filter_map(|it| match &it.fact {
+        Fact::Sent(envelope) => Some(envelope),
+        _ => None,
+    });
+    let is_to_proposer = |it: &Envelope| {
+        it.message
+            .ballot()
+            .is_some_and(|ballot| ballot.proposer == it.to)
+    };
+    sent.min_by_key(|it| !is_to_proposer(it)).cloned()
+}
+
+/// Draws the table. `onpoint` hears the event of the cell that has the pointer or the focus.
+pub(super) fn ballots(
+    page: &Page,
+    run: &Run,
+    table: &Table,
+    dispatch: &Dispatch,
+    onpoint: &Callback<Option<usize>>,
+) -> Html {
+    let setup = &run.scenario().setup;
+    let look = Look::new(setup, run.cluster());
+    let rows = &table.rows[..table.rows.len().min(MOST_ROWS)];
+    // The table is one tab stop, and arrow keys move within it.
+    let first = rows
+        .iter()
+        .flat_map(|row| &row.cells)
+        .find_map(|cell| cell.event);
+    let is_active = !page.teaching.presents && page.embed != Some(Controls::None);
+    let row = |row: &Row| {
+        let cell = |(it, column): (&Cell, &Column)| {
+            let says = describe(&setup.spec(row.id).shown(), it, column, table);
+            html! { <td class={tone(column)}>{ entry(it, says, is_active.then_some(it.event == first)) }</td> }
+        };
+        grid::row(
+            setup,
+            row.id,
+            row.is_up,
+            Classes::new(),
+            row.cells.iter().zip(&table.columns).map(cell).collect(),
+        )
+    };
+    let head = |column: &Column| {
+        html! {
+            <th scope="col" class={tone(column)}>
+                <b>{ look.phrase(&column.title) }</b>
+                <div>
+                    if let Some(own) = &column.displaced { <span class="unseen">{ " gave up " }</span><s>{ own }</s><span class="unseen">{ " for" }</span> }
+                    { " " }<bdi title={column.value.clone()}>{ column.value.clone() }</bdi>
+                </div>
+            </th>
+        }
+    };
+    let summary = |column: &Column| html! { <td class={tone(column)}>{ &column.summary }</td> };
+    let sample = |class, means: &str| html! { <span><i {class} />{ means }</span> };
+    let legend = table
+        .legend
+        .iter()
+        .map(|(mark, means)| sample(mark_class(*mark), means));
+    let left_out =
+        (table.rows.len() > rows.len()).then(|| format!("+{}", table.rows.len() - rows.len()));
+    let heads = match table.columns.is_empty() {
+        true => html! { <td class="none">{ "No ballot has started." }</td> },
+        false => table.columns.iter().map(head).collect(),
+    };
+    let grid = Grid {
+        head: ("ballot", heads),
+        rows: rows.iter().map(row).collect(),
+        foot: Some(html! { <><td>{ left_out }</td>{ for table.columns.iter().map(summary) }</> }),
+        legend: legend
+            .chain(table.source.iter().map(|means| sample("source", means)))
+            .collect(),
+        ..Grid::default()
+    };
+    let has_long_names = rows
+        .iter()
+        .any(|row| setup.spec(row.id).name.chars().count() > 2);
+    let dispatch = dispatch.clone();
+    let onclick = Callback::from(move |event: MouseEvent| {
+        if let Some(index) = event_of(&event) {
+            dispatch.dispatch(Action::Time(TimeAction::SeekEvent(index)));
+        }
+    });
+    html! {
+        <table class={classes!("ballots", has_long_names.then_some("long-names"))} aria-label="Ballots" {onclick} onkeydown={Callback::from(move_focus)}
+            onpointerover={onpoint.reform(|it: PointerEvent| event_of(&it))} onpointerout={onpoint.reform(|_| None)}
+            onfocusin={onpoint.reform(|it: FocusEvent| event_of(&it))} onfocusout={onpoint.reform(|_| None)}>{ grid.draw() }</table>
+    }
+}
+
+fn tone(column: &Column) -> Option<&'static str> {
+    match column.tone {
+        Tone::Plain => None,
+        Tone::Chosen => Some("won"),
+        Tone::Violation => Some("rival"),
+    }
+}
+
+fn mark_class(mark: Mark) -> &'static str {
+    match mark {
+        Mark::Ring => "promised",
+        Mark::Filled => "latest",
+        _ => "earlier",
+    }
+}
+
+fn describe(acceptor: &str, cell: &Cell, column: &Column, table: &Table) -> String {
+    let (ballot, value) = (&column.title, &cell.text);
+    let mut says = match cell.mark {
+        Mark::Ring => format!("{acceptor} promised {ballot}"),
+        Mark::Filled => format!("{acceptor} voted for {value} in {ballot}"),
+        _ => format!("{acceptor} voted for {value} in {ballot}, an earlier vote"),
+    };
+    if let Some(fate) = table.source.as_ref().filter(|_| cell.is_source) {
+        says += &format!(", {fate}");
+    }
+    says
+}
+
+/// A promise or a vote. It is a button if `is_tab_stop` has a value.
+fn entry(cell: &Cell, says: String, is_tab_stop: Option<bool>) -> Option<Html> {
+    let event = cell.event?.to_string();
+    let class = classes!(
+        "entry",
+        mark_class(cell.mark),
+        cell.hue.map(|hue| CLASSES[hue]),
+        cell.is_source.then_some("source")
+    );
+    let text = html! { <span class="says">{ &cell.text }</span> };
+    Some(match is_tab_stop {
+        Some(is_stop) => html! {
+            <button type="button" {class} data-event={event} aria-label={says.clone()} title={says} tabindex={if is_stop { "0" } else { "-1" }}>{ text }</button>
+        },
+        None => html! { <div {class} role="img" aria-label={says}>{ text }</div> },
+    })
+}
+
+fn event_of(event: &Event) -> Option<usize> {
+    closest(event, "[data-event]")?
+        .get_attribute("data-event")?
+        .parse()
+        .ok()
+}
+
+/// Left and right go through all entries in reading order; up and down stay in the column.
+fn move_focus(event: KeyboardEvent) {
+    let (is_vertical, is_forward) = match event.key().as_str() {
+        "ArrowLeft" => (false, false),
+        "ArrowRight" => (false, true),
+        "ArrowUp" => (true, false),
+        "ArrowDown" => (true, true),
+        _ => return,
+    };
+    event.prevent_default();
+    event.stop_propagation();
+    let target = || {
+        let (cell, here) = (closest(&event, "td")?, closest(&event, "button")?);
+        let column = std::iter::successors(Some(cell), Element::previous_element_sibling).count();
+        let selector = if is_vertical {
+            format!("td:nth-child({column}) button")
+        } else {
+            "button".into()
+        };
+        let all = closest(&event, "tbody")?
+            .query_selector_all(&selector)
+            .ok()?;
+        let index =
+            (0..all.length()).find(|&index| all.item(index).as_ref() == Some(here.as_ref()))?;
+        all.item(if is_forward {
+            index + 1
+        } else {
+            index.checked_sub(1)?
+        })?
+        .dyn_into::<HtmlElement>()
+        .ok()
+    };
+    if let Some(target) = target() {
+        let _ = target.focus();
+    }
+}

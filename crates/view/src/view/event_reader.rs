@@ -1,0 +1,22 @@
+//! Reads the events of a run incrementally, for summaries that follow its cursor.
+
+use crate::history::{Events, LineId, Run};
+use crate::simulation::Event;
+
+/// The branch that was read, the number of its events that were read, and the last of them.
+#[derive(Clone, Debug, Default)]
+pub struct EventReader(Option<(LineId, usize, Option<Event>)>);
+
+impl EventReader {
+    /// Returns whether the summary must start over, and the unread events before the run's cursor.
+    pub fn read<'a>(&mut self, run: &'a Run) -> (bool, Events<'a>) {
+        let (line, events) = (run.line_id(), run.events());
+        let known = self.0.replace((line, events.len(), events.last().cloned()));
+        let known = known.filter(|(known, count, last)| {
+            *known == line
+                && count.checked_sub(1).and_then(|last| events.get(last)) == last.as_ref()
+        });
+        let start = known.as_ref().map_or(0, |(_, count, _)| *count);
+        (known.is_none(), events.range(start..usize::MAX))
+    }
+}

@@ -1,0 +1,111 @@
+//! The ballot table, and what must stay clear of the stage.
+
+use site_tests::{Page, key, story};
+
+async fn open_at_step(page: &Page, id: &str, step: usize) {
+    page.prefer("prefers-reduced-motion", "reduce").await;
+    page.open("").await;
+    page.open_lesson("Hello", id).await;
+    page.go_to_step(step).await;
+}
+
+async fn holds(page: &Page, what: &str, condition: &str) {
+    let script = format!("return Boolean({condition})");
+    page.wait_until(what, async |page| page.ask(&script).await)
+        .await;
+}
+
+#[test]
+fn a_cell_shows_its_message_and_leads_to_its_moment() {
+    story(async |page| {
+        open_at_step(&page, "late-proposer", 6).await;
+        let adopted = "B voted for Hello in 1.P, an earlier vote, adopted by 1.Q";
+        page.button(adopted).await;
+        let heads = "return [...document.querySelectorAll('table.ballots th')].map(e => `${e.scope} ${e.textContent}`)";
+        assert_eq!(
+            page.ask::<Vec<String>>(heads).await,
+            [
+                "col ballot",
+                "col 1.P Hello",
+                "col 1.Q gave up World for Hello",
+                "row A",
+                "row B",
+                "row C"
+            ]
+        );
+        assert_eq!(page.accessibility_complaints().await, [""; 0]);
+        page.tab_to("A voted for Hello in 1.P").await;
+        page.strike(key::DOWN).await;
+        assert_eq!(page.focused_name().await, adopted);
+        holds(
+            &page,
+            "the past message is drawn",
+            "document.querySelector('.recalled')?.textContent.startsWith('Accepted')",
+        )
+        .await;
+        page.press(adopted).await;
+        page.wait_until("it is the moment of the vote", async |page| {
+            page.time().await == 150.0
+        })
+        .await;
+        holds(
+            &page,
+            "the message in flight is lit",
+            "document.querySelector('.flight.accepted[data-lit]')",
+        )
+        .await;
+    });
+}
+
+#[test]
+fn the_table_opens_on_request() {
+    story(async |page| {
+        page.open("?scenario=hello").await;
+        assert!(
+            page.ask::<bool>("return !document.querySelector('.ballots')")
+                .await
+        );
+        page.press("Ballot table").await;
+        page.play_until_learned("Hello").await;
+        holds(
+            &page,
+            "its column is chosen",
+            "document.querySelector('.ballots tfoot').innerText.includes('◆ chosen')",
+        )
+        .await;
+    });
+}
+
+#[test]
+fn a_notice_covers_no_part_of_the_stage() {
+    story(async |page| {
+        for (width, height) in [(1366, 650), (390, 844)] {
+            page.use_screen(width, height).await;
+            page.open("?scenario=hello").await;
+            page.step().await;
+            page.press("Restart").await;
+            page.press("Restart").await;
+            let below = "document.querySelector('.notice')?.getBoundingClientRect().top
+                >= document.querySelector('svg.stage').getBoundingClientRect().bottom";
+            holds(&page, "the notice is below the stage", below).await;
+        }
+    });
+}
+
+#[test]
+fn on_a_phone_a_challenge_keeps_its_task_and_next_actions_in_view() {
+    story(async |page| {
+        page.use_screen(390, 844).await;
+        open_at_step(&page, "proposer-dies", 7).await;
+        page.press("Challenge: Q finishes what P began").await;
+        for action in ["P will propose “X”", "Q will propose “Y”"] {
+            page.press(action).await;
+        }
+        page.centre_of(".ballots").await;
+        let in_view = "['.goal .note p', '[data-process=L]', '.acts li button'].every(selector => {
+            const element = document.querySelector(selector), box = element.getBoundingClientRect();
+            return element.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+        })";
+        holds(&page, "nothing is covered or scrolled away", in_view).await;
+    });
+}
