@@ -317,3 +317,16 @@ fn the_run_narrates_itself_before_and_between_notes_unless_the_author_declines()
     narrate(&mut user, NarrateAction::SetCommentary(false));
     assert_eq!(user.page.commentary(&user.run()), None);
 }
+
+#[test]
+fn playback_continues_after_an_authors_last_note() {
+    let mut user = own_run();
+    seek(&mut user, 60);
+    add(&mut user, "Nothing is chosen.");
+    seek(&mut user, 0);
+    user.act(Action::Screen(paxos_ui::state::ScreenAction::Enter(
+        paxos_ui::state::Screen::Lesson,
+    )));
+    user.play();
+    assert_eq!(user.learned().as_deref(), Some("Hello"));
+}

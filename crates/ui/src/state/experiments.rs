@@ -68,23 +68,17 @@ fn successor(run: &Run, ballot: Option<Ballot>) -> Option<ProcessId> {
     leader(run.cluster()).filter(|&new| ballot_of(run, new) > ballot)
 }
 
-/// Searches the events of the run's latest step.
-fn in_last_step<T>(run: &Run, find: impl Fn(&Fact) -> Option<T>) -> Option<T> {
-    let events = run.events().range(run.last_step()..usize::MAX);
-    events.iter().find_map(|event| find(&event.fact))
-}
-
 /// Whether a server has executed this slot or a later one in the run's latest step.
 fn has_just_executed(run: &Run, server: ProcessId, slot: u32) -> bool {
-    let executed = |fact: &Fact| match fact {
-        Fact::Step { process, step } if *process == server => {
-            Some(step.summary())
-                .filter(|it| it.name == "executed")?
-                .slot
+    let events = run.events().range(run.last_step()..usize::MAX);
+    events.iter().any(|event| match &event.fact {
+        Fact::Step { process, step } => {
+            *process == server
+                && step.summary().name == "executed"
+                && step.summary().slot >= Some(slot)
         }
-        _ => None,
-    };
-    in_last_step(run, |fact| executed(fact).filter(|it| *it >= slot)).is_some()
+        _ => false,
+    })
 }
 
 /// Plays a copy of the run until `attempt` succeeds on it with an unrivaled leader. Failed attempts leave no trace.
@@ -103,7 +97,7 @@ fn when_ready<T>(run: &mut Run, attempt: fn(&mut Run, ProcessId) -> Option<T>) -
     None
 }
 
-/// Heals all links and restarts the servers that may safely return.
+/// Heals all links, fixes slow clocks, and restarts the servers that may safely return.
 fn repair(run: &mut Run) {
     let cluster = run.cluster();
     let stopped = cluster.processes();
@@ -113,7 +107,14 @@ fn repair(run: &mut Run) {
         Command::Heal { link: None },
         Command::Release { message: None },
     ];
-    let repairs = repairs.into_iter().chain(restarts);
+    let slow = cluster
+        .processes()
+        .filter(|(id, _)| cluster.clock_speed(*id) < 100);
+    let clocks = slow.map(|(process, _)| Command::Clock {
+        process,
+        speed: 100,
+    });
+    let repairs = repairs.into_iter().chain(restarts).chain(clocks);
     let repairs: Vec<_> = repairs.filter(|its| cluster.check(its).is_ok()).collect();
     repairs.into_iter().for_each(|command| run.apply(command));
 }
@@ -141,22 +142,21 @@ fn crash_leader(run: &mut Run, leader: ProcessId) -> Option<Plan> {
 fn isolate_leader(run: &mut Run, leader: ProcessId) -> Option<Plan> {
     let (old, ballot) = (name(run, leader), ballot_of(run, leader));
     let has_commands = run.scenario().setup.workload.is_some();
+    let slot = (1..).find(|&slot| run.cluster().chosen_in(slot).is_none())?;
     run.apply(isolate(run.cluster(), leader));
     Some(Plan {
         intro: format!(
             "{old} was cut off while it led. Watch the others elect a new leader: only its commands get chosen."
         ),
         result: Box::new(move |run| {
-            let new = name(run, successor(run, ballot)?);
-            let work = match has_commands {
-                false => String::new(),
-                true => in_last_step(run, |fact| match fact {
-                    Fact::Chosen { slot, vote, .. } if Some(vote.ballot) > ballot => {
-                        Some(format!(" and chose slot {}", (*slot)?))
-                    }
-                    _ => None,
-                })?,
+            let new = successor(run, ballot)
+                .filter(|&new| !has_commands || has_just_executed(run, new, slot))?;
+            let work = if has_commands {
+                format!(" and chose slot {slot}")
+            } else {
+                String::new()
             };
+            let new = name(run, new);
             Some(format!(
                 "While {old} was cut off, the majority elected {new}{work} without it."
             ))

@@ -135,7 +135,7 @@ pub struct Notes {
     pub performs: bool,
     /// How many events there were when the page left for that note.
     pub(super) left_at: Option<usize>,
-    /// How long the note that is shown takes to read, in milliseconds; 0 for the last one.
+    /// How long the note that is shown takes to read, in milliseconds; 0 if playback ends there.
     pub(super) reading: u32,
 }
 

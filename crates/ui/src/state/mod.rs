@@ -64,6 +64,6 @@ pub use judged::{Judged, LogAction, OwnLog};
 pub use next_move::Advice;
 pub use notices::{Notice, Offer};
 pub use onward::Onward;
-pub use outlook::{Mark, Outlook};
+pub use outlook::{Mark, Outlook, violation};
 pub use page::{Beside, Page, Playback};
 pub use teaching::{Asked, Progress, TeachAction, Teaching};

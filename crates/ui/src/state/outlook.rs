@@ -7,8 +7,10 @@ use std::sync::Arc;
 use crate::history::{BranchId, Position, Run, RunId};
 use crate::protocol::Any;
 use crate::scenario::Story;
-use crate::simulation::{Command, Fact, LossReason, Millis};
-use crate::view::description::Described as _;
+use crate::simulation::{Command, Fact, LossReason, Millis, Names};
+use crate::view::description::{Described as _, Moment};
+use crate::view::frame::Frame;
+use crate::view::table::Tone;
 
 /// The forecast plays at most this many steps ahead.
 const STEPS_AHEAD: usize = 5_000;
@@ -40,6 +42,12 @@ pub struct Outlook {
     pub marks: Vec<(Mark, Millis)>,
     /// The index of the event from which on the run needs its protocol's table.
     pub needs_table: Option<usize>,
+    /// Whether nothing is left to happen at the end.
+    pub comes_to_rest: bool,
+    /// The longest commentary, which a caption reserves room for.
+    pub longest_caption: Option<String>,
+    /// The status line at the end, if that reports a violation.
+    pub violation: Option<String>,
 }
 
 /// The run, the branch and the last command, with its index, that an outlook holds for. Manual delivery has no
@@ -110,7 +118,8 @@ impl Outlook {
         }
         let last_mark = marks.iter().map(|(_, at)| *at).max().unwrap_or_default();
         let mut end = ahead.end().time.max(last_mark);
-        if ahead.next_due().is_some() {
+        let comes_to_rest = ahead.next_due().is_none();
+        if !comes_to_rest {
             let commands = run.commands().map(|(at, _)| at.time);
             let last = commands
                 .chain(scenario.script.iter().map(|(at, _)| *at))
@@ -129,8 +138,24 @@ impl Outlook {
             end,
             marks,
             needs_table,
+            comes_to_rest,
+            longest_caption: run
+                .beats()
+                .first()
+                .and_then(|_| ahead.longest_caption(&Names::new(&scenario.setup, ahead.cluster()))),
+            violation: violation(&ahead),
         }
     }
+}
+
+/// The status line of a run, if it reports a violation.
+pub fn violation(run: &Run) -> Option<String> {
+    let (text, tone) = Any::status(&Moment::new(
+        &run.scenario().setup,
+        run.cluster(),
+        Frame::UNMEASURED,
+    ))?;
+    (tone == Tone::Violation).then_some(text)
 }
 
 fn is_fault(command: &Command) -> bool {

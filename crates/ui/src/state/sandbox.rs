@@ -19,6 +19,9 @@ use super::features::Drafts;
 use super::history::OPEN;
 use super::{OpenAction, Page, Screen, Tab, Thing};
 
+/// An upright stage below this height spans only its processes, in pixels.
+const LOW: f64 = 400.0;
+
 impl Page {
     /// Whether the page shows the tools for building a cluster.
     #[inline(always)]
@@ -53,7 +56,10 @@ impl Page {
     /// Returns the layout of a stage of this size.
     pub fn layout(&self, size: Frame) -> Layout {
         let session = self.session.borrow();
-        let extent = match self.is_sandbox() {
+        // The margins of the whole plane would leave a low upright stage no room for messages.
+        let is_cramped =
+            size.upright() && size.height < LOW && !self.scenario().setup.processes.is_empty();
+        let extent = match self.is_sandbox() && !is_cramped {
             true => Extent::Plane,
             false => Extent::Processes,
         };

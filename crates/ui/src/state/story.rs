@@ -52,7 +52,11 @@ impl Page {
     /// What the run says about itself, once it has moved on from the latest note.
     pub fn commentary(&self, run: &Run) -> Option<String> {
         let passed = self.latest_note(run).map_or(0, |note| note + 1);
-        commentary(run, run.stops(), passed).filter(|_| self.time.mode != Mode::Rewinding)
+        // Until time passes, a run shows its title or summary.
+        let has_begun =
+            passed > 0 || run.cursor().time > run.stops().start.unwrap_or_default().time;
+        commentary(run, run.stops(), passed)
+            .filter(|_| has_begun && self.time.mode != Mode::Rewinding)
     }
 
     /// For how long the note that is read stands, in milliseconds, if time passes again then.
@@ -277,10 +281,18 @@ impl Page {
         self.notes.shown = Some(note);
         let reading = {
             let session = self.session.borrow();
-            let beats = session.run().beats();
-            // Nothing comes after the last note that it would have to make room for.
-            let next = beats.get(note + 1);
-            next.and_then(|_| Some(beats.get(note)?.reading.as_millis() as u32))
+            let (run, beats) = (session.run(), session.run().beats());
+            // A lesson ends at its last note. After an author's last note, the run narrates itself to its end.
+            let is_narrated = run.has_notes()
+                && run
+                    .narration()
+                    .is_some_and(|it| !it.notes_only && it.end.is_none());
+            let continues = note + 1 < beats.len()
+                || is_narrated && run.next_due().is_some() && self.outlook().comes_to_rest;
+            beats
+                .get(note)
+                .filter(|_| continues)
+                .map(|beat| beat.reading.as_millis() as u32)
         };
         self.notes.reading = reading.unwrap_or_default();
         self.time.mode = match reading {

@@ -367,10 +367,9 @@ impl Frame {
 
     /// How many characters of a value are shown; half as many are of a ballot's owner.
     pub fn shown(&self) -> usize {
-        match (self.compact(), self.size() < 1.0) {
-            (true, _) => 9,
-            (false, true) => 12,
-            (false, false) => 16,
+        match self.compact() || self.size() < 1.0 {
+            true => 12,
+            false => 16,
         }
     }
 

@@ -14,13 +14,15 @@ pub struct Table {
     pub rows: Vec<Row>,
     /// The marks in its cells, with their meanings.
     pub legend: &'static [(Mark, &'static str)],
-    /// What became of the vote that is marked as a source, such as "adopted by 3.P".
+    /// Why a vote is marked as a source.
     pub source: Option<String>,
 }
 
 /// A ballot or a slot.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Column {
+    /// Identifies it while other columns come and go.
+    pub key: usize,
     /// Its name.
     pub title: Phrase,
     /// The value that its proposer wants or proposes.
@@ -67,9 +69,9 @@ pub struct Cell {
     pub text: String,
     /// A second line, for rows that have room.
     pub detail: Phrase,
-    /// Whether a proposer adopted this vote, or should have.
+    /// Whether this vote explains a ballot's value: a proposer adopted it or should have, or it broke a promise.
     pub is_source: bool,
-    /// The index of the event in which the acceptor promised or voted.
+    /// The index of the event in which the acceptor promised or voted, or reported an adopted or ignored vote.
     pub event: Option<usize>,
 }
 

@@ -69,14 +69,20 @@ pub fn threads(
     let thread = |found: GivesWay| {
         let figure = |id: ProcessId| figures[usize::from(id.0)];
         let (from, to) = (figure(found.acceptor), figure(found.proposer));
-        let value = Token::Value(names.value_text(found.vote.value));
-        let says = phrase![
-            names.process(found.acceptor),
-            " voted ",
-            value,
-            " in ",
-            names.ballot(found.vote.ballot)
-        ];
+        let words = |names: &Names| {
+            let value = Token::Value(names.value_text(found.vote.value));
+            phrase![
+                names.process(found.acceptor),
+                " voted ",
+                value,
+                " in ",
+                names.ballot(found.vote.ballot)
+            ]
+        };
+        let says = match words(names) {
+            says if phrase_width(&says, LETTERS) < 0.75 * frame.width => says,
+            _ => words(&names.shortened(9)),
+        };
         let scale = cards.scale;
         let wide = phrase_width(&says, LETTERS) / 2.0 + ENDS;
         let home = Way::between(from, to, 0.0).at(0.5);

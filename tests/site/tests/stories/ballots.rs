@@ -19,13 +19,13 @@ async fn holds(page: &Page, what: &str, condition: &str) {
 fn a_cell_shows_its_message_and_leads_to_its_moment() {
     story(async |page| {
         open_at_step(&page, "late-proposer", 6).await;
-        let adopted = "B voted for Hello in 1.P, an earlier vote, adopted by 1.Q";
+        let adopted = "B voted for Hello in 1.P, an earlier vote, highest reported to 1.Q, adopted";
         page.button(adopted).await;
         let heads = "return [...document.querySelectorAll('table.ballots th')].map(e => `${e.scope} ${e.textContent}`)";
         assert_eq!(
             page.ask::<Vec<String>>(heads).await,
             [
-                "col ballot",
+                "col acceptor",
                 "col 1.P Hello",
                 "col 1.Q gave up World for Hello",
                 "row A",
@@ -40,18 +40,18 @@ fn a_cell_shows_its_message_and_leads_to_its_moment() {
         holds(
             &page,
             "the past message is drawn",
-            "document.querySelector('.recalled')?.textContent.startsWith('Accepted')",
+            "document.querySelector('.recalled')?.textContent.startsWith('Promise 1.Q')",
         )
         .await;
         page.press(adopted).await;
-        page.wait_until("it is the moment of the vote", async |page| {
-            page.time().await == 150.0
+        page.wait_until("it is the moment of the report", async |page| {
+            page.time().await == 400.0
         })
         .await;
         holds(
             &page,
             "the message in flight is lit",
-            "document.querySelector('.flight.accepted[data-lit]')",
+            "document.querySelector('.flight.promise[data-lit]')",
         )
         .await;
     });
@@ -107,5 +107,26 @@ fn on_a_phone_a_challenge_keeps_its_task_and_next_actions_in_view() {
             return element.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
         })";
         holds(&page, "nothing is covered or scrolled away", in_view).await;
+    });
+}
+
+#[test]
+fn a_narrated_embed_keeps_its_height_to_its_violation() {
+    story(async |page| {
+        page.use_screen(390, 844).await;
+        page.prefer("prefers-reduced-motion", "reduce").await;
+        page.open("?embed&scenario=why-promise").await;
+        let below = "return document.querySelector('.below').offsetHeight + document.querySelector('.ledger').offsetHeight";
+        let before: u32 = page.ask(below).await;
+        for _ in 0..4 {
+            page.press("Next").await;
+            assert_eq!(page.ask::<u32>(below).await, before);
+        }
+        holds(
+            &page,
+            "it names both values",
+            "document.querySelector('.failed')?.innerText.includes('“World” and “Hello”')",
+        )
+        .await;
     });
 }

@@ -52,7 +52,7 @@ fn a_figure_is_printed_as_a_light_picture_of_its_moment() {
         page.prefer("media", "print").await;
         page.enter(0).await;
         let script = "const style = getComputedStyle(document.documentElement);
-            const seen = [...document.querySelectorAll('button, .leave')].filter(one => one.getClientRects().length);
+            const seen = [...document.querySelectorAll('button:not(.ballots *), .leave')].filter(one => one.getClientRects().length);
             return [style.colorScheme, getComputedStyle(document.querySelector('.figure')).backgroundColor,
                 seen.map(one => one.textContent)]";
         let (scheme, ground, controls): (String, String, Vec<String>) = page.ask(script).await;

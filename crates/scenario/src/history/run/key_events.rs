@@ -1,7 +1,7 @@
 //! A run without notes narrates itself from its key events.
 
 use crate::base::Ballot;
-use crate::protocol::{Milestone, Protocol};
+use crate::protocol::{Invariant, Milestone, Protocol};
 use crate::simulation::{Fact, LossReason, Names};
 
 use super::super::stops::Stops;
@@ -88,7 +88,8 @@ impl<P: Protocol> Run<P> {
         })
     }
 
-    /// A caption for the events after the first `steps` steps: the latest key event, or else the first notable event.
+    /// A caption for the events after the first `steps` steps: a violation, preferably of agreement, or else the
+    /// latest key event, or else the first notable event.
     #[doc(hidden)]
     pub fn caption_since(
         &self,
@@ -99,10 +100,34 @@ impl<P: Protocol> Run<P> {
         let events = self.events();
         let start = self.line.events_at(steps);
         let events = events.range(start.max(events.len().saturating_sub(RECENT))..usize::MAX);
-        let mut facts = events.iter().map(|event| &event.fact);
-        let key_event = facts.rfind(|fact| importance(fact).is_some());
+        let facts = events.iter().map(|event| &event.fact);
+        let rank = |fact: &&Fact<P>| {
+            let is_disagreement = matches!(
+                fact,
+                Fact::Violated {
+                    invariant: Invariant::Agreement
+                }
+            );
+            (
+                is_disagreement,
+                importance(fact) == Some(Importance::Violation),
+            )
+        };
+        let key_event = facts
+            .filter(|fact| importance(fact).is_some())
+            .max_by_key(rank);
         let fact = key_event.or_else(|| events.iter().map(|it| &it.fact).find(|it| is_notable(it)));
         fact.map(|fact| sentence(names, fact))
+    }
+
+    /// The longest caption that a recorded key event has.
+    #[doc(hidden)]
+    pub fn longest_caption(&self, names: &Names<P>) -> Option<String> {
+        let events = self.recorded().iter().take(RECENT);
+        let key_events = events.filter(|event| importance(&event.fact).is_some());
+        key_events
+            .map(|event| sentence(names, &event.fact))
+            .max_by_key(String::len)
     }
 
     /// Returns `stops` with a stop at each recorded key event of its shown part.

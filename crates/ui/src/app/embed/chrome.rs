@@ -12,7 +12,7 @@ use crate::app::playback::painter::Painter;
 use crate::app::sandbox::legend::legend;
 use crate::app::sandbox::partition::partition_bar;
 use crate::app::sandbox::status::{rules_off, status};
-use crate::app::state::{Action, Dispatch, Page, ViewAction};
+use crate::app::state::{Action, Dispatch, Page, ViewAction, violation};
 use crate::app::toolbar::tools::build_tools;
 use crate::app::widgets::buttons::press;
 use crate::view::address::Controls;
@@ -122,12 +122,18 @@ fn asking(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
     html! { <div class="guessing">{ answers(page, dispatch) }</div> }
 }
 
-/// What is broken, beside the story that tells of it.
+/// The violation, beside the story that tells of it. Its line has room from the start, so that the page never jumps.
 fn broken(page: &Page) -> Html {
-    let session = page.session.borrow();
-    let mut failed = session.run().cluster().invariants();
-    let first = failed.find(|(_, failure)| failure.is_some());
-    first.map_or_else(Html::default, |(invariant, _)| {
-        html! { <p class="failed" role="status">{ format!("✗ {} is violated", invariant.name()) }</p> }
-    })
+    let (now, last) = (
+        violation(page.session.borrow().run()),
+        page.outlook().violation.clone(),
+    );
+    html! {
+        if now.is_some() || last.is_some() {
+            <div class="verdict">
+                <p class="room" aria-hidden="true">{ last }</p>
+                if let Some(now) = now { <p class="failed" role="status">{ now }</p> }
+            </div>
+        }
+    }
 }

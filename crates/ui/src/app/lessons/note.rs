@@ -15,8 +15,6 @@ use crate::app::state::{Mode, Onward, Page};
 const NO_SUMMARY: &str = "Press Play, or Next for the first note.";
 /// This many of the longest captions reserve room.
 const RESERVED: usize = 3;
-/// A run's commentary may be longer than its author's notes, so this many words reserve room too.
-const COMMENTARY_WORDS: usize = 20;
 
 /// A title, which may be empty, and a text.
 type Caption = (String, String);
@@ -111,8 +109,13 @@ pub fn caption(page: &Page, run: &Run) -> Html {
     if run.beats().first().is_some_and(|first| first.time.0 > 0) {
         reserved.push(opening(run));
     }
-    if run.narration().is_some_and(|it| !it.notes_only) {
-        reserved.push((String::new(), "room ".repeat(COMMENTARY_WORDS)));
+    if run.narration().is_none_or(|it| !it.notes_only) {
+        reserved.extend(
+            page.outlook()
+                .longest_caption
+                .as_deref()
+                .map(|text| (String::new(), visible(text))),
+        );
     }
     let step = page
         .latest_note(run)

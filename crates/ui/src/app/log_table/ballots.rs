@@ -8,6 +8,7 @@ use super::grid::{self, Grid};
 use crate::app::browser::dom::closest;
 use crate::app::look::Look;
 use crate::app::state::{Action, Dispatch, Page, TimeAction};
+use crate::base::shorten_name;
 use crate::history::Run;
 use crate::protocol::Any;
 use crate::simulation::{Envelope, Fact};
@@ -77,26 +78,14 @@ pub(super) fn ballots(
     let row = |row: &Row| {
         let cell = |(it, column): (&Cell, &Column)| {
             let says = describe(&setup.spec(row.id).shown(), it, column, table);
-            html! { <td class={tone(column)}>{ entry(it, says, is_active.then_some(it.event == first)) }</td> }
+            html! { <td key={column.key} class={tone(column)}>{ entry(it, says, is_active.then_some(it.event == first)) }</td> }
         };
         grid::row(
-            setup,
-            row.id,
+            shorten_name(&setup.spec(row.id).name, 9),
             row.is_up,
             Classes::new(),
             row.cells.iter().zip(&table.columns).map(cell).collect(),
         )
-    };
-    let head = |column: &Column| {
-        html! {
-            <th scope="col" class={tone(column)}>
-                <b>{ look.phrase(&column.title) }</b>
-                <div>
-                    if let Some(own) = &column.displaced { <span class="unseen">{ " gave up " }</span><s>{ own }</s><span class="unseen">{ " for" }</span> }
-                    { " " }<bdi title={column.value.clone()}>{ column.value.clone() }</bdi>
-                </div>
-            </th>
-        }
     };
     let summary = |column: &Column| html! { <td class={tone(column)}>{ &column.summary }</td> };
     let sample = |class, means: &str| html! { <span><i {class} />{ means }</span> };
@@ -108,10 +97,10 @@ pub(super) fn ballots(
         (table.rows.len() > rows.len()).then(|| format!("+{}", table.rows.len() - rows.len()));
     let heads = match table.columns.is_empty() {
         true => html! { <td class="none">{ "No ballot has started." }</td> },
-        false => table.columns.iter().map(head).collect(),
+        false => table.columns.iter().map(|it| head(&look, it)).collect(),
     };
     let grid = Grid {
-        head: ("ballot", heads),
+        head: (html! { <span class="unseen">{ "acceptor" }</span> }, heads),
         rows: rows.iter().map(row).collect(),
         foot: Some(html! { <><td>{ left_out }</td>{ for table.columns.iter().map(summary) }</> }),
         legend: legend
@@ -132,6 +121,20 @@ pub(super) fn ballots(
         <table class={classes!("ballots", has_long_names.then_some("long-names"))} aria-label="Ballots" {onclick} onkeydown={Callback::from(move_focus)}
             onpointerover={onpoint.reform(|it: PointerEvent| event_of(&it))} onpointerout={onpoint.reform(|_| None)}
             onfocusin={onpoint.reform(|it: FocusEvent| event_of(&it))} onfocusout={onpoint.reform(|_| None)}>{ grid.draw() }</table>
+    }
+}
+
+fn head(look: &Look, column: &Column) -> Html {
+    html! {
+        <th scope="col" class={tone(column)}>
+            <b>{ look.phrase(&column.title) }</b>
+            <div>
+                if let Some(own) = &column.displaced {
+                    <span class="unseen">{ " gave up " }</span><s>{ own }</s><span class="unseen">{ " for" }</span>
+                }
+                { " " }<bdi title={column.value.clone()}>{ column.value.clone() }</bdi>
+            </div>
+        </th>
     }
 }
 

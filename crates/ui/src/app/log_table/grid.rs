@@ -2,16 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::base::{ProcessId, shorten_name};
-use crate::simulation::Setup;
-
 /// The parts of a table, after the column of names.
 #[derive(Default)]
 pub(super) struct Grid {
     /// The `col` elements.
     pub(super) columns: Html,
     /// The heading of the names, and those of the columns.
-    pub(super) head: (&'static str, Html),
+    pub(super) head: (Html, Html),
     /// A second row of headings.
     pub(super) subhead: Option<Html>,
     pub(super) rows: Html,
@@ -35,8 +32,7 @@ impl Grid {
 }
 
 /// The row of an acceptor.
-pub(super) fn row(setup: &Setup, id: ProcessId, is_up: bool, class: Classes, cells: Html) -> Html {
-    let name = shorten_name(&setup.spec(id).name, 6);
+pub(super) fn row(name: String, is_up: bool, class: Classes, cells: Html) -> Html {
     html! {
         <tr class={classes!(class, (!is_up).then_some("down"))}>
             <th scope="row" aria-label={(!is_up).then(|| format!("{name}, down"))}>{ &name }</th>

@@ -67,8 +67,24 @@ fn BallotStage(props: &StageProps) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     let is_shown = page.shows_ballots();
+    let is_stacked = width < BALLOTS_BESIDE;
+    let room = if is_stacked {
+        width
+    } else {
+        (width * BALLOTS.1).clamp(BALLOTS.0, BALLOTS.2)
+    };
+    let table = is_shown
+        .then(|| history.borrow_mut().at(run, room - NAMES))
+        .flatten();
+    // A cell that disappears does not report that the pointer has left it.
+    let cells = || {
+        table
+            .iter()
+            .flat_map(|it| &it.rows)
+            .flat_map(|row| &row.cells)
+    };
     let recalled = pointed
-        .filter(|_| is_shown)
+        .filter(|&event| cells().any(|cell| cell.event == Some(event)))
         .and_then(|event| reply(run, event));
     let (painter, message) = (painter.0.clone(), recalled.as_ref().map(|it| it.id));
     use_effect_with((message, run.cursor().steps), move |_| {
@@ -81,15 +97,6 @@ fn BallotStage(props: &StageProps) -> Html {
             }
         }
     });
-    let is_stacked = width < BALLOTS_BESIDE;
-    let room = if is_stacked {
-        width
-    } else {
-        (width * BALLOTS.1).clamp(BALLOTS.0, BALLOTS.2)
-    };
-    let table = is_shown
-        .then(|| history.borrow_mut().at(run, room - NAMES))
-        .flatten();
     let onpoint = Callback::from(move |event| pointed.set(event));
     // The table has every vote, which no single process knows.
     let viewer = page

@@ -9,7 +9,7 @@ use crate::app::browser::dom::closest;
 use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
 use crate::app::state::{Page, Thing};
-use crate::base::Phrase;
+use crate::base::{Phrase, shorten_name};
 use crate::history::Run;
 use crate::protocol::Any;
 use crate::scenario::About;
@@ -92,7 +92,12 @@ pub(super) fn table(
                 if has_stores { <td class="numbers" title={state.clone()}><div>{ state }</div></td> }
             </>
         };
-        grid::row(setup, row.id, row.up, class, cells)
+        grid::row(
+            shorten_name(&setup.spec(row.id).name, 6),
+            row.up,
+            class,
+            cells,
+        )
     };
     let point = |is_over: bool| {
         let painter = painter.clone();
@@ -111,7 +116,7 @@ pub(super) fn table(
     let sign = |state: State| html! { <span class={state.name()}><i>{ state.sign() }</i>{ state.name() }</span> };
     let grid = Grid {
         columns: html! { <>{ for table.slots.iter().map(column) }if has_stores { <col class="stores" /> }</> },
-        head: ("slot", heads),
+        head: ("slot".into(), heads),
         subhead: configurations(&table, cluster, &look),
         rows: table.rows.iter().map(row).collect(),
         foot: None,

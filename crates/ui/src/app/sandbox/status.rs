@@ -128,14 +128,12 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         None if page.tells() => None,
         None => cluster.invariants().find_map(|(invariant, failure)| {
             let at = failure?.at;
-            let mut says = format!(
-                "{} was violated at {}.",
+            let says = format!(
+                "{} was violated at {}. {}",
                 invariant.name(),
-                cluster.moment(at)
+                cluster.moment(at),
+                invariant.violation()
             );
-            if is_log {
-                says += &format!(" {}", invariant.violation());
-            }
             Some(html! { <p class="obstacle">{ says }</p> })
         }),
     };

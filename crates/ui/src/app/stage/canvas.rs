@@ -82,7 +82,6 @@ pub fn use_layers(
                 onclick={gestures.click} onkeydown={listeners.process_keys}>
                 { items(Layer::Processes) }
             </g>
-            { group(Layer::Tags) }
             <g class="timers" aria-hidden="true" ref={painter.timers.clone()}>
                 { for scene.timers.iter().map(|timer| markup(&timer.draw())) }{ for motion.retries.iter().map(retry) }
             </g>
@@ -91,7 +90,7 @@ pub fn use_layers(
             <g class={classes!("flights", many)} aria-hidden={(!is_offered).to_string()} ref={painter.layer.clone()}
                 onpointermove={point(true)} onpointerout={point(false)} onkeydown={listeners.message_keys}></g>
             <g class="leaving" aria-hidden="true" ref={painter.leaving.clone()}></g>
-            { group(Layer::Words) }
+            { for [Layer::Tags, Layer::Words].map(group) }
         </>
     };
     let nodes = placement.figures.iter().map(|&figure| Area::around(figure));

@@ -145,6 +145,8 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   addEventListener('load', matchTheme);
   matchTheme();
 
+  // A rule for each animation's name would add a tenth to the file.
+  for (const group of all('.f,.s')) group.style.animationName = group.classList[1];
   section.classList.add('live');
   go(0);
   const resume = () => go(now(), goal);

@@ -116,10 +116,7 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
         compact(include_str!("figure.css"))
     );
     for (name, keys) in keyframes.iter().enumerate() {
-        let _ = write!(
-            style,
-            ".live .k{name:x}{{animation-name:k{name:x}}}@keyframes k{name:x}{{{keys}}}"
-        );
+        let _ = write!(style, "@keyframes k{name:x}{{{keys}}}");
     }
     let mut captions = String::new();
     for cue in &shot.cues {

@@ -1,5 +1,6 @@
 //! The legend and the status line below an exported stage.
 
+use crate::simulation::Setup;
 use crate::view::area::Area;
 use crate::view::element::{Element, ORIGIN, class_if};
 use crate::view::geometry::Point;
@@ -80,6 +81,30 @@ pub fn messages(symbols: &[(Symbol, &'static str)], at: Point) -> Element {
         ))
     };
     legend(symbols.iter().filter_map(entry).take(4).collect(), at)
+}
+
+/// Names the rules that are broken, if any are.
+pub fn broken_rules(setup: &Setup) -> Option<String> {
+    let rules = setup.rules();
+    let labels = Vec::from_iter(
+        rules
+            .iter()
+            .filter(|rule| !rule.is_variant())
+            .map(|rule| rule.label()),
+    );
+    let plural = if labels.len() > 1 { "s" } else { "" };
+    (!labels.is_empty()).then(|| format!("Broken rule{plural}: {}.", labels.join("; ")))
+}
+
+/// A line in red around its center, at most this wide.
+pub fn warning(text: &str, at: Point, room: f64) -> Element {
+    // `fitting` measures bold letters, and these are not.
+    line(
+        &["note", "bad"],
+        at,
+        LETTERS,
+        &fitting(text, LETTERS / 1.15, room - 8.0),
+    )
 }
 
 /// The status line around its center, at most this wide.

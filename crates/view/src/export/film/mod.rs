@@ -31,6 +31,7 @@ use super::told::told;
 use piece::Timeline;
 use stage::Part;
 
+pub(super) use footer::broken_rules;
 pub(super) use keyframes::animate;
 pub(super) use script::Script;
 pub(super) use shooting::Shot;

@@ -8,6 +8,7 @@ use crate::export::names::put;
 use crate::history::{Caption, Run, Stops};
 use crate::protocol::Any;
 use crate::scenario::{Played, ScenarioError, When};
+use crate::simulation::Fact;
 use crate::view::commentary::commentary;
 use crate::view::description::Described;
 
@@ -89,7 +90,12 @@ impl<P: Described> Script<P> {
             shooting.see(&replay, &events, due);
             let passed = self.stops.story.beats.len() - beats.len();
             if let Some(text) = commentary(&replay, &self.stops, passed) {
-                shooting.remark([String::new(), text]);
+                let caption = [String::new(), text];
+                match events.iter().any(|event| is_fault(&event.fact)) && replay.cursor().time.0 > 0
+                {
+                    true => shooting.announce(caption),
+                    false => shooting.remark(caption),
+                }
             }
             if steps >= end || !replay.step() {
                 return shooting.end();
@@ -117,6 +123,16 @@ impl<P: Described> Script<P> {
         let first = self.stops.story.beats.first();
         first.is_some_and(|beat| beat.steps == self.stops.start.unwrap_or_default().steps)
     }
+}
+
+fn is_fault<P: Described>(fact: &Fact<P>) -> bool {
+    matches!(
+        fact,
+        Fact::Crashed { .. }
+            | Fact::Restarted { .. }
+            | Fact::Partitioned { .. }
+            | Fact::Healed { .. }
+    )
 }
 
 fn check_length(format: &'static str, events: usize) -> Result<(), ExportError> {

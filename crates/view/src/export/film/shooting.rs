@@ -206,6 +206,14 @@ impl<'a, P: Described> Shooting<'a, P> {
         remarks.push((from, caption));
     }
 
+    /// Shows the caption of a fault at once, and waits a moment, so that the next event cannot displace it unread.
+    pub fn announce(&mut self, caption: Caption) {
+        let now = self.now;
+        self.shot.remarks.retain(|(from, _)| *from < now);
+        self.shot.remarks.push((now, caption));
+        self.now += HOLD;
+    }
+
     /// The film, once all was seen.
     pub fn end(mut self) -> Shot {
         // What is still on its way is read at the end as well.
@@ -222,7 +230,8 @@ impl<'a, P: Described> Shooting<'a, P> {
             size: (self.stage.size.width, self.stage.size.height),
             duration: self.now + REST,
         };
-        let is_above = |(part, _): &(Part, Piece)| matches!(part, Part::Item(Layer::Words, _));
+        let is_above =
+            |(part, _): &(Part, Piece)| matches!(part, Part::Item(Layer::Tags | Layer::Words, _));
         let (above, below): (Vec<_>, Vec<_>) = self.parts.pieces().partition(is_above);
         let mut pieces = Vec::from_iter(below.into_iter().map(|(_, piece)| piece));
         pieces.extend(self.landed.into_iter().map(|(_, piece)| piece));

@@ -106,8 +106,9 @@ impl<'a, P: Described> Stage<'a, P> {
     /// The stage for a run whose cursor is at its end. A table has its place from the start, so nothing moves later.
     pub fn new(run: &'a Run<P>, size: Size) -> Self {
         let (scenario, Size { width, height, .. }) = (&**run.scenario(), size);
-        let mut stage = Frame::new(width, height - LEGEND - STATUS);
-        let mut bottom = height - STATUS;
+        let footer = STATUS + footer::broken_rules(&scenario.setup).map_or(0.0, |_| LEGEND);
+        let mut stage = Frame::new(width, height - LEGEND - footer);
+        let mut bottom = height - footer;
         let tabulator = P::tabulator(&scenario.setup).filter(|_| needs_table(run, stage));
         let panel = tabulator.map(|tabulator| {
             let corner = if size.is_stacked {
@@ -125,7 +126,7 @@ impl<'a, P: Described> Stage<'a, P> {
                     y: stage.height + LEGEND,
                 }
             } else {
-                let rest = width - table::width_for(tabulator.columns());
+                let rest = width - table::width_for(&scenario.setup, tabulator.columns());
                 stage = Frame::new(rest.max(NARROWEST), stage.height);
                 Point {
                     x: stage.width,
@@ -137,7 +138,7 @@ impl<'a, P: Described> Stage<'a, P> {
                 x: corner.x + w,
                 y: corner.y + h,
             };
-            let grid = Grid::new(Area { at, w, h }, tabulator.columns().0);
+            let grid = Grid::new(&scenario.setup, Area { at, w, h }, tabulator.columns().0);
             Panel {
                 tabulator,
                 grid,
@@ -147,7 +148,7 @@ impl<'a, P: Described> Stage<'a, P> {
         Self {
             scenario,
             size: stage,
-            whole: (width, bottom + STATUS),
+            whole: (width, bottom + footer),
             panel,
             scenes: scene::Stage::default(),
             shown: None,
@@ -183,6 +184,13 @@ impl<'a, P: Described> Stage<'a, P> {
                     markup(&item.drawing)
                 }
                 (None, Layer::Processes | Layer::Words) => grouped("small"),
+                // A nested `svg` clips the wall to the stage.
+                (None, Layer::Boundary) if !item.drawing.children.is_empty() => {
+                    let clip = Element::new("svg", &[])
+                        .length("width", frame.width)
+                        .length("height", frame.height);
+                    markup(&clip.with((*item.drawing).clone()))
+                }
                 (None, layer) => grouped(layer.class()),
             };
             parts.push((part, drawn.clone()));
@@ -195,7 +203,7 @@ impl<'a, P: Described> Stage<'a, P> {
                 markup(&timer.draw().set("stroke-dasharray", dashes)),
             ));
         }
-        parts.extend(self.annotations(run, &moment));
+        parts.extend(self.annotations(run));
         let most = if wants_flights { usize::MAX } else { 0 };
         let mut flights = scene.flights(&moment, placement, most, true);
         // A message to oneself takes no time, and is not seen flying.
@@ -205,7 +213,9 @@ impl<'a, P: Described> Stage<'a, P> {
     }
 
     /// The table, the legend and the status line.
-    fn annotations(&mut self, run: &Run<P>, moment: &Moment<P>) -> Vec<(Part, String)> {
+    fn annotations(&mut self, run: &Run<P>) -> Vec<(Part, String)> {
+        // They fit their own texts, so these are not shortened for a small stage.
+        let moment = &Moment::new(&self.scenario.setup, run.cluster(), Frame::UNMEASURED);
         let (mut grounds, mut others) = (Vec::new(), Vec::new());
         if let Some(Panel {
             tabulator,
@@ -231,6 +241,13 @@ impl<'a, P: Described> Stage<'a, P> {
             x: width / 2.0,
             y: height - STATUS / 2.0,
         };
+        let rules = Point {
+            y: height - STATUS - LEGEND / 2.0,
+            ..last
+        };
+        others.extend(
+            footer::broken_rules(moment.setup).map(|text| footer::warning(&text, rules, width)),
+        );
         others
             .extend(P::status(moment).map(|(text, tone)| footer::status(&text, tone, last, width)));
         let grounds = grounds.iter().map(|it| (Part::Ground, markup(it)));

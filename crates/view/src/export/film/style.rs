@@ -46,7 +46,7 @@ pub const STYLE: &str = concat!(table!(light), "\
 .line{stroke:#d9a520;stroke-width:3}.end{fill:#d9a520}
 .body{fill:#fff;stroke:currentColor;stroke-width:2}.heading,.filled .body,.heartbeat .body{fill:currentColor}.filled .body{stroke-dasharray:none}
 .inlay{fill:none;stroke:#fff}.flight text{font-size:13px}.flight .ballot{fill:inherit}.filled text{fill:#fff}.quiet{opacity:.6}
-.server .caption,.bare .caption{paint-order:stroke;stroke:#fbfaf7;stroke-width:4px;stroke-linejoin:round}.server tspan{stroke-dasharray:none}
+.caption{paint-order:stroke;stroke:#fbfaf7;stroke-width:4px;stroke-linejoin:round}.server tspan{stroke-dasharray:none}
 .down-label text{font-size:12px;fill:#a4262c}
 .pointer{fill:none;stroke:#0b62a8;stroke-width:5;opacity:.45}.time{fill:#e2dfd6}.past{fill:#855c00}
 ");
@@ -59,5 +59,5 @@ pub const DARK: &str = concat!(table!(dark), "\
 .process.down .outline,.process.down .ring{fill:#090b0e}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#a2aab8}
 .severed,.bars,.ghost-of{stroke:#ff9a94}.wall{stroke:#626a7a}.stones{stroke:#363c48}.chosen,.threads rect{fill:#3a2e10}
 .forming{fill:#20252e}.rival,.down-label rect{fill:#3c1b1b;stroke:#ff9a94}.down-label text{fill:#ff9a94}
-.server .caption,.bare .caption{stroke:#14171d}.pointer{stroke:#6db3f2}.time{fill:#2a2f39}.past{fill:#f0c04a}
+.caption{stroke:#14171d}.pointer{stroke:#6db3f2}.time{fill:#2a2f39}.past{fill:#f0c04a}
 ");

@@ -1,20 +1,20 @@
 //! Draws the ballot table or the log.
 
-use crate::base::{Phrase, ProcessId, phrase, shorten_name};
+use crate::base::{Phrase, phrase, shorten_name};
 use crate::simulation::{Event, Setup};
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment};
 use crate::view::element::{Element, ORIGIN};
 use crate::view::geometry::Point;
 use crate::view::hues::{CLASSES, Hues};
-use crate::view::letters::{fitting, width};
+use crate::view::letters::{bold_width, fitting, width};
 use crate::view::scene::text::spans;
 use crate::view::table::{Cell, Column, MOST_ROWS, Mark, Table, Tone};
 
 use super::footer::{self, LEGEND, line, tone_class};
 
-/// The width of the acceptors' names, and of the margin behind the last column.
-const NAMES: f64 = 34.0;
+/// The least and the greatest width of the acceptors' names, and the margin behind the last column.
+const NAMES: (f64, f64) = (34.0, 70.0);
 const MARGIN: f64 = 4.0;
 /// The heights of the columns' heads and summaries.
 const HEAD: f64 = 38.0;
@@ -25,9 +25,16 @@ const LEGENDS: f64 = LEGEND + 16.0;
 const ROW: (f64, f64) = (24.0, 42.0);
 const LETTERS: f64 = 12.0;
 
+/// The width of the column of names.
+fn names_width(setup: &Setup) -> f64 {
+    let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
+    let widths = acceptors.map(|spec| bold_width(&spec.name, LETTERS) + 8.0);
+    widths.fold(NAMES.0, f64::max).min(NAMES.1)
+}
+
 /// The width of a table with this many columns of this width.
-pub fn width_for((column, count): (f64, usize)) -> f64 {
-    NAMES + column * count as f64 + MARGIN
+pub fn width_for(setup: &Setup, (column, count): (f64, usize)) -> f64 {
+    names_width(setup) + column * count as f64 + MARGIN
 }
 
 /// The height of a table with this many rows of one line.
@@ -39,15 +46,22 @@ pub fn height_for(rows: usize) -> f64 {
 #[derive(Clone, Copy)]
 pub struct Grid {
     area: Area,
+    names: f64,
     /// How many columns have room.
     pub columns: usize,
 }
 
 impl Grid {
     /// A grid in this area, whose columns have at least this width.
-    pub fn new(area: Area, column: f64) -> Self {
-        let columns = ((2.0 * area.w - NAMES - MARGIN) / column).max(1.0) as usize;
-        Self { area, columns }
+    pub fn new(setup: &Setup, area: Area, column: f64) -> Self {
+        let names = names_width(setup);
+        // Half a pixel absorbs rounding errors.
+        let columns = ((2.0 * area.w - names - MARGIN + 0.5) / column).max(1.0) as usize;
+        Self {
+            area,
+            names,
+            columns,
+        }
     }
 
     /// The grounds of the columns, and then the other parts. Each part changes independently.
@@ -57,10 +71,10 @@ impl Grid {
         let rows = &table.rows[..table.rows.len() - left_out];
         let count = (rows.len() + usize::from(left_out > 0)) as f64;
         let room = 2.0 * h - HEAD - FOOT - LEGENDS;
-        let wide = (2.0 * w - NAMES - MARGIN) / self.columns as f64;
+        let wide = (2.0 * w - self.names - MARGIN) / self.columns as f64;
         let high = (room / count.max(1.0)).min(ROW.1).floor();
         let top = at.y - h + HEAD + (room - high * count) / 2.0;
-        let x = |column: usize| at.x - w + NAMES + wide * (column as f64 + 0.5);
+        let x = |column: usize| at.x - w + self.names + wide * (column as f64 + 0.5);
         let y = |row: usize| top + high * (row as f64 + 0.5);
         let (mut grounds, mut parts) = (Vec::new(), Vec::new());
         for (index, column) in table.columns.iter().enumerate() {
@@ -94,7 +108,7 @@ impl Grid {
             parts.push(line(&["note"], at, LETTERS, "No ballot has started."));
         }
         let name = |row: usize| Point {
-            x: at.x - w + NAMES / 2.0,
+            x: at.x - w + self.names / 2.0,
             y: y(row),
         };
         for (index, row) in rows.iter().enumerate() {
@@ -103,7 +117,7 @@ impl Grid {
                 &[class],
                 name(index),
                 LETTERS,
-                &short_name(setup, row.id),
+                &short_name(&setup.spec(row.id).name),
             ));
             parts.extend(row.cells.iter().enumerate().map(|(column, it)| {
                 let at = Point {
@@ -181,19 +195,21 @@ pub fn final_table<P: Described>(
     let mut tabulator = P::tabulator(moment.setup)?;
     events.iter().for_each(|event| tabulator.record(event));
     tabulator.is_needed().then_some(())?;
-    let table = tabulator.table(moment, ((width - NAMES - MARGIN) / COLUMN) as usize);
-    let w = width_for((COLUMN, table.columns.len().max(3))) / 2.0;
+    let table = tabulator.table(moment, ((width - NAMES.1 - MARGIN) / COLUMN) as usize);
+    let w = width_for(moment.setup, (COLUMN, table.columns.len().max(3))) / 2.0;
     let h = height_for(table.rows.len()) / 2.0;
     let at = Point {
         x: corner.x + w,
         y: corner.y + h,
     };
-    let parts = Grid::new(Area { at, w, h }, COLUMN).draw(&table, moment.setup);
+    let parts = Grid::new(moment.setup, Area { at, w, h }, COLUMN).draw(&table, moment.setup);
     Some((parts.concat(), 2.0 * h))
 }
 
-fn short_name(setup: &Setup, id: ProcessId) -> String {
-    shorten_name(&setup.spec(id).name, 4)
+fn short_name(name: &str) -> String {
+    let mut shorter = (3..=12).rev().map(|length| shorten_name(name, length));
+    let fits = shorter.find(|it| bold_width(it, LETTERS) <= NAMES.1 - 4.0);
+    fits.unwrap_or_else(|| shorten_name(name, 2))
 }
 
 fn phrase_line(hues: Hues, class: &str, at: Point, says: &Phrase) -> Element {

@@ -22,10 +22,18 @@ use super::stage::message;
 use super::{BEGINS, SIZE, Script, Shot, frame};
 
 const FRAMES: u32 = 60;
+/// The seed of the clusters whose acceptors have long names.
+const NAMED: usize = 5;
 
 /// Two proposers compete, while an acceptor crashes and the network splits.
 fn seeded(acceptors: usize, seed: usize) -> Scenario {
-    let names = &["A", "B", "C", "D", "E", "F", "G", "H", "J"][..acceptors];
+    let names = match seed {
+        NAMED => [
+            "Oslo", "Lisbon", "Nairobi", "Tokyo", "Santiago", "Cairo", "Lima", "Perth", "Quito",
+        ],
+        _ => ["A", "B", "C", "D", "E", "F", "G", "H", "J"],
+    };
+    let names = &names[..acceptors];
     let process = |id: &str, role: &str| format!(r#"{{"id": "{id}", "roles": ["{role}"]}}"#);
     let mut processes = vec![process("P", "proposer"), process("Q", "proposer")];
     processes.extend(names.iter().map(|id| process(id, "acceptor")));
@@ -144,18 +152,17 @@ fn lessons_and_clusters() -> impl Iterator<Item = Scenario> {
     let lessons = COURSE.iter().map(|lesson| built_in(lesson.id).unwrap());
     let clusters = [3, 5, 7, 9]
         .into_iter()
-        .flat_map(|count| [2, 3].map(|seed| seeded(count, seed)));
+        .flat_map(|count| [2, 3, NAMED].map(|seed| seeded(count, seed)));
     lessons.chain(clusters)
 }
 
 fn assert_rare(faults: &[String], frames: usize) {
-    println!("{} of {frames} frames have text over text", faults.len());
-    assert!(
-        faults.len() * 100 <= frames,
-        "{} of {frames}:\n{}",
+    println!(
+        "{} of {frames} frames have text over text:\n{}",
         faults.len(),
         faults.join("\n")
     );
+    assert!(faults.len() * 100 <= frames);
 }
 
 /// The canvas that the page has beside or above a table: in a lesson and in the sandbox at 1366×650, in an embed of
@@ -166,7 +173,7 @@ fn canvases(scenario: &Scenario) -> [(Extent, Frame); 5] {
         .processes
         .iter()
         .filter(|it| it.roles.acceptor);
-    let table = 76.0 + 24.0 * acceptors.count() as f64;
+    let table = 92.0 + 24.0 * acceptors.count() as f64;
     let [lesson, sandbox, embed] = match scenario.setup.protocol.has_log() {
         true => [541.0, 738.0, 366.0],
         false => [736.0, 997.0, 412.0],
@@ -177,9 +184,9 @@ fn canvases(scenario: &Scenario) -> [(Extent, Frame); 5] {
         (Extent::Processes, Frame::new(embed, 400.0)),
         (
             Extent::Processes,
-            Frame::new(390.0, (520.0 - table).max(284.0)),
+            Frame::new(390.0, (520.0 - table).max(320.0)),
         ),
-        (Extent::Plane, Frame::new(390.0, (590.0 - table).max(284.0))),
+        (Extent::Plane, Frame::new(390.0, (590.0 - table).max(320.0))),
     ]
 }
 
@@ -320,8 +327,33 @@ fn a_violation_ends_in_red_and_in_words() {
             last.contains("class=\"note status bad\"") && last.contains("✗ Two values are chosen")
         );
         assert!(last.contains("✗ also chosen"));
-        for once in ["rival\"", ">ignored by 1.Q<"] {
+        for once in [
+            "rival\"",
+            ">highest reported to 1.Q, ignored<",
+            ">Broken rule: Proposers insist",
+        ] {
             assert_eq!(last.matches(once).count(), 1, "{once}");
         }
     }
+}
+
+#[test]
+fn every_fault_has_a_caption_and_a_violation_has_the_last_one() {
+    let captions = |mut scenario: Scenario| {
+        scenario.notes.truncate(1);
+        let [shot, ..] = shots(scenario);
+        Vec::from_iter(shot.remarks.into_iter().map(|(_, [_, text])| text))
+    };
+    let mut scenario = seeded(5, 2);
+    scenario.notes = built_in("hello").unwrap().notes;
+    let all = captions(scenario).join(" ");
+    for fault in [
+        "C crashes",
+        "A partition separates P, A and B from Q, C, D and E",
+        "healed",
+    ] {
+        assert!(all.contains(fault), "{fault}: {all}");
+    }
+    let last = captions(built_in("why-promise").unwrap()).pop().unwrap();
+    assert!(last.contains("Two different values are chosen"), "{last}");
 }

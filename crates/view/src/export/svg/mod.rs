@@ -21,7 +21,7 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, px};
 use crate::view::time_scale::TimeScale;
 
-use super::film::{TABLE, TABLE_DARK, final_table};
+use super::film::{TABLE, TABLE_DARK, broken_rules, final_table};
 use super::markup::{escape, markup};
 use super::style::{BASE, BASE_DARK};
 use super::told::told;
@@ -160,6 +160,10 @@ fn draw<P: Described>(
     }
     let (legend, mut height) = sheet.legend(legend(setup, &diagram, &axis, unlabeled));
     parts.extend(legend);
+    parts.extend(
+        broken_rules(setup)
+            .map(|says| Element::new("g", &["legend"]).with(text("says wrong", 20.0, 50.0, says))),
+    );
     let (moment, corner) = (
         Moment::new(setup, cluster, Frame::UNMEASURED),
         Point { x: 20.0, y: height },
@@ -302,7 +306,7 @@ mod tests {
     #[test]
     fn a_run_with_two_ballots_ends_with_its_table() {
         let svg = |id| write(&Played::of(built_in(id).unwrap()).unwrap());
-        assert!(svg("late-proposer").contains(">adopted by 1.Q<"));
+        assert!(svg("late-proposer").contains(">highest reported to 1.Q, adopted<"));
         assert!(!svg("hello").contains(">earlier vote<"));
     }
 

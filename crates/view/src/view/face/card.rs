@@ -124,7 +124,11 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
     let (half, _) = cards.natural(spec.roles);
     // Enlarged with the card, this is never less than 12 pixels, which can still be read.
     let size = (half * 0.42).max(12.0 / cards.scale);
-    let name = writer.name(&spec.name, size, half * 1.1);
+    let (size, room) = match bold_width(&spec.name, size) <= half * 1.1 {
+        true => (size, half * 1.1),
+        false => (12.0 / cards.scale, half * 2.0),
+    };
+    let name = writer.name(&spec.name, size, room);
     let middle = |y| Point { x: 0.0, y };
     writer.text(
         middle(size * 0.36),
@@ -195,20 +199,20 @@ impl Writer {
             x: corner.x + x,
             y: corner.y + y,
         };
-        let (promise, vote) = node.emblem.unwrap_or((Tint::Nobody, Tint::Nobody));
-        self.face.badge = Some(Badge {
-            at,
-            radius,
-            promise,
-            vote,
-        });
         let size = (radius * 0.68).max(12.0);
-        // A name that does not fit inside its ring is written across it, in small letters.
+        // A long name has small letters, and takes the place of its ring if that is still too narrow.
         let (size, room) = match bold_width(&spec.name, size) <= radius * 1.5 {
             true => (size, radius * 1.5),
             false => (12.0, 2.0 * x - 2.0),
         };
         let name = self.name(&spec.name, size, room);
+        let (promise, vote) = node.emblem.unwrap_or((Tint::Nobody, Tint::Nobody));
+        self.face.badge = (bold_width(&name, size) <= 1.9 * radius).then_some(Badge {
+            at,
+            radius,
+            promise,
+            vote,
+        });
         let line = Point {
             y: at.y + size * 0.36,
             ..at
@@ -245,9 +249,10 @@ impl Writer {
         let w = -corner.x;
         let room = 2.0 * w - 32.0;
         let idle = node.activity.is_empty().then(|| phrase!["proposer"]);
-        // The activity leaves room for two or three letters of the name.
+        // The activity leaves room for the name, or for most of the line if the name is longer.
+        let needed = bold_width(&spec.name, size).min(0.7 * room).max(2.0 * size);
         let mut texts = node.activity.iter().cloned().chain(idle);
-        let doing = texts.find(|doing| phrase_width(doing, 12.5) < room - 2.0 * size);
+        let doing = texts.find(|doing| phrase_width(doing, 12.5) < room - needed);
         let doing = doing.unwrap_or_default();
         let name = self.name(&spec.name, size, room - phrase_width(&doing, 12.5));
         let line = |x, by: f64| Point {

@@ -9,7 +9,7 @@ use crate::view::face::parts::{Meter, Tint};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape};
 use crate::view::hues::Hues;
-use crate::view::letters::phrase_width;
+use crate::view::letters::{bold_width, fitting, phrase_width};
 use crate::view::node::Node;
 
 use super::text::{line, meter, spans, tint};
@@ -99,7 +99,17 @@ impl Figure<'_> {
             true => fits.min(self.room_inside(10.0, LETTER).max(SHORTEST)),
             false => fits,
         };
-        shorten_name(&self.spec.name, fits)
+        let (name, room) = (
+            shorten_name(&self.spec.name, fits),
+            2.0 * self.marks.shape.half_width(),
+        );
+        // Small shapes stand close together. A word is still known by its first letters, and a numbered name is not.
+        let is_word = self.spec.name.chars().all(char::is_alphabetic)
+            && self.spec.name.chars().count() > SHORTEST;
+        match self.frame.is_small() && is_word && bold_width(&name, 12.0) > room {
+            true => fitting(&self.spec.name, 12.0, room),
+            false => name,
+        }
     }
 
     /// How many characters of this width its shape has room for.

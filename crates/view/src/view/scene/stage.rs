@@ -25,7 +25,7 @@ use super::crowd::{Figure, Marks};
 use super::network::{Network, has_too_many_links};
 use super::process;
 
-/// The layers of a scene, from the bottom up. Timers and messages lie below the last one.
+/// The layers of a scene, from the bottom up. Timers and messages lie below the last two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Layer {
     /// The outlines of quorums.
@@ -167,7 +167,11 @@ impl<P: Described> Stage<P> {
         let ids: Vec<_> = ids.filter(|id| placement.is_on_stage(*id)).collect();
 
         let floor = P::floor(moment, placement);
-        let threads = P::threads(moment, placement, &floor.taken());
+        let taken = floor.taken();
+        let threads = P::threads(moment, placement, &taken);
+        // The ballot table says the same, so a label without room is left out.
+        let mut labeled = threads.clone();
+        labeled.retain(|thread| taken.iter().all(|it| thread.area.covers(it) == 0.0));
         let hues = Hues(moment.setup);
         let item = |layer, drawing| Item {
             layer,
@@ -195,15 +199,15 @@ impl<P: Described> Stage<P> {
         }
         items.push(item(Layer::Tags, annotations::tags(hues, &floor).into()));
         items.append(&mut words);
-        items.extend((!threads.is_empty()).then(|| Item {
+        items.extend((!labeled.is_empty()).then(|| Item {
             index: u16::MAX,
             ..item(
                 Layer::Words,
-                annotations::thread_labels(hues, &threads).into(),
+                annotations::thread_labels(hues, &labeled).into(),
             )
         }));
         let mut written = floor.written;
-        written.extend(threads.iter().map(|thread| thread.area));
+        written.extend(labeled.iter().map(|thread| thread.area));
         Scene {
             items,
             timers: timers(moment, placement, &ids),

@@ -2,7 +2,7 @@
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, phrase};
 use crate::protocol::{Any, Invariant, StepSummary};
-use crate::simulation::{Cluster, Event, Fact};
+use crate::simulation::{Cluster, Event, Fact, Names};
 use crate::view::description::{Moment, Tabulator};
 use crate::view::hues::Hues;
 use crate::view::table::{Cell, Column, Mark, Row, Table, Tone};
@@ -26,6 +26,18 @@ struct Attempt {
     voted_by: ProcessSet,
     /// The index of the event of each acceptor's first promise and first vote.
     events: Vec<(ProcessId, usize)>,
+    /// The first acceptor that voted in it after promising a higher ballot, and that ballot.
+    breach: Option<(ProcessId, Ballot)>,
+}
+
+/// The vote that the table marks.
+struct Source {
+    acceptor: ProcessId,
+    /// The index of its attempt.
+    attempt: usize,
+    /// The event in which it was reported.
+    report: Option<usize>,
+    reason: String,
 }
 
 impl Attempt {
@@ -78,6 +90,7 @@ impl Ballots {
                 promised_by: ProcessSet::new(),
                 voted_by: ProcessSet::new(),
                 events: Vec::new(),
+                breach: None,
             });
             return Some(());
         }
@@ -86,6 +99,9 @@ impl Ballots {
             "proposer" => process,
             _ => sender,
         };
+        let is_higher = |it: &&Attempt| it.ballot > ballot && it.promised_by.contains(process);
+        let broken =
+            (step.name == "voted").then(|| Some(self.attempts.iter().rfind(is_higher)?.ballot));
         let attempts = self.attempts.iter_mut().rev();
         let mut attempts = attempts.filter(|it| (it.ballot, it.proposer) == (ballot, proposer));
         match step.name {
@@ -98,6 +114,7 @@ impl Ballots {
             "voted" => {
                 let attempt = attempts.find(|it| it.proposal == step.value)?;
                 if attempt.voted_by.insert(process) {
+                    attempt.breach = attempt.breach.or(broken.flatten().map(|it| (process, it)));
                     attempt.events.push((process, self.recorded));
                 }
             }
@@ -114,8 +131,8 @@ impl Ballots {
         Some(())
     }
 
-    /// The cell that explains an attempt's value: its acceptor, and the index of its attempt.
-    fn source_of(&self, attempt: &Attempt) -> Option<(ProcessId, usize)> {
+    /// The reported vote that an attempt adopted or ignored.
+    fn source_of(&self, attempt: &Attempt, names: &Names) -> Option<Source> {
         let (acceptor, vote) = attempt.source()?;
         // With a broken rule, an acceptor reports a higher ballot than it voted in.
         let was_cast = |it: &Attempt| {
@@ -123,7 +140,36 @@ impl Ballots {
                 && it.ballot <= vote.ballot
                 && it.voted_by.contains(acceptor)
         };
-        Some((acceptor, self.attempts.iter().rposition(was_cast)?))
+        let fate = if attempt.proposal == Some(vote.value) {
+            "adopted"
+        } else {
+            "ignored"
+        };
+        Some(Source {
+            acceptor,
+            attempt: self.attempts.iter().rposition(was_cast)?,
+            report: attempt
+                .events
+                .iter()
+                .find(|(it, _)| *it == acceptor)
+                .map(|(_, event)| *event),
+            reason: format!(
+                "highest reported to {}, {fate}",
+                names.ballot_text(attempt.ballot)
+            ),
+        })
+    }
+
+    /// The latest vote that broke a promise.
+    fn breach(&self, names: &Names) -> Option<Source> {
+        let attempt = self.attempts.iter().rposition(|it| it.breach.is_some())?;
+        let (acceptor, promised) = self.attempts[attempt].breach?;
+        Some(Source {
+            acceptor,
+            attempt,
+            report: None,
+            reason: format!("voted after promising {}", names.ballot_text(promised)),
+        })
     }
 }
 
@@ -155,10 +201,17 @@ impl Tabulator<Any> for Ballots {
                 .position(|it| it.tone(cluster) == Tone::Violation)
         });
         let explained = rival.or_else(|| all.iter().rposition(|it| it.source().is_some()));
-        let source = explained.and_then(|index| self.source_of(&all[index]));
+        let source = explained.and_then(|index| self.source_of(&all[index], &moment.names));
+        let source = source.or_else(|| self.breach(&moment.names));
         // The columns that matter stay in view, and the newest ballots take the other places.
         let newest = all.len().checked_sub(1);
-        let pinned = [chosen, rival, newest, explained, source.map(|it| it.1)];
+        let pinned = [
+            chosen,
+            rival,
+            newest,
+            explained,
+            source.as_ref().map(|it| it.attempt),
+        ];
         let mut shown = Vec::new();
         for index in pinned.into_iter().flatten().chain((0..all.len()).rev()) {
             if shown.len() < most && !shown.contains(&index) {
@@ -168,22 +221,19 @@ impl Tabulator<Any> for Ballots {
                 shown.insert(place, index);
             }
         }
-        let explained = explained.filter(|it| shown.contains(it));
-        let source = source.filter(|(_, index)| explained.is_some() && shown.contains(index));
-        let fate = |(attempt, (_, cast)): (usize, (ProcessId, usize))| {
-            let is_adopted = all[attempt].proposal == all[cast].proposal;
-            let verb = if is_adopted { "adopted" } else { "ignored" };
-            format!(
-                "{verb} by {}",
-                moment.names.ballot_text(all[attempt].ballot)
-            )
-        };
+        let source = source.filter(|it| shown.contains(&it.attempt));
         let row = |id: ProcessId| {
             let process = cluster.process(id)?;
             let stored = process.node.acceptor()?.vote();
-            let cell = |&index: &usize| Cell {
-                is_source: source == Some((id, index)),
-                ..cell(moment, &all[index], id, stored)
+            let cell = |&index: &usize| {
+                let mut cell = cell(moment, &all[index], id, stored);
+                if let Some(source) = source
+                    .as_ref()
+                    .filter(|it| (it.acceptor, it.attempt) == (id, index))
+                {
+                    (cell.is_source, cell.event) = (true, source.report.or(cell.event));
+                }
+                cell
             };
             let cells = shown.iter().map(cell).collect();
             Some(Row {
@@ -193,15 +243,18 @@ impl Tabulator<Any> for Ballots {
             })
         };
         Table {
-            columns: shown.iter().map(|&it| column(moment, &all[it])).collect(),
+            columns: shown
+                .iter()
+                .map(|&it| column(moment, it, &all[it]))
+                .collect(),
             rows: moment.setup.ids().filter_map(row).collect(),
             legend: &LEGEND,
-            source: explained.zip(source).map(fate),
+            source: source.map(|it| it.reason),
         }
     }
 }
 
-fn column(Moment { cluster, names, .. }: &Moment<Any>, attempt: &Attempt) -> Column {
+fn column(Moment { cluster, names, .. }: &Moment<Any>, key: usize, attempt: &Attempt) -> Column {
     let (tone, quorums) = (attempt.tone(cluster), cluster.quorums());
     let value = attempt.proposal.unwrap_or(attempt.own_value);
     let summary = match tone {
@@ -217,6 +270,7 @@ fn column(Moment { cluster, names, .. }: &Moment<Any>, attempt: &Attempt) -> Col
         }
     };
     Column {
+        key,
         title: phrase![names.ballot(attempt.ballot)],
         value: Some(names.value_text(value)),
         displaced: (value != attempt.own_value).then(|| names.value_text(attempt.own_value)),
@@ -302,7 +356,7 @@ mod tests {
                 "Pale Hello! | Filled Hello",
                 "Ring | Filled Hello",
                 "◆ chosen | ◆ chosen",
-                "adopted by 1.Q"
+                "highest reported to 1.Q, adopted"
             ]
         );
     }
@@ -317,9 +371,16 @@ mod tests {
                 "Pale Hello | Filled World",
                 "Pale Hello | Filled World",
                 "◆ chosen | ✗ also chosen",
-                "ignored by 1.Q"
+                "highest reported to 1.Q, ignored"
             ]
         );
+    }
+
+    #[test]
+    fn a_vote_that_breaks_a_promise_is_marked() {
+        let table = last("why-promise");
+        assert_eq!(table[2], "Filled Hello! | Pale World");
+        assert_eq!(table[5], "voted after promising 1.Q");
     }
 
     #[test]
@@ -337,6 +398,7 @@ mod tests {
                 });
                 let expected = match cell.mark {
                     Mark::Blank => None,
+                    _ if cell.is_source => Some((id, "promised")),
                     Mark::Ring => Some((id, "promised")),
                     _ => Some((id, "voted")),
                 };

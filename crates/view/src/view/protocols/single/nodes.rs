@@ -1,6 +1,6 @@
 //! Proposers, acceptors and learners.
 
-use crate::base::{Phrase, Quorums, Roles, Token, Value, Vote, phrase, shorten};
+use crate::base::{Ballot, Phrase, Quorums, Roles, Token, Value, Vote, phrase, shorten};
 use crate::protocol::Tally;
 use crate::protocol::single::{Phase, Proposer};
 use crate::simulation::{Names, Process};
@@ -19,7 +19,7 @@ pub fn node(
     let mut node = Node::default();
     if let Some(stored) = process.node.acceptor() {
         let promise = stored.promised();
-        let promise = promise.map(|it| (Tint::Ballot(it), vec![phrase![names.ballot(it)]]));
+        let promise = promise.map(|it| (Tint::Ballot(it), ballot_texts(names, it)));
         let vote = stored.vote().map(|vote| {
             let mut texts = vec![phrase![value(vote.value)]];
             if !vote.ballot.is_none() {
@@ -63,6 +63,15 @@ pub fn node(
         }
     }
     node
+}
+
+/// A ballot in full, and with only the initial of a long name.
+fn ballot_texts(names: &Names, ballot: Ballot) -> Vec<Phrase> {
+    let initial = shorten(&names.name(ballot.proposer), 2);
+    let brief = Token::Ballot(ballot, format!("{}.{initial}", ballot.round.0));
+    let mut texts = vec![phrase![names.ballot(ballot)], phrase![brief]];
+    texts.dedup();
+    texts
 }
 
 /// What a proposer wants, or what it proposes instead.
