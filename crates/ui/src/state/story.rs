@@ -52,9 +52,8 @@ impl Page {
     /// What the run says about itself, once it has moved on from the latest note.
     pub fn commentary(&self, run: &Run) -> Option<String> {
         let passed = self.latest_note(run).map_or(0, |note| note + 1);
-        // Until time passes, a run shows its title or summary.
-        let has_begun =
-            passed > 0 || run.cursor().time > run.stops().start.unwrap_or_default().time;
+        // Until time passes, a run shows its first note, title or summary.
+        let has_begun = run.cursor().time > run.stops().start.unwrap_or_default().time;
         commentary(run, run.stops(), passed)
             .filter(|_| has_begun && self.time.mode != Mode::Rewinding)
     }

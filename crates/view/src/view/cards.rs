@@ -266,6 +266,13 @@ fn edge(cards: Cards, (width, height): (f64, f64), nodes: &[(Roles, Point)]) -> 
         let inner = (width - 2.0 * side, height - up - down);
         let learns = !roles.acceptor && !roles.proposer;
         let outlines = if learns { MARGIN } else { OUTLINES };
+        // Beside the acceptors, the outline of a quorum needs room too.
+        let side = side
+            + if roles.acceptor && !is_upright((width, height)) {
+                GAP
+            } else {
+                0.0
+            };
         let needs = [
             up + outlines - at.y * inner.1,
             side - (1.0 - at.x) * inner.0,

@@ -527,7 +527,8 @@ mod tests {
         let places = in_bow(&processes).into_iter();
         let points: Vec<Point> = places.map(|place| frame.point(place)).collect();
         let least = |of: fn(&Point) -> f64| points.iter().map(of).fold(f64::MAX, f64::min);
-        assert!(least(|at| at.x) - shape.half_width() < 12.0);
+        // That is the room for the outline of a quorum.
+        assert!(least(|at| at.x) - shape.half_width() < 20.0);
         assert!(least(|at| at.y) - shape.half_height() < 40.0);
         assert!(FRAME.of(&[], &[]).point(PLANE.1).x.is_finite());
     }

@@ -2,7 +2,7 @@
 
 use crate::base::Ballot;
 use crate::protocol::{Invariant, Milestone, Protocol};
-use crate::simulation::{Fact, LossReason, Names};
+use crate::simulation::{Event, Fact, LossReason, Names};
 
 use super::super::stops::Stops;
 use super::Run;
@@ -88,8 +88,8 @@ impl<P: Protocol> Run<P> {
         })
     }
 
-    /// A caption for the events after the first `steps` steps: a violation, preferably of agreement, or else the
-    /// latest key event, or else the first notable event.
+    /// A caption for the events after the first `steps` steps: a violation of agreement, or else the latest key
+    /// event, or else the first notable event.
     #[doc(hidden)]
     pub fn caption_since(
         &self,
@@ -100,22 +100,15 @@ impl<P: Protocol> Run<P> {
         let events = self.events();
         let start = self.line.events_at(steps);
         let events = events.range(start.max(events.len().saturating_sub(RECENT))..usize::MAX);
-        let facts = events.iter().map(|event| &event.fact);
-        let rank = |fact: &&Fact<P>| {
-            let is_disagreement = matches!(
-                fact,
-                Fact::Violated {
-                    invariant: Invariant::Agreement
-                }
-            );
-            (
-                is_disagreement,
-                importance(fact) == Some(Importance::Violation),
-            )
+        // The status line names a violated invariant, so its cause in the same instant makes the better caption.
+        let rank = |event: &&Event<P>| match event.fact {
+            Fact::Violated { invariant } => (invariant == Invariant::Agreement, event.at, false),
+            _ => (false, event.at, true),
         };
-        let key_event = facts
-            .filter(|fact| importance(fact).is_some())
-            .max_by_key(rank);
+        let key_events = events
+            .iter()
+            .filter(|event| importance(&event.fact).is_some());
+        let key_event = key_events.max_by_key(rank).map(|event| &event.fact);
         let fact = key_event.or_else(|| events.iter().map(|it| &it.fact).find(|it| is_notable(it)));
         fact.map(|fact| sentence(names, fact))
     }

@@ -34,6 +34,8 @@ pub struct Child {
     pub from: Cell<Option<(f64, Point)>>,
     /// Whether it shows its label.
     pub labelled: Mark,
+    /// Whether another message's label hides it.
+    pub behind: Mark,
     /// Whether Tab reaches it.
     pub focusable: Mark,
     /// Whether it is dimmed.
@@ -119,6 +121,7 @@ impl<S: PartialEq + Clone> Keyed<S> {
                     last: Cell::default(),
                     from,
                     labelled: Mark::new("data-labelled", "true"),
+                    behind: Mark::new("data-behind", "true"),
                     focusable: Mark::new("tabindex", "0"),
                     dim: Mark::new("data-dim", "true"),
                 };

@@ -1,5 +1,7 @@
 //! The ballot table. Pointing at a cell highlights its message, and clicking goes to its moment.
 
+use std::iter::successors;
+
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -192,39 +194,28 @@ fn event_of(event: &Event) -> Option<usize> {
         .ok()
 }
 
-/// Left and right go through all entries in reading order; up and down stay in the column.
+/// Left and right stay in the row. Up and down go to the next row with an entry, in the same column if possible.
 fn move_focus(event: KeyboardEvent) {
-    let (is_vertical, is_forward) = match event.key().as_str() {
-        "ArrowLeft" => (false, false),
-        "ArrowRight" => (false, true),
-        "ArrowUp" => (true, false),
-        "ArrowDown" => (true, true),
+    let (unit, next): (_, fn(&Element) -> Option<Element>) = match event.key().as_str() {
+        "ArrowLeft" => ("td", Element::previous_element_sibling),
+        "ArrowRight" => ("td", Element::next_element_sibling),
+        "ArrowUp" => ("tr", Element::previous_element_sibling),
+        "ArrowDown" => ("tr", Element::next_element_sibling),
         _ => return,
     };
     event.prevent_default();
     event.stop_propagation();
-    let target = || {
-        let (cell, here) = (closest(&event, "td")?, closest(&event, "button")?);
-        let column = std::iter::successors(Some(cell), Element::previous_element_sibling).count();
-        let selector = if is_vertical {
-            format!("td:nth-child({column}) button")
-        } else {
-            "button".into()
-        };
-        let all = closest(&event, "tbody")?
-            .query_selector_all(&selector)
-            .ok()?;
-        let index =
-            (0..all.length()).find(|&index| all.item(index).as_ref() == Some(here.as_ref()))?;
-        all.item(if is_forward {
-            index + 1
-        } else {
-            index.checked_sub(1)?
-        })?
-        .dyn_into::<HtmlElement>()
-        .ok()
+    let column = successors(closest(&event, "td"), Element::previous_element_sibling).count();
+    let selectors = [format!("td:nth-child({column}) button"), "button".into()];
+    let entry = |it: Element| {
+        selectors
+            .iter()
+            .find_map(|selector| it.query_selector(selector).ok()?)
     };
-    if let Some(target) = target() {
+    let target = successors(closest(&event, unit), next)
+        .skip(1)
+        .find_map(entry);
+    if let Some(target) = target.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
         let _ = target.focus();
     }
 }

@@ -14,6 +14,7 @@ use crate::app::browser::keyed::{Child, Keyed, Templates};
 use crate::view::area::Area;
 use crate::view::flights;
 use crate::view::geometry::{Point, Way, length, px, within};
+use crate::view::pose::SIGN;
 use crate::view::scene::Timer;
 use crate::view::scene::message::Appearance;
 use crate::view::style::Style;
@@ -168,12 +169,22 @@ impl Painter {
         });
         let around = self.around.borrow();
         choose(&mut labels, &around.taken, around.size);
-        let mut labels = labels.iter();
+        let (mut labels, mut below) = (labels.iter(), Vec::new());
         self.nodes.each(|index, child| {
             let label = placed(index, child).and_then(|_| labels.next());
-            child
-                .labelled
-                .set(&child.node, label.is_some_and(|label| label.shown));
+            let label = label.filter(|label| label.shown);
+            child.labelled.set(&child.node, label.is_some());
+            // A moving marker passes behind a label, although its node comes later.
+            let marker = child.last.get().filter(|_| !still && label.is_none());
+            let marker = marker.map(|at| Area {
+                at,
+                w: SIGN,
+                h: SIGN,
+            });
+            let is_behind =
+                marker.is_some_and(|it| below.iter().any(|other| it.covers(other) > 0.0));
+            child.behind.set(&child.node, is_behind);
+            below.extend(label.map(|label| label.area));
         });
     }
 

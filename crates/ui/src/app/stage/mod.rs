@@ -56,7 +56,7 @@ pub struct StageProps {
     pub dispatch: Dispatch,
     /// The drawing, whose position on the screen others need to know.
     pub svg: NodeRef,
-    /// A message to highlight, which may have arrived long ago.
+    /// A message to draw again, if it is no longer in flight.
     #[prop_or_default]
     pub recalled: Option<Envelope>,
 }
@@ -149,7 +149,7 @@ pub fn Stage(props: &StageProps) -> Html {
             if let Some((from, to)) = ground.line() {
                 <path class="parting" d={format!("M{from}L{to}")} />
             }
-            if let Some(envelope) = recalled {
+            if let Some(envelope) = recalled.as_ref().filter(|it| cluster.under_way().all(|other| other.id != it.id)) {
                 <g aria-hidden="true">{ markup(&scene::message::recalled(&moment, placement, envelope)) }</g>
             }
             { hints(cluster, setup) }

@@ -8,6 +8,7 @@ use crate::history::Run;
 use crate::scenario::{About, Scenario};
 use crate::simulation::{Cluster, Envelope, LossReason, Roles};
 use crate::view::area::Area;
+use crate::view::cards::Form;
 use crate::view::description::{Described, Moment, Tabulator};
 use crate::view::element::Element;
 use crate::view::flights::Flight;
@@ -65,6 +66,8 @@ impl Size {
 
 /// The least width of a stage beside a table.
 const NARROWEST: f64 = 360.0;
+/// A stage that is at most this much wider than high stands upright.
+const UPRIGHT: f64 = 1.4;
 /// The height of a stage above a table, without and with a row of learners.
 const STACKED: (f64, f64) = (300.0, 380.0);
 
@@ -102,6 +105,21 @@ fn needs_table<P: Described>(run: &Run<P>, stage: Frame) -> bool {
     })
 }
 
+/// Whether this stage has one-line cards, although they have room only for very short names.
+fn cuts_names<P: Described>(run: &Run<P>, stage: Frame) -> bool {
+    let scenario = run.scenario();
+    let layout = Layout::of(
+        scenario,
+        run.cluster(),
+        stage,
+        Extent::Processes,
+        View::default(),
+    );
+    let mut names = scenario.setup.processes.iter().map(|spec| &spec.name);
+    layout.frame.cards().is_some_and(|it| it.form == Form::Flat)
+        && names.any(|it| it.chars().count() > 3)
+}
+
 impl<'a, P: Described> Stage<'a, P> {
     /// The stage for a run whose cursor is at its end. A table has its place from the start, so nothing moves later.
     pub fn new(run: &'a Run<P>, size: Size) -> Self {
@@ -128,6 +146,9 @@ impl<'a, P: Described> Stage<'a, P> {
             } else {
                 let rest = width - table::width_for(&scenario.setup, tabulator.columns());
                 stage = Frame::new(rest.max(NARROWEST), stage.height);
+                if cuts_names(run, stage) {
+                    stage = Frame::new((UPRIGHT * stage.height).floor(), stage.height);
+                }
                 Point {
                     x: stage.width,
                     y: 0.0,

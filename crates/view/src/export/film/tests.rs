@@ -354,6 +354,18 @@ fn every_fault_has_a_caption_and_a_violation_has_the_last_one() {
     ] {
         assert!(all.contains(fault), "{fault}: {all}");
     }
+    let all = captions(built_in("amnesia").unwrap());
+    assert!(all.iter().any(|it| it.contains("crashes")), "{all:?}");
     let last = captions(built_in("why-promise").unwrap()).pop().unwrap();
     assert!(last.contains("Two different values are chosen"), "{last}");
+}
+
+#[test]
+fn cards_in_an_animation_have_room_for_ordinary_names() {
+    for shot in shots(seeded(5, NAMED)) {
+        let texts = texts(&frame(&shot, 0));
+        // Once on its card, and once in the table.
+        let count = texts.iter().filter(|(text, _)| text == "Lisbon").count();
+        assert_eq!(count, 2, "at {} px", shot.size.0);
+    }
 }

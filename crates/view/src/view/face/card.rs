@@ -126,7 +126,7 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
     let size = (half * 0.42).max(12.0 / cards.scale);
     let (size, room) = match bold_width(&spec.name, size) <= half * 1.1 {
         true => (size, half * 1.1),
-        false => (12.0 / cards.scale, half * 2.0),
+        false => (12.0 / cards.scale, half * 2.5),
     };
     let name = writer.name(&spec.name, size, room);
     let middle = |y| Point { x: 0.0, y };
@@ -244,7 +244,7 @@ impl Writer {
         let (top, size, slot, high) = match self.form {
             Form::Wide => (28.0, 18.0, 42.0, 27.0),
             Form::Compact | Form::Flat => (25.0, 17.0, 36.0, 26.0),
-            Form::Small | Form::Tall => (19.0, 15.0, 26.0, 23.0),
+            Form::Small | Form::Tall => (19.0, 15.5, 26.0, 23.0),
         };
         let w = -corner.x;
         let room = 2.0 * w - 32.0;

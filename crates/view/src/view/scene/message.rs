@@ -149,7 +149,7 @@ impl Appearance {
     }
 }
 
-/// Highlights the link of a message. One that is no longer in flight is drawn halfway along it, with its label.
+/// A message that is no longer in flight, halfway along its highlighted link.
 pub fn recalled<P: Described>(
     moment: &Moment<P>,
     placement: Placement,
@@ -167,13 +167,11 @@ pub fn recalled<P: Described>(
         label: Some((label.into(), (w, h))),
     };
     let at = placement.frame.kept_inside(way.at(0.5), Shape::Box(w, h));
-    let is_past = moment.cluster.under_way().all(|it| it.id != envelope.id);
-    let marker = is_past.then(|| {
-        Element::new("g", &[])
-            .placed(at, 1.0)
-            .with(appearance.draw(way))
-    });
     Element::new("g", &["recalled"])
         .with(Element::path(&[], &format!("M{}L{}", way.start, way.end)))
-        .with_all(marker)
+        .with(
+            Element::new("g", &[])
+                .placed(at, 1.0)
+                .with(appearance.draw(way)),
+        )
 }

@@ -67,7 +67,12 @@ pub fn node(
 
 /// A ballot in full, and with only the initial of a long name.
 fn ballot_texts(names: &Names, ballot: Ballot) -> Vec<Phrase> {
-    let initial = shorten(&names.name(ballot.proposer), 2);
+    let name = names.name(ballot.proposer);
+    let initial =
+        String::from_iter(
+            name.chars()
+                .take(if name.chars().count() > 2 { 1 } else { 2 }),
+        );
     let brief = Token::Ballot(ballot, format!("{}.{initial}", ballot.round.0));
     let mut texts = vec![phrase![names.ballot(ballot)], phrase![brief]];
     texts.dedup();
