@@ -330,3 +330,21 @@ fn playback_continues_after_an_authors_last_note() {
     user.play();
     assert_eq!(user.learned().as_deref(), Some("Hello"));
 }
+
+#[test]
+fn a_figure_leaves_time_to_read_long_commentary() {
+    let mut user = own_run();
+    seek(&mut user, 20);
+    add(&mut user, "C is down.");
+    let html = figure(&user.run().played().unwrap(), None).unwrap().text;
+    let remarks = html
+        .split("<span data-from=\"")
+        .skip(1)
+        .filter_map(|it| it.split_once("\">"));
+    let remarks = Vec::from_iter(remarks.map(|(from, text)| (from.parse::<u32>().unwrap(), text)));
+    let long = remarks
+        .iter()
+        .position(|(_, text)| text.starts_with("P has promises"))
+        .unwrap();
+    assert!(remarks[long + 1].0 - remarks[long].0 > 3_000);
+}

@@ -83,7 +83,7 @@ pub(super) fn ballots(
             html! { <td key={column.key} class={tone(column)}>{ entry(it, says, is_active.then_some(it.event == first)) }</td> }
         };
         grid::row(
-            shorten_name(&setup.spec(row.id).name, 9),
+            shorten_name(&setup.spec(row.id).name, 16),
             row.is_up,
             Classes::new(),
             row.cells.iter().zip(&table.columns).map(cell).collect(),

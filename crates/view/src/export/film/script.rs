@@ -7,7 +7,7 @@ use crate::export::format::ExportError;
 use crate::export::names::put;
 use crate::history::{Caption, Run, Stops};
 use crate::protocol::Any;
-use crate::scenario::{Played, ScenarioError, When};
+use crate::scenario::{Played, ScenarioError, When, reading};
 use crate::simulation::Fact;
 use crate::view::commentary::commentary;
 use crate::view::description::Described;
@@ -17,6 +17,8 @@ use super::stage::Size;
 
 /// More events than this make an animation that nobody watches to its end, and that browsers show badly.
 const EVENTS: usize = 1_500;
+/// Commentary with more bytes than this takes longer to read than a message flies.
+const LONG: usize = 100;
 
 /// A recorded run and its stops.
 pub struct Script<P: Described = Any> {
@@ -83,20 +85,30 @@ impl<P: Described> Script<P> {
         let (mut replay, end) = (self.run.clone(), self.run.cursor().steps);
         replay.seek_to(self.stops.start.unwrap_or_default());
         let (mut beats, mut events) = (&self.stops.story.beats[..], Vec::new());
+        let mut previous = None;
         loop {
             let steps = replay.cursor().steps;
             let due;
             (due, beats) = beats.split_at(beats.partition_point(|beat| beat.steps <= steps));
             shooting.see(&replay, &events, due);
             let passed = self.stops.story.beats.len() - beats.len();
-            if let Some(text) = commentary(&replay, &self.stops, passed) {
-                let caption = [String::new(), text];
-                match events.iter().any(|event| is_fault(&event.fact)) && replay.cursor().time.0 > 0
-                {
-                    true => shooting.announce(caption),
+            let text = commentary(&replay, &self.stops, passed);
+            if let Some(new) = text.clone().filter(|_| text != previous) {
+                let has_fault = events.iter().any(|it| is_fault(&it.fact) && it.at.0 > 0);
+                // A lesson's notes explain what matters. Between an author's notes, that may be up to the commentary.
+                let is_long = self.run.narration().is_some() && new.len() > LONG;
+                let caption = [String::new(), new];
+                let wait = if is_long {
+                    reading(&caption).as_millis() as u32 / 2
+                } else {
+                    0
+                };
+                match has_fault || is_long {
+                    true => shooting.announce(caption, wait),
                     false => shooting.remark(caption),
                 }
             }
+            previous = text;
             if steps >= end || !replay.step() {
                 return shooting.end();
             }

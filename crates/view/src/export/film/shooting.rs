@@ -206,12 +206,12 @@ impl<'a, P: Described> Shooting<'a, P> {
         remarks.push((from, caption));
     }
 
-    /// Shows the caption of a fault at once, and waits a moment, so that the next event cannot displace it unread.
-    pub fn announce(&mut self, caption: Caption) {
+    /// Shows a caption at once, and delays the next event by at least this time, so that it is not displaced unread.
+    pub fn announce(&mut self, caption: Caption, wait: u32) {
         let now = self.now;
         self.shot.remarks.retain(|(from, _)| *from < now);
         self.shot.remarks.push((now, caption));
-        self.now += HOLD;
+        self.now += wait.max(HOLD);
     }
 
     /// The film, once all was seen.

@@ -4,7 +4,7 @@ use crate::base::{Phrase, phrase, shorten_name};
 use crate::simulation::{Event, Setup};
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment};
-use crate::view::element::{Element, ORIGIN};
+use crate::view::element::{Element, ORIGIN, class_if};
 use crate::view::geometry::Point;
 use crate::view::hues::{CLASSES, Hues};
 use crate::view::letters::{bold_width, fitting, width};
@@ -14,7 +14,7 @@ use crate::view::table::{Cell, Column, MOST_ROWS, Mark, Table, Tone};
 use super::footer::{self, LEGEND, line, tone_class};
 
 /// The least and the greatest width of the acceptors' names, and the margin behind the last column.
-const NAMES: (f64, f64) = (34.0, 70.0);
+const NAMES: (f64, f64) = (34.0, 78.0);
 const MARGIN: f64 = 4.0;
 /// The heights of the columns' heads and summaries.
 const HEAD: f64 = 38.0;
@@ -112,13 +112,15 @@ impl Grid {
             y: y(row),
         };
         for (index, row) in rows.iter().enumerate() {
-            let class = if row.is_up { "who" } else { "old" };
-            parts.push(line(
-                &[class],
-                name(index),
-                LETTERS,
-                &short_name(&setup.spec(row.id).name),
-            ));
+            // A long name has more room in letters that are not bold.
+            let text = short_name(&setup.spec(row.id).name);
+            let is_bold = bold_width(&text, LETTERS) <= self.names - 4.0;
+            let class = if row.is_up {
+                class_if(is_bold, "who")
+            } else {
+                "old"
+            };
+            parts.push(line(&[class], name(index), LETTERS, &text));
             parts.extend(row.cells.iter().enumerate().map(|(column, it)| {
                 let at = Point {
                     x: x(column),
@@ -208,7 +210,7 @@ pub fn final_table<P: Described>(
 
 fn short_name(name: &str) -> String {
     let mut shorter = (3..=12).rev().map(|length| shorten_name(name, length));
-    let fits = shorter.find(|it| bold_width(it, LETTERS) <= NAMES.1 - 4.0);
+    let fits = shorter.find(|it| width(it, LETTERS) <= NAMES.1);
     fits.unwrap_or_else(|| shorten_name(name, 2))
 }
 
