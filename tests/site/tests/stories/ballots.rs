@@ -101,8 +101,13 @@ fn on_a_phone_a_challenge_keeps_its_task_and_next_actions_in_view() {
         for action in ["P will propose “X”", "Q will propose “Y”"] {
             page.press(action).await;
         }
-        page.centre_of(".ballots").await;
-        let in_view = "['.goal .note p', '[data-process=L]', '.acts li button'].every(selector => {
+        holds(
+            &page,
+            "the table is there",
+            "document.querySelector('.ballots')",
+        )
+        .await;
+        let in_view = "['.goal .note p', '[data-process=L]', '.acts ul'].every(selector => {
             const element = document.querySelector(selector), box = element.getBoundingClientRect();
             return element.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
         })";
@@ -126,6 +131,22 @@ fn a_narrated_embed_keeps_its_height_to_its_violation() {
             &page,
             "it names both values",
             "document.querySelector('.failed')?.innerText.includes('“World” and “Hello”')",
+        )
+        .await;
+    });
+}
+
+#[test]
+fn a_process_keeps_the_focus_when_it_loses_its_card() {
+    story(async |page| {
+        page.open("?scenario=minority-partition").await;
+        page.ask::<()>("document.querySelector('[data-process=A]').focus(); return null")
+            .await;
+        page.use_screen(330, 640).await;
+        holds(
+            &page,
+            "A has the focus and no card",
+            "document.activeElement.matches('[data-process=A]:not(.detailed)')",
         )
         .await;
     });

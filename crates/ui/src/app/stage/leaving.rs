@@ -33,6 +33,7 @@ pub fn fly(painter: &Painter, arrived: &[MessageId]) {
         };
         // It is no message on the stage any more.
         let _ = copy.remove_attribute("data-flight");
+        let _ = copy.remove_attribute("tabindex");
         let _ = layer.append_child(&copy);
         // Asked for its size, the browser takes note of where it is now, and so of the way from there.
         let _ = copy.get_bounding_client_rect();

@@ -50,7 +50,15 @@ struct DrawnProps {
 
 #[component]
 fn Drawn(props: &DrawnProps) -> Html {
-    markup(&props.element.0)
+    let mut nodes = Vec::new();
+    flatten(&props.element.0, &mut nodes);
+    // Without keys, Yew matches siblings from the last one, so a new label would replace a process's focused button.
+    for (index, node) in nodes.iter_mut().enumerate() {
+        if let Html::VTag(tag) = node {
+            Rc::make_mut(tag).key = Some(index.into());
+        }
+    }
+    nodes.into_iter().collect()
 }
 
 /// Appends an element to a DOM node.

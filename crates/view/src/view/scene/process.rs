@@ -98,13 +98,11 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
     let down = cards
         .filter(|_| !figure.is_up)
         .map(|it| down_label(it, marks.at, marks.shape));
-    // Yew matches siblings from the last one. Without a placeholder, a crash would replace the focused button.
-    let down = down.unwrap_or_else(|| Element::new("g", &[]).page_only());
     let words = words("words", lines);
     match is_server {
         true => [button, words],
         false => [
-            Element::default().with(button).with(words).with(down),
+            Element::default().with(button).with(words).with_all(down),
             Element::default(),
         ],
     }
