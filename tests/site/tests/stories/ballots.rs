@@ -96,8 +96,11 @@ fn a_notice_covers_no_part_of_the_stage() {
 fn on_a_phone_a_challenge_keeps_its_task_and_next_actions_in_view() {
     story(async |page| {
         page.use_screen(390, 844).await;
-        open_at_step(&page, "proposer-dies", 7).await;
-        page.press("Challenge: Q finishes what P began").await;
+        page.arrive().await;
+        page.press("Challenge me").await;
+        let choose = "[...document.querySelectorAll('dialog[open] li button')]
+            .filter(e => e.innerText.startsWith('Q finishes')).map(e => e.click()).length";
+        holds(&page, "the challenge is offered", choose).await;
         for action in ["P will propose “X”", "Q will propose “Y”"] {
             page.press(action).await;
         }
