@@ -7,7 +7,8 @@
 //! ```
 //!
 //! It uses nothing of this package. Three acceptors and two proposers decide one key after the other, and a third of
-//! all datagrams is lost. Each of three bugs can be planted.
+//! all requests is lost. Each of three bugs can be planted. The proposers alternate phase by phase, so they compete for
+//! every key in the same way on every machine.
 
 use std::collections::HashMap;
 use std::io::{self, Write};
@@ -20,8 +21,8 @@ use std::time::Duration;
 const KEYS: u32 = 60;
 /// How often a proposer tries at most to get one made.
 const TRIES: u32 = 6;
-/// How long a proposer waits for answers.
-const PATIENCE: Duration = Duration::from_millis(4);
+/// How long a proposer waits for a reply. Acceptors also send refusals, so this passes only if the system drops one.
+const TIMEOUT: Duration = Duration::from_secs(1);
 
 /// What can be wrong.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -81,16 +82,7 @@ pub fn run(bug: Option<Bug>, log: &Mutex<impl Write + Send>) -> io::Result<()> {
             .into_iter()
             .map(|(name, socket)| scope.spawn(move || accept(name, &socket, bug, log)))
             .collect();
-        let clients: Vec<_> = ["P", "Q"]
-            .map(|name| {
-                let addresses = &addresses;
-                scope.spawn(move || propose(name, addresses, bug, log))
-            })
-            .into_iter()
-            .collect();
-        let ended = clients
-            .into_iter()
-            .try_for_each(|client| client.join().unwrap());
+        let ended = compete(&addresses, bug, log);
         // An acceptor ends when it is told to.
         let socket = UdpSocket::bind("127.0.0.1:0")?;
         for address in &addresses {
@@ -155,75 +147,106 @@ fn accept(
             )?;
             votes.insert(key.into(), (ballot.clone(), value.into()));
             promised.insert(key.into(), ballot);
+        } else {
+            socket.send_to(format!("refusal {key} {round} {proposer}").as_bytes(), from)?;
         }
     }
 }
 
-/// A proposer: it tries to get a value of its own chosen for each key.
-fn propose(
-    name: &str,
-    acceptors: &[SocketAddr],
-    bug: Option<Bug>,
-    log: &Mutex<impl Write>,
-) -> io::Result<()> {
-    let socket = UdpSocket::bind("127.0.0.1:0")?;
-    socket.set_read_timeout(Some(PATIENCE))?;
-    let mut chance = u64::from(name.as_bytes()[0]) * 0x9e37_79b9;
-    let mut ask = |message: String| -> io::Result<Vec<Vec<String>>> {
-        for address in acceptors {
-            // Xorshift: a third of the datagrams is lost.
-            chance ^= chance << 13;
-            chance ^= chance >> 7;
-            chance ^= chance << 17;
-            if chance % 3 != 0 {
-                socket.send_to(message.as_bytes(), address)?;
-            }
-        }
-        // What answers the question is about its key and its ballot.
-        let about = message
-            .split(' ')
-            .skip(1)
-            .take(3)
-            .collect::<Vec<_>>()
-            .join(" ");
-        let kind = if message.starts_with("prepare") {
-            "promise"
-        } else {
-            "accepted"
-        };
-        let (mut answers, mut buffer) = (Vec::new(), [0; 200]);
-        while answers.len() < acceptors.len() {
-            let Ok((length, _)) = socket.recv_from(&mut buffer) else {
-                break;
-            };
-            let text = String::from_utf8_lossy(&buffer[..length]).into_owned();
-            if text.starts_with(&format!("{kind} {about}")) {
-                answers.push(text.split(' ').skip(4).map(str::to_owned).collect());
-            }
-        }
-        Ok(answers)
-    };
+/// Two proposers try to get their own values chosen for each key.
+fn compete(acceptors: &[SocketAddr], bug: Option<Bug>, log: &Mutex<impl Write>) -> io::Result<()> {
+    let mut proposers = [
+        Proposer::new("P", acceptors)?,
+        Proposer::new("Q", acceptors)?,
+    ];
     for key in 0..KEYS {
+        let mut undecided: Vec<&mut Proposer> = proposers.iter_mut().collect();
         for round in 1..=TRIES {
-            let promises = ask(format!("prepare k{key} {round} {name}"))?;
-            if promises.len() < 2 {
-                continue;
-            }
-            // The vote of the highest ballot binds whoever comes later.
-            let votes = promises
-                .iter()
-                .filter(|vote| vote.len() == 3 && bug != Some(Bug::Insists));
-            let highest =
-                votes.max_by_key(|vote| (vote[0].parse::<u32>().unwrap(), vote[1].clone()));
-            let value = highest.map_or(format!("{name}{key}"), |vote| vote[2].clone());
-            if ask(format!("accept k{key} {round} {name} {value}"))?.len() >= 2 {
-                writeln!(
-                    log.lock().unwrap(),
-                    r#"{{"node":"{name}","step":"learn","key":"k{key}","value":"{value}"}}"#
-                )?;
-                break;
+            let values = undecided.iter_mut().map(|it| it.prepare(key, round, bug));
+            let values = values.collect::<io::Result<Vec<_>>>()?;
+            for (proposer, value) in std::mem::take(&mut undecided).into_iter().zip(values) {
+                match value {
+                    Some(value) if proposer.accept(key, round, &value)? => writeln!(
+                        log.lock().unwrap(),
+                        r#"{{"node":"{}","step":"learn","key":"k{key}","value":"{value}"}}"#,
+                        proposer.name
+                    )?,
+                    _ => undecided.push(proposer),
+                }
             }
         }
     }
     Ok(())
+}
+
+struct Proposer<'a> {
+    name: &'a str,
+    acceptors: &'a [SocketAddr],
+    socket: UdpSocket,
+    /// The state of the xorshift generator that decides which requests are lost.
+    chance: u64,
+}
+
+impl<'a> Proposer<'a> {
+    fn new(name: &'a str, acceptors: &'a [SocketAddr]) -> io::Result<Self> {
+        let socket = UdpSocket::bind("127.0.0.1:0")?;
+        socket.set_read_timeout(Some(TIMEOUT))?;
+        let chance = u64::from(name.as_bytes()[0]) * 0x9e37_79b9;
+        Ok(Self {
+            name,
+            acceptors,
+            socket,
+            chance,
+        })
+    }
+
+    /// Phase 1. Returns the value to propose, if a majority promises.
+    fn prepare(&mut self, key: u32, round: u32, bug: Option<Bug>) -> io::Result<Option<String>> {
+        let promises = self.ask(&format!("prepare k{key} {round} {}", self.name))?;
+        // The vote of the highest ballot binds every later ballot.
+        let votes = promises
+            .iter()
+            .filter(|vote| vote.len() == 3 && bug != Some(Bug::Insists));
+        let highest = votes.max_by_key(|vote| (vote[0].parse::<u32>().unwrap(), vote[1].clone()));
+        let value = highest.map_or(format!("{}{key}", self.name), |vote| vote[2].clone());
+        Ok((promises.len() >= 2).then_some(value))
+    }
+
+    /// Phase 2. Returns whether a majority votes.
+    fn accept(&mut self, key: u32, round: u32, value: &str) -> io::Result<bool> {
+        let votes = self.ask(&format!("accept k{key} {round} {} {value}", self.name))?;
+        Ok(votes.len() >= 2)
+    }
+
+    /// Broadcasts a request. Returns the words after the ballot of each reply that is not a refusal.
+    fn ask(&mut self, request: &str) -> io::Result<Vec<Vec<String>>> {
+        let mut awaited = 0;
+        for address in self.acceptors {
+            self.chance ^= self.chance << 13;
+            self.chance ^= self.chance >> 7;
+            self.chance ^= self.chance << 17;
+            if !self.chance.is_multiple_of(3) {
+                self.socket.send_to(request.as_bytes(), address)?;
+                awaited += 1;
+            }
+        }
+        let request: Vec<&str> = request.split(' ').collect();
+        let grant = match request[0] {
+            "prepare" => "promise",
+            _ => "accepted",
+        };
+        let (mut replies, mut buffer) = (Vec::new(), [0; 200]);
+        for _ in 0..awaited {
+            let Ok((length, _)) = self.socket.recv_from(&mut buffer) else {
+                break;
+            };
+            let text = String::from_utf8_lossy(&buffer[..length]);
+            let reply: Vec<&str> = text.split(' ').collect();
+            // A reply repeats the key and the ballot of its request.
+            if reply[0] == grant && reply[1..4] == request[1..4] {
+                replies.push(reply[4..].iter().map(|&word| word.to_owned()).collect());
+            }
+        }
+        Ok(replies)
+    }
 }

@@ -33,12 +33,8 @@ fn each_bug_that_is_planted_in_it_is_found() {
         (Bug::IgnoresPromise, "accept-ignores-promise"),
         (Bug::Insists, "own-value-always"),
     ] {
-        // When messages come is up to the machine: in most runs, and not in each, a bug shows.
-        let found = (0..10).map(|_| logged(Some(bug)));
-        let found = found
-            .into_iter()
-            .find(|answer| answer.verdict == Verdict::Violated);
-        let found = found.unwrap_or_else(|| panic!("{bug:?} is never seen"));
+        let found = logged(Some(bug));
+        assert_eq!(found.verdict, Verdict::Violated, "{bug:?}");
         assert!(found.mutations.contains(&mutation), "{found:?}");
     }
 }
