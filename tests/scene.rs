@@ -112,6 +112,27 @@ fn small_cards_keep_their_words_and_the_displaced_value() {
 }
 
 #[test]
+fn a_long_ballot_shortens_its_label_and_stays_whole() {
+    let mut scenario = built_in("late-proposer").unwrap();
+    for spec in scenario
+        .setup
+        .processes
+        .iter_mut()
+        .filter(|it| it.roles.proposer)
+    {
+        spec.name = format!("{}17", spec.name).into();
+    }
+    let mut run = Run::new(Arc::new(scenario)).unwrap();
+    run.run_until(Millis(5_000));
+    let says = texts(&scene(&run, (680.0, 340.0)), "says");
+    assert_eq!(
+        says.iter().filter(|it| *it == "1.Q17").count(),
+        3,
+        "{says:?}"
+    );
+}
+
+#[test]
 fn a_phone_shows_an_adopted_value_in_full() {
     let run = played("highest-ballot-wins", 60_000);
     let says = texts(&scene(&run, (390.0, 470.0)), "says");

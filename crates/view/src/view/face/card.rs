@@ -158,11 +158,16 @@ fn fitting_label(name: &str, room: f64) -> String {
     let room = room
         .max(width("promised", LABEL))
         .max(width("proposes", LABEL));
-    let mut shorter = (2..=name.chars().count())
+    shortened_label(name, 2, room)
+}
+
+/// As much of a name as has room, but at least so many characters.
+fn shortened_label(name: &str, least: usize, room: f64) -> String {
+    let mut shorter = (least..=name.chars().count())
         .rev()
         .map(|length| shorten(name, length));
     let fitting = shorter.find(|text| width(text, LABEL) <= room);
-    fitting.unwrap_or_else(|| shorten(name, 2))
+    fitting.unwrap_or_else(|| shorten(name, least))
 }
 
 /// So many slots below each other.
@@ -341,7 +346,13 @@ impl Writer {
             );
         }
         // A long name leaves room for a few letters of the value.
-        let name = fitting_label(&field.name, 2.0 * reach - 48.0);
+        let mut name = fitting_label(&field.name, 2.0 * reach - 48.0);
+        // A cut ballot would read as another ballot, so its name is cut instead.
+        if let Some(text @ Phrase(tokens)) = field.texts.last()
+            && matches!(tokens[..], [Token::Ballot(..)])
+        {
+            name = shortened_label(&name, 4, 2.0 * reach - BETWEEN - phrase_width(text, size));
+        }
         let label = width(&name, LABEL) + BETWEEN;
         let says = self.value(field, 2.0 * reach - if requires_name { label } else { 0.0 });
         if requires_name || label + phrase_width(&says, size) <= 2.0 * reach {
