@@ -87,7 +87,7 @@ pub use keyframes::KeyframePolicy;
 pub use link::{LINK_LIMIT, LINK_PROCESSES};
 pub use log::{Events, EventsIter};
 pub use position::Position;
-pub use run::{GivenCommand, JoinError, Run};
+pub use run::{GivenCommand, JoinError, Run, is_fault};
 pub use session::Session;
 #[doc(hidden)]
 pub use stops::{Caption, Stops};

@@ -30,6 +30,7 @@ use super::stops::Stops;
 use super::undone::Undone;
 
 pub use join::JoinError;
+pub use key_events::is_fault;
 pub use repeat::GivenCommand;
 
 /// One run: what it started from, every future that it has had, and the moment that is shown.

@@ -43,7 +43,7 @@ const GAP: f64 = 8.0;
 pub const NARROW: f64 = 640.0;
 /// There, proposers, acceptors and learners stand below each other even if the stage is less high than
 /// wide by this: three cards are too wide to stand beside each other.
-const UPRIGHT: f64 = 0.7;
+pub(crate) const UPRIGHT: f64 = 0.7;
 /// Room above and below for outlines around quorums, for what is written at them, and for what a proposer is
 /// still going to do.
 const OUTLINES: f64 = 26.0;

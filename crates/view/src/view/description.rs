@@ -165,7 +165,7 @@ pub trait Described: Protocol {
         Vec::new()
     }
 
-    /// Builds the table that an export shows with its stage.
+    /// Builds the table of ballots or slots that goes with the stage.
     fn tabulator(_: &Setup) -> Option<Box<dyn Tabulator<Self>>> {
         None
     }

@@ -108,9 +108,13 @@ impl<'a> Floor<'a> {
 
     /// The areas of the processes and of all text.
     pub(crate) fn taken(&self) -> Vec<Area> {
-        let nodes = self.figures.iter().map(|&figure| Area::around(figure));
-        nodes.chain(self.written.iter().copied()).collect()
+        taken(self.figures, &self.written)
     }
+}
+
+pub(super) fn taken(figures: &[(Point, Shape)], written: &[Area]) -> Vec<Area> {
+    let nodes = figures.iter().map(|&figure| Area::around(figure));
+    nodes.chain(written.iter().copied()).collect()
 }
 
 /// The first two lines below a process. It seldom has more.

@@ -19,7 +19,7 @@ pub struct Profile {
     pub example: &'static str,
     /// How processes are arranged until the user moves them.
     pub arrangement: Arrangement,
-    /// Whether the page shows a table beside the stage.
+    /// Whether the page shows the replicated log and its clients beside the stage.
     pub has_panel: bool,
     /// The kinds of process that the user can add.
     pub palette: &'static [(Roles, &'static str)],

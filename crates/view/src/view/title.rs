@@ -1,6 +1,7 @@
-//! The title of the document: what is shown, so that tabs, bookmarks and links tell each other apart.
+//! What names a run: the title of the document, its branch, and its changed rules.
 
 use crate::history::{Branch, Session};
+use crate::simulation::Setup;
 
 /// Says what a branch is called: as its reader has named it, or by its number.
 pub fn of_branch(branch: &Branch) -> String {
@@ -44,4 +45,21 @@ mod tests {
         let session = Session::new(own.into()).unwrap();
         assert_eq!(title(&session), "Your own cluster – Paxos Playground");
     }
+}
+
+/// A heading and a list of the safe variants, or else the broken rules, that a cluster has.
+#[doc(hidden)]
+pub fn changed_rules(setup: &Setup, are_variants: bool) -> Option<(String, String)> {
+    let rules = setup.rules();
+    let rules = rules
+        .iter()
+        .filter(|rule| rule.is_variant() == are_variants);
+    let labels = Vec::from_iter(rules.map(|rule| rule.label()));
+    let heading = if are_variants {
+        "Safe variant"
+    } else {
+        "Broken rule"
+    };
+    let plural = if labels.len() > 1 { "s" } else { "" };
+    (!labels.is_empty()).then(|| (format!("{heading}{plural}"), labels.join("; ")))
 }

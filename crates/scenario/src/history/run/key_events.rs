@@ -62,6 +62,12 @@ pub(super) fn importance<P: Protocol>(fact: &Fact<P>) -> Option<Importance> {
     })
 }
 
+/// Whether an event is a fault or its repair.
+#[doc(hidden)]
+pub fn is_fault<P: Protocol>(fact: &Fact<P>) -> bool {
+    importance(fact) == Some(Importance::Fault)
+}
+
 /// An event as a caption. Unlike a row of the event list, it ends with a period.
 pub(super) fn sentence<P: Protocol>(names: &Names<P>, fact: &Fact<P>) -> String {
     let text = match fact {

@@ -7,6 +7,7 @@ use crate::history::Run;
 use crate::protocol::Tally;
 use crate::simulation::{Cluster, Obstacle, Phrase, Token};
 use crate::view::log_status::{chosen_slots, leadership, minorities, upcoming_change};
+use crate::view::title::changed_rules;
 
 use crate::app::browser::focus::focus_soon;
 use crate::app::look::Look;
@@ -161,20 +162,14 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// Says which rules are broken or varied, for as long as they are.
 pub fn rules_off(page: &Page) -> Html {
-    let rules = page.scenario().setup.rules();
-    let list = |what: &str, is_variant: bool| {
-        let rules = rules.iter().filter(|rule| rule.is_variant() == is_variant);
-        let labels: Vec<_> = rules.map(|rule| rule.label()).collect();
-        let plural = if labels.len() > 1 { "s" } else { "" };
-        html! {
-            if !labels.is_empty() {
-                <span class={if is_variant { "fine" } else { "wrong" }}><b>{ what }{ plural }{ ": " }</b>{ labels.join("; ") }{ ". " }</span>
-            }
-        }
+    let setup = &page.scenario().setup;
+    let list = |class: &'static str, are_variants: bool| {
+        let (heading, labels) = changed_rules(setup, are_variants)?;
+        Some(html! { <span {class}><b>{ heading }{ ": " }</b>{ labels }{ ". " }</span> })
     };
     html! {
-        if !rules.is_empty() {
-            <p class="rules-off">{ list("Broken rule", false) }{ list("Safe variant", true) }</p>
+        if !setup.rules().is_empty() {
+            <p class="rules-off">{ list("wrong", false) }{ list("fine", true) }</p>
         }
     }
 }

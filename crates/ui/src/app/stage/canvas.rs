@@ -93,9 +93,8 @@ pub fn use_layers(
             { for [Layer::Tags, Layer::Words].map(group) }
         </>
     };
-    let nodes = placement.figures.iter().map(|&figure| Area::around(figure));
     let around = Surroundings {
-        taken: nodes.chain(scene.written.iter().copied()).collect(),
+        taken: scene.taken(placement),
         size: (placement.frame.width, placement.frame.height),
         rings: scene.timers.clone(),
         retries: motion.retries.iter().map(|&(_, due)| due).collect(),

@@ -8,6 +8,7 @@ use crate::view::letters::{bold_width, fitting, width};
 use crate::view::profile::Symbol;
 use crate::view::style::Outline;
 use crate::view::table::Tone;
+use crate::view::title::changed_rules;
 
 /// The heights of a legend and of the status line.
 pub const LEGEND: f64 = 20.0;
@@ -85,15 +86,8 @@ pub fn messages(symbols: &[(Symbol, &'static str)], at: Point) -> Element {
 
 /// Names the rules that are broken, if any are.
 pub fn broken_rules(setup: &Setup) -> Option<String> {
-    let rules = setup.rules();
-    let labels = Vec::from_iter(
-        rules
-            .iter()
-            .filter(|rule| !rule.is_variant())
-            .map(|rule| rule.label()),
-    );
-    let plural = if labels.len() > 1 { "s" } else { "" };
-    (!labels.is_empty()).then(|| format!("Broken rule{plural}: {}.", labels.join("; ")))
+    let (heading, labels) = changed_rules(setup, false)?;
+    Some(format!("{heading}: {labels}."))
 }
 
 /// A line in red around its center, at most this wide.

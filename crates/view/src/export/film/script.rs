@@ -5,10 +5,9 @@ use std::sync::Arc;
 use crate::base::shorten;
 use crate::export::format::ExportError;
 use crate::export::names::put;
-use crate::history::{Caption, Run, Stops};
+use crate::history::{Caption, Run, Stops, is_fault};
 use crate::protocol::Any;
 use crate::scenario::{Played, ScenarioError, When, reading};
-use crate::simulation::Fact;
 use crate::view::commentary::commentary;
 use crate::view::description::Described;
 
@@ -135,16 +134,6 @@ impl<P: Described> Script<P> {
         let first = self.stops.story.beats.first();
         first.is_some_and(|beat| beat.steps == self.stops.start.unwrap_or_default().steps)
     }
-}
-
-fn is_fault<P: Described>(fact: &Fact<P>) -> bool {
-    matches!(
-        fact,
-        Fact::Crashed { .. }
-            | Fact::Restarted { .. }
-            | Fact::Partitioned { .. }
-            | Fact::Healed { .. }
-    )
 }
 
 fn check_length(format: &'static str, events: usize) -> Result<(), ExportError> {

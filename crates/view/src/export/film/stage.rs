@@ -8,7 +8,7 @@ use crate::history::Run;
 use crate::scenario::{About, Scenario};
 use crate::simulation::{Cluster, Envelope, LossReason, Roles};
 use crate::view::area::Area;
-use crate::view::cards::Form;
+use crate::view::cards::{Form, UPRIGHT};
 use crate::view::description::{Described, Moment, Tabulator};
 use crate::view::element::Element;
 use crate::view::flights::Flight;
@@ -66,8 +66,6 @@ impl Size {
 
 /// The least width of a stage beside a table.
 const NARROWEST: f64 = 360.0;
-/// A stage that is at most this much wider than high stands upright.
-const UPRIGHT: f64 = 1.4;
 /// The height of a stage above a table, without and with a row of learners.
 const STACKED: (f64, f64) = (300.0, 380.0);
 
@@ -147,7 +145,8 @@ impl<'a, P: Described> Stage<'a, P> {
                 let rest = width - table::width_for(&scenario.setup, tabulator.columns());
                 stage = Frame::new(rest.max(NARROWEST), stage.height);
                 if cuts_names(run, stage) {
-                    stage = Frame::new((UPRIGHT * stage.height).floor(), stage.height);
+                    // An upright stage has taller cards.
+                    stage = Frame::new((stage.height / UPRIGHT).ceil() - 1.0, stage.height);
                 }
                 Point {
                     x: stage.width,
@@ -279,15 +278,8 @@ impl<'a, P: Described> Stage<'a, P> {
 
     /// The areas that labels must not cover.
     pub fn taken(&self) -> Vec<Area> {
-        let Some((layout, scene)) = &self.shown else {
-            return Vec::new();
-        };
-        let nodes = layout
-            .placement(&[])
-            .figures
-            .iter()
-            .map(|&it| Area::around(it));
-        nodes.chain(scene.written.iter().copied()).collect()
+        let taken = |(layout, scene): &(Layout, Scene)| scene.taken(layout.placement(&[]));
+        self.shown.as_ref().map(taken).unwrap_or_default()
     }
 
     /// Outlines the processes and the resting messages that a caption is about, unless a quorum's outline does.

@@ -13,7 +13,7 @@ use crate::view::description::{Described, Moment, Placement};
 use crate::view::element::Element;
 use crate::view::face::round::TIMER_GAP;
 use crate::view::flights::layout::{Flight, lay_out};
-use crate::view::floor::Floor;
+use crate::view::floor::{Floor, taken};
 use crate::view::frame::Frame;
 use crate::view::hues::Hues;
 use crate::view::node::{Countdown, Node};
@@ -86,6 +86,11 @@ pub struct Scene {
 }
 
 impl Scene {
+    /// The areas of the processes and of all text, which labels must not cover.
+    pub fn taken(&self, placement: Placement) -> Vec<Area> {
+        taken(placement.figures, &self.written)
+    }
+
     /// Lays out the first `most` messages. While time passes, only held ones get a place to rest.
     pub fn flights<P: Described>(
         &self,
