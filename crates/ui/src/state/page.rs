@@ -31,6 +31,8 @@ pub struct Page {
     pub session: Rc<RefCell<Session>>,
     /// Grows with every change of anything here, also of what the session holds.
     pub revision: u32,
+    /// Counts the actions that did not come from the clock.
+    pub user_actions: u32,
     /// Grows with every action that may have changed the session.
     pub edits: u32,
     /// Which screen is shown.
@@ -132,6 +134,7 @@ impl Page {
         let mut page = Self {
             session: Rc::new(RefCell::new(session)),
             revision: 0,
+            user_actions: 0,
             edits: 0,
             screen: Screen::Build,
             dialog: None,

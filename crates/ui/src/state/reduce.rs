@@ -39,6 +39,7 @@ impl Page {
         }
         // Before time catches up, since what has passed by itself is to be told too.
         let (before, by_clock) = (page.moment(), action.is_by_clock());
+        page.user_actions += u32::from(!by_clock);
         // What the clock has shown to pass has passed, before anything else is done.
         page.catch_up();
         // Before anything is done: after that the number may be another message's.

@@ -56,9 +56,9 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
         }
         return Some(("Your experiment".into(), visible(&text)));
     }
-    if let Some(text) = page
-        .commentary(run)
-        .filter(|_| has_commentary && !beats.is_empty())
+    if has_commentary
+        && !beats.is_empty()
+        && let Some(text) = page.commentary(run)
     {
         return Some((String::new(), visible(&text)));
     }

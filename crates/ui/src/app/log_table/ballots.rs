@@ -1,6 +1,7 @@
 //! The ballot table. Pointing at a cell highlights its message, and clicking goes to its moment.
 
 use std::iter::successors;
+use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -9,12 +10,11 @@ use yew::prelude::*;
 use super::grid::{self, Grid};
 use crate::app::browser::dom::closest;
 use crate::app::look::Look;
-use crate::app::state::{Action, Dispatch, Page, TimeAction};
+use crate::app::state::{Action, Dispatch, TimeAction};
 use crate::base::shorten_name;
 use crate::history::Run;
 use crate::protocol::Any;
 use crate::simulation::{Envelope, Fact};
-use crate::view::address::Controls;
 use crate::view::description::{Described, Moment, Tabulator};
 use crate::view::event_reader::EventReader;
 use crate::view::frame::Frame;
@@ -60,11 +60,12 @@ pub(super) fn reply(run: &Run, event: usize) -> Option<Envelope> {
     sent.min_by_key(|it| !is_to_proposer(it)).cloned()
 }
 
-/// Draws the table. `onpoint` hears the event of the cell that has the pointer or the focus.
+/// Draws the table. If it `is_active`, its cells are buttons, and `onpoint` hears the event of the one that has the
+/// pointer or the focus.
 pub(super) fn ballots(
-    page: &Page,
     run: &Run,
     table: &Table,
+    is_active: bool,
     dispatch: &Dispatch,
     onpoint: &Callback<Option<usize>>,
 ) -> Html {
@@ -76,18 +77,14 @@ pub(super) fn ballots(
         .iter()
         .flat_map(|row| &row.cells)
         .find_map(|cell| cell.event);
-    let is_active = !page.teaching.presents && page.embed != Some(Controls::None);
+    let ballot = |it: &Column| (it.key, tone(it), it.title.to_string());
+    let columns: Rc<[_]> = table.columns.iter().map(ballot).collect();
     let row = |row: &Row| {
-        let cell = |(it, column): (&Cell, &Column)| {
-            let says = describe(&setup.spec(row.id).shown(), it, column, table);
-            html! { <td key={column.key} class={tone(column)}>{ entry(it, says, is_active.then_some(it.event == first)) }</td> }
-        };
-        grid::row(
-            shorten_name(&setup.spec(row.id).name, 16),
-            row.is_up,
-            Classes::new(),
-            row.cells.iter().zip(&table.columns).map(cell).collect(),
-        )
+        let spec = setup.spec(row.id);
+        html! {
+            <AcceptorRow name={shorten_name(&spec.name, 16)} full_name={spec.shown()} row={row.clone()} columns={columns.clone()}
+                source={table.source.clone()} tab_stop={is_active.then_some(first)} />
+        }
     };
     let summary = |column: &Column| html! { <td class={tone(column)}>{ &column.summary }</td> };
     let sample = |class, means: &str| html! { <span><i {class} />{ means }</span> };
@@ -126,6 +123,37 @@ pub(super) fn ballots(
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct AcceptorRowProps {
+    name: String,
+    full_name: String,
+    row: Row,
+    /// The key, class and title of each column.
+    columns: Rc<[(usize, Option<&'static str>, String)]>,
+    source: Option<String>,
+    /// The event of the cell that Tab reaches, if cells are buttons.
+    tab_stop: Option<Option<usize>>,
+}
+
+/// A row is a component because a promise or a vote changes only one, and Yew skips the others.
+#[component]
+fn AcceptorRow(props: &AcceptorRowProps) -> Html {
+    let cell = |(it, &(key, class, ref ballot)): (
+        &Cell,
+        &(usize, Option<&'static str>, String),
+    )| {
+        let says = describe(&props.full_name, it, ballot, props.source.as_deref());
+        html! { <td {key} {class}>{ entry(it, says, props.tab_stop.map(|stop| it.event == stop)) }</td> }
+    };
+    let cells = props.row.cells.iter().zip(&*props.columns).map(cell);
+    grid::row(
+        props.name.clone(),
+        props.row.is_up,
+        Classes::new(),
+        cells.collect(),
+    )
+}
+
 fn head(look: &Look, column: &Column) -> Html {
     html! {
         <th scope="col" class={tone(column)}>
@@ -156,14 +184,14 @@ fn mark_class(mark: Mark) -> &'static str {
     }
 }
 
-fn describe(acceptor: &str, cell: &Cell, column: &Column, table: &Table) -> String {
-    let (ballot, value) = (&column.title, &cell.text);
+fn describe(acceptor: &str, cell: &Cell, ballot: &str, source: Option<&str>) -> String {
+    let value = &cell.text;
     let mut says = match cell.mark {
         Mark::Ring => format!("{acceptor} promised {ballot}"),
         Mark::Filled => format!("{acceptor} voted for {value} in {ballot}"),
         _ => format!("{acceptor} voted for {value} in {ballot}, an earlier vote"),
     };
-    if let Some(fate) = table.source.as_ref().filter(|_| cell.is_source) {
+    if let Some(fate) = source.filter(|_| cell.is_source) {
         says += &format!(", {fate}");
     }
     says

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::view::address::Controls;
 use crate::view::lecture::magnification;
 use crate::view::ledger::Ledger;
 
@@ -9,11 +10,12 @@ use super::ballots::{Ballots, ballots, reply};
 use super::clients::{timeline, verdict};
 use super::table::{Room, table};
 use crate::app::browser::dom::window_size;
-use crate::app::browser::identity::ByAddress;
+use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
 use crate::app::playback::painter::Painter;
 use crate::app::stage::{Stage, StageProps};
 use crate::app::state::{Dispatch, Page};
+use crate::app::widgets::cached::cached;
 
 /// On a narrower stage the log is below the canvas.
 const SIDE_BY_SIDE: f64 = 560.0;
@@ -98,6 +100,11 @@ fn BallotStage(props: &StageProps) -> Html {
         }
     });
     let onpoint = Callback::from(move |event| pointed.set(event));
+    let is_active = !page.teaching.presents && page.embed != Some(Controls::None);
+    let inputs = (table, ByScenario(run.scenario().clone()), is_active);
+    let drawn = use_memo(inputs, |(table, ..)| {
+        html! { if let Some(table) = table { { ballots(run, table, is_active, dispatch, &onpoint) } } }
+    });
     // The table has every vote, which no single process knows.
     let viewer = page
         .seen_as(run)
@@ -113,9 +120,9 @@ fn BallotStage(props: &StageProps) -> Html {
     html! {
         <div {class} ref={place}>
             <div class="canvas"><Stage {recalled} ..props.clone() /></div>
-            if let Some(table) = table {
+            if is_shown {
                 <div class={classes!("ledger", viewer.is_some().then_some("unknown"))}>
-                    <div class="sheets">{ ballots(page, run, &table, dispatch, &onpoint) }</div>
+                    <div class="sheets">{ cached(drawn) }</div>
                     if let Some(viewer) = viewer { <p>{ format!("{viewer} cannot see this table of all votes.") }</p> }
                 </div>
             }

@@ -51,6 +51,7 @@ impl Panel {
 }
 
 /// The panel that is open, and the button that opened it.
+#[derive(Clone)]
 pub struct OpenPanel {
     panel: UseStateHandle<Option<Panel>>,
     opener: std::rc::Rc<std::cell::RefCell<Option<HtmlElement>>>,

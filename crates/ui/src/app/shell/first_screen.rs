@@ -106,8 +106,8 @@ pub fn use_front(seen: bool, dispatch: &Dispatch) -> Html {
         show_front(seen);
         show_progress();
     });
-    let place = find::<Element>("#front .live").filter(|_| seen && *is_touched);
-    place.map_or_else(Html::default, |place| {
+    let place = (seen && *is_touched).then(|| find::<Element>("#front .live"));
+    place.flatten().map_or_else(Html::default, |place| {
         create_portal(html! { <Demo /> }, place)
     })
 }

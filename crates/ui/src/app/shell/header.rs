@@ -24,6 +24,23 @@ use crate::app::widgets::buttons::press;
 use crate::app::widgets::dialog::open;
 use crate::app::widgets::menu::Menu;
 
+#[derive(Properties)]
+struct HeaderProps {
+    page: Page,
+    dispatch: Dispatch,
+    panel: OpenPanel,
+    theme: Option<&'static str>,
+    svg: NodeRef,
+    /// All that can change the header. Its many buttons are not rendered again for each event of a playing run.
+    inputs: (Option<u32>, u32, Option<Panel>, [bool; 3]),
+}
+
+impl PartialEq for HeaderProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.inputs == other.inputs
+    }
+}
+
 /// The header.
 pub fn header(
     page: &Page,
@@ -32,6 +49,27 @@ pub fn header(
     theme: Option<&'static str>,
     svg: &NodeRef,
 ) -> Html {
+    let is_playing = page.time.mode.is_playing() && page.dialog.is_none();
+    let has_chaos = page.has_chaos(page.session.borrow().run());
+    let inputs = (
+        (!is_playing).then_some(page.revision),
+        page.user_actions,
+        panel.get(),
+        [page.shows_ballots(), page.is_in_hand(), has_chaos],
+    );
+    html! { <Header page={page.clone()} dispatch={dispatch.clone()} panel={panel.clone()} {theme} svg={svg.clone()} {inputs} /> }
+}
+
+#[component]
+fn Header(props: &HeaderProps) -> Html {
+    let HeaderProps {
+        page,
+        dispatch,
+        panel,
+        svg,
+        ..
+    } = props;
+    let theme = props.theme;
     let session = page.session.borrow();
     let scenario = session.run().scenario();
     let to = |screen: Screen| {
