@@ -22,6 +22,23 @@ pub fn title(session: &Session) -> String {
     format!("{name}{run} – Paxos Playground")
 }
 
+/// A heading and a list of the safe variants, or else the broken rules, that a cluster has.
+#[doc(hidden)]
+pub fn changed_rules(setup: &Setup, are_variants: bool) -> Option<(String, String)> {
+    let rules = setup.rules();
+    let rules = rules
+        .iter()
+        .filter(|rule| rule.is_variant() == are_variants);
+    let labels = Vec::from_iter(rules.map(|rule| rule.label()));
+    let heading = if are_variants {
+        "Safe variant"
+    } else {
+        "Broken rule"
+    };
+    let plural = if labels.len() > 1 { "s" } else { "" };
+    (!labels.is_empty()).then(|| (format!("{heading}{plural}"), labels.join("; ")))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -45,21 +62,4 @@ mod tests {
         let session = Session::new(own.into()).unwrap();
         assert_eq!(title(&session), "Your own cluster – Paxos Playground");
     }
-}
-
-/// A heading and a list of the safe variants, or else the broken rules, that a cluster has.
-#[doc(hidden)]
-pub fn changed_rules(setup: &Setup, are_variants: bool) -> Option<(String, String)> {
-    let rules = setup.rules();
-    let rules = rules
-        .iter()
-        .filter(|rule| rule.is_variant() == are_variants);
-    let labels = Vec::from_iter(rules.map(|rule| rule.label()));
-    let heading = if are_variants {
-        "Safe variant"
-    } else {
-        "Broken rule"
-    };
-    let plural = if labels.len() > 1 { "s" } else { "" };
-    (!labels.is_empty()).then(|| (format!("{heading}{plural}"), labels.join("; ")))
 }
