@@ -1,6 +1,6 @@
 //! The ballot table: what each acceptor did in each ballot, including the earlier votes that it no longer stores.
 
-use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, phrase};
+use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, phrase, shorten};
 use crate::protocol::{Any, Invariant, StepSummary};
 use crate::simulation::{Cluster, Event, Fact, Names};
 use crate::view::description::{Moment, Tabulator};
@@ -12,6 +12,9 @@ const LEGEND: [(Mark, &str); 3] = [
     (Mark::Filled, "voted"),
     (Mark::Pale, "earlier vote"),
 ];
+
+/// Values that share this many letters at their start could look alike in a cell.
+const SHARED: usize = 5;
 
 /// One use of a ballot. With a broken rule, a ballot can be used twice.
 struct Attempt {
@@ -254,7 +257,35 @@ impl Tabulator<Any> for Ballots {
     }
 }
 
-fn column(Moment { cluster, names, .. }: &Moment<Any>, key: usize, attempt: &Attempt) -> Column {
+/// A value without the beginning that it shares with another, since a narrow cell cuts the end off.
+fn distinct_text(Moment { cluster, names, .. }: &Moment<Any>, value: Value) -> String {
+    let (values, index) = (cluster.values(), value.0 as usize);
+    let others = values.iter().filter(|it| Some(*it) != values.get(index));
+    values
+        .get(index)
+        .and_then(|text| distinct_end(text, others.map(|it| &**it)))
+        .unwrap_or_else(|| names.value_text(value))
+}
+
+fn distinct_end<'a>(text: &str, others: impl Iterator<Item = &'a str>) -> Option<String> {
+    let shared = |other: &str| {
+        let pairs = text.chars().zip(other.chars());
+        pairs.take_while(|(a, b)| a == b).count()
+    };
+    let (letters, shared) = (Vec::from_iter(text.chars()), others.map(shared).max()?);
+    if shared < SHARED || letters.len() <= SHARED + 2 {
+        return None;
+    }
+    // The text resumes at the start of the word that differs, if that is near.
+    let near = shared + 1 - SHARED..shared.min(letters.len() - 1);
+    let gap = near.rev().find(|&it| !letters[it].is_alphanumeric());
+    let start = gap.map_or(shared - 2, |it| it + 1);
+    let end = String::from_iter(&letters[start..]);
+    Some(format!("…{}", shorten(&end, 16)))
+}
+
+fn column(moment: &Moment<Any>, key: usize, attempt: &Attempt) -> Column {
+    let Moment { cluster, names, .. } = moment;
     let (tone, quorums) = (attempt.tone(cluster), cluster.quorums());
     let value = attempt.proposal.unwrap_or(attempt.own_value);
     let summary = match tone {
@@ -272,8 +303,8 @@ fn column(Moment { cluster, names, .. }: &Moment<Any>, key: usize, attempt: &Att
     Column {
         key,
         title: phrase![names.ballot(attempt.ballot)],
-        value: Some(names.value_text(value)),
-        displaced: (value != attempt.own_value).then(|| names.value_text(attempt.own_value)),
+        value: Some(distinct_text(moment, value)),
+        displaced: (value != attempt.own_value).then(|| distinct_text(moment, attempt.own_value)),
         summary,
         tone,
     }
@@ -292,7 +323,7 @@ fn cell(moment: &Moment<Any>, attempt: &Attempt, id: ProcessId, stored: Option<V
             None => Mark::Blank,
         },
         hue: Some(Hues(moment.setup).of(attempt.ballot.proposer)),
-        text: vote.map_or(String::new(), |it| moment.names.value_text(it.value)),
+        text: vote.map_or(String::new(), |it| distinct_text(moment, it.value)),
         ..Cell::default()
     }
 }
@@ -374,6 +405,22 @@ mod tests {
                 "highest reported to 1.Q, ignored"
             ]
         );
+    }
+
+    #[test]
+    fn values_that_begin_alike_show_where_they_differ() {
+        for (text, other, shown) in [
+            ("Lisbon in May", "Lisbon in June", Some("…May")),
+            ("release-2026-10", "release-2026-11", Some("…10")),
+            ("configurationA", "configurationB", Some("…onA")),
+            ("Lisbon in May", "Lisbon in May too", Some("…May")),
+            ("Lisbon in May too", "Lisbon in May", Some("…May too")),
+            ("größer als drei", "größer als vier", Some("…drei")),
+            ("value 1", "value 2", None),
+            ("pizza with ham", "pasta with ham", None),
+        ] {
+            assert_eq!(distinct_end(text, [other].into_iter()).as_deref(), shown);
+        }
     }
 
     #[test]
