@@ -98,7 +98,7 @@ impl<P: Described> Script<P> {
                 let is_long = self.run.narration().is_some() && new.len() > LONG;
                 let caption = [String::new(), new];
                 let wait = if is_long {
-                    reading(&caption).as_millis() as u32 / 2
+                    reading(&caption).as_millis() as u32 * 3 / 4
                 } else {
                     0
                 };
