@@ -31,7 +31,8 @@ fn declares_handler(text: &str) -> bool {
         let name = &rest[..rest.len() - after.len()];
         let message = name.strip_prefix("receive");
         let receives = message.is_some_and(|it| !it.starts_with(char::is_lowercase));
-        (name == "propose" || receives) && after.trim_start().starts_with(['(', '='])
+        (name == "propose" || name == "request" || receives)
+            && after.trim_start().starts_with(['(', '='])
     };
     ["function ", "const ", "let ", "var "]
         .into_iter()

@@ -15,7 +15,8 @@ use crate::protocol::multi::{Request, Store};
 use crate::simulation::Cluster;
 
 pub use answer::Answer;
-use order::Operation;
+#[doc(hidden)]
+pub use order::{Operation, check as check_operations};
 pub use verdict::Linearizability;
 
 /// What clients asked for and were told, in the order in which they began to ask. The answered commands that were

@@ -20,18 +20,19 @@ const STATE_COST: usize = 16;
 
 /// A command as its client saw it.
 #[derive(Clone, Debug)]
-pub(super) struct Operation {
+pub struct Operation {
     /// Those of one session never overlap.
-    pub(super) session: usize,
-    pub(super) request: Request,
+    pub session: usize,
+    /// The command.
+    pub request: Request,
     /// When the client asked.
-    pub(super) asked: u32,
+    pub asked: u32,
     /// When it had which answer.
-    pub(super) answered: Option<(u32, Answer)>,
+    pub answered: Option<(u32, Answer)>,
     /// Its place in the history.
-    pub(super) place: usize,
+    pub place: usize,
     /// Its position in the log, if a replica has executed it.
-    pub(super) rank: Option<u32>,
+    pub rank: Option<u32>,
 }
 
 impl Operation {
@@ -47,7 +48,7 @@ impl Operation {
 }
 
 /// The verdict and, for a violation, the place of the earliest answer that is known to have no explanation.
-pub(super) fn check(operations: &[Operation]) -> (Linearizability, Option<usize>) {
+pub fn check(operations: &[Operation]) -> (Linearizability, Option<usize>) {
     let has_result = |its: &Operation| matches!(its.answered, Some((_, Answer::Number(_))));
     if !operations.iter().any(has_result) {
         return (Unchecked, None);

@@ -108,6 +108,26 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         None
     }
 
+    /// Tells a node the time before one of its handlers runs. Manual delivery has no time.
+    #[doc(hidden)]
+    fn set_time(_: &mut Self::Node, _: &Self::Observer, _now: Option<u64>) {}
+
+    /// Whether a node has a timer of its own, which the `timeout` command fires in manual delivery.
+    #[doc(hidden)]
+    fn has_timer(_: &Self::Node) -> bool {
+        false
+    }
+
+    /// The replies of a step to clients. Only the observer knows which client has sent a command.
+    #[doc(hidden)]
+    fn replies(
+        _: &Self::Config,
+        _: &Self::Observer,
+        _: &Self::Step,
+    ) -> Vec<(ProcessId, Self::Message)> {
+        Vec::new()
+    }
+
     /// Whether a process's messages to itself bypass the network.
     #[doc(hidden)]
     fn has_loopback() -> bool {

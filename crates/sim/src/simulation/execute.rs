@@ -31,6 +31,11 @@ impl<P: Protocol> Cluster<P> {
                 self.proposer_up(process)?;
                 require(!is_blank(value), Refusal::EmptyValue)
             }
+            Command::Timeout { process }
+                if self.network.hand && P::has_timer(&self.known(process)?.node) =>
+            {
+                Ok(())
+            }
             Command::Timeout { process } => {
                 let unfinished = P::unfinished(&self.proposer_up(process)?.node);
                 require(unfinished.is_some(), Refusal::NothingToRetry)
@@ -132,6 +137,11 @@ impl<P: Protocol> Cluster<P> {
                 let stored = machine.stored.clone();
                 self.record(events, Fact::Restarted { process, stored });
                 let node = &mut self.processes[usize::from(process.0)].node;
+                P::set_time(
+                    node,
+                    &self.observer,
+                    (!self.network.hand).then_some(self.now.0),
+                );
                 if let Some(step) = P::on_restart(&self.setup.protocol, node) {
                     self.did(process, step, events);
                 }

@@ -15,8 +15,10 @@ impl<P: Protocol> Cluster<P> {
 
     /// Lets a process read its clock before one of its handlers runs.
     pub(super) fn show_clock(&mut self, id: ProcessId) {
+        let process = &mut self.processes[usize::from(id.0)];
+        let now = (!self.network.hand).then_some(self.now.0);
+        P::set_time(&mut process.node, &self.observer, now);
         if self.setup.extensions.lease.is_some() {
-            let process = &mut self.processes[usize::from(id.0)];
             P::notify(
                 &self.setup.protocol,
                 &mut process.node,

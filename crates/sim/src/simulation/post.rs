@@ -24,9 +24,13 @@ impl<P: Protocol> Cluster<P> {
         // The observer sees the step before anybody is told of it: a value is chosen when the vote is cast,
         // not when its message arrives.
         let seen = self.observe(process, &step);
+        let replies = P::replies(&self.setup.protocol, &self.observer, &step);
         self.record(events, Fact::Step { process, step });
         // After the step, which is the reason for them.
         self.apply_effects(process, effects, false, events);
+        for (client, reply) in replies {
+            self.post(process, client, reply, events);
+        }
         self.note(seen, events);
         if let Some(message) = message {
             self.send(process, message, events);
