@@ -28,13 +28,26 @@ export async function startEngine(wasmModule, { harness, memory, interrupts }) {
   runtime.setInterruptHandler(() => ++polls > interrupts);
   const context = runtime.newContext();
   const answer = context.unwrapResult(context.evalCode(harness, 'harness.js'));
-  return request => {
-    polls = 0;
+  const ask = (/** @type {string} */ request) => {
     const argument = context.newString(request);
     const reply = context.unwrapResult(context.callFunction(answer, context.undefined, argument));
     const text = context.getString(reply);
     argument.dispose();
     reply.dispose();
     return text;
+  };
+  return request => {
+    polls = 0;
+    const reply = ask(request);
+    if (reply) return reply;
+    // A job fails only if the engine stops it. The others must not be left for the next step.
+    let stopped;
+    for (let result; (result = runtime.executePendingJobs()).error;) {
+      stopped = String(context.dump(result.error)?.message);
+      result.error.dispose();
+    }
+    const rest = ask('');
+    if (polls > interrupts || stopped) throw new Error(polls > interrupts ? 'interrupted' : stopped);
+    return rest;
   };
 }

@@ -1,17 +1,23 @@
 // @ts-check
-// Runs and checks programs in slices, on the thread that calls it.
+// Runs, tests and checks programs in slices, on the thread that calls it.
 
 import { loader, turn } from './loader.js';
 // @ts-expect-error: wasm-bindgen generates this file during the build.
-import init, { engineSetup, ProgramCheck, ProgramRun } from './paxos_program.js';
+import init, { engineSetup, ProgramCheck, ProgramRun, ProgramTest } from './paxos_program.js';
 import { startEngine } from './program-engine.js';
 
 /** How long a slice is, and how often a check reports its progress, in milliseconds. */
 const SLICE = 25;
 const REPORT = 100;
+/** How long a slice may take without a worker, and how often a worker says that it is not stuck. */
+const STUCK = 30_000;
+const PULSE = 500;
+
+/** A worker listens here, because it can be ended only from outside once a built-in function keeps its engine busy. */
+export const pulse = { onBeat() {} };
 
 /**
- * @typedef {{ kind: 'check' | 'run' | 'export', name: string, text: string, options: Record<string, any> }} Job
+ * @typedef {{ kind: 'check' | 'test' | 'run' | 'export', name: string, text: string, options: Record<string, any> }} Job
  * @typedef {{ isStopped(): boolean, onProgress(progress: object): void }} Caller
  */
 
@@ -35,24 +41,55 @@ const load = () => Promise.all([core.load(), engine.load()]);
 /** Starts the engine for the next program. An engine runs only one. */
 export const prepareEngine = () => nextEngine ??= load().then(() => startEngine(quickjs, JSON.parse(engineSetup())));
 
-export function takeEngine() {
+export async function takeEngine() {
   const taken = prepareEngine();
   nextEngine = undefined;
-  return taken;
+  const call = await taken;
+  let beaten = -Infinity;
+  return (/** @type {string} */ request) => {
+    const now = performance.now();
+    if (now - beaten > PULSE) {
+      beaten = now;
+      pulse.onBeat();
+    }
+    return call(request);
+  };
+}
+
+/** Node.js runs programs on the caller's thread, where only its `vm` can end a slice that is stuck. */
+const vm = /** @type {any} */ (globalThis).process?.getBuiltinModule?.('node:vm');
+const watched = vm && { script: new vm.Script('work()'), context: vm.createContext({}) };
+
+/**
+ * Runs a slice of a job.
+ * @template T
+ * @param {() => T} work
+ * @returns {T}
+ */
+function slice(work) {
+  if (!watched) return core.guarded(work);
+  try {
+    watched.context.work = work;
+    return core.guarded(() => watched.script.runInContext(watched.context, { timeout: STUCK, displayErrors: false }));
+  } catch (error) {
+    if (/** @type {any} */ (error)?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    throw Object.assign(new Error('one step of the program does not end, inside a built-in function. Use smaller numbers and texts'), { isStuck: true });
+  }
 }
 
 /**
+ * Advances a check or a test to its end.
  * @param {any} check
  * @param {Caller} caller
  * @param {number} begun
  */
-async function finishCheck(check, caller, begun) {
+async function finishSearch(check, caller, begun) {
   const seconds = () => (performance.now() - begun) / 1000;
   let states = 1_000, reported = -Infinity;
   for (;;) {
     if (caller.isStopped()) check.stop();
     const start = performance.now();
-    if (core.guarded(() => check.advance(states))) break;
+    if (slice(() => check.advance(states))) break;
     const now = performance.now();
     states = Math.max(100, Math.min(2 * states, Math.round(states * SLICE / Math.max(now - start, 1))));
     if (now - reported > REPORT) {
@@ -61,7 +98,7 @@ async function finishCheck(check, caller, begun) {
     }
     await turn();
   }
-  const [report, counterexample] = JSON.parse(core.guarded(() => check.result(seconds())));
+  const [report, counterexample] = JSON.parse(slice(() => check.result(seconds())));
   return { ...report, counterexample };
 }
 
@@ -71,14 +108,19 @@ async function finishCheck(check, caller, begun) {
  * @param {{ format?: string, url?: string }} options
  */
 async function finishRun(run, caller, { format, url }) {
+  /** @type {object[]} */
   const events = [];
-  let start = performance.now();
-  for (let step; (step = core.guarded(() => run.step())) !== undefined;) {
-    events.push(...JSON.parse(step));
-    if (performance.now() - start < SLICE) continue;
+  const advance = () => {
+    for (const start = performance.now(); performance.now() - start < SLICE;) {
+      const step = run.step();
+      if (step === undefined) return true;
+      events.push(...JSON.parse(step));
+    }
+    return false;
+  };
+  while (!slice(advance)) {
     await turn();
     if (caller.isStopped()) return undefined;
-    start = performance.now();
   }
   const end = JSON.parse(run.summary());
   if (format === undefined) return { events, end };
@@ -96,12 +138,15 @@ export async function perform({ kind, name, text, options }, caller) {
   await load();
   const begun = performance.now();
   const call = await takeEngine();
-  const work = core.guarded(() => kind === 'check'
-    ? new ProgramCheck(name, text, JSON.stringify(options), call)
-    : new ProgramRun(name, text, options.seed, options.maxEvents, call));
+  const Search = { check: ProgramCheck, test: ProgramTest, run: undefined, export: undefined }[kind];
+  let work = slice(() => Search ? new Search(name, text, JSON.stringify(options), call) : new ProgramRun(name, text, options.seed, options.maxEvents, call));
   try {
-    return await (kind === 'check' ? finishCheck(work, caller, begun) : finishRun(work, caller, options));
+    return await (Search ? finishSearch(work, caller, begun) : finishRun(work, caller, options));
+  } catch (error) {
+    // What was cut off in the middle of a call cannot be freed.
+    if (/** @type {any} */ (error)?.isStuck) work = undefined;
+    throw error;
   } finally {
-    if (!core.isBroken()) work.free();
+    if (!core.isBroken()) work?.free();
   }
 }

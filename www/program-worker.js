@@ -2,11 +2,12 @@
 // The worker that does one job for program.js.
 //
 // To it:    { job }, and later perhaps { stop: true }
-// From it:  any number of { progress }, and then { result } or { error: { message, line } }
+// From it:  any number of { progress } and of empty signs of life, and then { result } or { error: { message, line } }
 
-import { perform } from './program-jobs.js';
+import { perform, pulse } from './program-jobs.js';
 
 let isStopped = false;
+pulse.onBeat = () => postMessage({});
 
 addEventListener('message', ({ data }) => {
   if (data.stop) isStopped = true;

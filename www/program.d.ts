@@ -1,13 +1,13 @@
-// Types of program.js, which runs and checks your own algorithm. docs/programs.md says how to write one.
+// Types of program.js, which runs, tests and checks your own algorithm. docs/programs.md says how to write one.
 //
 // An error in a program rejects with an `Error` that has the program's `line`.
 
 import type { ExportFile, Scenario } from "./paxos_playground.js";
 
-export type ProgramProperty = "agreement" | "validity" | "exception" | "assertion" | "termination" | "progress";
+export type ProgramProperty = "agreement" | "validity" | "exception" | "assertion" | "termination" | "progress" | "linearizability";
 
 /** A scenario whose processes run a program. In its script, a message's `kind` is the name that `send` gets. */
-export interface ProgramScenario extends Pick<Scenario, "version" | "id" | "title" | "summary" | "seed" | "processes" | "network" | "until"> {
+export interface ProgramScenario extends Pick<Scenario, "version" | "id" | "title" | "summary" | "seed" | "processes" | "network" | "until" | "workload"> {
   /** The source code, or its lines. */
   program: string | string[];
   script?: { at: number; do: string; [field: string]: unknown }[];
@@ -20,22 +20,57 @@ export type Program = string | ProgramScenario;
 export interface ProgramOptions {
   /** What errors call the file. */
   name?: string;
-  /** Ends a check with what it has covered, and rejects a run or an export. */
+  /** Ends a check or a test with what it has covered, and rejects a run or an export. */
   signal?: AbortSignal;
 }
 
-export interface ProgramCheckOptions extends ProgramOptions {
+export interface ProgramTestOptions extends ProgramOptions {
+  /** For a program that uses `servers`; 3 by default. */
+  servers?: number;
   acceptors?: number;
   proposers?: number;
   learners?: number;
-  /** The calls of `propose` in all. By default, the check tries 2 and then 3. */
+  /** The calls of `propose`, or the distinct commands, in a run. By default, a check tries 2 and then 3, and a test varies them. */
   proposals?: number;
   crashes?: number;
-  /** By default, every property except `progress`. */
+  /** By default, every property except `progress`, which a test adds for a program with `request`. */
   property?: ProgramProperty | "all";
+  /** The steps of all random runs together; 500,000 by default. */
+  steps?: number;
+  seed?: number;
+}
+
+export interface ProgramCheckOptions extends ProgramTestOptions {
+  /** If false, a counterexample from a random run ends the check. */
+  shortest?: boolean;
   maxStates?: number;
   /** In MiB. */
   maxMemory?: number;
+}
+
+/** What the random runs have done, in all. */
+export interface ProgramActivity {
+  runs: number;
+  steps: number;
+  /** The runs in which a value was learned. */
+  learned: number;
+  commits: number;
+  replies: number;
+  /** How often another server than before was the first to commit a key or to answer a command. */
+  leaderChanges: number;
+  crashes: number;
+  /** The steps that reached an `assert`. */
+  assertions: number;
+  /** The runs that passed a test of termination, and of progress. */
+  terminations: number;
+  recoveries: number;
+}
+
+export interface ProgramTestProgress {
+  activity: ProgramActivity;
+  /** The property that is violated, as soon as one is. The result follows with a shorter counterexample. */
+  found: ProgramProperty | null;
+  seconds: number;
 }
 
 export interface ProgramProgress {
@@ -47,14 +82,43 @@ export interface ProgramProgress {
 }
 
 export interface ProgramStep {
-  action: "Propose" | "Deliver" | "Crash";
+  action: "Propose" | "Deliver" | "Crash" | "Timer" | "Request";
   process: string;
   from?: string;
   handler?: string;
   /** The handler's line. */
   line?: number;
+  /** Whether its message has arrived before. */
+  duplicate?: true;
   says: string;
   logs?: string[];
+}
+
+export interface ProgramTestResult {
+  /** A test is inconclusive if its runs achieve nothing, or if it is stopped. */
+  verdict: "passed" | "violated" | "inconclusive";
+  property: ProgramProperty | "all";
+  /** The properties that the runs have tested. */
+  properties: ProgramProperty[];
+  activity: ProgramActivity;
+  /** The same in words. */
+  says: string;
+  seed: number;
+  seconds: number;
+  /** The length of the counterexample. */
+  steps: number | null;
+  trace: ProgramStep[];
+  /** For `progress`, the first steps of the retries that fail. */
+  retries: ProgramStep[];
+  cause: string | null;
+  /** The trace as a scenario, for `runProgram` and `exportProgram`. */
+  counterexample: ProgramScenario | null;
+  limit: "stopped" | null;
+  /** Why the runs show nothing, or null. */
+  vacuous: string | null;
+  advice: string[];
+  /** `says` lists what the test leaves out. */
+  about: { program: string; scope: string; says: string[] };
 }
 
 export interface ProgramCheckResult extends ProgramProgress {
@@ -66,11 +130,13 @@ export interface ProgramCheckResult extends ProgramProgress {
   /** The length of the counterexample, which is a shortest one unless there is a `limit`. */
   steps: number | null;
   trace: ProgramStep[];
+  /** For `progress`, the first steps of the retries that fail. */
+  retries: ProgramStep[];
   /** What goes wrong at the end of the trace. */
   cause: string | null;
   /** The trace as a scenario, for `runProgram` and `exportProgram`. */
   counterexample: ProgramScenario | null;
-  limit: "stopped" | "max-states" | "max-memory" | "max-calls" | "growth" | "recovery" | null;
+  limit: "stopped" | "max-states" | "max-memory" | "max-calls" | "growth" | "recovery" | "unsupported" | "shortening" | null;
   /** The limit in words, such as which variable grows without bound. */
   limitSays: string | null;
   /** The length up to which an incomplete check has tried every run, if that is known. */
@@ -79,6 +145,8 @@ export interface ProgramCheckResult extends ProgramProgress {
   vacuous: string | null;
   /** Whether that reason is a lone learner that keeps its first value. */
   needsSecondLearner: boolean;
+  /** The random runs. They have `passed` if they have all run, have achieved something, and have found no violation. */
+  tests: { passed: boolean; activity: ProgramActivity; says: string; vacuous: string | null };
   advice: string[];
   about: {
     program: string;
@@ -92,8 +160,10 @@ export interface ProgramCheckResult extends ProgramProgress {
     covered: string[];
     /** What the check leaves out. */
     says: string[];
-    /** Says if the program may rely on the order of insertion. */
+    /** Always null. */
     warning: string | null;
+    /** Whether the program mentions `learn`, `commit` or `reply`. Otherwise only its assertions judge it. */
+    decides: boolean;
   };
 }
 
@@ -105,7 +175,7 @@ export interface ProgramRunOptions extends ProgramOptions {
 
 export interface ProgramEvent {
   at: number;
-  /** `proposed`, `handled`, `ignored`, `started` and `logged` come from the program. The others are the simulator's. */
+  /** `proposed`, `handled`, `ignored`, `fired`, `started` and `logged` come from the program, and `command-asked`, `command-queued` and `answered` from a client. The others are the simulator's. */
   event: string;
   text: string;
   process?: string;
@@ -116,6 +186,7 @@ export interface ProgramEvent {
   /** The new text of each variable that has changed. */
   changes?: Record<string, string>;
   learned?: string;
+  committed?: Record<string, string>;
   invariant?: ProgramProperty;
 }
 
@@ -129,6 +200,10 @@ export interface ProgramRun {
     /** The first value that any process has learned. */
     chosen: string | null;
     learned: { process: string; value: string | null }[];
+    /** The first value that any process has committed for each key. */
+    committed?: Record<string, string>;
+    commands?: { command: string; answered: boolean; result: number | null; text: string }[];
+    linearizability?: "holds" | "violated" | "unknown" | "unchecked";
     violations: { invariant: ProgramProperty; at: number; text: string; line: number | null }[];
     next?: number;
     limit?: string;
@@ -139,8 +214,11 @@ export interface ProgramRun {
   };
 }
 
-/** Checks every schedule within the bounds, as `paxos check` does. In a browser, it runs in a worker. */
-export function checkProgram(program: Program, options?: ProgramCheckOptions, onProgress?: (progress: ProgramProgress) => void): Promise<ProgramCheckResult>;
+/** Runs random schedules, as `paxos test` does and with the same result. In a browser, it runs in one worker. */
+export function testProgram(program: Program, options?: ProgramTestOptions, onProgress?: (progress: ProgramTestProgress) => void): Promise<ProgramTestResult>;
+
+/** Tests, and then checks every schedule within the bounds, as `paxos check` does. In a browser, it runs in a worker. */
+export function checkProgram(program: Program, options?: ProgramCheckOptions, onProgress?: (progress: ProgramProgress & ProgramTestProgress) => void): Promise<ProgramCheckResult>;
 
 /** Simulates one run, as `paxos run` does. */
 export function runProgram(program: Program, options?: ProgramRunOptions): Promise<ProgramRun>;

@@ -1,8 +1,10 @@
 // @ts-check
-// Runs and checks a user's own algorithm. Importing this loads nothing else. program.d.ts has the types.
+// Runs, tests and checks a user's own algorithm. Importing this loads nothing else. program.d.ts has the types.
 
 /** How long a worker may take to obey a stop, in milliseconds, before it is terminated. */
 const PATIENCE = 2_000;
+/** After how many silent seconds a worker that has started is stuck. They are counted, since a machine may sleep. */
+const SILENCE = 10;
 /** program-worker.js with its imports, for Firefox before version 114, which has no module workers. */
 const CLASSIC = 'program-worker-classic.js';
 
@@ -41,6 +43,9 @@ function inWorker(job, signal, onProgress, isClassic = false) {
   const { worker, end } = startWorker(isClassic);
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
+  /** @type {ReturnType<typeof setInterval> | undefined} */
+  let watchdog;
+  let silence = 0;
   const listening = new AbortController();
   return new Promise((resolve, reject) => {
     const stop = () => {
@@ -54,6 +59,8 @@ function inWorker(job, signal, onProgress, isClassic = false) {
       else reject(new Error(`the worker for programs failed: ${event.message || 'it did not load'}`));
     });
     worker.addEventListener('message', ({ data }) => {
+      silence = 0;
+      watchdog ??= setInterval(() => ++silence > SILENCE && reject(new Error('one step of the program does not end, inside a built-in function. Use smaller numbers and texts')), 1_000);
       try {
         if (data.progress) onProgress(data.progress);
       } catch (error) {
@@ -67,6 +74,7 @@ function inWorker(job, signal, onProgress, isClassic = false) {
     else signal?.addEventListener('abort', stop, { signal: listening.signal });
   }).finally(() => {
     clearTimeout(timer);
+    clearInterval(watchdog);
     listening.abort();
     end();
   });
@@ -85,9 +93,12 @@ async function start(kind, program, given, onProgress = () => {}) {
     throw new TypeError('program must be source code, or a scenario with a program field');
   }
   if (typeof program === 'string' && /^[\w./-]+\.(js|json)$/.test(program)) throw new TypeError('program must be the contents of a file, not its name');
+  const isSearch = kind === 'check' || kind === 'test';
   for (const [key, value] of Object.entries(options)) {
-    if (value === undefined || (key === 'format' && kind === 'export') || (key === 'property' && kind === 'check')) continue;
-    if (kind !== 'check' && !['seed', 'maxEvents'].includes(key)) throw new Error(`${key} is not an option; expected seed, maxEvents, name or signal`);
+    if (value === undefined || (key === 'format' && kind === 'export') || (key === 'property' && isSearch)) continue;
+    if (kind === 'test' && ['maxStates', 'maxMemory', 'shortest'].includes(key)) throw new Error(`${key} is an option of checkProgram, not of testProgram`);
+    if (!isSearch && !['seed', 'maxEvents'].includes(key)) throw new Error(`${key} is not an option; expected seed, maxEvents, name or signal`);
+    if (key === 'shortest') continue;
     if (!Number.isSafeInteger(value) || value < 0) throw new Error(`${key} is ${String(value)}, but must be a whole number`);
   }
   const job = { kind, name: String(name), text: typeof program === 'string' ? program : JSON.stringify(program), options };
@@ -95,7 +106,7 @@ async function start(kind, program, given, onProgress = () => {}) {
   const result = typeof Worker === 'function'
     ? await inWorker(job, signal, onProgress)
     : await (await import('./program-jobs.js')).perform(job, { isStopped: () => signal?.aborted, onProgress });
-  if (kind !== 'check') signal?.throwIfAborted();
+  if (!isSearch) signal?.throwIfAborted();
   return result;
 }
 
@@ -105,6 +116,13 @@ async function start(kind, program, given, onProgress = () => {}) {
  * @param {OnProgress} [onProgress]
  */
 export const checkProgram = (program, options, onProgress) => start('check', program, options, onProgress);
+
+/**
+ * @param {unknown} program
+ * @param {Record<string, any>} [options]
+ * @param {OnProgress} [onProgress]
+ */
+export const testProgram = (program, options, onProgress) => start('test', program, options, onProgress);
 
 /**
  * @param {unknown} program

@@ -1,8 +1,9 @@
-//! `run`, `check` and `export` with a user's program. `crates/program` tests the verdicts.
+//! `run`, `test`, `check` and `export` with a user's program. `crates/program` tests the verdicts.
 
 use super::{lines, run};
 
 const PAXOS: &str = "examples/programs/paxos.js";
+const RAFT: &str = "tests/programs/samples/raft.js";
 
 fn own_value() -> String {
     let source = std::fs::read_to_string(PAXOS).unwrap();
@@ -92,6 +93,19 @@ fn what_does_not_apply_is_refused() {
             &["check", "hello", "--crashes", "1"],
             "--crashes requires a program",
         ),
+        (&["test", "hello"], "hello has no program"),
+        (
+            &["test", PAXOS, "--servers", "5"],
+            "--servers needs a program that uses `servers`",
+        ),
+        (
+            &["test", RAFT, "--acceptors", "5"],
+            "--acceptors does not apply",
+        ),
+        (
+            &["test", RAFT, "--property", "termination"],
+            "--property termination needs a program with `propose`",
+        ),
         (
             &["run", PAXOS, "--seeds", "1..9"],
             "--seeds does not support programs",
@@ -114,4 +128,65 @@ fn what_does_not_apply_is_refused() {
 fn a_seed_gives_the_recorded_run() {
     let events = run(&["run", PAXOS, "--seed", "3", "--json"], "").1;
     expect_test::expect_file!["../programs/paxos-seed-3.jsonl"].assert_eq(&events);
+    let events = run(&["run", RAFT, "--seed", "3", "--json"], "").1;
+    expect_test::expect_file!["../programs/raft-seed-3.jsonl"].assert_eq(&events);
+}
+
+#[test]
+fn a_test_that_passes_says_what_its_runs_did_and_claims_no_more() {
+    let (status, text, _) = run(&["test", RAFT, "--steps", "3000"], "");
+    assert!(status == 0 && text.contains("\nno violation in "), "{text}");
+    assert!(
+        ["commits", "leader changes", "crashes"]
+            .iter()
+            .all(|it| text.contains(it)),
+        "{text}"
+    );
+    assert!(!text.contains("holds") && !text.contains("safe"), "{text}");
+    let (status, text, _) = run(&["test", "-", "--steps", "300"], "function propose() {}");
+    assert!(status == 3 && text.contains("inconclusive: "), "{text}");
+    let (status, text, _) = run(&["check", RAFT, "--steps", "3000"], "");
+    assert!(
+        status == 3 && text.contains("takes commands from clients") && text.contains("tested: "),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_test_has_the_same_result_on_any_number_of_threads() {
+    let raft = std::fs::read_to_string(RAFT).unwrap();
+    let saved = format!("{}/raft-bug.json", env!("CARGO_TARGET_TMPDIR"));
+    for (old, new, expected) in [
+        ("", "", 0),
+        (" && termAt(slot) === disk.term", "", 1),
+        ("Math.random() * 300", "0", 1),
+    ] {
+        let steps = if old.starts_with(' ') {
+            "500000"
+        } else {
+            "5000"
+        };
+        let results = ["1", "3"].map(|threads| {
+            let args = [
+                "test",
+                "-",
+                "--json",
+                "--steps",
+                steps,
+                "--threads",
+                threads,
+                "--save",
+                &saved,
+            ];
+            let (status, text, _) = run(&args, &raft.replacen(old, new, 1));
+            let mut report = lines(&text).remove(0);
+            report["seconds"].take();
+            (status, report)
+        });
+        assert!(
+            results[0] == results[1] && results[0].0 == expected,
+            "{old}: {results:?}"
+        );
+        assert!(expected == 0 || run(&["run", &saved], "").1.contains("as expected"));
+    }
 }

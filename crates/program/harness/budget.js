@@ -3,6 +3,7 @@
 
 const ITERATIONS = 20_000;
 const ELEMENTS = 2_000_000;
+const PROMISES = 20_000;
 
 /** An error in the program itself, as opposed to a property that it violates. */
 export class Refusal {
@@ -15,6 +16,8 @@ export class Refusal {
     this.line = line;
     /** @type {string | undefined} The variable that has grown too large, if that is the cause. */
     this.oversized = undefined;
+    /** Whether the program is valid, and only the exhaustive search cannot run it. */
+    this.needsLiveState = false;
   }
 }
 
@@ -22,6 +25,10 @@ export class Refusal {
 export const usage = {
   iterations: 0,
   elements: 0,
+  calls: 0,
+  promises: 0,
+  /** @type {Set<unknown> | undefined} The collections whose order the program has seen, if that is tracked. */
+  iterated: undefined,
   /** @type {number | undefined} */
   loopLine: undefined,
   /** @type {{ value: unknown, line: number } | undefined} What the program has last thrown itself. */
@@ -31,9 +38,12 @@ export const usage = {
 };
 
 export function resetUsage() {
-  usage.iterations = usage.elements = 0;
-  usage.loopLine = usage.thrown = usage.refusal = undefined;
+  usage.iterations = usage.elements = usage.calls = usage.promises = 0;
+  usage.loopLine = usage.thrown = usage.refusal = usage.iterated = undefined;
 }
+
+/** What the current call has cost beyond an ordinary step, in ordinary steps. Every engine counts the same. */
+export const extraCost = () => (usage.calls + usage.iterations + 10 * usage.promises + usage.elements / 4) >> 8;
 
 /**
  * The innermost line of the program in an error's stack trace.
@@ -55,13 +65,28 @@ export function refuse(message, line = lineOf()) {
 }
 
 /**
+ * Ends a step of the exhaustive search, which stores the state between steps.
+ * @param {string} cause
+ * @param {number | undefined} line
+ * @returns {never}
+ */
+export function needLiveState(cause, line = lineOf()) {
+  throw usage.refusal ??= Object.assign(new Refusal(cause, line), { needsLiveState: true });
+}
+
+export function countPromise() {
+  if (++usage.promises <= PROMISES) return;
+  refuse(`this chain of promises does not end within ${PROMISES} links. Wait for a \`call\` or a timer`);
+}
+
+/**
  * Runs at the start of each iteration of the program's loops.
  * @param {number} line
  */
 export function countIteration(line) {
   usage.loopLine = line;
   if (++usage.iterations <= ITERATIONS) return;
-  refuse(`this loop does not end within ${ITERATIONS} iterations. A handler cannot wait: store what you have, return, and continue when the next message arrives`, line);
+  refuse(`this loop does not end within ${ITERATIONS} iterations. Nothing arrives while it runs: return and continue in another handler, or \`await\` a \`call\` or a timer`, line);
 }
 
 /**
@@ -76,11 +101,10 @@ export function noteThrow(line, value) {
 
 /**
  * Charges for the work of a built-in method, which the engine cannot interrupt.
- * @param {unknown} count
+ * @param {any} count
  */
 export function countElements(count) {
-  usage.elements += Math.max(Number(count) || 0, 0);
-  if (usage.elements <= ELEMENTS) return;
+  if (!(count > 0) || (usage.elements += +count) <= ELEMENTS) return;
   refuse(`this call creates or visits more than ${ELEMENTS} array elements or characters. Keep only the data that the protocol needs`);
 }
 

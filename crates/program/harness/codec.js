@@ -2,21 +2,28 @@
 // Converts values to canonical JSON and back. Equal state gives equal JSON, and shared objects stay shared.
 //
 // A string, boolean, null or ordinary number is itself. Anything else is an array that starts with a tag. A container
-// is `[tag, prototype, count, ...items, key, value, key, value, …]`, where `prototype` is 0 for the built-in one.
+// is `[tag, prototype, count, ...items, key, value, key, value, …]`, where `prototype` is 0 for the built-in one, and
+// `count` is inverted bit by bit if the container is frozen.
 
-import { create, defineProperty, getPrototypeOf, keys, setPrototypeOf, sort } from './realm.js';
+import { create, defineProperty, freeze, getPrototypeOf, keys, setPrototypeOf, sort } from './realm.js';
 import { className, compare } from './show.js';
 
-const SIZE = 20_000;
 const DEPTH = 64;
 /** Names of processes are so common that strings below this length skip the general path, and count as one value. */
 const SHORT = 4;
+/** These iterate without counting as the program's own work. */
+const [setKeys, mapKeys] = [Set.prototype.keys, Map.prototype.keys];
 
 export const [UNDEFINED, NUMBER, BIGINT, PINNED, REPEATED, OBJECT, ARRAY, SET, MAP] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
 
 /**
  * @typedef {{ tag: number, name: string | 0 }} Layout how instances of a prototype are written
  * @typedef {Map<unknown, Layout>} Layouts
+ * @typedef {object} Format
+ * @property {number} size the most values and characters
+ * @property {number} ordered a bit for each tag whose containers keep their order of insertion; the others are sorted
+ * @property {boolean} usesSymbols
+ * @property {boolean} [isState] whether frozen objects stay frozen, which copies do not
  */
 
 /** @returns {Layouts} */
@@ -42,9 +49,9 @@ export class Unstorable {
 
 /** @param {any} value */
 export function unstorable(value) {
-  if (typeof value === 'function') return new Unstorable('holds a function that cannot be stored. Store plain data, and use a method or a top-level function');
+  if (typeof value === 'function') return new Unstorable('holds a function, which cannot be copied or stored. Use plain data');
   const what = typeof value === 'symbol' ? 'a symbol' : `an object of type ${value[Symbol.toStringTag] ?? (className(value) || 'unknown')}`;
-  return new Unstorable(`holds ${what}, which cannot be stored. Use plain data, arrays, Set, Map, or instances of top-level classes`);
+  return new Unstorable(`holds ${what}, which cannot be copied or stored. Use plain data, arrays, Set, Map, or instances of top-level classes without private fields`);
 }
 
 /**
@@ -65,12 +72,12 @@ export class Encoder {
   /**
    * @param {Layouts} layouts
    * @param {Map<unknown, unknown>} pins the encoding of each object that keeps its identity
-   * @param {boolean} usesSymbols
+   * @param {Format} format
    */
-  constructor(layouts, pins, usesSymbols) {
+  constructor(layouts, pins, format) {
     this.layouts = layouts;
     this.pins = pins;
-    this.usesSymbols = usesSymbols;
+    this.format = format;
     /** @type {Map<unknown, number>} */
     this.seen = new Map();
     this.size = 0;
@@ -113,10 +120,11 @@ export class Encoder {
     if (depth > DEPTH) throw new Unstorable(`is nested more than ${DEPTH} levels deep. Use an array`, true);
     /** @type {unknown[]} */
     const out = [tag, name, 0];
+    const isSorted = (this.format.ordered >> tag & 1) === 0;
     let names = keys(object);
     this.charge(tag >= SET ? object.size : names.length);
     if (tag >= SET) {
-      const items = sorted(object.keys());
+      const inserted = (tag === SET ? setKeys : mapKeys).call(object), items = isSorted ? sorted(inserted) : [...inserted];
       for (let index = 0; index < items.length; index++) {
         const item = items[index];
         out.push(typeof item === 'string' && item.length < SHORT ? item : this.value(item, depth));
@@ -132,18 +140,23 @@ export class Encoder {
       }
     }
     out[2] = out.length - 3;
-    if (names.length > 1) sort.call(names);
+    if (depth > 0 && this.format.isState && !Object.isExtensible(object)) {
+      if (!Object.isFrozen(object)) throw new Unstorable('is sealed, which cannot be stored');
+      out[2] = ~(out.length - 3);
+    }
+    // Only the order of a plain object's keys is ever varied, so that of any other container is kept.
+    if (isSorted && tag === OBJECT && names.length > 1) sort.call(names);
     for (let index = 0; index < names.length; index++) {
       out.push(this.value(names[index], depth), this.value(object[names[index]], depth));
     }
-    if (this.usesSymbols && Object.getOwnPropertySymbols(object).length) throw new Unstorable('has a symbol as a key, which cannot be stored. Use a string');
+    if (this.format.usesSymbols && Object.getOwnPropertySymbols(object).length) throw new Unstorable('has a symbol as a key, which cannot be stored. Use a string');
     return out;
   }
 
   /** @param {number} count */
   charge(count) {
     this.size += count;
-    if (this.size > SIZE) throw new Unstorable(`is too large: the limit is ${SIZE} values and characters. Keep only the data that the protocol needs`, true);
+    if (this.size > this.format.size) throw new Unstorable(`is too large: the limit is ${this.format.size} values and characters. Keep only the data that the protocol needs`, true);
   }
 }
 
@@ -157,6 +170,8 @@ export class Decoder {
     this.pins = pins;
     /** @type {unknown[]} */
     this.seen = [];
+    /** @type {unknown[]} The objects whose contents it has replaced. */
+    this.refilled = [];
   }
 
   /**
@@ -176,7 +191,7 @@ export class Decoder {
     for (let index = this.items(object, json); index < json.length; index += 2) object[json[index]] = this.value(json[index + 1]);
     // The class comes last, so that its setters and overridden methods do not run.
     if (json[1] && json[1] !== 'null') this.setClass(object, json[1]);
-    return object;
+    return json[2] < 0 ? freeze(object) : object;
   }
 
   /**
@@ -185,7 +200,7 @@ export class Decoder {
    * @param {any[]} json
    */
   items(object, json) {
-    const tag = json[0], end = 3 + json[2];
+    const tag = json[0], end = 3 + (json[2] < 0 ? ~json[2] : json[2]);
     for (let index = 3; index < end; index++) {
       const item = typeof json[index] === 'object' ? this.value(json[index]) : json[index];
       if (tag === SET) object.add(item);
@@ -202,6 +217,7 @@ export class Decoder {
    */
   refill(object, json) {
     const tag = json[0], isSubclass = tag !== OBJECT && json[1], prototype = isSubclass && getPrototypeOf(object);
+    this.refilled.push(object);
     if (isSubclass) setPrototypeOf(object, (tag === SET ? Set : tag === MAP ? Map : Array).prototype);
     if (tag === ARRAY) object.length = 0;
     else if (tag !== OBJECT) object.clear();

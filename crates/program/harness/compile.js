@@ -1,22 +1,41 @@
 // @ts-check
 // Parses a program, rejects what cannot run here, and wraps it in a function that exposes its top-level variables.
-// Insertions never add a line, so stack traces show the program's own line numbers.
 
 import { refuse } from './budget.js';
+import { instrument } from './instrument.js';
 import { evaluate, whyUnavailable } from './realm.js';
-import { children, isClass, isFunction, resolve } from './scopes.js';
+import { resolve } from './scopes.js';
 
 /**
- * @typedef {import('./scopes.js').Node} Node
  * @typedef {import('./scopes.js').Binding} Binding
- * @typedef {{ line: number, captured?: Binding }} FunctionInfo
  * @typedef {ReturnType<typeof compile>} Compiled
+ * @typedef {{ all(): any[], get(): any[], handler(binding: number): unknown, set(values: any[]): void, setSender(sender: string | null): void }} Scope
  */
 
-const CONTRACT = ['me', 'sender', 'proposers', 'acceptors', 'learners', 'disk', 'send', 'learn'];
-const REPLY = 'Write `send(acceptors, "Prepare", n)`, and handle each reply in a function such as `receivePromise(n, vote)`';
-const TYPE_SYNTAX = /^\s*(export\s+)?(interface|enum|declare|abstract|namespace|type\s+\w+\s*[=<]|private|public|protected|readonly)\b|\b(implements|as|satisfies)\s+\w|\w<[\w[\], |]+>\s*[({]|\((private|public|readonly)\s/;
+/** The names that a program cannot declare, and those that its own declaration hides. */
+const RESERVED = ['me', 'sender', 'proposers', 'acceptors', 'learners', 'disk', 'send', 'learn'];
+const PROVIDED = ['assert', 'console', 'structuredClone', 'servers', 'call', 'commit', 'reply', 'apply', 'setTimeout', 'setInterval', 'clearTimeout', 'clearInterval'];
+
+const TYPE_ALIAS = /^\s*(export\s+)?type\s+\w+\s*[=<]/;
+const GENERICS = /\w<[\w\s[\]<>,|{}:;?"']+>\s*([({=;]|$)/;
+const TYPE_SYNTAX = /^\s*(export\s+)?(interface|enum|declare|abstract|namespace|private|public|protected|readonly)\b|\b(implements|as|satisfies)\s+\w|\((private|public|readonly)\s/;
 const ANNOTATION = /^(\??:\s*(number|string|boolean|void|any|unknown|null|[A-Z{[])|![.;)])/;
+
+/** Whether most lines start with the number after that of the line before. */
+function hasLineNumbers(/** @type {string} */ source) {
+  const numbers = source.split('\n').filter(line => line.trim()).map(line => parseInt(line));
+  return numbers.filter((number, index) => number > numbers[index - 1] && number <= numbers[index - 1] + 3).length >= Math.max(numbers.length / 2, 1);
+}
+
+/**
+ * @param {string} remedy
+ * @param {number} line
+ * @returns {never}
+ */
+function refuseTypeScript(remedy, line) {
+  refuse(`this looks like TypeScript, but a program is plain JavaScript. ${remedy}`, line);
+}
+const WITHOUT_GENERICS = 'Remove the generics: write `new Map()` for `new Map<string, number>()`';
 
 /** @param {string} source */
 function parseProgram(source) {
@@ -28,53 +47,37 @@ function parseProgram(source) {
     if (!loc) refuse('the code is nested too deeply. Split it into functions', 1);
     const [text, rest] = [source.split('\n')[loc.line - 1], source.slice(pos).replace(/^\?(?=:)/, '')];
     const cause = message.replace(/ \(\d+:\d+\)$/, '');
-    if (/\bawait\b/.test(cause)) refuse(`\`await\` is not available: handlers cannot wait. ${REPLY}`, loc.line);
+    if (hasLineNumbers(source)) refuse('the lines start with line numbers, which are not part of the code. Copy it again without them', loc.line);
+    if (/\bawait\b/.test(cause)) refuse('`await` works only inside an `async` function. Write `async function`', loc.line);
+    if (TYPE_ALIAS.test(text)) refuseTypeScript('Remove this `type` alias', loc.line);
     if (TYPE_SYNTAX.test(text) || ANNOTATION.test(rest) || /\w\?$/.test(source.slice(0, pos))) {
-      refuse('this looks like TypeScript, but a program is plain JavaScript. Remove the types: write `let n = 0` for `let n: number = 0`', loc.line);
+      refuseTypeScript('Remove the types: write `let n = 0` for `let n: number = 0`', loc.line);
     }
+    if (GENERICS.test(text)) refuseTypeScript(WITHOUT_GENERICS, loc.line);
     const where = rest.trim() ? `at \`${rest.trim().split('\n')[0].slice(0, 24)}\`` : 'at the end of the file. Check that every bracket is closed';
     refuse(`syntax error: ${cause} ${where}`, loc.line);
   }
 }
 
 /**
- * Rejects syntax that needs a host, or that hides state.
- * @param {Node} node
+ * Rejects syntax that needs a host, and returns why the exhaustive search cannot run it, if that is so.
+ * @param {import('./scopes.js').Node} node
  */
 function checkSyntax(node) {
   const { line } = node.loc.start;
-  if (node.async || node.await || node.type === 'AwaitExpression') {
-    refuse(`\`async\` and \`await\` are not available: handlers cannot wait. ${REPLY}`, line);
-  } else if (node.type.startsWith('Import') || node.meta?.name === 'import') {
+  if (node.type.startsWith('Import') || node.meta?.name === 'import') {
     refuse('`import` is not available: a program is one file. Paste the code that you need into it', line);
   } else if (node.type.startsWith('Export')) {
     refuse('`export` is not needed: top-level functions are found by name. Remove it', line);
-  } else if (node.type === 'PrivateIdentifier') {
-    refuse(`\`#${node.name}\` is private, so it cannot be stored between steps. Write \`${node.name}\` without the #`, line);
-  } else if (node.type === 'Property' && node.kind !== 'init') {
-    refuse(`an object literal with \`${node.kind}\` cannot be stored between steps. Use a method or a class`, line);
   } else if (node.type === 'Identifier' && node.name.startsWith('__paxos')) {
     refuse('names that start with `__paxos` are reserved. Choose another name', line);
+  } else if (node.operator === '<' && node.left.type === 'NewExpression' && node.left.end === node.left.callee.end) {
+    refuseTypeScript(WITHOUT_GENERICS, line);
   }
-}
-
-/**
- * Whether code may see the order within a Set, a Map or an object.
- * @param {Node} node
- * @param {Node} parent
- * @param {boolean} hasCollections whether the program mentions Set or Map
- */
-function revealsOrder(node, parent, hasCollections) {
-  const method = node.callee?.property?.name, owner = node.callee?.object?.name;
-  if (node.type === 'ForInStatement' || (owner === 'JSON' && method === 'stringify')) return true;
-  if (/^(length|every|some|includes|filter|max|min)$/.test((parent.property ?? parent.callee?.property)?.name)) return false;
-  if (owner === 'Object') return /^(keys|values|entries)$/.test(method);
-  if (!hasCollections) return false;
-  const listed = node.type === 'ForOfStatement' ? node.right
-    : node.id?.type === 'ArrayPattern' ? node.init
-      : node.type === 'ArrayExpression' ? node.elements.find((/** @type {Node} */ item) => item?.type === 'SpreadElement')?.argument
-        : method === 'from' ? node.arguments[0] : /^(forEach|next)$/.test(method) && node.callee.object;
-  return Boolean(listed) && !CONTRACT.includes(listed.name);
+  if (node.async) return 'an `async` function cannot be stored while it waits';
+  if (node.type === 'PrivateIdentifier') return `\`#${node.name}\` is private, so it cannot be stored`;
+  if (node.type === 'Property' && node.kind !== 'init') return `an object literal with \`${node.kind}\` cannot be stored`;
+  return undefined;
 }
 
 /**
@@ -83,95 +86,74 @@ function revealsOrder(node, parent, hasCollections) {
  */
 function checkNames({ bindings, free }) {
   for (const { name, line } of bindings) {
-    if (CONTRACT.includes(name)) refuse(`\`${name}\` is provided to every program. Remove this declaration, or rename it`, line);
+    if (RESERVED.includes(name)) refuse(`\`${name}\` is provided to every program. Remove this declaration, or rename it`, line);
   }
-  for (const { node: { name, loc }, parent, isWrite } of free) {
-    const why = whyUnavailable(name) ?? whyUnavailable(`${name}.${parent.property?.name}`);
+  for (const { node: { name, loc }, isWrite } of free) {
+    const why = whyUnavailable(name);
     if (why) refuse(why, loc.start.line);
-    if (isWrite && [...CONTRACT, 'assert', 'console'].includes(name)) {
+    if (isWrite && [...RESERVED, ...PROVIDED].includes(name)) {
       refuse(`\`${name}\` cannot be assigned. ${name === 'disk' ? 'Write `disk.name = value`' : 'Use a variable of your own'}`, loc.start.line);
     }
   }
 }
 
 /**
- * Returns the source with its loops counted and its functions numbered, and what is known about each function.
- * @param {string} source
- * @param {Node} tree
+ * What the source says about the program. src/program.rs reads it.
  * @param {ReturnType<typeof resolve>} names
+ * @param {string} entry
  */
-function instrument(source, tree, { captured, free }) {
-  /** @type {{ at: number, text: string }[]} */
-  const insertions = [];
-  /** @type {FunctionInfo[]} */
-  const functions = [];
-  /** @type {number | undefined} */
-  let orderLine;
-  const hasCollections = free.some(({ node }) => node.name === 'Set' || node.name === 'Map');
-  const sends = new Set(free.filter(({ node, parent }) => node.name === 'send' && parent.callee === node).map(({ parent }) => parent));
-  /** @type {(at: number, text: string) => { text: string }} */
-  const insert = (at, text) => insertions[insertions.push({ at, text }) - 1];
-
-  /** @type {(node: Node, parent: Node) => boolean} Returns whether the node uses the enclosing `this`. */
-  const visit = (node, parent) => {
-    const { line } = node.loc.start;
-    checkSyntax(node);
-    if (revealsOrder(node, parent, hasCollections)) orderLine ??= line;
-    if (sends.has(node) && (parent.init === node || parent.object === node || (parent.type === 'AssignmentExpression' && parent.right === node))) {
-      refuse(`\`send\` returns nothing, because a reply is another message. ${REPLY}`, line);
-    }
-    const isArrow = node.type === 'ArrowFunctionExpression';
-    const isLoopBody = parent.body === node && /^(For|While|DoWhile)/.test(parent.type);
-    const isBareBody = parent.body === node && parent.expression === true;
-    if (isLoopBody) insert(node.start, `{__paxos.countIteration(${parent.loc.start.line});`);
-    if (isBareBody) insert(node.start, '(');
-    if (parent.type === 'ThrowStatement') insert(node.start, ` __paxos.noteThrow(${line}, (`);
-    const opening = isArrow ? insert(node.start, '') : undefined;
-    const usesThis = children(node).map(child => visit(child, node)).includes(true);
-    if (isFunction(node) || isClass(node)) {
-      const mark = `/*@${functions.push({ line, captured: captured.get(node) }) - 1}*/`;
-      if (node.expression === true) insert(node.body.end, `${mark})`);
-      else insert(node.end - 1, mark);
-    }
-    if (opening && usesThis) {
-      opening.text = '__paxos.noteReceiver(() => this, ';
-      insert(node.end, ')');
-    }
-    if (isLoopBody) insert(node.end, '}');
-    if (parent.type === 'ThrowStatement') insert(node.end, '))');
-    if (parent === tree) {
-      const classes = (node.declarations ?? [node]).filter((/** @type {Node} */ part) => isClass(part.init ?? part) && part.id.name);
-      for (const { id } of classes) insert(node.end, `;__paxos.noteClass("${id.name}", ${id.name});`);
-    }
-    return /^(ThisExpression|Super)$/.test(node.type) || (usesThis && (isArrow || !isFunction(node)));
+function traitsOf({ bindings, free }, entry) {
+  const uses = (/** @type {string[]} */ ...names) => free.some(({ node }) => names.includes(node.name));
+  const hasEntry = bindings.some(({ name }) => name === entry);
+  return {
+    hasEntry,
+    takesRequests: entry === 'request',
+    usesServers: entry === 'request' || uses('servers'),
+    usesCall: uses('call'),
+    usesDisk: uses('disk'),
+    usesTimers: uses('setTimeout', 'setInterval'),
+    usesLearn: uses('learn'),
+    usesCommit: uses('commit'),
+    usesReply: uses('reply'),
   };
-  for (const statement of tree.body) visit(statement, tree);
-
-  let [text, copied] = ['', 0];
-  for (const insertion of insertions.sort((a, b) => a.at - b.at)) {
-    text += source.slice(copied, insertion.at) + insertion.text;
-    copied = insertion.at;
-  }
-  const literals = [...sends].map(call => call.arguments[1]).filter(name => typeof name?.value === 'string');
-  return { text: text + source.slice(copied), functions, orderLine, sent: literals.map(({ value, loc }) => ({ name: value, line: loc.start.line })) };
 }
 
 /** @param {string} source */
 export function compile(source) {
   const tree = parseProgram(source);
-  const names = resolve(tree);
-  const { text, functions, orderLine, sent } = instrument(source, tree, names);
+  const names = resolve(tree), { bindings, free } = names;
+  /** @type {{ cause: string, line: number } | undefined} Why the exhaustive search cannot run the program. */
+  let unstorable;
+  const { text, functions, sent, isAsync, hasObjectRest } = instrument(source, tree, names, node => {
+    const cause = checkSyntax(node);
+    if (cause) unstorable ??= { cause, line: node.loc.start.line };
+  });
   checkNames(names);
-  const { bindings } = names;
+  const find = (/** @type {string[]} */ ...wanted) => free.find(({ node }) => wanted.includes(node.name))?.node;
+  const declared = (/** @type {string} */ wanted) => bindings.find(({ name }) => name === wanted);
+  // A program may have a `request` of its own beside `propose`, or the other way around.
+  const request = declared('request'), entry = request && (find('reply') || !declared('propose')) ? 'request' : 'propose';
+  const hidden = find('Proxy', 'Reflect');
+  if (hidden) unstorable ??= { cause: `\`${hidden.name}\` can hide state`, line: hidden.loc.start.line };
+  if (request && entry === 'request') unstorable = { cause: 'the program takes commands from clients', line: request.line };
+
   const variables = bindings.filter(binding => binding.isAssigned);
   const list = (/** @type {Binding[]} */ some) => some.map(({ name }) => name).join();
-  const hoisted = bindings.filter(({ kind }) => kind === 'function').map(({ name }) => `__paxos.noteClass("${name}", ${name});`);
+  const isConstructor = (/** @type {string} */ name) => /^[A-Z]/.test(name) || source.includes(`new ${name}`) || source.includes(`${name}.prototype`);
+  const hoisted = bindings.filter(({ kind, name }) => kind === 'function' && isConstructor(name)).map(({ name }) => `__paxos.noteClass("${name}", ${name});`);
   const assignments = variables.map(({ name }, index) => `${name} = __paxosValues[${index}];`);
-  /** @type {(hooks: object, contract: object) => { all(): any[], get(): any[], set(values: any[], sender: string | null): void }} */
+  const cases = bindings.map(({ name }, index) => name === entry || name.startsWith('receive') ? `case ${index}: return ${name};` : '');
+  const parameters = [...RESERVED, ...PROVIDED].filter(name => name !== 'disk');
+  /** @type {(hooks: object, usage: object, contract: object, disk: object) => Scope} */
   const run = evaluate(
-    `"use strict"; (function (__paxos, { ${CONTRACT}, assert, console, structuredClone }) { { ${hoisted.join('')} ${text}
-    ; return { all: () => [${list(bindings)}], get: () => [${list(variables)}],
-      set: (__paxosValues, __paxosSender) => { sender = __paxosSender; ${assignments.join('')} } }; } })`,
+    `"use strict"; (function (__paxos, __paxosUsage, { ${parameters} }, disk) { { ${hoisted.join('')} ${text}
+    ; return { all: () => [${list(bindings)}], get: () => [${list(variables)}], handler: __paxosIndex => { switch (__paxosIndex) { ${cases.join('')} } },
+      set: __paxosValues => { ${assignments.join('')} }, setSender: __paxosSender => { sender = __paxosSender; } }; } })`,
   );
-  return { run, bindings, variables, functions, orderLine, sent, usesSymbols: names.free.some(({ node }) => node.name === 'Symbol') };
+  return {
+    run, bindings, variables, functions, sent, entry, unstorable, hasObjectRest,
+    traits: traitsOf(names, entry),
+    isAsync: isAsync || Boolean(find('Promise', 'call', 'queueMicrotask')),
+    usesSymbols: Boolean(find('Symbol')),
+  };
 }

@@ -1,202 +1,155 @@
 // @ts-check
-// The harness that runs a program inside QuickJS. Its one function answers a JSON request with a JSON reply, which
-// src/harness.rs defines. After `load`, a reply depends only on its request.
+// The harness that runs a program inside QuickJS. Its one function answers a JSON request with a JSON reply: the
+// messages, the due time of the earliest timer, the extra cost, and everything else.
+//
+// An empty reply means that promises are pending: the host runs the engine's jobs, and then sends an empty request.
 
-import { lineOf, Refusal, refuse, refuseIfExhausted, resetUsage, usage } from './budget.js';
+import { extraCost, lineOf, Refusal, refuse, resetUsage, usage } from './budget.js';
+import { cluster, listHandlers, refuseUnhandled } from './cluster.js';
 import { compile } from './compile.js';
-import { Instance } from './instance.js';
-import { harden, lockDown } from './realm.js';
+import { contract, post, virtualClock } from './contract.js';
+import { LiveProcess } from './live.js';
+import { invoke } from './meter.js';
+import { takeRejections, trackPromises } from './promises.js';
+import { harden, lockDown, parse } from './realm.js';
 import { show } from './show.js';
+import { clearReply, fail, step, wellFormed } from './step.js';
+import { storedOperations } from './stored.js';
+import { listVariables } from './variables.js';
 
-const MESSAGES = 256;
-const LOG_LINES = 100;
-/** Each restart with another disk may need an instance of its own. */
-const INSTANCES = 128;
-
-/**
- * @typedef {[id: number, me: string, disk: unknown]} Boot
- * @typedef {{ property: string, text: string, line?: number }} Failure
- * @typedef {{ state?: unknown, sends?: object[], learns?: object[], logs?: string[], failure?: Failure, [more: string]: unknown }} Reply
- */
+/** @typedef {{ processes: (string | null)[], proposers: string[], acceptors: string[], learners: string[], servers: string[] }} Names a client has none */
 
 /** @type {import('./compile.js').Compiled} */
 let program;
-/** @type {{ processes: string[], proposers: string[], acceptors: string[], learners: string[] }} */
-let cluster;
-/** @type {Map<string, number>} The index among the top-level bindings of `propose` and of each handler. */
-const handlers = new Map();
-/** @type {Map<number, Instance>} */
-const instances = new Map();
-
-/** @type {Instance | undefined} The instance whose handler is running. Top-level code has none. */
+/** @type {object[]} The names that each process gets. */
+const contracts = [];
+/** @type {LiveProcess[]} The live processes, in slots that the host assigns. */
+const slots = [];
+/** @type {LiveProcess | undefined} The live process whose step the reply describes. */
 let running;
-/** @type {Reply} */
-let reply = {};
-let isDetailed = false;
+/** @type {Map<number, number>} The line of each binding that is a handler on some process. */
+const handlerLines = new Map();
 
-/** @param {string} name */
-function checkHandler(name, /** @type {number | undefined} */ line = undefined) {
-  if (handlers.has(`receive${name}`)) return;
-  reply.unhandled = [name, program.bindings.map(binding => binding.name)];
-  refuse(`the message ${show(name)} has no handler`, line);
+/** Runs the program's code in a live process. */
+function enter(/** @type {number} */ slot, /** @type {number} */ clock) {
+  const process = running = step.process = slots[slot];
+  step.clock = clock;
+  process.undelayed = 0;
+  return process;
 }
 
-const effects = {
-  send(/** @type {unknown} */ to, /** @type {unknown} */ name, /** @type {unknown[]} */ ...args) {
-    if (!running) refuse('top-level code cannot send. Call `send` from `propose` or from a handler');
-    if (typeof to === 'string' && handlers.has(`receive${to}`) && !cluster.processes.includes(to)) {
-      refuse(`the recipient comes first. Write \`send(to, ${show(to)}, ...args)\``);
-    }
-    if (typeof name !== 'string') refuse(`the name of a message must be a string, but is ${show(name)}. Write \`send(to, "Prepare", n)\``);
-    checkHandler(name);
-    const message = { name, args: running.copy(args, `the message ${show(name)}`), ...isDetailed && { line: lineOf(), text: show(args).slice(1, -1), brief: args.map(arg => show(arg, true)).join(' ') } };
-    for (const recipient of Array.isArray(to) || to instanceof Set ? to : [to]) {
-      const index = cluster.processes.indexOf(recipient);
-      if (index < 0) refuse(`there is no process ${show(recipient)}. Send to \`proposers\`, \`acceptors\`, \`learners\`, one of their names (${cluster.processes.join(', ')}), or, in a handler of a message, \`sender\``);
-      if ((reply.sends ??= []).push({ to: index, ...message }) > MESSAGES) refuse(`a handler can send at most ${MESSAGES} messages. Send each one once: the network duplicates them by itself`);
-    }
-  },
-  learn(/** @type {unknown} */ value) {
-    if (!running) refuse('top-level code cannot learn. Call `learn` from a handler');
-    if ((reply.learns ??= []).length === MESSAGES) refuse(`a handler can call \`learn\` at most ${MESSAGES} times`);
-    reply.learns.push({ value: running.copy(value, 'the learned value'), text: isDetailed ? show(value) : '', line: isDetailed ? lineOf() : undefined });
-  },
-  assert(/** @type {unknown} */ condition, /** @type {unknown} */ text = '') {
-    if (condition) return;
-    // The failure counts even if the program catches the error.
-    reply.failure ??= { property: 'assertion', text: typeof text === 'string' ? text : show(text), line: lineOf() };
-    throw new Error('assertion failed');
-  },
-  structuredClone(/** @type {unknown} */ value) {
-    if (!running) refuse('top-level code cannot call `structuredClone`. Write a function that returns a new object');
-    return running.paste(running.copy(value, 'the argument of `structuredClone`'));
-  },
-  console: {},
-};
-const log = (/** @type {unknown[]} */ ...parts) => {
-  if (!isDetailed || (reply.logs ??= []).length === LOG_LINES) return;
-  reply.logs.push(parts.map(part => typeof part === 'string' ? part : show(part)).join(' '));
-};
-effects.console = { log, debug: log, info: log, warn: log, error: log, table: log, assert: effects.assert };
-
-/**
- * Records an exception as the failure of the current call, unless it rejects the program.
- * @param {any} error
- * @param {number} line where the handler starts
- */
-function fail(error, line) {
-  if (usage.refusal) throw usage.refusal;
-  const thrownAt = usage.thrown?.value === error ? usage.thrown?.line : undefined;
-  if (!thrownAt || error !== null) refuseIfExhausted(error, line);
-  let text = error instanceof Error ? `${error.name}: ${error.message}` : `uncaught ${show(error)}`;
-  if (!thrownAt && /read-only|not extensible|could not delete/.test(text)) {
-    text += '. Constants, functions, prototypes, built-ins and the arrays of names cannot change: use a variable or a copy';
-  }
-  reply.failure ??= { property: 'exception', text, line: thrownAt ?? lineOf(error) };
+/** Answers a call with its handler's result, once there is one. */
+function answerCall(/** @type {any} */ result, /** @type {number} */ handler, /** @type {string} */ caller, /** @type {number} */ id) {
+  const respond = (/** @type {unknown} */ value) => post(caller, handler, [value], id);
+  if (typeof result?.then === 'function') result.then(respond);
+  else respond(result);
 }
 
-/**
- * Runs the top-level code, and returns nothing if it fails.
- * @param {string} me
- * @param {unknown} disk
- */
-function boot(me, disk) {
-  try {
-    const instance = new Instance(program, { ...cluster, ...effects, me, sender: null }, disk);
-    return reply.failure ? undefined : instance;
-  } catch (error) {
-    return void fail(error, 1);
-  }
-}
-
-/** @param {Boot} key */
-function instanceOf([id, me, disk]) {
-  let instance = instances.get(id);
-  if (instance) return instance;
-  if (instances.size === INSTANCES) instances.clear();
-  // This code has run before, so it succeeds, and its output is already recorded.
-  instance = /** @type {Instance} */ (boot(me, disk));
-  instances.set(id, instance);
-  reply = {};
-  resetUsage();
-  return instance;
-}
-
+/** @type {Record<string, Function>} */
 const operations = {
-  load(/** @type {string} */ source, /** @type {typeof cluster} */ names) {
+  compile(/** @type {string} */ source) {
     program = compile(source);
-    cluster = names;
-    lockDown();
-    [cluster, effects].forEach(harden);
-    program.bindings.forEach(({ name }, index) => /^(propose$|receive.)/.test(name) && handlers.set(name, index));
-    reply.orderLine = program.orderLine;
-    if (!handlers.has('propose')) {
-      refuse('the program has no `propose`. Add a top-level `function propose(value) { … }`; with a class, let it call your instance', 1);
+    lockDown({ ...virtualClock(), ...trackPromises() });
+    harden(contract);
+    step.reply.traits = program.traits;
+    if (!program.traits.hasEntry && !program.traits.usesTimers) {
+      refuse('the program has no `propose`. Add a top-level `function propose(value) { … }`, or `function request(command) { … }` for a log. With a class, let it call your instance', 1);
     }
-    for (const { name, line } of program.sent) checkHandler(name, line);
   },
 
-  /** Runs the file with a disk. */
-  start(/** @type {string} */ me, /** @type {unknown} */ disk) {
-    const instance = boot(me, disk);
-    if (!instance) return;
-    const values = instance.scope.all();
-    // Variables such as `received` only look like handlers.
-    reply.handlers = [...handlers].filter(([, index]) => typeof values[index] === 'function')
-      .map(([name, index]) => [name, instance.info(values[index])?.line ?? program.bindings[index].line]);
-    reply.state = instance.save('the top-level code');
-    reply.shape = instance.shape();
+  assign(/** @type {Names} */ { processes, ...groups }) {
+    harden(groups);
+    processes.forEach((me, index) => {
+      if (me !== null) cluster.indices.set(me, index);
+      contracts.push({ ...groups, ...contract, me, sender: null });
+    });
+    Object.assign(operations, storedOperations(program, contracts));
+  },
+
+  /** Notes the handlers of a process that has started. Variables such as `received` only look like handlers. */
+  findHandlers(/** @type {number} */ slot) {
+    const process = slots[slot], values = process.scope.all();
+    program.bindings.forEach(({ name, line }, index) => {
+      const isHandler = (name === program.entry || /^receive./.test(name)) && typeof values[index] === 'function';
+      if (isHandler && !handlerLines.has(index)) handlerLines.set(index, process.info(values[index])?.line ?? line);
+    });
+  },
+
+  listHandlers() {
+    listHandlers(program, handlerLines);
+    const { name, binding } = cluster.handlers[0];
+    if (binding >= 0 && !handlerLines.has(binding)) refuse(`\`${name}\` is not a function. Write \`function ${name}(…) { … }\``, program.bindings[binding].line);
+    for (const sent of program.sent) if (!cluster.receivers.has(sent.name)) refuseUnhandled(program, sent.name, sent.line);
+    step.reply.handlers = cluster.handlers.map(it => [it.name, it.message, it.line, it.binding < 0]);
+  },
+
+  /** Runs the file in a slot. */
+  start(/** @type {number} */ slot, /** @type {number} */ clock, /** @type {number} */ process, /** @type {number} */ seed, /** @type {number} */ restarts, /** @type {unknown} */ disk) {
+    slots[slot] = new LiveProcess(program, seed, restarts);
+    enter(slot, clock).boot(contracts[process], disk);
   },
 
   /** Returns what survives a crash. */
-  disk(/** @type {Boot} */ key, /** @type {unknown[]} */ state) {
-    const instance = instanceOf(key);
-    instance.restore(state, null);
-    reply.state = instance.copy(instance.disk, '`disk`');
+  disk(/** @type {number} */ slot) {
+    step.reply.state = slots[slot].saveDisk();
   },
 
-  call(/** @type {Boot} */ key, /** @type {unknown[]} */ state, /** @type {string} */ name, /** @type {string | null} */ sender, /** @type {unknown} */ args) {
-    const instance = instanceOf(key), index = Number(handlers.get(name)), { line } = program.bindings[index];
-    instance.restore(state, sender);
-    const handler = instance.scope.all()[index];
-    if (typeof handler !== 'function') refuse(`\`${name}\` is ${show(handler)} on ${key[1]}, but must be a function`, line);
-    try {
-      running = instance;
-      handler(...sender === null ? [args] : instance.paste(args));
-    } catch (error) {
-      fail(error, line);
-    }
-    if (!reply.failure && !usage.refusal) reply.state = instance.save(name);
+  /** Calls `propose`, `request` or the handler of a message, or settles a call. */
+  handle(/** @type {number} */ slot, /** @type {number} */ clock, /** @type {number} */ index, /** @type {string | null} */ sender, /** @type {unknown} */ json, /** @type {number | undefined} */ id) {
+    const process = enter(slot, clock), args = process.unpack(json), { name, line, binding, result } = cluster.handlers[index];
+    step.line = line;
+    process.setSender(sender);
+    if (binding < 0) return process.settle(Number(id), args[0]);
+    const handler = process.scope.handler(binding);
+    if (typeof handler !== 'function') refuse(`\`${name}\` is ${show(handler)} on this process, but must be a function`, line);
+    const returned = invoke(handler, undefined, args);
+    if (id !== undefined) answerCall(returned, Number(result), String(sender), id);
   },
 
-  variables(/** @type {Boot} */ key, /** @type {unknown[]} */ state) {
-    const instance = instanceOf(key);
-    instance.restore(state, null);
-    reply.variables = instance.variables();
-  },
+  fire: (/** @type {number} */ slot, /** @type {number} */ clock) => enter(slot, clock).fire(),
 };
+
+/** Adds what is known once the step's promises have run. */
+function describeProcess(/** @type {LiveProcess} */ process) {
+  if (program.isAsync) takeRejections().forEach(fail);
+  if (step.isDetailed && !step.reply.failure) step.reply.variables = listVariables(process, process.nested, step.isStarting);
+}
+
+/** Runs part of a request, and records why it ends early. */
+function attempt(/** @type {Function} */ part, /** @type {unknown[]} */ args) {
+  try {
+    try {
+      part(args[2], args[3], args[4], args[5], args[6], args[7]);
+    } catch (error) {
+      if (!running) throw error;
+      fail(error);
+    }
+  } catch (error) {
+    usage.refusal ??= Object.assign(new Refusal(`the program cannot be loaded or stored (${error})`, lineOf(error)), { needsLiveState: step.isStored });
+  }
+}
 
 /** @param {string} request */
 export function answer(request) {
   // The engine may have stopped the previous call without letting it reply.
   if (request === 'last loop') return String(usage.loopLine);
-  /** @type {[keyof typeof operations, boolean, ...any[]]} */
-  const parts = JSON.parse(request);
-  [reply, running, isDetailed] = [{}, undefined, parts[1]];
-  resetUsage();
-  try {
-    /** @type {Function} */ (operations[parts[0]])(parts[2], parts[3], parts[4], parts[5], parts[6]);
-  } catch (error) {
-    if (!(error instanceof Refusal)) usage.refusal ??= new Refusal(`the program's state cannot be stored (${error}). Use plain data`, lineOf(error));
+  if (request) {
+    const parts = parse(request);
+    clearReply();
+    step.line = 1;
+    step.isDetailed = parts[1];
+    step.isStarting = step.isStored = false;
+    running = undefined;
+    resetUsage();
+    attempt(operations[parts[0]], parts);
+    if (running && program.isAsync) return '';
   }
-  if (usage.refusal) reply = { refusal: usage.refusal, unhandled: reply.unhandled };
-  const json = JSON.stringify(reply);
-  if (!json.includes('\\ud')) return json;
-  // An encoded value may hold half of a surrogate pair, but a text for people may not.
-  const isEncoded = (/** @type {string} */ key) => key === 'state' || key === 'args' || key === 'value';
-  /** @type {(part: any) => any} */
-  const repair = part => typeof part === 'string' ? part.replace(/\p{Surrogate}/gu, '\ufffd')
-    : Array.isArray(part) ? part.map(repair)
-      : part && typeof part === 'object' ? Object.fromEntries(Object.entries(part).map(([key, it]) => [key, isEncoded(key) ? it : repair(it)])) : part;
-  return JSON.stringify(repair(reply));
+  if (running && (program.isAsync || step.isDetailed)) attempt(describeProcess, [0, 0, running]);
+  if (usage.refusal) return `[[],null,0,${wellFormed({ refusal: usage.refusal, unhandled: step.reply.unhandled })}]`;
+  let rest = 'null';
+  for (const _ in step.reply) {
+    rest = wellFormed(step.reply);
+    break;
+  }
+  return `[[${step.sends}],${running?.timers[0]?.due ?? null},${extraCost()},${rest}]`;
 }

@@ -1,7 +1,7 @@
 // @ts-check
 // Writes values as text, for people and as the sort key of objects. It runs none of the program's code.
 
-import { getOwnPropertyDescriptor, getPrototypeOf, keys } from './realm.js';
+import { getOwnPropertyDescriptor, getPrototypeOf, keys, stringify } from './realm.js';
 
 /** A value whose parts are shared can be exponentially longer as text than in memory. */
 const PARTS = 2_000;
@@ -10,7 +10,7 @@ const PARTS = 2_000;
  * @param {object | null} object
  * @param {string} key
  */
-const own = (object, key) => object && getOwnPropertyDescriptor(object, key)?.value;
+export const own = (object, key) => object && getOwnPropertyDescriptor(object, key)?.value;
 
 /**
  * The name of an object's class, or an empty string for a plain object.
@@ -29,7 +29,7 @@ export function className(object) {
 export function compare(a, b) {
   const type = typeof a;
   if (type !== typeof b) return type < typeof b ? -1 : 1;
-  if (type !== 'string' && type !== 'bigint' && (type !== 'number' || Number.isNaN(a - b))) [a, b] = [show(a), show(b)];
+  if (type !== 'string' && type !== 'bigint' && (type !== 'number' || Number.isNaN(a - b))) [a, b] = [show(a, false, inOrder), show(b, false, inOrder)];
   return a < b ? -1 : Number(a > b);
 }
 
@@ -39,29 +39,35 @@ const inOrder = (/** @type {string[]} */ texts) => texts.sort((a, b) => parseFlo
 /**
  * @param {unknown} root
  * @param {boolean} isBrief whether to leave out quotes and the names of classes and fields, for pictures
+ * @param {(items: string[]) => string[]} arrange orders the items of a Set or a Map
  * @returns {string}
  */
-export function show(root, isBrief = false) {
+export function show(root, isBrief = false, arrange = items => items) {
   let parts = 0;
   /** @type {unknown[]} */
   const enclosing = [];
-  const label = (/** @type {string} */ key) => isBrief && !/^(\d+|[A-Z])$/.test(key) ? '' : `${/^[\w$]+$/.test(key) ? key : JSON.stringify(key)}: `;
+  const label = (/** @type {string} */ key) => isBrief && !/^(\d+|[A-Z])$/.test(key) ? '' : `${/^[\w$]+$/.test(key) ? key : stringify(key)}: `;
   /** @type {(value: any) => string} */
   const write = value => {
-    if (typeof value === 'string') return isBrief && value ? value : JSON.stringify(value);
+    if (typeof value === 'string') return isBrief && value ? value : stringify(value);
     if (typeof value === 'bigint') return `${value}n`;
     if (typeof value === 'function') return `function ${own(value, 'name')}`;
     if (typeof value !== 'object' || value === null) return String(value);
     if (++parts > PARTS || enclosing.length > 16 || enclosing.includes(value)) return '…';
     enclosing.push(value);
     const names = keys(value);
+    const isCommand = /^id,op,key,value(,expected)?$/.test(names.join()) && ['get', 'set', 'add', 'cas'].includes(own(value, 'op'));
     const isList = Array.isArray(value) && names.length === value.length;
     const items = [
-      ...value instanceof Set ? inOrder([...value].map(write)) : [],
-      ...value instanceof Map ? inOrder([...value].map(([key, item]) => `${write(key)} => ${write(item)}`)) : [],
+      ...value instanceof Set ? arrange([...value].map(write)) : [],
+      ...value instanceof Map ? arrange([...value].map(([key, item]) => `${write(key)} => ${write(item)}`)) : [],
       ...isList ? value.map(write) : names.sort().map(key => label(key) + write(own(value, key))),
     ];
     enclosing.pop();
+    if (isCommand) {
+      const words = ['op', 'key', 'expected', 'value'].map(key => own(value, key)).filter(it => it !== null && it !== undefined).map(it => typeof it === 'string' ? it : write(it)).join(' ');
+      return isBrief ? words : `<#${write(own(value, 'id'))} ${words}>`;
+    }
     if (isBrief) return enclosing.length || !items.length ? `(${items.join(' ')})` : items.join(' ');
     return Array.isArray(value) ? `[${items.join(', ')}]` : `${className(value)} {${items.join(', ')}}`.trimStart();
   };

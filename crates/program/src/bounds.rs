@@ -1,14 +1,18 @@
-//! What a check covers.
+//! What a check or a test covers.
 
 use paxos_sim::simulation::{Command, ProcessSpec};
 use serde::Deserialize;
 
-use super::machine::PROCESSES;
 use crate::error::ProgramError;
-use crate::file::{ProgramFile, VALUES, cluster};
+use crate::file::{ProgramFile, VALUES, are_servers, cluster, servers};
+use crate::program::Traits;
 use crate::property::Property;
+use crate::words::{count, list};
 
-/// The bounds of a check and its property. Whatever is not given comes from the scenario, or has a default.
+/// The most processes of a check or a test.
+pub const PROCESSES: usize = 16;
+
+/// The bounds of a check or a test, and its property. Whatever is not given comes from the scenario, or has a default.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
@@ -17,11 +21,12 @@ pub struct Bounds {
     pub acceptors: Option<u32>,
     /// The number of proposers, each with a value of its own; 2 by default.
     pub proposers: Option<u32>,
-    /// The number of learners; 1 by default.
+    /// The number of learners; by default 1 in a check and 2 in a test.
     pub learners: Option<u32>,
-    /// The calls of `propose` in all. By default, the check tries 2 and then 3.
+    /// The calls of `propose` in all. By default, a check tries 2 and then 3, and a test varies them.
     pub proposals: Option<u32>,
-    /// The crashes in all, each with its restart; 0 by default.
+    /// The crashes in all, each with its restart. By default a check has none, and a test has some if the program uses
+    /// `disk`.
     pub crashes: Option<u32>,
     /// A property's name, or `all`. By default, every property except `progress`.
     pub property: Option<String>,
@@ -29,11 +34,22 @@ pub struct Bounds {
     pub max_states: Option<u64>,
     /// The most memory, in MiB.
     pub max_memory: Option<u64>,
+    /// The number of servers of a program that uses them; 3 by default.
+    pub servers: Option<u32>,
+    /// The steps of all random runs together; 500,000 by default.
+    pub steps: Option<u64>,
+    /// The seed of the random runs; 1 by default.
+    pub seed: Option<u64>,
+    /// Whether a check looks for the shortest counterexample once a random run has found one. By default it does.
+    pub shortest: Option<bool>,
+    /// Whether a test of termination also crashes one of several learners, which the others must not depend on.
+    #[doc(hidden)]
+    pub independent_learners: bool,
 }
 
 /// [`Bounds`] with the defaults filled in.
+#[derive(Clone)]
 pub struct Plan {
-    pub processes: Vec<ProcessSpec>,
     /// The numbers of proposals to check, in order.
     pub proposals: Vec<u32>,
     pub crashes: u32,
@@ -62,14 +78,45 @@ fn within(
 }
 
 impl Bounds {
-    pub(super) fn plan(&self, file: &ProgramFile) -> Result<Plan, ProgramError> {
-        let (property, properties) = self.properties()?;
+    /// The plan of a check.
+    pub(crate) fn plan(&self, file: &ProgramFile, traits: Traits) -> Result<Plan, ProgramError> {
+        let (property, mut properties) = self.properties()?;
+        if property == Property::Linearizability.name() && !traits.takes_requests {
+            return Err(error(
+                "property linearizability needs a program with `request`".into(),
+            ));
+        }
+        if let Some(asked) = self
+            .property
+            .as_deref()
+            .filter(|it| ["termination", "progress"].contains(it))
+        {
+            let applies = traits.has_entry
+                && traits.decides()
+                && (asked == "progress" || !traits.takes_requests);
+            if !applies {
+                let needs = if asked == "progress" {
+                    "`propose` or `request`"
+                } else {
+                    "`propose`"
+                };
+                return Err(error(format!(
+                    "property {asked} needs a program with {needs} that learns, commits or replies"
+                )));
+            }
+        }
+        properties.retain(|it| match it {
+            Property::Linearizability => traits.takes_requests,
+            Property::Validity => !traits.takes_requests,
+            Property::Termination => traits.has_entry && traits.decides() && !traits.takes_requests,
+            Property::Progress => traits.has_entry && traits.decides(),
+            _ => true,
+        });
         let crashes = file
             .scenario
             .commands()
             .filter(|(_, it)| matches!(it, Command::Crash { .. }));
         Ok(Plan {
-            processes: self.processes(file)?,
             proposals: match self.proposals {
                 Some(_) => vec![within("proposals", self.proposals, 2, 1, 8)?],
                 None => vec![2, 3],
@@ -80,8 +127,37 @@ impl Bounds {
         })
     }
 
-    fn processes(&self, file: &ProgramFile) -> Result<Vec<ProcessSpec>, ProgramError> {
+    /// The processes, with so many learners unless the user has chosen.
+    pub(crate) fn processes(
+        &self,
+        file: &ProgramFile,
+        traits: Traits,
+        learners: u32,
+    ) -> Result<Vec<ProcessSpec>, ProgramError> {
         let most = VALUES.len();
+        if traits.uses_servers {
+            let roles = [
+                ("acceptors", self.acceptors),
+                ("proposers", self.proposers),
+                ("learners", self.learners),
+            ];
+            if let Some((name, _)) = roles.iter().find(|(_, number)| number.is_some()) {
+                return Err(error(format!(
+                    "{name} does not apply to a program that runs on servers: set `servers` instead"
+                )));
+            }
+            let mut own = file.scenario.setup.processes.clone();
+            own.retain(|it| !it.roles.client);
+            return match self.servers.is_none() && are_servers(&own) && own.len() <= PROCESSES {
+                true => Ok(own),
+                false => Ok(servers(within("servers", self.servers, 3, 1, 9)?)),
+            };
+        }
+        if self.servers.is_some() {
+            return Err(error(
+                "servers needs a program that uses `servers` or defines `request`".into(),
+            ));
+        }
         if !file.has_scenario
             || self
                 .proposers
@@ -92,7 +168,7 @@ impl Bounds {
             return Ok(cluster(
                 within("proposers", self.proposers, 2, 1, most as u32)?,
                 within("acceptors", self.acceptors, 3, 1, 9)?,
-                within("learners", self.learners, 1, 0, 3)?,
+                within("learners", self.learners, learners, 0, 3)?,
             ));
         }
         let processes = &file.scenario.setup.processes;
@@ -106,11 +182,20 @@ impl Bounds {
     }
 
     fn properties(&self) -> Result<(&'static str, Vec<Property>), ProgramError> {
-        use Property::{Agreement, Assertion, Exception, Progress, Termination, Validity};
+        use Property::{
+            Agreement, Assertion, Exception, Linearizability, Progress, Termination, Validity,
+        };
         let Some(name) = self.property.as_deref() else {
             return Ok((
                 Agreement.name(),
-                vec![Agreement, Validity, Exception, Assertion, Termination],
+                vec![
+                    Agreement,
+                    Validity,
+                    Exception,
+                    Assertion,
+                    Linearizability,
+                    Termination,
+                ],
             ));
         };
         // A search cannot go on after an exception or a failed assertion, so those are always reported.
@@ -118,7 +203,14 @@ impl Bounds {
             None if name == "all" => Ok(("all", Property::ALL.to_vec())),
             Some(Progress) => Ok((
                 Progress.name(),
-                vec![Agreement, Validity, Exception, Assertion, Progress],
+                vec![
+                    Agreement,
+                    Validity,
+                    Exception,
+                    Assertion,
+                    Linearizability,
+                    Progress,
+                ],
             )),
             Some(&it @ (Exception | Assertion)) => Ok((it.name(), vec![Exception, Assertion])),
             Some(&it) => Ok((it.name(), vec![it, Exception, Assertion])),
@@ -130,4 +222,27 @@ impl Bounds {
             }
         }
     }
+}
+
+/// How many processes are acceptors, proposers and learners.
+pub fn role_counts(processes: &[ProcessSpec]) -> [usize; 3] {
+    ["acceptor", "proposer", "learner"].map(|role| {
+        let have = processes
+            .iter()
+            .filter(|it| it.roles.names().any(|name| name == role));
+        have.count()
+    })
+}
+
+/// The processes in words.
+pub fn scope(processes: &[ProcessSpec], traits: Traits) -> String {
+    if traits.uses_servers {
+        return count(processes.len() as u64, "server", "servers");
+    }
+    let [acceptors, proposers, learners] = role_counts(processes).map(|it| it as u64);
+    list(&[
+        count(acceptors, "acceptor", "acceptors"),
+        count(proposers, "proposer", "proposers"),
+        count(learners, "learner", "learners"),
+    ])
 }

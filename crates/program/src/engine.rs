@@ -8,7 +8,8 @@ pub const INTERRUPTS: u32 = 500;
 
 /// An engine that has evaluated [`harness`].
 pub trait Engine {
-    /// Calls the harness's function.
+    /// Calls the harness's function. If its reply is empty, this runs the engine's pending jobs, and returns the reply
+    /// to an empty request.
     ///
     /// # Errors
     /// With the exception's message, if the engine has stopped the call.
@@ -17,14 +18,25 @@ pub trait Engine {
 
 /// The script that every engine runs. It evaluates to a function from a string to a string.
 pub fn harness() -> String {
-    const MODULES: [&str; 8] = [
+    const MODULES: [&str; 19] = [
         include_str!("../harness/budget.js"),
+        include_str!("../harness/step.js"),
+        include_str!("../harness/meter.js"),
         include_str!("../harness/realm.js"),
+        include_str!("../harness/promises.js"),
         include_str!("../harness/scopes.js"),
+        include_str!("../harness/instrument.js"),
         include_str!("../harness/compile.js"),
         include_str!("../harness/show.js"),
         include_str!("../harness/codec.js"),
+        include_str!("../harness/process.js"),
         include_str!("../harness/instance.js"),
+        include_str!("../harness/live.js"),
+        include_str!("../harness/order.js"),
+        include_str!("../harness/variables.js"),
+        include_str!("../harness/cluster.js"),
+        include_str!("../harness/contract.js"),
+        include_str!("../harness/stored.js"),
         include_str!("../harness/main.js"),
     ];
     // The modules share one scope, so the engine needs no module loader.
@@ -36,12 +48,14 @@ pub fn harness() -> String {
 }
 
 #[cfg(not(target_arch = "wasm32"))]
-pub use native::QuickJs;
+pub use native::{QuickJs, Watchdog};
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
     use std::cell::Cell;
     use std::rc::Rc;
+    use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+    use std::sync::{Arc, Mutex, PoisonError, Weak};
 
     use rquickjs::{CatchResultExt as _, Context, Function, Persistent, Runtime};
 
@@ -49,12 +63,37 @@ mod native {
 
     const STACK: usize = 512 << 10;
 
+    /// For each engine, twice the number of its finished calls, and one more during a call.
+    static PULSES: Mutex<Vec<Weak<AtomicU64>>> = Mutex::new(Vec::new());
+
+    /// Notices an engine that stays inside one call, which a built-in function can do without polling for interrupts.
+    #[doc(hidden)]
+    #[derive(Default)]
+    pub struct Watchdog(Vec<(Weak<AtomicU64>, u64, u32)>);
+
+    impl Watchdog {
+        /// Looks at every engine. Returns for how many looks in a row one has been in the same call, which unlike a time
+        /// does not grow while the machine sleeps.
+        pub fn look(&mut self) -> u32 {
+            let pulses = PULSES.lock().unwrap_or_else(PoisonError::into_inner);
+            let busy = pulses.iter().filter_map(|pulse| {
+                let count = Some(pulse.upgrade()?.load(Relaxed)).filter(|it| it % 2 == 1)?;
+                let mut known = self.0.iter();
+                let known = known.find(|(other, was, _)| other.ptr_eq(pulse) && *was == count);
+                Some((pulse.clone(), count, known.map_or(1, |it| it.2 + 1)))
+            });
+            self.0 = busy.collect();
+            self.0.iter().map(|it| it.2).max().unwrap_or(0)
+        }
+    }
+
     /// The engine that is linked into the command.
     pub struct QuickJs {
         // The function must be dropped before its context.
         answer: Persistent<Function<'static>>,
         context: Context,
         polls: Rc<Cell<u32>>,
+        pulse: Arc<AtomicU64>,
     }
 
     impl QuickJs {
@@ -77,10 +116,15 @@ mod native {
                 let function = js.eval::<Function, _>(harness()).catch(&js);
                 Persistent::save(&js, function.expect("the harness is valid JavaScript"))
             });
+            let pulse = Arc::default();
+            let mut pulses = PULSES.lock().unwrap_or_else(PoisonError::into_inner);
+            pulses.retain(|it| it.strong_count() > 0);
+            pulses.push(Arc::downgrade(&pulse));
             Box::new(Self {
                 answer,
                 context,
                 polls,
+                pulse,
             })
         }
     }
@@ -88,11 +132,31 @@ mod native {
     impl Engine for QuickJs {
         fn call(&self, request: &str) -> Result<String, String> {
             self.polls.set(0);
-            self.context.with(|js| {
-                let answer = self.answer.clone().restore(&js);
-                let reply = answer.and_then(|answer| answer.call((request,)));
-                reply.catch(&js).map_err(|error| error.to_string())
-            })
+            self.pulse.fetch_add(1, Relaxed);
+            let reply = self.context.with(|js| {
+                let ask = |request: &str| {
+                    let answer = self.answer.clone().restore(&js);
+                    let reply = answer.and_then(|answer| answer.call::<_, String>((request,)));
+                    reply.catch(&js).map_err(|error| error.to_string())
+                };
+                let reply = ask(request)?;
+                if !reply.is_empty() {
+                    return Ok(reply);
+                }
+                // A job fails only if the engine stops it. The others must not be left for the next step.
+                let mut stopped = None;
+                while let Err(error) = js.drain_jobs() {
+                    stopped = Some(error.to_string());
+                }
+                let reply = ask("");
+                match stopped {
+                    _ if self.polls.get() > INTERRUPTS => Err("interrupted".into()),
+                    Some(why) => Err(why),
+                    None => reply,
+                }
+            });
+            self.pulse.fetch_add(1, Relaxed);
+            reply
         }
     }
 }

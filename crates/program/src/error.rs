@@ -16,15 +16,24 @@ pub struct ProgramError {
     pub cause: String,
     /// The variable that has exceeded the size limit, if that is the cause.
     pub(crate) oversized: Option<String>,
+    /// Whether the program is valid, and only its state cannot be stored.
+    pub(crate) needs_live_state: bool,
 }
 
 impl ProgramError {
+    /// Whether the program cannot run because its scenario has no servers.
+    #[doc(hidden)]
+    pub fn needs_servers(&self) -> bool {
+        self.cause == crate::file::NEEDS_SERVERS
+    }
+
     pub(crate) fn new(file: &str, line: Option<u32>, cause: impl fmt::Display) -> Self {
         Self {
             file: file.to_owned(),
             line,
             cause: shorten(&cause.to_string(), 600),
             oversized: None,
+            needs_live_state: false,
         }
     }
 }

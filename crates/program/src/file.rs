@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use paxos_scenario::scenario::fields::{Field, Read, one_of, quoted};
+use paxos_scenario::scenario::fields::{Field, Read, quoted};
 use paxos_scenario::scenario::json::{self, Json, Node};
 use paxos_scenario::scenario::sniff::is_json;
 use paxos_scenario::scenario::{Scenario, ScenarioError, When, limits};
@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use crate::engine::Engine;
 use crate::error::ProgramError;
-use crate::harness::Program;
+use crate::program::{Program, Traits};
 use crate::property::Property;
 use crate::protocol::kind_of;
 use crate::source;
@@ -22,13 +22,12 @@ use crate::source;
 const PROCESSES: usize = 64;
 
 /// The fields of a scenario that describe Paxos's own rules, or that refer to its events.
-const BUILT_IN_ONLY: [&str; 9] = [
+const BUILT_IN_ONLY: [&str; 8] = [
     "protocol",
     "quorum",
     "rules",
     "retry",
     "heartbeat",
-    "workload",
     "window",
     "lease",
     "narration",
@@ -36,6 +35,17 @@ const BUILT_IN_ONLY: [&str; 9] = [
 
 /// The values of the proposers, in their order.
 pub const VALUES: [&str; 4] = ["x", "y", "z", "w"];
+
+/// The roles of a server.
+pub const SERVER: Roles = Roles {
+    proposer: true,
+    acceptor: true,
+    learner: true,
+    client: false,
+};
+
+/// When a program with timers stops by itself if it has not finished, in milliseconds.
+const UNTIL: u64 = 10_000;
 
 /// What a scenario expects. `Some(None)` expects no value.
 #[derive(Clone, Debug, Default)]
@@ -80,19 +90,66 @@ impl ProgramFile {
         if is_json(text) {
             return Self::read(&format!("{name} (program)"), text.into(), None).map_err(error);
         }
-        let script = [(0, "P", VALUES[0]), (100, "Q", VALUES[1])].map(|(at, process, value)| {
-            json!({"at": at, "do": "propose", "process": process, "value": value})
-        });
+        Self::alone(name, &source::clean(text), Traits::default())
+    }
+
+    /// A program in the scenario that it gets by itself.
+    fn alone(name: &str, source: &str, traits: Traits) -> Result<Self, ProgramError> {
+        let mut processes = match traits.uses_servers {
+            true => servers(3),
+            false => cluster(2, 3, 1),
+        };
+        let (first, second) = (processes[0].name.clone(), processes[1].name.clone());
+        let proposals = match traits {
+            Traits {
+                has_entry: false,
+                uses_timers: true,
+                ..
+            } => Vec::new(),
+            Traits {
+                takes_requests: true,
+                ..
+            } => {
+                processes.push(ProcessSpec {
+                    name: "Ann".into(),
+                    roles: Roles::CLIENT,
+                });
+                ["set x 1", "add x 2", "get x"]
+                    .map(|command| (0, "Ann", command))
+                    .into()
+            }
+            _ => vec![(0, &*first, VALUES[0]), (100, &*second, VALUES[1])],
+        };
+        let script = proposals.iter().map(|(at, process, value)| json!({"at": at, "do": "propose", "process": process, "value": value}));
         let stem = name.rsplit(['/', '\\']).next().unwrap_or(name);
         let title = String::from_iter(stem.chars().take(limits::ID));
-        let fields = [
+        let mut fields = vec![
             ("id", json!(title.split('.').next())),
             ("title", json!(title)),
-            ("script", json!(script)),
+            ("script", script.collect()),
         ];
-        let text = write(&cluster(2, 3, 1), &source::clean(text), &fields);
-        let mut file = Self::read(name, text, None).map_err(error)?;
-        file.has_scenario = false;
+        if traits.uses_timers || traits.takes_requests {
+            // Programs choose their timeouts for a local network.
+            fields.extend([
+                ("network", json!({"delay": [5, 15]})),
+                ("until", json!(UNTIL)),
+            ]);
+        }
+        let file = Self::read(name, write(&processes, source, &fields), None);
+        let file = file.map_err(|why| ProgramError::new(name, None, why))?;
+        Ok(Self {
+            has_scenario: false,
+            ..file
+        })
+    }
+
+    /// The file with the scenario that suits its program, unless the user has written one.
+    pub(crate) fn suited(&self, traits: Traits) -> Result<Self, ProgramError> {
+        if self.has_scenario {
+            return Ok(self.clone());
+        }
+        let mut file = Self::alone(&self.name, &self.source, traits)?;
+        file.set_seed(self.scenario.setup.seed);
         Ok(file)
     }
 
@@ -106,8 +163,22 @@ impl ProgramFile {
     /// # Errors
     /// If the program breaks the contract, or its top-level code fails.
     pub fn load(&self, engine: Box<dyn Engine>) -> Result<Rc<Program>, ProgramError> {
-        let processes = &self.scenario.setup.processes;
-        Program::load(&self.name, &self.source, processes, engine).map(Rc::new)
+        let cluster = |traits: Traits| {
+            let processes = self.suited(traits)?.scenario.setup.processes;
+            let has_clients = processes.iter().any(|it| it.roles.client);
+            let why = match traits {
+                Traits {
+                    uses_servers: true, ..
+                } if !are_servers(&processes) => NEEDS_SERVERS,
+                Traits {
+                    takes_requests: false,
+                    ..
+                } if has_clients => "the scenario has clients, but the program has no `request`",
+                _ => return Ok(processes),
+            };
+            Err(ProgramError::new(&self.name, None, why))
+        };
+        Program::load(&self.name, &self.source, engine, cluster).map(Rc::new)
     }
 
     /// The scenario, with the messages in its script resolved to those of the loaded program.
@@ -147,6 +218,14 @@ impl ProgramFile {
         let expect = expect.transpose()?.unwrap_or_default();
         let mut plain = tree.clone();
         if let Json::Object(fields) = &mut plain.json {
+            // The simulator has clients only for a log.
+            if fields
+                .iter()
+                .any(|(name, it)| name == "processes" && mentions_client(it))
+            {
+                let json = Json::Text("multi-paxos".into());
+                fields.push(("protocol".into(), Node { at: 0, json }));
+            }
             fields.retain(|(name, _)| name != "program" && name != "expect");
             for (_, list) in fields.iter_mut() {
                 translate_kinds(list, &text, program)?;
@@ -162,6 +241,17 @@ impl ProgramFile {
             text,
             has_scenario: true,
         })
+    }
+}
+
+fn mentions_client(node: &Node) -> bool {
+    match &node.json {
+        Json::List(items) => items.iter().any(mentions_client),
+        Json::Object(fields) => fields
+            .iter()
+            .any(|(name, it)| name == "roles" && mentions_client(it)),
+        Json::Text(text) => text == "client",
+        _ => false,
     }
 }
 
@@ -243,11 +333,8 @@ fn check_supported(scenario: &Scenario) -> Result<(), String> {
     if setup.processes.len() > PROCESSES {
         return Err(format!("a program can have at most {PROCESSES} processes"));
     }
-    if !setup.late.is_empty() || setup.processes.iter().any(|it| it.roles.client) {
-        let roles = one_of(["proposers", "acceptors", "learners"].into_iter());
-        return Err(format!(
-            "the processes of a program are {roles}, and none joins late"
-        ));
+    if !setup.late.is_empty() {
+        return Err("a process that joins late is only for the built-in protocols".into());
     }
     if scenario
         .notes
@@ -273,6 +360,26 @@ fn check_supported(scenario: &Scenario) -> Result<(), String> {
         }
     }
     Ok(())
+}
+
+/// The error for a program that uses `servers` in a cluster of separate roles.
+pub const NEEDS_SERVERS: &str = "the program runs on servers, so each process must be a proposer, an acceptor and a learner, or else a client";
+
+/// Whether there are servers, and nothing else except clients.
+pub fn are_servers(processes: &[ProcessSpec]) -> bool {
+    let mut running = processes.iter().filter(|it| !it.roles.client).peekable();
+    running.peek().is_some() && running.all(|it| it.roles == SERVER)
+}
+
+/// So many servers, with their usual names.
+pub fn servers(count: u32) -> Vec<ProcessSpec> {
+    let acceptors = cluster(0, count, 0).into_iter();
+    acceptors
+        .map(|it| ProcessSpec {
+            roles: SERVER,
+            ..it
+        })
+        .collect()
 }
 
 /// So many proposers, acceptors and learners, with their usual names.

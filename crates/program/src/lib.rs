@@ -1,31 +1,47 @@
 //! Programs: a user's own consensus algorithm, written in JavaScript. `docs/programs.md` states the contract.
 //!
-//! An [`Engine`] runs the harness in `harness/`, which turns each handler into a pure function of a process's state and
-//! a message. [`Program`] calls those functions. [`Playback`] runs them in the simulator, and [`Check`] explores them.
+//! An [`Engine`] runs the harness in `harness/`, and a [`Program`] sends it requests. A process's state is either live,
+//! which means that it stays in the engine, or stored, which makes each handler a pure function. [`Playback`] runs live
+//! processes in the simulator, and [`Test`] runs them under random schedules. [`Check`] tests first, and then explores
+//! every schedule with stored state, if the program allows that.
 
+mod bounds;
 mod check;
+mod counterexample;
 mod engine;
 mod error;
 mod export;
 mod file;
-mod harness;
+mod history;
+mod live;
 mod monitor;
 mod picture;
 mod playback;
+mod program;
 mod property;
 mod protocol;
+mod reply;
 mod sandbox;
 mod source;
+mod stored;
+mod test;
+mod words;
 
-pub use check::{Bounds, Check, Report};
-#[cfg(not(target_arch = "wasm32"))]
-pub use engine::QuickJs;
+pub use bounds::Bounds;
+pub use check::{Check, Report};
+pub use counterexample::TraceStep;
 pub use engine::{Engine, INTERRUPTS, MEMORY, harness};
+#[cfg(not(target_arch = "wasm32"))]
+pub use engine::{QuickJs, Watchdog};
 pub use error::ProgramError;
 pub use file::ProgramFile;
-pub use harness::{Input, Outcome, Payload, Program, State};
 pub use paxos_scenario::scenario::sniff::is_program;
 pub use playback::{Playback, Record, Summary};
+pub use program::Program;
 pub use property::Property;
 #[doc(hidden)]
 pub use sandbox::{Sandbox, import};
+pub use stored::{Input, Outcome, Payload, State};
+#[doc(hidden)]
+pub use test::Trial;
+pub use test::{Activity, Test, TestReport};

@@ -2,10 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use paxos_sim::base::{ProcessId, shorten};
+use std::sync::Arc;
 
-use crate::harness::{Learned, Outcome, Program};
+use paxos_sim::base::{ProcessId, shorten};
+use paxos_sim::clients::{Answer, Linearizability, Operation, check_operations};
+use paxos_sim::protocol::multi::Request;
+
+use crate::program::Program;
 use crate::property::Property;
+use crate::reply::{Effects, Learned, Response};
+use crate::words;
 
 /// The first violation of a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +23,31 @@ pub struct Violation {
     pub line: Option<u32>,
 }
 
-/// What has been proposed and learned. A crash erases none of it.
+/// A command that has been sent.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Command {
+    pub text: Arc<str>,
+    request: Request,
+    /// Without a client, it was given directly to a server, and a call of `reply` answers it.
+    pub client: Option<ProcessId>,
+    /// The ranks of its start and of its answer among those of all commands.
+    asked: u32,
+    pub answered: Option<(u32, Answer)>,
+}
+
+impl Command {
+    /// The command with this id, and its result.
+    pub fn outcome(&self, id: i64) -> String {
+        let result = match self.answered {
+            Some((_, Answer::Number(number))) => format!("returned {}", serde_json::json!(number)),
+            Some((_, Answer::Done)) => "was done".into(),
+            None => "had no reply".into(),
+        };
+        format!("{} {result}", words::command(id, &self.text))
+    }
+}
+
+/// What has been proposed, learned, committed and answered. A crash erases none of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Monitor {
     /// The proposed values, as JSON.
@@ -28,19 +58,162 @@ pub struct Monitor {
     pub second: Option<Learned>,
     /// The first value that each process has learned.
     pub learned: BTreeMap<ProcessId, Learned>,
+    /// The first value that any process has committed for each key.
+    pub committed: BTreeMap<String, (ProcessId, Learned)>,
+    /// The commands by their ids.
+    pub commands: BTreeMap<i64, Command>,
+    /// How many commands have started or been answered.
+    ticks: u32,
+    /// Whether the search for an order of the commands has run out of budget.
+    is_order_unknown: bool,
+    /// Whether `learn` has got a second argument.
+    pub learns_pairs: bool,
+    /// The time of the latest step.
+    pub clock: u64,
     pub violations: Vec<Violation>,
 }
 
 impl Monitor {
-    pub fn see(
-        &mut self,
-        program: &Program,
-        process: ProcessId,
-        proposal: Option<&str>,
-        outcome: &Outcome,
-    ) {
+    pub fn propose(&mut self, value: &str) {
         self.proposed
-            .extend(proposal.map(|it| serde_json::Value::from(it).to_string()));
+            .insert(serde_json::Value::from(value).to_string());
+    }
+
+    /// Notes the start of a command, unless this is a retry.
+    pub fn ask(&mut self, id: i64, text: &Arc<str>, request: &Request, client: Option<ProcessId>) {
+        self.ticks += 1;
+        self.commands.entry(id).or_insert_with(|| Command {
+            text: text.clone(),
+            request: request.clone(),
+            client,
+            asked: self.ticks,
+            answered: None,
+        });
+    }
+
+    /// Notes the answer to a command, unless it has one.
+    pub fn answer(
+        &mut self,
+        Response {
+            id,
+            result,
+            has_result,
+        }: Response,
+    ) {
+        let Some(command) = self
+            .commands
+            .get_mut(&id)
+            .filter(|it| it.answered.is_none())
+        else {
+            return;
+        };
+        self.ticks += 1;
+        // A write may be answered without its result.
+        let answer = match command.request {
+            Request::Get(_) => Answer::Number(result),
+            Request::Cas(..) if has_result => Answer::Number(result),
+            _ => result.map_or(Answer::Done, |_| Answer::Number(result)),
+        };
+        command.answered = Some((self.ticks, answer));
+        if self
+            .violations
+            .iter()
+            .all(|it| it.property != Property::Linearizability)
+        {
+            self.check_order(id);
+        }
+    }
+
+    /// The verdict on the answers so far.
+    pub fn linearizability(&self) -> Linearizability {
+        if self
+            .violations
+            .iter()
+            .any(|it| it.property == Property::Linearizability)
+        {
+            Linearizability::Violated
+        } else if self.is_order_unknown {
+            Linearizability::Unknown
+        } else if self
+            .commands
+            .values()
+            .any(|it| matches!(it.answered, Some((_, Answer::Number(_)))))
+        {
+            Linearizability::Holds
+        } else {
+            Linearizability::Unchecked
+        }
+    }
+
+    fn check_order(&mut self, latest: i64) {
+        let operations = self
+            .commands
+            .values()
+            .enumerate()
+            .map(|(place, it)| Operation {
+                session: place,
+                request: it.request.clone(),
+                asked: it.asked,
+                answered: it.answered,
+                place,
+                // Most commands take effect in the order of their answers.
+                rank: it.answered.map(|(at, _)| at),
+            });
+        match check_operations(&Vec::from_iter(operations)).0 {
+            Linearizability::Violated => {
+                let others = self.commands.iter().rev().filter(|(id, _)| **id != latest);
+                let mut others = Vec::from_iter(others.take(6).map(|(id, it)| it.outcome(*id)));
+                others.reverse();
+                let mut text = format!(
+                    "The command {}, which no order of the commands explains.",
+                    self.commands[&latest].outcome(latest)
+                );
+                if !others.is_empty() {
+                    text += &format!(" Before that, {}.", words::list(&others));
+                }
+                self.report(Property::Linearizability, text, None);
+            }
+            verdict => self.is_order_unknown = verdict == Linearizability::Unknown,
+        }
+    }
+
+    fn see_commits(&mut self, program: &Program, process: ProcessId, outcome: &Effects) {
+        for (key, value) in &outcome.commits {
+            let Some((earlier, first)) = self.committed.get(key) else {
+                self.committed.insert(key.clone(), (process, value.clone()));
+                continue;
+            };
+            if !is_same_json(&first.json, &value.json) {
+                let text = format!(
+                    "{} committed {} for {}, and now {} commits {}.",
+                    program.name(*earlier),
+                    shorten(&first.text, 120),
+                    describe_key(key),
+                    program.name(process),
+                    shorten(&value.text, 120),
+                );
+                self.report(Property::Agreement, text, None);
+            }
+        }
+        for response in &outcome.replies {
+            match self.commands.get(&response.id) {
+                Some(command) if command.client.is_none() => self.answer(*response),
+                Some(_) => {}
+                None => {
+                    let text = format!(
+                        "{} replies to #{}, a command that no client has sent.",
+                        program.name(process),
+                        response.id
+                    );
+                    self.report(Property::Linearizability, text, None);
+                }
+            }
+        }
+    }
+
+    pub fn see(&mut self, program: &Program, process: ProcessId, outcome: &Effects) {
+        self.learns_pairs |= outcome.learns_pairs;
+        self.see_commits(program, process, outcome);
         let name = program.name(process);
         if let Some(failure) = &outcome.failure {
             let (line, text) = (failure.line, shorten(&failure.text, 300));
@@ -86,4 +259,18 @@ impl Monitor {
             });
         }
     }
+}
+
+/// A key of `commit` in a sentence.
+pub fn describe_key(key: &str) -> String {
+    match key.parse::<i64>() {
+        Ok(slot) => format!("slot {slot}"),
+        Err(_) => format!("“{}”", shorten(key, 60)),
+    }
+}
+
+/// Whether two texts are equal, or are JSON that differs only in the order of keys.
+fn is_same_json(one: &str, other: &str) -> bool {
+    let parse = |text| serde_json::from_str::<serde_json::Value>(text).ok();
+    one == other || parse(one).is_some_and(|value| Some(value) == parse(other))
 }

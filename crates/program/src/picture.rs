@@ -65,8 +65,18 @@ impl Described for Programmed {
         let violation =
             violation.map(|it| (format!("Violated: {}", it.property.name()), Tone::Violation));
         let learned = monitor.first.as_ref();
-        violation
-            .or(learned
-                .map(|(_, it)| (format!("Learned: {}", shorten(&it.text, 24)), Tone::Chosen)))
+        let learned = learned.map(|(_, it)| format!("Learned: {}", shorten(&it.text, 24)));
+        let answered = monitor
+            .commands
+            .values()
+            .filter(|it| it.answered.is_some())
+            .count();
+        let answered = (answered > 0).then(|| {
+            format!(
+                "Answered: {answered} of {} commands",
+                monitor.commands.len()
+            )
+        });
+        violation.or(learned.or(answered).map(|text| (text, Tone::Chosen)))
     }
 }

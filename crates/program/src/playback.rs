@@ -1,5 +1,7 @@
 //! Runs a program's scenario in the simulator, and judges it by its expectations.
 
+mod liveness;
+
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -7,14 +9,17 @@ use std::sync::Arc;
 use paxos_scenario::history::Run;
 use paxos_scenario::record::{event_name, loss_name};
 use paxos_sim::base::{ProcessId, shorten};
-use paxos_sim::simulation::{Cluster, Envelope, Event, Fact, LossReason, Names};
+use paxos_sim::clients::Answer;
+use paxos_sim::simulation::{Envelope, Event, Fact, Names};
 use serde::Serialize;
 
 use crate::error::ProgramError;
 use crate::file::ProgramFile;
-use crate::harness::{Learned, Program};
+use crate::monitor::Command;
+use crate::program::Program;
 use crate::property::Property;
-use crate::protocol::{Cause, Message, Programmed};
+use crate::protocol::{Message, Programmed, first_start, start_cluster};
+use crate::reply::Learned;
 
 /// An event. Fields that do not apply are left out of its JSON.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -41,6 +46,9 @@ pub struct Record {
     /// The value that a handler has learned.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub learned: Option<String>,
+    /// The keys and values that it has committed.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub committed: BTreeMap<String, String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     invariant: Option<Property>,
 }
@@ -77,6 +85,32 @@ struct Knowledge {
     value: Option<String>,
 }
 
+/// A command and its answer.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Answered {
+    command: String,
+    /// Whether it has an answer.
+    pub answered: bool,
+    result: Option<i64>,
+    /// Both as a clause.
+    pub text: String,
+}
+
+impl Answered {
+    fn of((id, command): (&i64, &Command)) -> Self {
+        Self {
+            command: command.text.to_string(),
+            answered: command.answered.is_some(),
+            result: match command.answered {
+                Some((_, Answer::Number(number))) => number,
+                _ => None,
+            },
+            text: command.outcome(*id),
+        }
+    }
+}
+
 /// How a run ended.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -90,6 +124,15 @@ pub struct Summary {
     /// The first value that any process has learned.
     pub chosen: Option<String>,
     learned: Vec<Knowledge>,
+    /// The first value that any process has committed for each key.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub committed: BTreeMap<String, String>,
+    /// The commands that have been sent.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub commands: Vec<Answered>,
+    /// Whether the replies are linearizable, if there are commands: `holds`, `violated`, `unknown` or `unchecked`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub linearizability: Option<&'static str>,
     /// The violated properties, in order.
     pub violations: Vec<Violated>,
     /// When more would have happened.
@@ -130,9 +173,9 @@ impl Playback {
         program: Rc<Program>,
         max_events: u64,
     ) -> Result<Self, ProgramError> {
+        let file = file.suited(program.traits)?;
         let scenario = file.resolved(&program)?;
-        let cluster = Cluster::with_config(&scenario.setup, |_| program.clone());
-        let cluster = cluster.map_err(|why| ProgramError::new(&file.name, None, why))?;
+        let cluster = start_cluster(&program, &scenario.setup)?;
         Ok(Self {
             file,
             run: Run::with_cluster(Arc::new(scenario), cluster),
@@ -151,8 +194,9 @@ impl Playback {
     pub fn step(&mut self) -> Result<Option<Vec<Record>>, ProgramError> {
         let mut records = Vec::new();
         if !std::mem::replace(&mut self.has_started, true) {
-            for (id, start) in self.program.ids().zip(&self.program.starts) {
-                records.extend(self.logs(id, &start.logs));
+            for id in self.program.ids() {
+                let start = first_start(&self.program, id, self.run.scenario().setup.seed)?;
+                records.extend(start.iter().flat_map(|(_, it)| self.logs(id, &it.logs)));
             }
             return Ok(Some(records));
         }
@@ -170,7 +214,7 @@ impl Playback {
         let at = self.run.cluster().now().0;
         let safety = self.run.cluster().observer().violations.iter();
         let safety = safety.map(|it| (it.property, it.text.clone(), it.line));
-        let liveness = self.has_ended.then(|| self.liveness_violation()).flatten();
+        let liveness = self.has_ended.then(|| liveness::violation(self)).flatten();
         let liveness = liveness.map(|(property, text)| (property, text, None));
         for (invariant, text, line) in
             Vec::from_iter(safety.skip(self.violations.len()).chain(liveness))
@@ -206,6 +250,25 @@ impl Playback {
         self.run
             .next_due()
             .is_some_and(|due| due <= self.run.scenario().until)
+            && !self.has_finished()
+    }
+
+    /// Timers may never end, so a program by itself stops once every command is answered, or once every learner has
+    /// learned and no message is in flight.
+    fn has_finished(&self) -> bool {
+        let (cluster, traits) = (self.run.cluster(), self.program.traits);
+        if self.file.has_scenario || !traits.uses_timers || cluster.planned().next().is_some() {
+            return false;
+        }
+        let mut processes = cluster.processes();
+        match traits.takes_requests {
+            true => processes.all(|(_, it)| !it.node.is_waiting()),
+            false => {
+                cluster.count_under_way() == 0
+                    && processes
+                        .all(|(id, it)| !cluster.roles(id).learner || it.node.learned.is_some())
+            }
+        }
     }
 
     fn limit(&self) -> Option<String> {
@@ -264,6 +327,10 @@ impl Playback {
                 (record.handler, record.line) = step.handler.clone().unzip();
                 record.changes = step.changes.iter().cloned().collect();
                 record.learned = step.outcome.learns.last().map(Learned::value);
+                let commits = step.outcome.commits.iter();
+                record.committed = commits
+                    .map(|(key, it)| (key.clone(), it.text.clone()))
+                    .collect();
                 logs = self.logs(*process, &step.outcome.logs);
             }
             Fact::Lost { envelope, why } => {
@@ -280,56 +347,6 @@ impl Playback {
         records.push(record);
         records.append(&mut logs);
         Ok(())
-    }
-
-    /// The liveness property that a finished run violates. One run cannot prove that progress is impossible, so that is
-    /// judged only if the scenario expects it.
-    fn liveness_violation(&self) -> Option<(Property, String)> {
-        let (cluster, program) = (self.run.cluster(), &self.program);
-        let monitor = cluster.observer();
-        if cluster.count_under_way() > 0 || !monitor.violations.is_empty() {
-            return None;
-        }
-        // The proposals since the last fault.
-        let (mut proposers, mut has_faults) = (Vec::new(), false);
-        for event in self.run.events().iter() {
-            match &event.fact {
-                Fact::Step { process, step } if matches!(step.cause, Cause::Proposal(_)) => {
-                    proposers.push(*process)
-                }
-                Fact::Lost {
-                    why: LossReason::ReceiverDown,
-                    ..
-                } => {}
-                Fact::Lost { .. } | Fact::Duplicated { .. } | Fact::Crashed { .. } => {
-                    (proposers, has_faults) = (Vec::new(), true)
-                }
-                _ => {}
-            }
-        }
-        let last = *proposers.last()?;
-        let retries = proposers.iter().rev().take_while(|it| **it == last).count();
-        let acceptors = || {
-            cluster
-                .processes()
-                .filter(|(id, _)| program.roles(*id).acceptor)
-        };
-        let has_majority = 2 * acceptors().filter(|(_, it)| it.up).count() > acceptors().count();
-        if self.file.expect.violation == Some(Property::Progress) {
-            let text = format!(
-                "{} has tried {retries} times alone, and no value is learned.",
-                program.name(last)
-            );
-            return (retries > 1 && has_majority && monitor.first.is_none())
-                .then_some((Property::Progress, text));
-        }
-        let mut learners = program.ids().filter(|id| program.roles(*id).learner);
-        let who = match learners.find(|id| !monitor.learned.contains_key(id)) {
-            Some(id) => format!("{} has not", program.name(id)),
-            None => monitor.first.is_none().then(|| "no process has".into())?,
-        };
-        let text = format!("Every message has arrived, and {who} learned a value.");
-        (!has_faults && proposers.len() == 1).then_some((Property::Termination, text))
     }
 
     /// How the run has ended.
@@ -393,8 +410,19 @@ impl Playback {
             events: cluster.recorded(),
             chosen,
             learned,
+            committed: monitor
+                .committed
+                .iter()
+                .map(|(key, (_, it))| (key.clone(), it.text.clone()))
+                .collect(),
+            commands: monitor.commands.iter().map(Answered::of).collect(),
+            linearizability: (!monitor.commands.is_empty())
+                .then(|| monitor.linearizability().name()),
             violations: self.violations.clone(),
-            next: cluster.next_due().map(|due| due.0),
+            next: cluster
+                .next_due()
+                .map(|due| due.0)
+                .filter(|_| !self.has_finished()),
             never_sent: cluster
                 .waiting()
                 .into_iter()

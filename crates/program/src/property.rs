@@ -7,7 +7,7 @@ use serde::Serialize;
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Property {
-    /// All calls of `learn` have the same value.
+    /// All calls of `learn` have the same value, and so do all calls of `commit` with one key.
     Agreement,
     /// Every learned value was proposed.
     Validity,
@@ -19,6 +19,8 @@ pub enum Property {
     Termination,
     /// With a minority of acceptors down, a proposer that retries alone can get a value learned.
     Progress,
+    /// Some order of the commands explains every reply.
+    Linearizability,
 }
 
 impl Property {
@@ -28,6 +30,7 @@ impl Property {
         Self::Validity,
         Self::Exception,
         Self::Assertion,
+        Self::Linearizability,
         Self::Termination,
         Self::Progress,
     ];
@@ -41,18 +44,27 @@ impl Property {
             Self::Assertion => "assertion",
             Self::Termination => "termination",
             Self::Progress => "progress",
+            Self::Linearizability => "linearizability",
         }
+    }
+
+    /// Whether it demands that something happens. A violation of any other property outranks it.
+    pub(crate) fn is_liveness(self) -> bool {
+        matches!(self, Self::Termination | Self::Progress)
     }
 
     /// What it demands.
     pub fn meaning(self) -> &'static str {
         match self {
-            Self::Agreement => "All calls of learn have the same value.",
+            Self::Agreement => {
+                "All calls of learn, or of commit with one key, have the same value."
+            }
             Self::Validity => "Every learned value was proposed.",
             Self::Exception => "No handler throws.",
             Self::Assertion => "No assert fails.",
             Self::Termination => "With one proposal and no fault, every learner learns.",
-            Self::Progress => "A proposer that retries alone succeeds with a minority down.",
+            Self::Progress => "A proposer or a client that retries succeeds with a minority down.",
+            Self::Linearizability => "Some order of the commands explains every reply.",
         }
     }
 }

@@ -1,7 +1,9 @@
-//! Runs and checks of programs for JavaScript. Options and results are JSON, as on the command line.
+//! Runs, tests and checks of programs for JavaScript. Options and results are JSON, as on the command line.
 
 use js_sys::{Error, Function, Reflect};
-use paxos_program::{Bounds, Check, Engine, Playback, ProgramError, ProgramFile, Sandbox};
+use paxos_program::{
+    Bounds, Check, Engine, Playback, ProgramError, ProgramFile, Property, Sandbox, Test,
+};
 use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
@@ -24,6 +26,9 @@ fn thrown(error: ProgramError) -> JsValue {
     if let Some(line) = error.line {
         let _ = Reflect::set(&thrown, &"line".into(), &line.into());
     }
+    if error.needs_servers() {
+        let _ = Reflect::set(&thrown, &"needsServers".into(), &JsValue::TRUE);
+    }
     let _ = Reflect::set(&thrown, &"reason".into(), &error.cause.into());
     thrown.into()
 }
@@ -41,6 +46,63 @@ pub fn engine_setup() -> String {
     )
 }
 
+fn parse_bounds(json: &str) -> Result<Bounds, Error> {
+    serde_json::from_str(json).map_err(|why| {
+        let why = why.to_string();
+        Error::new(&format!(
+            "invalid options: {}",
+            why.split(" at line ").next().unwrap_or_default()
+        ))
+    })
+}
+
+/// A report and its counterexample's scenario, as a pair.
+fn with_scenario(report: &impl Serialize, scenario: Option<&str>) -> String {
+    format!("[{},{}]", to_json(report), scenario.unwrap_or("null"))
+}
+
+/// A test in progress.
+#[wasm_bindgen]
+pub struct ProgramTest(Test);
+
+#[wasm_bindgen]
+impl ProgramTest {
+    /// Loads a program for a test.
+    #[wasm_bindgen(constructor)]
+    pub fn new(name: &str, text: &str, bounds: &str, engine: Function) -> Result<Self, JsValue> {
+        let (bounds, file) = (
+            parse_bounds(bounds)?,
+            ProgramFile::parse(name, text).map_err(thrown)?,
+        );
+        Test::start(file, &bounds, Box::new(Hosted(engine)))
+            .map(Self)
+            .map_err(thrown)
+    }
+
+    /// Takes about this many steps, and returns whether the test has ended.
+    pub fn advance(&mut self, steps: u32) -> Result<bool, JsValue> {
+        self.0.advance(steps.into()).map_err(thrown)
+    }
+
+    /// Ends the test where it is.
+    pub fn stop(&mut self) {
+        self.0.stop();
+    }
+
+    /// The figures so far.
+    pub fn progress(&self) -> String {
+        to_json(
+            &json!({"activity": self.0.activity(), "found": self.0.found().map(Property::name)}),
+        )
+    }
+
+    /// The report and the counterexample's scenario.
+    pub fn result(&mut self, seconds: f64) -> Result<String, JsValue> {
+        let report = self.0.report(seconds).map_err(thrown)?;
+        Ok(with_scenario(&report, report.scenario.as_deref()))
+    }
+}
+
 /// A check in progress.
 #[wasm_bindgen]
 pub struct ProgramCheck(Check);
@@ -50,13 +112,7 @@ impl ProgramCheck {
     /// Loads a program for a check.
     #[wasm_bindgen(constructor)]
     pub fn new(name: &str, text: &str, bounds: &str, engine: Function) -> Result<Self, JsValue> {
-        let bounds: Bounds = serde_json::from_str(bounds).map_err(|why| {
-            let why = why.to_string();
-            Error::new(&format!(
-                "invalid options: {}",
-                why.split(" at line ").next().unwrap_or_default()
-            ))
-        })?;
+        let bounds = parse_bounds(bounds)?;
         let file = ProgramFile::parse(name, text).map_err(thrown)?;
         Check::start(file, bounds, Box::new(Hosted(engine)))
             .map(Self)
@@ -77,18 +133,15 @@ impl ProgramCheck {
     pub fn progress(&self) -> String {
         let progress = self.0.progress();
         to_json(
-            &json!({"distinct": progress.distinct, "generated": progress.generated, "depth": progress.depth, "bytes": progress.bytes}),
+            &json!({"distinct": progress.distinct, "generated": progress.generated, "depth": progress.depth, "bytes": progress.bytes,
+                "activity": self.0.activity(), "found": self.0.found().map(Property::name)}),
         )
     }
 
     /// The report and the counterexample's scenario, as a pair.
     pub fn result(&mut self, seconds: f64) -> Result<String, JsValue> {
         let report = self.0.report(seconds).map_err(thrown)?;
-        Ok(format!(
-            "[{},{}]",
-            to_json(&report),
-            report.scenario.as_deref().unwrap_or("null")
-        ))
+        Ok(with_scenario(&report, report.scenario.as_deref()))
     }
 }
 

@@ -77,7 +77,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
         .map_err(option)?;
     check.about().read_from(request.source());
     let begun = Instant::now();
-    explore(&mut check, how)?;
+    explore(&mut *check, how)?;
     let report = check.report(begun.elapsed().as_secs_f64());
     let report = report.expect("explore ends the check");
     let saved = request.save.as_deref().and_then(|path| {

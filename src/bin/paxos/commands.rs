@@ -8,7 +8,7 @@ use clap::{Arg, ArgAction, CommandFactory as _, FromArgMatches as _, Parser, Sub
 use super::options::{text, unknown};
 use super::screen::{print, print_file};
 use super::status::Status;
-use super::{check, completions, conform, export, man, run, scenarios, schema, usage_error};
+use super::{check, completions, conform, export, man, run, scenarios, schema, test, usage_error};
 
 /// `about` is the line in the list of commands, so a command's own help opens with `before_help`.
 const HELP_TEMPLATE: &str = "{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
@@ -60,6 +60,8 @@ enum Command {
     Run(run::Request),
     /// model-check every schedule and print the shortest counterexample
     Check(check::Request),
+    /// test your own algorithm in JavaScript under random schedules
+    Test(test::Request),
     /// validate a trace of your own Paxos implementation
     Conform(conform::Request),
     /// export a run as Mermaid, SVG, ITF, ShiViz or TLA+
@@ -102,6 +104,7 @@ pub fn run(args: impl Iterator<Item = OsString>) -> Result<Status, String> {
     match cli.command {
         Command::Run(request) => run::command(request),
         Command::Check(request) => check::command(&request),
+        Command::Test(request) => test::command(&request),
         Command::Conform(request) => conform::command(&request),
         Command::Export(request) => export::command(&request),
         Command::Scenarios(request) => scenarios::command(request),

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 /// What a process ends with that Ctrl-C has ended.
-const INTERRUPTED: i32 = 130;
+pub const INTERRUPTED: i32 = 130;
 
 /// From now on Ctrl-C is noted, and the second one ends the program.
 pub fn listen() -> Result<Arc<AtomicBool>, String> {

@@ -47,6 +47,8 @@ mod suggest;
 #[cfg(not(target_arch = "wasm32"))]
 mod summary;
 #[cfg(not(target_arch = "wasm32"))]
+mod test;
+#[cfg(not(target_arch = "wasm32"))]
 mod usage_error;
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -1,12 +1,19 @@
 //! `paxos run` for a user's program.
 
+pub mod search;
+pub mod watch;
+
 use anstyle::Style;
+use paxos_playground::base::shorten;
 use paxos_playground::scenario::Limit;
 use paxos_playground::simulation::shorten_value;
 use paxos_program::{Playback, ProgramFile, QuickJs, Record, Summary};
 
 use super::screen::{ASIDE, BAD, GOOD, PLAIN, WARNING, errors, output};
 use super::status::Status;
+
+/// The most commits and commands in the closing lines.
+const LISTED: usize = 10;
 
 /// Loads a program for a run.
 pub fn start(
@@ -17,6 +24,7 @@ pub fn start(
     if let Some(seed) = seed {
         file.set_seed(seed);
     }
+    watch::guard(|_| {});
     let program = file.load(QuickJs::start());
     let events = limit.map_or(Playback::EVENTS, |limit| limit.events);
     let playback = program.and_then(|program| Playback::new(file, program, events));
@@ -70,7 +78,8 @@ fn style(record: &Record) -> Style {
     match record.event {
         "violated" => BAD,
         "lost" | "crashed" | "cut" | "partitioned" | "refused" => WARNING,
-        _ if record.learned.is_some() => GOOD,
+        "answered" => GOOD,
+        _ if record.learned.is_some() || !record.committed.is_empty() => GOOD,
         _ => PLAIN,
     }
 }
@@ -80,10 +89,36 @@ fn closing_lines(summary: &Summary) -> Vec<String> {
         .chosen
         .as_ref()
         .map(|value| format!("“{}”", shorten_value(value)));
-    let mut lines = vec![
-        String::new(),
-        format!("learned: {}", learned.as_deref().unwrap_or("nothing")),
-    ];
+    let mut lines = vec![String::new()];
+    if learned.is_some() || summary.committed.is_empty() && summary.commands.is_empty() {
+        lines.push(format!(
+            "learned: {}",
+            learned.as_deref().unwrap_or("nothing")
+        ));
+    }
+    let committed = summary.committed.iter();
+    lines.extend(committed.take(LISTED).map(|(key, value)| {
+        format!(
+            "committed: {} = {}",
+            shorten_value(key),
+            shorten(value, 120)
+        )
+    }));
+    lines.extend(
+        summary
+            .commands
+            .iter()
+            .take(LISTED)
+            .map(|it| format!("command: {}", it.text)),
+    );
+    let more = summary.committed.len().saturating_sub(LISTED)
+        + summary.commands.len().saturating_sub(LISTED);
+    lines.extend((more > 0).then(|| format!("and {more} more commits and commands (see --json)")));
+    lines.extend(
+        summary
+            .linearizability
+            .map(|verdict| format!("linearizability: {verdict}")),
+    );
     lines.extend(
         summary
             .violations

@@ -36,8 +36,8 @@ depend on each other, so the run may violate others too. They are listed as `als
 Three things are reported but do not fail a run: a script entry whose message is never
 sent, a note that refers to something missing from the run, and reaching the scenario's `until` time.
 
-A program is your own algorithm in JavaScript; `paxos check --help` shows how to write one. By itself, it
-runs on three acceptors and a learner, with proposals by P at 0 ms and Q at 100 ms.
+A program is your own algorithm in JavaScript; `paxos test --help` shows how to write one. By itself, it
+gets two competing proposals, or a client with three commands if it defines request(command).
 
 Built-in scenarios:
 ";
@@ -84,7 +84,7 @@ pub fn command(request: Request) -> Result<Status, String> {
         Source::Scenario(file) => file.0,
         Source::Program(_) if request.seeds.is_some() => {
             return Err(
-                "--seeds does not support programs: `paxos check` covers every schedule".into(),
+                "--seeds does not support programs: `paxos test` runs many schedules".into(),
             );
         }
         Source::Program(file) => {

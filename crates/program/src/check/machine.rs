@@ -2,18 +2,20 @@
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use hashbrown::{DefaultHashBuilder, HashMap};
 use indexmap::{IndexMap, IndexSet};
 use paxos_sim::base::ProcessId;
 
 use crate::error::ProgramError;
-use crate::file::VALUES;
-use crate::harness::{Input, Payload, Program, State, Variable};
+use crate::program::Program;
 use crate::property::Property;
+use crate::reply::Variable;
+use crate::stored::{Input, Payload, State};
 
-/// The most processes of a check.
-pub const PROCESSES: usize = 16;
+/// The work of so many live steps counts as one more call.
+const SLOW: usize = 4;
 
 /// The inputs that are not messages. Any other input is an index into [`Machine::messages`].
 pub const PROPOSE: u32 = u32::MAX;
@@ -27,6 +29,8 @@ pub enum Halt {
     /// It has exceeded a budget of its own.
     Limit,
     Rejected(ProgramError),
+    /// A step depends on the order within these kinds of container, so the state must keep it.
+    NeedsOrder(u32),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -50,6 +54,13 @@ pub struct Effect {
 pub struct Machine {
     pub program: Rc<Program>,
     pub proposers: Vec<ProcessId>,
+    /// The value of each proposer, in their order.
+    pub proposals: Vec<Arc<str>>,
+    /// Whether a step has compared a proposed value with something, so that it may matter who has which.
+    pub compares_values: bool,
+    pub has_asserted: bool,
+    /// The engine's calls, with slow ones counting as several.
+    pub cost: u64,
     pub messages: IndexSet<Message, DefaultHashBuilder>,
     states: IndexMap<State, ProcessId, DefaultHashBuilder>,
     values: IndexSet<String, DefaultHashBuilder>,
@@ -60,16 +71,24 @@ pub struct Machine {
 }
 
 impl Machine {
-    pub fn new(program: Rc<Program>) -> Self {
-        let proposers = Vec::from_iter(program.ids().filter(|id| program.roles(*id).proposer));
-        let values = VALUES.iter().take(proposers.len());
+    /// A machine whose states keep the order of these kinds of container.
+    pub fn new(program: Rc<Program>, proposals: Vec<Arc<str>>, ordered: u32) -> Self {
+        let proposers = program.having(|roles| roles.proposer);
         Self {
             // The initial state of each process has the process's number.
             states: program
-                .ids()
-                .map(|id| (program.initial(id).clone(), id))
+                .initial_states(ordered)
+                .into_iter()
+                .zip(program.ids())
                 .collect(),
-            values: values.map(|value| format!("\"{value}\"")).collect(),
+            values: proposals
+                .iter()
+                .map(|value| format!("\"{value}\""))
+                .collect(),
+            proposals,
+            compares_values: false,
+            has_asserted: false,
+            cost: 0,
             messages: IndexSet::default(),
             effects: HashMap::new(),
             program,
@@ -107,7 +126,7 @@ impl Machine {
         self.fuel = self.fuel.checked_sub(1).ok_or(Halt::Pause)?;
         let (state, &process) = self.states.get_index(id as usize).expect("it was numbered");
         let cause = match input {
-            PROPOSE => Input::Propose(VALUES[self.rank(process)]),
+            PROPOSE => Input::Propose(&self.proposals[self.rank(process)]),
             CRASH => Input::Restart,
             _ => {
                 let message = &self.messages[input as usize];
@@ -118,6 +137,13 @@ impl Machine {
             .program
             .step(state, cause, false)
             .map_err(Halt::Rejected)?;
+        if outcome.depends_on_order != 0 {
+            return Err(Halt::NeedsOrder(outcome.depends_on_order));
+        }
+        self.fuel = self.fuel.saturating_sub(outcome.cost as usize / SLOW);
+        self.cost += 1 + outcome.cost / SLOW as u64;
+        self.compares_values |= outcome.compares_values;
+        self.has_asserted |= outcome.asserts;
         let size = outcome.state.bytes();
         let (after, known) = self.states.insert_full(outcome.state, process);
         self.bytes += 128 + known.map_or(size as u64 + 64, |_| 0);

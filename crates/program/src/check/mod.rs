@@ -1,9 +1,9 @@
 //! The model checker for programs. It explores the real handlers, and calls the engine once per state and input.
 
-mod bounds;
 mod dominance;
 mod growth;
 mod machine;
+mod phases;
 mod recovery;
 mod replay;
 mod report;
@@ -15,6 +15,5 @@ mod table;
 mod task;
 mod termination;
 
-pub use bounds::Bounds;
-pub use report::{Report, list};
-pub use stages::Check;
+pub use phases::Check;
+pub use report::Report;

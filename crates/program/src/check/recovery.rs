@@ -13,7 +13,7 @@ use super::machine::{Halt, Machine, PROPOSE};
 use super::search::{Rules, Search, Trace, Visit};
 use super::space::Space;
 use super::table::Table;
-use super::task::{Counterexample, Finding, Stall, Task};
+use super::task::{Finding, Stall, Task, Violation};
 use crate::property::Property;
 
 /// The most deliveries after each retry of an attempt in order.
@@ -206,9 +206,9 @@ impl Task for Recovery {
         self.best.is_some()
     }
 
-    fn counterexample(&self, space: &mut Space) -> Option<Counterexample> {
+    fn counterexample(&self, space: &mut Space) -> Option<Violation> {
         let (finding, stall) = self.best.as_ref()?;
-        Some(Counterexample {
+        Some(Violation {
             stall: Some(stall.clone()),
             ..finding.counterexample(&self.search, space)
         })

@@ -1,18 +1,15 @@
 //! The result of a check, with the fields of the built-in checkers' reports.
 
-use paxos_sim::base::ProcessId;
-use paxos_sim::simulation::Fact;
 use serde::Serialize;
 
-use super::machine::Halt;
-use super::replay;
-use super::stages::{CALLS, Check, Limit, SPARE_RETRIES, Stage, WITH_GROWTH};
-use super::task::Counterexample;
+use super::phases::Check;
+use super::stages::{CALLS, Exhaustive, Limit, SPARE_RETRIES, Stage, WITH_GROWTH};
+use crate::bounds::{role_counts, scope};
+use crate::counterexample::TraceStep;
 use crate::error::ProgramError;
-use crate::file::ProgramFile;
-use crate::playback::Playback;
 use crate::property::Property;
-use crate::protocol::{Cause, Step};
+use crate::test::Activity;
+use crate::words::{count, list};
 
 /// The result of a check.
 #[derive(Clone, Debug, Serialize)]
@@ -42,10 +39,12 @@ pub struct Report {
     pub bytes: u64,
     /// The counterexample. It is a shortest one unless there is a `limit`.
     pub trace: Vec<TraceStep>,
+    /// For `progress`, the first steps of the retries that fail.
+    pub retries: Vec<TraceStep>,
     /// What goes wrong at its end.
     pub cause: Option<String>,
     stuck: Option<()>,
-    /// `stopped`, `max-states`, `max-memory`, `max-calls`, `growth` or `recovery`.
+    /// `stopped`, `max-states`, `max-memory`, `max-calls`, `growth`, `recovery`, `unsupported` or `shortening`.
     pub limit: Option<&'static str>,
     /// The limit as a clause.
     #[serde(rename = "limitSays")]
@@ -56,6 +55,8 @@ pub struct Report {
     /// Whether that reason is a lone learner that keeps its first value.
     #[serde(rename = "needsSecondLearner")]
     needs_second_learner: bool,
+    /// The random runs.
+    pub tests: Tests,
     /// What to try next.
     pub advice: Vec<String>,
     /// What was checked.
@@ -63,6 +64,20 @@ pub struct Report {
     /// The counterexample as a scenario file.
     #[serde(skip)]
     pub scenario: Option<String>,
+}
+
+/// The random runs of a check.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Tests {
+    /// Whether they have all run, have achieved something, and have found no violation.
+    pub passed: bool,
+    /// What they have done.
+    pub activity: Activity,
+    /// The same as a clause.
+    pub says: String,
+    /// Why they show nothing, if that is so.
+    pub vacuous: Option<&'static str>,
 }
 
 /// What was checked.
@@ -84,34 +99,17 @@ pub struct About {
     pub covered: Vec<String>,
     /// What the check leaves out.
     pub says: Vec<String>,
-    /// A warning that the program may rely on the order of insertion.
+    /// Always empty.
     pub warning: Option<String>,
-}
-
-/// One step of a counterexample.
-#[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
-pub struct TraceStep {
-    action: &'static str,
-    process: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    from: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    handler: Option<String>,
-    /// The handler's line. A crash has none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub line: Option<u32>,
-    /// The step as a sentence.
-    pub says: String,
-    /// Its output of `console.log`.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub logs: Vec<String>,
+    /// Whether the program mentions `learn`, `commit` or `reply`. Otherwise only its assertions judge it.
+    pub decides: bool,
 }
 
 /// Why a pass proves nothing.
 #[derive(Clone, Copy, PartialEq)]
 enum Vacuity {
     NeverLearns,
+    NeverAsserts,
     /// A lone learner that keeps its first value never disagrees with itself, whatever the acceptors do.
     OneLearner,
     OneProposer,
@@ -122,6 +120,9 @@ impl Vacuity {
     fn clause(self) -> &'static str {
         match self {
             Self::NeverLearns => "the program never learns a value",
+            Self::NeverAsserts => {
+                "the program never calls learn, commit or reply, and no schedule reaches an assert"
+            }
             Self::OneLearner => {
                 "the only learner can learn either of two values first, so a second learner could disagree"
             }
@@ -132,46 +133,39 @@ impl Vacuity {
     }
 }
 
-fn count(number: usize, one: &str, several: &str) -> String {
-    format!("{number} {}", if number == 1 { one } else { several })
-}
-
-/// Such as "a, b and c".
-pub fn list(items: &[&str]) -> String {
-    match items.split_last() {
-        Some((last, [])) => (*last).into(),
-        Some((last, others)) => format!("{} and {last}", others.join(", ")),
-        None => String::new(),
-    }
-}
-
 impl Check {
     /// The result of a check that has ended.
     ///
     /// # Errors
     /// If the counterexample cannot be replayed.
     pub fn report(&mut self, seconds: f64) -> Result<Report, ProgramError> {
-        let progress = self.progress();
-        let (limit, limit_says) = self.limit.map(|it| self.describe_limit(it)).unzip();
+        self.confirm()?;
+        let search = &self.search;
+        let progress = search.progress();
+        let (limit, limit_says) = search.limit.map(|it| search.describe_limit(it)).unzip();
+        let is_exact = !search.is_greedy && !search.space.is_shallow && !search.space.is_truncated;
+        let depth = search.exhausted.unwrap_or(progress).depth;
+        let vacuous = self.test.vacuity();
         let mut report = Report {
             verdict: if limit.is_some() {
                 "incomplete"
             } else {
                 "holds"
             },
-            property: self.plan.property,
+            property: search.plan.property,
             distinct: progress.distinct,
             generated: progress.generated,
-            depth: self.exhausted.unwrap_or(progress).depth,
+            depth,
             within: limit
-                .filter(|_| !self.is_greedy && !self.space.is_shallow && !self.space.is_truncated)
-                .map(|_| self.exhausted.unwrap_or(progress).depth.saturating_sub(2)),
+                .filter(|_| is_exact && search.unsupported.is_none())
+                .map(|_| depth.saturating_sub(2)),
             frontier: progress.frontier,
-            calls: self.space.machine.calls(),
+            calls: search.earlier_calls + search.space.machine.calls(),
             steps: None,
             seconds,
             bytes: progress.bytes,
             trace: Vec::new(),
+            retries: Vec::new(),
             cause: None,
             stuck: None,
             limit,
@@ -179,23 +173,94 @@ impl Check {
             symmetry: "none",
             vacuous: None,
             needs_second_learner: false,
+            tests: Tests {
+                passed: self.test.found().is_none()
+                    && vacuous.is_none()
+                    && search.limit != Some(Limit::Stopped),
+                activity: self.test.activity(),
+                says: self.test.summary(),
+                vacuous,
+            },
             advice: Vec::new(),
             about: self.about(),
             scenario: None,
         };
-        if let Some(found) = self.found.take() {
-            self.add_counterexample(&mut report, &found)?;
-            self.found = Some(found);
-        } else {
-            let vacuity = self.vacuity().filter(|_| limit.is_none());
+        let shortest = self
+            .shortest
+            .clone()
+            .filter(|it| Some(it.property) == self.found());
+        let is_shortest = shortest.is_some();
+        let Some(found) = shortest.map_or_else(|| self.test.counterexample(), |it| Ok(Some(it)))?
+        else {
+            let vacuity = search.vacuity().filter(|_| limit.is_none());
             report.vacuous = vacuity.map(|it| it.clause().into());
             report.needs_second_learner = vacuity == Some(Vacuity::OneLearner);
-            report.advice = self.advice(vacuity);
+            report.advice = search.advice(vacuity);
+            return Ok(report);
+        };
+        if !is_shortest && limit.is_none() {
+            (report.limit, report.limit_says) =
+                Some(search.describe_limit(Limit::Shortening)).unzip();
         }
+        if is_shortest && found.property.is_liveness() {
+            // The searches after it were about safety.
+            report.about.proposals = search.stall_proposals;
+            if search.limit != Some(Limit::Stopped) {
+                (report.limit, report.limit_says) = (None, None);
+            }
+        }
+        (report.verdict, report.property, report.steps) =
+            ("violated", found.property.name(), Some(found.trace.len()));
+        (report.trace, report.retries, report.advice) = (found.trace, found.retries, found.advice);
+        (report.cause, report.scenario) = (Some(found.cause), Some(found.scenario));
         Ok(report)
     }
 
-    fn proposals(&self) -> u32 {
+    fn about(&self) -> About {
+        let (processes, traits, search) =
+            (&self.program.processes, self.program.traits, &self.search);
+        let [acceptors, proposers, learners] = role_counts(processes);
+        let says = [
+            (
+                self.limits.crashes == 0,
+                "Crashes were not checked (add --crashes 1).",
+            ),
+            (
+                traits.decides() && !search.plan.properties.contains(&Property::Progress),
+                "Progress was not checked (use --property progress).",
+            ),
+            (
+                self.file.has_scenario,
+                "The scenario's script and network were not used.",
+            ),
+        ];
+        About {
+            protocol: "program",
+            program: self.file.name.clone(),
+            acceptors,
+            proposers,
+            learners,
+            proposals: if search.unsupported.is_some() || search.limit == Some(Limit::Shortening) {
+                self.limits.proposals.1
+            } else {
+                search.proposals()
+            },
+            crashes: self.limits.crashes,
+            scope: scope(processes, traits),
+            covered: search.covered(),
+            warning: None,
+            decides: traits.decides(),
+            says: says
+                .iter()
+                .filter(|it| it.0)
+                .map(|it| it.1.into())
+                .collect(),
+        }
+    }
+}
+
+impl Exhaustive {
+    pub(super) fn proposals(&self) -> u32 {
         match self.stage {
             Stage::Safety(proposals)
             | Stage::Progress(proposals)
@@ -204,30 +269,27 @@ impl Check {
         }
     }
 
-    fn about(&self) -> About {
-        let (processes, crashes) = (&self.plan.processes, self.plan.crashes);
-        let [acceptors, proposers, learners] = ["acceptor", "proposer", "learner"].map(|role| {
-            processes
-                .iter()
-                .filter(|it| it.roles.names().any(|name| name == role))
-                .count()
-        });
+    /// Each search that has passed, in words.
+    fn covered(&self) -> Vec<String> {
+        let (crashes, decides) = (
+            self.plan.crashes,
+            self.space.machine.program.traits.decides(),
+        );
         let bounds = |proposals: u32| {
             let crashes = if crashes == 0 {
                 "no crash".into()
             } else {
-                count(crashes as usize, "crash", "crashes")
+                count(crashes.into(), "crash", "crashes")
             };
             format!(
                 "up to {} and {crashes}",
-                count(proposals as usize, "proposal", "proposals")
+                count(proposals.into(), "proposal", "proposals")
             )
         };
-        let safety = self
-            .plan
-            .properties
-            .iter()
-            .filter(|it| !matches!(it, Property::Termination | Property::Progress));
+        let safety = self.plan.properties.iter().filter(|it| {
+            !it.is_liveness()
+                && (decides || matches!(it, Property::Exception | Property::Assertion))
+        });
         let safety = list(&Vec::from_iter(safety.map(|it| it.name())));
         let covered = self.passed.iter().map(|(stage, _)| match *stage {
             Stage::Safety(proposals) | Stage::FewRetries(proposals) => {
@@ -242,39 +304,7 @@ impl Check {
                 )
             }
         });
-        let says = [
-            (crashes == 0, "Crashes were not checked (add --crashes 1)."),
-            (
-                !self.plan.properties.contains(&Property::Progress),
-                "Progress was not checked (use --property progress).",
-            ),
-            (
-                self.file.has_scenario,
-                "The scenario's script and network were not used.",
-            ),
-        ];
-        let roles = [
-            count(acceptors, "acceptor", "acceptors"),
-            count(proposers, "proposer", "proposers"),
-            count(learners, "learner", "learners"),
-        ];
-        About {
-            protocol: "program",
-            program: self.file.name.clone(),
-            acceptors,
-            proposers,
-            learners,
-            proposals: self.proposals(),
-            crashes,
-            scope: list(&roles.each_ref().map(String::as_str)),
-            covered: covered.collect(),
-            warning: self.space.machine.program.order_line.map(|line| format!("Line {line} may rely on the order in a Set, Map or object, which is sorted after each step.")),
-            says: says
-                .into_iter()
-                .filter(|(applies, _)| *applies)
-                .map(|(_, text)| text.into())
-                .collect(),
-        }
+        covered.collect()
     }
 
     fn describe_limit(&self, limit: Limit) -> (&'static str, String) {
@@ -293,6 +323,21 @@ impl Check {
                     self.space.growth.as_deref().unwrap_or("the state")
                 ),
             ),
+            Limit::Shortening => ("shortening", "a random run has found this one".into()),
+            Limit::Unsupported => {
+                let (line, cause) = self
+                    .unsupported
+                    .as_ref()
+                    .map_or((None, ""), |it| (it.line, &it.cause));
+                let line = line
+                    .map(|line| format!(" (line {line})"))
+                    .unwrap_or_default();
+                let cause = cause.split(". ").next().unwrap_or_default();
+                (
+                    "unsupported",
+                    format!("not every schedule can be searched, because {cause}{line}"),
+                )
+            }
             Limit::Recovery => (
                 "recovery",
                 "a proposer's retries in order fail, and there are too many other orders to try"
@@ -306,7 +351,9 @@ impl Check {
         let machine = &self.space.machine;
         let program = &machine.program;
         let learners = Vec::from_iter(program.ids().filter(|id| program.roles(*id).learner));
-        if self.never_learns {
+        if !program.traits.decides() {
+            (!machine.has_asserted).then_some(Vacuity::NeverAsserts)
+        } else if self.never_learns {
             Some(Vacuity::NeverLearns)
         } else if self.plan.properties.contains(&Property::Agreement)
             && matches!(learners[..], [only] if self.torn >> only.0 & 1 == 1)
@@ -334,6 +381,10 @@ impl Check {
             None if self.proposals() < 3 => advice.push(
                 "several real bugs need three proposals: check those too (--proposals 3)".into(),
             ),
+            Some(Limit::Stopped) => {}
+            Some(Limit::Unsupported) => advice.push(
+                "`paxos test` tries more proposals, values and crashes, on every core".into(),
+            ),
             None => {}
             Some(_) if self.space.growth.is_some() => {
                 advice.push("messages are duplicated without limit: keep a Set of senders, not a counter or a list".into());
@@ -358,106 +409,5 @@ impl Check {
             }
         }
         advice
-    }
-
-    /// Replays a counterexample in the simulator, which supplies the words for its steps.
-    fn add_counterexample(
-        &mut self,
-        report: &mut Report,
-        found: &Counterexample,
-    ) -> Result<(), ProgramError> {
-        let (name, program) = (self.file.name.clone(), self.space.machine.program.clone());
-        let unplayable = |why: &dyn std::fmt::Display| {
-            let cause = format!(
-                "{} is violated, but the simulator cannot replay the counterexample: {why}",
-                found.property.name()
-            );
-            ProgramError::new(&name, None, cause)
-        };
-        let text = replay::scenario(&self.file, &mut self.space.machine, found).map_err(
-            |halt| match halt {
-                Halt::Rejected(error) => error,
-                Halt::Pause | Halt::Limit => unplayable(&"it exceeds a limit"),
-            },
-        )?;
-        let file = ProgramFile::read(&name, text.clone(), None).map_err(|why| unplayable(&why))?;
-        let mut playback = Playback::new(file, program.clone(), u64::MAX)?;
-        let mut violations = playback.finish()?.violations.into_iter();
-        let violation = violations
-            .find(|it| it.invariant == found.property)
-            .map(|it| it.text);
-        let names =
-            |ids: &[ProcessId]| list(&Vec::from_iter(ids.iter().map(|id| program.name(*id))));
-        report.cause = Some(match &found.stall {
-            Some(stall) => format!(
-                "Next, any messages in flight are lost{}. Then {} cannot get a value learned alone, in any order of {} retries.",
-                match stall.down.len() {
-                    0 => String::new(),
-                    1 => format!(", and {} crashes and stays down", names(&stall.down)),
-                    _ => format!(", and {} crash and stay down", names(&stall.down)),
-                },
-                program.name(stall.proposer),
-                stall.retries
-            ),
-            None => violation.ok_or_else(|| unplayable(&"the violation does not occur"))?,
-        });
-        let steps = playback
-            .run
-            .events()
-            .iter()
-            .filter_map(|event| match &event.fact {
-                Fact::Step { process, step } => Some(self.trace_step(*process, step)),
-                _ => None,
-            });
-        report.trace = steps.take(found.trace.len()).collect();
-        (report.verdict, report.property) = ("violated", found.property.name());
-        (report.steps, report.scenario) = (Some(found.trace.len()), Some(text));
-        Ok(())
-    }
-
-    fn trace_step(&self, process: ProcessId, step: &Step) -> TraceStep {
-        let program = &self.space.machine.program;
-        let (action, from, does) = match step.cause {
-            Cause::Proposal(_) => ("Propose", None, format!("runs {}", step.call())),
-            Cause::Delivery(from, _) => (
-                "Deliver",
-                Some(program.name(from).to_owned()),
-                format!("runs {} from {}", step.call(), program.name(from)),
-            ),
-            Cause::Restart => ("Crash", None, "crashes and restarts".into()),
-        };
-        let broadcasts = step.messages.chunk_by(|(_, one), (_, other)| one == other);
-        let sends = broadcasts.map(|same| {
-            let recipients = Vec::from_iter(same.iter().map(|(to, _)| program.name(*to)));
-            // A handler may only pass the message on to a method above it.
-            let is_elsewhere =
-                |line: &u32| step.handler.as_ref().is_some_and(|(_, start)| line < start);
-            let line = same[0]
-                .1
-                .line
-                .filter(is_elsewhere)
-                .map(|line| format!(" (line {line})"));
-            format!(
-                "sends {} to {}{}",
-                same[0].1.label(120),
-                list(&recipients),
-                line.unwrap_or_default()
-            )
-        });
-        let effects = Vec::from_iter(step.effects().into_iter().chain(sends)).join("; ");
-        let (handler, line) = step.handler.clone().unzip();
-        TraceStep {
-            action,
-            process: program.name(process).into(),
-            from,
-            handler,
-            line,
-            says: format!(
-                "{} {does}{}{effects}",
-                program.name(process),
-                if effects.is_empty() { "" } else { ": " }
-            ),
-            logs: step.outcome.logs.clone(),
-        }
     }
 }

@@ -6,7 +6,7 @@ use paxos_sim::base::ProcessId;
 use super::machine::Halt;
 use super::search::{Search, Visit};
 use super::space::{Path, Space};
-use super::task::{Counterexample, Finding, Task};
+use super::task::{Finding, Task, Violation};
 use crate::property::Property;
 
 pub struct Safety {
@@ -84,7 +84,7 @@ impl Task for Safety {
         self.best.is_some()
     }
 
-    fn counterexample(&self, space: &mut Space) -> Option<Counterexample> {
+    fn counterexample(&self, space: &mut Space) -> Option<Violation> {
         Some(self.best.as_ref()?.counterexample(&self.search, space))
     }
 

@@ -5,9 +5,10 @@ use std::rc::Rc;
 use paxos_checker::checker::Progress;
 use paxos_sim::base::ProcessId;
 
-use super::machine::{CRASH, Halt, PROCESSES, PROPOSE};
+use super::machine::{CRASH, Halt, PROPOSE};
 use super::space::{Closure, Move, Space};
 use super::table::Table;
+use crate::bounds::PROCESSES;
 
 /// The steps of a run: who takes each, and its input.
 pub type Trace = Vec<(ProcessId, u32)>;

@@ -11,8 +11,9 @@ use hashbrown::HashSet;
 use paxos_sim::base::ProcessId;
 
 use super::dominance::Outcome;
-use super::machine::{CRASH, Halt, Machine, PROCESSES, PROPOSE};
+use super::machine::{CRASH, Halt, Machine, PROPOSE};
 use super::table::Table;
+use crate::bounds::PROCESSES;
 use crate::property::Property;
 
 /// A variable counts as unbounded if repeating the same deliveries changes it this often.

@@ -1,23 +1,24 @@
-//! Runs the searches of a check one after another, within its limits.
+//! Runs the exhaustive searches of a check one after another, within its limits.
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 use paxos_checker::checker::Progress;
 
-use super::bounds::{Bounds, Plan};
 use super::growth;
 use super::machine::{Halt, Machine};
 use super::recovery::Recovery;
 use super::safety::Safety;
 use super::search::{Rules, Search};
 use super::space::Space;
-use super::task::{Counterexample, Task};
+use super::task::{Task, Violation};
 use super::termination::Termination;
-use crate::engine::Engine;
+use crate::bounds::{Bounds, Plan};
 use crate::error::ProgramError;
-use crate::file::ProgramFile;
-use crate::harness::Program;
+use crate::file::VALUES;
+use crate::program::Program;
 use crate::property::Property;
+use crate::test::value_of_rank;
 
 /// A search that has this many states, or has made this many engine calls, is probed for growth.
 const PROBE_AFTER: (u64, u64) = (20_000, 5_000);
@@ -28,6 +29,8 @@ const DEPTH_WITH_GROWTH: u32 = 100;
 /// The most states and engine calls of a check, unless the user sets a limit.
 const STATES: u64 = 8_000_000;
 pub const CALLS: u64 = 300_000;
+/// The most states and engine calls for the shortest counterexample, once a random run has found one.
+const FOR_SHORTEST: (u64, u64) = (3_000_000, 60_000);
 /// The further calls for a search with shallow closures.
 const SHALLOW_CALLS: u64 = 100_000;
 /// The retries that a proposer gets beyond the number of proposals. Paxos needs one, to outbid them all.
@@ -60,11 +63,14 @@ pub enum Limit {
     Growth,
     /// The search for a way to recover has exceeded its budget.
     Recovery,
+    /// The program's state cannot be stored.
+    Unsupported,
+    /// The search for a shorter counterexample than a random run's has exceeded its budget.
+    Shortening,
 }
 
-/// A check in progress. It does nothing until [`Check::advance`] is called.
-pub struct Check {
-    pub(super) file: ProgramFile,
+/// The exhaustive part of a check.
+pub struct Exhaustive {
     bounds: Bounds,
     pub(super) plan: Plan,
     pub(super) space: Space,
@@ -87,24 +93,42 @@ pub struct Check {
     /// [`Task::torn`] of the stages that have passed.
     pub(super) torn: u32,
     pub(super) limit: Option<Limit>,
-    pub(super) found: Option<Counterexample>,
+    pub(super) found: Option<Violation>,
+    /// A violation of liveness, which is reported only if safety is not violated.
+    pub(super) stall: Option<Violation>,
+    pub(super) stall_proposals: u32,
+    /// Why the state cannot be stored, if that is so.
+    pub(super) unsupported: Option<ProgramError>,
+    /// Whether a random run has violated safety, so that only a shorter counterexample is wanted.
+    pub(super) only_shortens: bool,
+    /// The kinds of container whose order the state keeps.
+    ordered: u32,
+    /// The number of the way in which the values are dealt to the proposers.
+    deal: usize,
+    /// The figures of the searches before the latest new start.
+    earlier: Progress,
+    pub(super) earlier_calls: u64,
     has_ended: bool,
 }
 
-impl Check {
-    /// Loads a program for a check.
-    ///
-    /// # Errors
-    /// If a bound is out of range, or the program cannot be loaded.
-    pub fn start(
-        file: ProgramFile,
-        bounds: Bounds,
-        engine: Box<dyn Engine>,
-    ) -> Result<Self, ProgramError> {
-        let plan = bounds.plan(&file)?;
-        let program = Program::load(&file.name, &file.source, &plan.processes, engine)?;
+impl Exhaustive {
+    pub fn new(program: Rc<Program>, bounds: Bounds, plan: Plan) -> Self {
+        Self::with(program, bounds, plan, 0, 0)
+    }
+
+    fn with(program: Rc<Program>, bounds: Bounds, plan: Plan, ordered: u32, deal: usize) -> Self {
         let wants = |property| plan.properties.contains(&property);
-        let mut space = Space::new(Machine::new(program.into()), wants(Property::Progress));
+        let mut values = Vec::from_iter(
+            (0..program.having(|it| it.proposer).len()).map(|rank| value_of_rank(&VALUES, rank)),
+        );
+        let mut rest = deal;
+        let dealt = (1..=values.len()).rev().map(|left| {
+            let index = rest % left;
+            rest /= left;
+            values.remove(index)
+        });
+        let machine = Machine::new(program, dealt.collect(), ordered);
+        let mut space = Space::new(machine, wants(Property::Progress));
         let mut pending = VecDeque::new();
         for &proposals in &plan.proposals {
             let is_first = pending.is_empty();
@@ -114,10 +138,15 @@ impl Check {
                 .extend((is_first && wants(Property::Termination)).then_some(Stage::Termination));
         }
         let stage = pending.pop_front().expect("a plan has proposals");
-        Ok(Self {
+        let task = Self::task(stage, true, &plan, &mut space);
+        Self {
             is_greedy: true,
-            task: Self::task(stage, true, &plan, &mut space),
-            file,
+            earlier: Progress {
+                distinct: 0,
+                generated: 0,
+                ..task.progress()
+            },
+            task,
             bounds,
             plan,
             space,
@@ -132,8 +161,32 @@ impl Check {
             torn: 0,
             limit: None,
             found: None,
+            stall: None,
+            stall_proposals: 0,
+            unsupported: None,
+            only_shortens: false,
+            ordered,
+            deal,
+            earlier_calls: 0,
             has_ended: false,
-        })
+        }
+    }
+
+    /// Starts every search again with another kind of state, or with the values dealt in another way.
+    fn restart(&mut self, ordered: u32, deal: usize) {
+        let program = self.space.machine.program.clone();
+        *self = Self {
+            earlier: self.progress(),
+            earlier_calls: self.earlier_calls + self.space.machine.calls(),
+            only_shortens: self.only_shortens,
+            ..Self::with(
+                program,
+                self.bounds.clone(),
+                self.plan.clone(),
+                ordered,
+                deal,
+            )
+        };
     }
 
     fn task(stage: Stage, is_greedy: bool, plan: &Plan, space: &mut Space) -> Box<dyn Task> {
@@ -157,10 +210,7 @@ impl Check {
         }
     }
 
-    /// Visits up to this many states, and returns whether the check has ended.
-    ///
-    /// # Errors
-    /// If a handler exceeds a budget or breaks the contract.
+    /// Visits up to this many states, and returns whether the search has ended.
     pub fn advance(&mut self, states: usize) -> Result<bool, ProgramError> {
         let mut fuel = states / 8 + 100;
         for _ in 0..states {
@@ -169,15 +219,21 @@ impl Check {
             }
             // One visit can need any number of calls, so the limit on them applies inside it.
             let allowed =
-                usize::try_from(self.most_calls().saturating_sub(self.space.machine.calls()))
+                usize::try_from(self.most_calls().saturating_sub(self.space.machine.cost))
                     .unwrap_or(usize::MAX);
             let granted = fuel.min(allowed);
             self.space.machine.fuel = granted;
             let result = self.step();
-            fuel -= granted - self.space.machine.fuel;
+            fuel -= granted.saturating_sub(self.space.machine.fuel);
             match result {
                 Ok(()) => {}
                 Err(Halt::Pause) if granted < allowed => break,
+                Err(Halt::Pause) if self.is_shortening() => self.end(Some(Limit::Shortening)),
+                Err(Halt::NeedsOrder(kinds)) => self.restart(self.ordered | kinds, self.deal),
+                Err(Halt::Rejected(error)) if error.needs_live_state => {
+                    self.unsupported = Some(error);
+                    self.end(Some(Limit::Unsupported));
+                }
                 Err(Halt::Pause | Halt::Limit) if self.space.growth.is_some() => {
                     self.end(Some(Limit::Growth))
                 }
@@ -194,9 +250,14 @@ impl Check {
         Ok(self.has_ended)
     }
 
+    fn is_shortening(&self) -> bool {
+        self.only_shortens && self.bounds.max_states.is_none() && self.growth_ends.is_none()
+    }
+
     fn most_calls(&self) -> u64 {
         match self.bounds.max_states {
             Some(_) => u64::MAX,
+            None if self.is_shortening() => FOR_SHORTEST.1,
             None => self.growth_ends.map_or(
                 CALLS + u64::from(self.space.is_shallow) * SHALLOW_CALLS,
                 |(_, calls)| calls,
@@ -205,7 +266,7 @@ impl Check {
     }
 
     fn step(&mut self) -> Result<(), Halt> {
-        let (progress, calls) = (self.progress(), self.space.machine.calls());
+        let (progress, calls) = (self.progress(), self.space.machine.cost);
         let is_large = progress.distinct > PROBE_AFTER.0 || calls > PROBE_AFTER.1;
         if let (Stage::Safety(proposals), None, true) =
             (self.stage, &self.space.growth, is_large && !self.is_probed)
@@ -235,6 +296,8 @@ impl Check {
                     Limit::Growth
                 },
             ));
+        } else if self.is_shortening() && progress.distinct > FOR_SHORTEST.0 {
+            self.end(Some(Limit::Shortening));
         } else if self.space.growth.is_some() && progress.depth > DEPTH_WITH_GROWTH {
             self.end(Some(Limit::Growth));
         } else if progress.bytes >> 20 >= self.bounds.max_memory.unwrap_or(MEMORY) {
@@ -260,17 +323,33 @@ impl Check {
             return self.begin(Stage::FewRetries(proposals), false);
         }
         self.limit = limit.or(self.exhausted.map(|_| Limit::Growth));
+        if self
+            .found
+            .as_ref()
+            .is_some_and(|it| it.property.is_liveness())
+        {
+            (self.stall, self.stall_proposals) = (self.found.take(), self.proposals());
+            self.pending.retain(|it| matches!(it, Stage::Safety(_)));
+        } else if self.limit.is_none() && self.found.is_none() {
+            self.never_learns |= !self.task.has_learned();
+            self.torn |= self.task.torn();
+            self.passed.push((self.stage, self.task.progress()));
+        }
         if self.limit.is_some() || self.found.is_some() {
             return;
         }
-        self.never_learns |= !self.task.has_learned();
-        self.torn |= self.task.torn();
-        self.passed.push((self.stage, self.task.progress()));
+        if self.only_shortens {
+            self.pending.retain(|it| matches!(it, Stage::Safety(_)));
+        }
+        let machine = &self.space.machine;
+        let deals = (1..=machine.proposers.len()).product::<usize>();
         if let Some(stage) = self.pending.pop_front() {
             self.begin(
                 stage,
                 stage != Stage::Termination && self.space.growth.is_none(),
             );
+        } else if machine.compares_values && self.stall.is_none() && self.deal + 1 < deals {
+            self.restart(self.ordered, self.deal + 1);
         }
     }
 
@@ -283,7 +362,18 @@ impl Check {
         self.has_ended = false;
     }
 
-    /// Ends the check where it is.
+    /// Whether the stages of a liveness property have all passed.
+    pub fn has_passed(&self, property: Property) -> bool {
+        let last = self.plan.proposals[self.plan.proposals.len() - 1];
+        let stage = if property == Property::Termination {
+            Stage::Termination
+        } else {
+            Stage::Progress(last)
+        };
+        self.passed.iter().any(|(passed, _)| *passed == stage)
+    }
+
+    /// Ends the search where it is.
     pub fn stop(&mut self) {
         if !self.has_ended {
             self.end(Some(Limit::Stopped));
@@ -299,6 +389,10 @@ impl Check {
             all.generated += passed.generated;
             all.bytes = all.bytes.max(passed.bytes);
         }
+        (all.distinct, all.generated) = (
+            all.distinct + self.earlier.distinct,
+            all.generated + self.earlier.generated,
+        );
         // Tables double when they grow, so they take up to twice what they hold.
         all.bytes = 2 * (all.bytes + self.space.bytes());
         all

@@ -9,7 +9,7 @@ use super::space::{Path, Space};
 use crate::property::Property;
 
 /// A run that violates a property.
-pub struct Counterexample {
+pub struct Violation {
     pub property: Property,
     pub trace: Trace,
     /// For `progress`, what fails after the trace.
@@ -37,7 +37,7 @@ pub trait Task {
     fn has_found(&self) -> bool;
 
     /// The shortest counterexample so far.
-    fn counterexample(&self, space: &mut Space) -> Option<Counterexample>;
+    fn counterexample(&self, space: &mut Space) -> Option<Violation>;
 
     /// Whether the task has seen a run in which the program learns.
     fn has_learned(&self) -> bool;
@@ -73,8 +73,8 @@ impl Finding {
         }
     }
 
-    pub fn counterexample(&self, search: &Search, space: &mut Space) -> Counterexample {
-        Counterexample {
+    pub fn counterexample(&self, search: &Search, space: &mut Space) -> Violation {
+        Violation {
             property: self.property,
             trace: [search.trace(self.state, space), self.tails.clone()].concat(),
             stall: None,

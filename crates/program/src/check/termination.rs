@@ -1,4 +1,5 @@
 //! Termination: with one proposal, and each message delivered exactly once in any order, every learner learns.
+//! If the learners get no message, or are the servers themselves, any process may learn instead.
 
 use paxos_checker::checker::Progress;
 use paxos_sim::base::ProcessId;
@@ -6,11 +7,14 @@ use paxos_sim::base::ProcessId;
 use super::machine::{Halt, PROPOSE};
 use super::space::Space;
 use super::table::Table;
-use super::task::{Counterexample, Task};
+use super::task::{Task, Violation};
 use crate::property::Property;
 
 /// With more messages in flight than this, a run counts as endless.
 const IN_FLIGHT: usize = 1_000;
+
+/// The bit beside those of the processes which says that a learner has received a message.
+const TOLD: u32 = 1 << 30;
 
 /// A breadth-first search over single steps.
 pub struct Termination {
@@ -65,7 +69,10 @@ impl Task for Termination {
             .filter(|id| program.roles(*id).learner)
             .map(|id| 1 << id.0)
             .sum();
-        let is_done = self.next != 0 && row[0] != 0 && row[0] & learners == learners;
+        let (learned, is_told) = (row[0] & !TOLD, row[0] & TOLD != 0);
+        let is_anyone_enough = program.traits.uses_servers || !is_told && in_flight.is_empty();
+        let is_done =
+            self.next != 0 && learned != 0 && (is_anyone_enough || learned & learners == learners);
         self.has_learned |= is_done;
         let mut steps = Vec::from_iter(
             in_flight
@@ -93,6 +100,7 @@ impl Task for Termination {
         for ((process, input), effect) in steps.into_iter().zip(effects) {
             let mut after = row.clone();
             after[0] = after[0] & !(1 << 31) | u32::from(!effect.learns.is_empty()) << process.0;
+            after[0] |= TOLD * (u32::from(input != PROPOSE) & learners >> process.0);
             after[usize::from(process.0) + 1] = effect.state;
             if let Ok(place) = in_flight.binary_search(&input) {
                 after.remove(start + place);
@@ -124,8 +132,8 @@ impl Task for Termination {
         self.stuck.is_some()
     }
 
-    fn counterexample(&self, _: &mut Space) -> Option<Counterexample> {
-        Some(Counterexample {
+    fn counterexample(&self, _: &mut Space) -> Option<Violation> {
+        Some(Violation {
             property: Property::Termination,
             trace: self.trace(self.stuck?),
             stall: None,

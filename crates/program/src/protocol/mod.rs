@@ -1,334 +1,265 @@
 //! Runs a [`Program`] as a protocol of the simulator.
+//!
+//! In manual delivery the program's clock stands still, except that a timer moves it to its due time, and a repeated
+//! proposal to some time after the previous one. So a timer can be late, but is never early.
+
+mod message;
+mod node;
+mod step;
 
 use std::rc::Rc;
 use std::sync::Arc;
 
 use paxos_sim::base::{
-    Amnesia, Durable, Phrase, ProcessId, Roles, Token, Value, Vocabulary, Vote, phrase, shorten,
-    shorten_name,
+    Amnesia, Durable, Phrase, ProcessId, Roles, Token, Value, Vocabulary, Vote, phrase,
 };
+use paxos_sim::protocol::multi::{Client, ClientStep, Request};
 use paxos_sim::protocol::single::Learner;
 use paxos_sim::protocol::{
-    Attempt, CannotTry, Context, HasKind, Invariant, InvariantSet, Kind, Milestone, Nodes,
-    Obstacle, Parameters, Protocol, Received, Seen, Sent, StepSummary, Tally, TimerName, Timing,
-    Tried, Unfinished,
+    Attempt, CannotTry, Context, Invariant, InvariantSet, Kind, Milestone, Nodes, Obstacle,
+    Parameters, Protocol, Received, Seen, Sent, StepSummary, Tally, TimerName, Timing, Tried,
+    Unfinished,
 };
-use serde_json::json;
+use paxos_sim::simulation::{Cluster, Setup};
 
 use crate::error::ProgramError;
-use crate::harness::{Input, Outcome, Payload, Program, State, Variable};
+use crate::history::Entry;
+use crate::live::Call;
 use crate::monitor::Monitor;
+use crate::program::Program;
 use crate::property::Property;
+use crate::reply::Effects;
+use message::Exchange;
+pub use message::{Message, kind_of, name_message};
+pub use node::{Node, entry_args};
+pub use step::{Cause, Step, command_id};
 
 /// The most characters of a value in a sentence.
 const SHOWN: usize = 120;
+/// The simulator's timer for the earliest one of a process.
+const EARLIEST: TimerName = TimerName("program");
 
 /// The protocol in which every process runs a program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Programmed;
 
-/// The [`Kind`] that stands for a handler's messages, and whether it is that handler's alone. The simulator counts the
-/// messages on a link by kind.
-pub fn kind_of(program: &Program, handler: usize) -> (Kind, bool) {
-    let last = Kind::ALL.len() - 1;
-    let is_unique = handler <= last || program.handlers.len() <= last + 2;
-    (Kind::ALL[(handler - 1).min(last)], is_unique)
-}
-
-/// How a script names the `nth` message from a sender to a receiver's handler: by that, or else by its `id`.
-pub fn name_message(
-    program: &Program,
-    (from, to, handler): (ProcessId, ProcessId, usize),
-    nth: u32,
-    id: u64,
-) -> serde_json::Value {
-    let (kind, from, to) = (
-        program.handlers[handler].message(),
-        program.name(from),
-        program.name(to),
-    );
-    match kind_of(program, handler) {
-        (_, true) => json!({"kind": kind, "from": from, "to": to, "nth": nth}),
-        (_, false) => json!({"id": id}),
-    }
-}
-
-/// A process that runs a program.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Node {
-    state: State,
-    pub variables: Rc<[Variable]>,
-    /// The variables that its handlers have changed since it started, the latest last.
-    pub changed: Vec<String>,
-    /// The text of the value that it has learned last.
-    pub learned: Option<String>,
-    /// The value that a retry proposes.
-    proposal: Option<(Value, Arc<str>)>,
-}
-
-/// A message between two processes.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Message {
-    kind: Kind,
-    pub payload: Payload,
-    /// Its name, such as `Prepare`.
-    pub name: Rc<str>,
-    /// Its arguments as text.
-    pub args: Rc<str>,
-    /// The same for pictures.
-    pub brief: Rc<str>,
-    /// The line of the `send`.
-    pub line: Option<u32>,
-}
-
-impl Message {
-    /// The message as it is written, with at most so many characters of its arguments.
-    pub fn label(&self, length: usize) -> String {
-        format!(
-            "{}({})",
-            shorten(&self.name, SHOWN),
-            shorten(&self.args, length)
-        )
-    }
-}
-
-impl HasKind for Message {
-    fn kind(&self) -> Kind {
-        self.kind
-    }
-}
-
-/// Why a step is taken.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Cause {
-    Proposal(Arc<str>),
-    Delivery(ProcessId, Message),
-    Restart,
-}
-
-/// One call of a handler, or one run of the top-level code.
+/// A program with the seed of a run.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Step {
-    pub cause: Cause,
-    /// The handler's name and line. A restart has none.
-    pub handler: Option<(String, u32)>,
-    /// The name and new text of each variable that has changed.
-    pub changes: Vec<(String, String)>,
-    pub messages: Vec<(ProcessId, Message)>,
-    pub outcome: Outcome,
-    /// Why the program is rejected. The step then has no effect, and playback ends.
-    pub error: Option<ProgramError>,
+pub struct Config {
+    program: Rc<Program>,
+    seed: u64,
+    /// The first start of each process, except for clients.
+    starts: Vec<Option<(Entry, Rc<Effects>)>>,
 }
 
-impl Step {
-    fn take(program: &Program, node: &mut Node, cause: Cause) -> Rc<Self> {
-        let (input, handler) = match &cause {
-            Cause::Proposal(value) => (Input::Propose(value), Some(0)),
-            Cause::Delivery(from, it) => {
-                (Input::Deliver(*from, &it.payload), Some(it.payload.handler))
-            }
-            Cause::Restart => (Input::Restart, None),
-        };
-        let result = program.step(&node.state, input, true).and_then(|outcome| {
-            let variables = match outcome.state == node.state {
-                true => node.variables.clone(),
-                false => program.variables(&outcome.state)?.into(),
-            };
-            Ok((outcome, variables))
-        });
-        let error = result.as_ref().err().cloned();
-        let (outcome, variables) =
-            result.unwrap_or_else(|_| (Outcome::unchanged(&node.state), node.variables.clone()));
-        let changes = node.update(&outcome, variables);
-        let messages = outcome.sends.iter().map(|sent| {
-            let message = Message {
-                kind: kind_of(program, sent.payload.handler).0,
-                payload: sent.payload.clone(),
-                name: program.handlers[sent.payload.handler]
-                    .message()
-                    .unwrap_or_default()
-                    .into(),
-                args: sent.text.as_str().into(),
-                brief: sent.brief.as_str().into(),
-                line: sent.line,
-            };
-            (sent.to, message)
-        });
-        let handler = handler.map(|index| &program.handlers[index]);
-        Rc::new(Self {
-            cause,
-            handler: handler.map(|it| (it.name.clone(), it.line)),
-            changes,
-            messages: messages.collect(),
-            outcome,
-            error,
-        })
+/// Runs the top-level code of a process that is not a client.
+pub fn first_start(
+    program: &Program,
+    id: ProcessId,
+    seed: u64,
+) -> Result<Option<(Entry, Rc<Effects>)>, ProgramError> {
+    if program.roles(id).client {
+        return Ok(None);
     }
-
-    /// The call, such as `receivePrepare(2)`.
-    pub fn call(&self) -> String {
-        let args = match &self.cause {
-            Cause::Proposal(value) => serde_json::Value::from(&**value).to_string(),
-            Cause::Delivery(_, message) => message.args.to_string(),
-            Cause::Restart => return "the file again".into(),
-        };
-        let name = self.handler.as_ref().map_or("", |(name, _)| name);
-        format!("{name}({})", shorten(&args, SHOWN))
-    }
-
-    /// What the step changed and learned, or why it failed.
-    pub fn effects(&self) -> Vec<String> {
-        let changes = self.changes.iter();
-        let changes = changes.map(|(name, text)| {
-            format!("{} = {}", shorten(name, SHOWN), shorten_name(text, SHOWN))
-        });
-        let changes = Some(Vec::from_iter(changes).join(", ")).filter(|it| !it.is_empty());
-        let learns = self.outcome.learns.iter();
-        let learns = learns.map(|it| format!("learns {}", shorten(&it.text, SHOWN)));
-        let failure = self.outcome.failure.iter().map(|it| match it.property {
-            Property::Assertion => format!("the assertion in line {} fails", it.line),
-            _ => format!("line {} throws", it.line),
-        });
-        changes.into_iter().chain(learns).chain(failure).collect()
+    let (entry, effects) = program.advance(id, None, 0, Call::first_start(seed))?;
+    match effects.failure.clone() {
+        None => Ok(Some((entry, effects))),
+        failure => Err(program.start_error(id, failure)),
     }
 }
 
-impl Node {
-    /// Applies a step, and returns the variables that it has changed.
-    fn update(&mut self, outcome: &Outcome, variables: Rc<[Variable]>) -> Vec<(String, String)> {
-        let removed = self
-            .variables
-            .iter()
-            .filter(|old| variables.iter().all(|it| it.name != old.name));
-        let removed = removed.map(|old| (old.name.clone(), "undefined".to_owned()));
-        let new = variables.iter().filter(|it| !self.variables.contains(it));
-        let changes = Vec::from_iter(
-            new.map(|it| (it.name.clone(), it.text.clone()))
-                .chain(removed),
-        );
-        for (name, _) in &changes {
-            self.changed.retain(|known| known != name);
-            self.changed.push(name.clone());
-        }
-        if let Some(learned) = outcome.learns.last() {
-            self.learned = Some(learned.text.clone());
-        }
-        (self.state, self.variables) = (outcome.state.clone(), variables);
-        changes
+/// A cluster at time 0 whose processes run a program.
+pub fn start_cluster(
+    program: &Rc<Program>,
+    setup: &Setup,
+) -> Result<Cluster<Programmed>, ProgramError> {
+    let starts = program.ids().map(|id| first_start(program, id, setup.seed));
+    let config = Config {
+        program: program.clone(),
+        seed: setup.seed,
+        starts: starts.collect::<Result<_, _>>()?,
+    };
+    Cluster::with_config(setup, |_| config)
+        .map_err(|why| ProgramError::new(&program.file, None, why))
+}
+
+fn set_timer(node: &Node, context: &mut Context<Message>) {
+    match node.due {
+        Some(due) => context.set_timer(EARLIEST, due.saturating_sub(context.now())),
+        None => context.cancel_timer(EARLIEST),
     }
 }
 
 impl Protocol for Programmed {
-    type Config = Rc<Program>;
+    type Config = Config;
     type Node = Node;
     type Message = Message;
     type Step = Rc<Step>;
     type Observer = Monitor;
 
-    fn config(_: Parameters) -> Self::Config {
-        unreachable!("`Playback` supplies the program through `Cluster::with_config`")
+    fn config(_: Parameters) -> Config {
+        unreachable!("`start_cluster` supplies the program through `Cluster::with_config`")
     }
 
-    fn node(program: &Self::Config, id: ProcessId, _: Roles) -> Node {
-        let state = program.initial(id).clone();
-        Node {
-            variables: program.variables(&state).unwrap_or_default().into(),
-            state,
-            changed: Vec::new(),
-            learned: None,
-            proposal: None,
-        }
+    fn node(config: &Config, id: ProcessId, _: Roles) -> Node {
+        Node::new(config, id)
     }
 
     fn has_loopback() -> bool {
         false
     }
 
-    fn kind_name(program: &Self::Config, kind: Kind) -> &str {
-        let handler = program.handlers.get(kind as usize + 1);
+    fn kind_name(config: &Config, kind: Kind) -> &str {
+        let handler = config.program.handlers.get(kind as usize + 1);
         handler.and_then(|it| it.message()).unwrap_or("message")
     }
 
+    fn set_time(node: &mut Node, monitor: &Monitor, now: Option<u64>) {
+        (node.clock, node.moves_clock) = (now.unwrap_or(monitor.clock), now.is_none());
+    }
+
+    fn has_timer(node: &Node) -> bool {
+        node.due.is_some()
+    }
+
     fn propose_text(
-        program: &Self::Config,
+        config: &Config,
         node: &mut Node,
         value: Value,
         text: &Arc<str>,
-    ) -> Tried<Self::Step> {
-        node.proposal = Some((value, text.clone()));
-        Self::retry(program, node)
+    ) -> Tried<Rc<Step>> {
+        let Some((_, texts)) = &mut node.client else {
+            return Ok(node.propose(config, value, text.clone()));
+        };
+        texts.insert(value, text.clone());
+        let step = node.as_client(config, None, |client, servers| client.want(value, servers));
+        step.ok_or(CannotTry::NoServer)
     }
 
-    fn propose(program: &Self::Config, node: &mut Node, _: Value) -> Tried<Self::Step> {
-        Self::retry(program, node)
+    fn propose(config: &Config, node: &mut Node, _: Value) -> Tried<Rc<Step>> {
+        Self::retry(config, node)
     }
 
-    fn retry(program: &Self::Config, node: &mut Node) -> Tried<Self::Step> {
-        let (_, text) = node.proposal.clone().ok_or(CannotTry::NothingToTry)?;
-        Ok(Step::take(program, node, Cause::Proposal(text)))
+    fn retry(config: &Config, node: &mut Node) -> Tried<Rc<Step>> {
+        let step = match node.proposal.clone() {
+            Some((value, text, _)) => Some(node.propose(config, value, text)),
+            None => node.as_client(config, None, Client::retry),
+        };
+        step.ok_or(CannotTry::NothingToTry)
     }
 
     fn unfinished(node: &Node) -> Option<Unfinished> {
-        node.proposal
+        let wanted = node
+            .client
             .as_ref()
-            .map(|(value, _)| Unfinished::Command(*value))
+            .and_then(|(client, _)| client.wanted().next());
+        wanted
+            .or(node.proposal.as_ref().map(|it| it.0))
+            .map(Unfinished::Command)
     }
 
     fn on_timer(
-        program: &Self::Config,
+        config: &Config,
         node: &mut Node,
-        _: TimerName,
+        name: TimerName,
         _: &mut Context<Message>,
-    ) -> Tried<Self::Step> {
-        Self::retry(program, node)
+    ) -> Tried<Rc<Step>> {
+        let Some(due) = node.due.filter(|_| name == EARLIEST || node.moves_clock) else {
+            return Self::retry(config, node);
+        };
+        node.clock = node.clock.max(due);
+        Ok(node.take_step(config, Cause::Timer))
     }
 
     fn receive(
-        program: &Self::Config,
+        config: &Config,
         node: &mut Node,
         from: ProcessId,
         message: &Message,
         turn: usize,
-    ) -> Option<Received<Self::Step>> {
-        (turn == 0).then(|| Received {
-            step: Step::take(program, node, Cause::Delivery(from, message.clone())),
-            looks: 0,
-        })
+    ) -> Option<Received<Rc<Step>>> {
+        let step = match (&message.exchange, turn) {
+            (&Some(Exchange::Reply(reply)), 0) => {
+                node.as_client(config, Some(reply), |client, servers| {
+                    Some(client.on_reply(from, Value(reply.id as u32 - 1), 0, servers))
+                })
+            }
+            (_, 0) => Some(node.take_step(config, Cause::Delivery(from, message.clone()))),
+            _ => node.as_client(config, None, Client::next),
+        };
+        step.map(|step| Received { step, looks: 0 })
     }
 
-    fn on_start(_: &Self::Config, _: &mut Node, _: &mut Context<Message>) {}
+    fn on_start(_: &Config, node: &mut Node, context: &mut Context<Message>) {
+        set_timer(node, context);
+    }
 
-    fn on_step(_: &Self::Config, _: &mut Node, step: &Self::Step, context: &mut Context<Message>) {
+    fn on_step(_: &Config, node: &mut Node, step: &Rc<Step>, context: &mut Context<Message>) {
         for (to, message) in &step.messages {
             context.send(*to, message.clone());
         }
+        match step.cause {
+            Cause::Client(ClientStep::Asked { .. }, ..) => context.retry(Timing::Begins),
+            Cause::Client(ClientStep::Told { .. }, ..) => context.retry(Timing::Ends),
+            _ => set_timer(node, context),
+        }
     }
 
-    fn crash(_: &Self::Config, node: &mut Node, _: Amnesia) -> Option<(Durable, Durable)> {
-        node.learned = None;
+    fn replies(config: &Config, monitor: &Monitor, step: &Rc<Step>) -> Vec<(ProcessId, Message)> {
+        let replies = step.outcome.replies.iter().filter_map(|reply| {
+            let client = monitor.commands.get(&reply.id)?.client?;
+            Some((
+                client,
+                Message::of_exchange(&config.program, Exchange::Reply(*reply)),
+            ))
+        });
+        replies.collect()
+    }
+
+    fn crash(_: &Config, node: &mut Node, _: Amnesia) -> Option<(Durable, Durable)> {
+        (node.learned, node.due) = (None, None);
+        if let Some((client, texts)) = &mut node.client {
+            client.forget();
+            texts.clear();
+        }
         None
     }
 
-    fn on_restart(program: &Self::Config, node: &mut Node) -> Option<Self::Step> {
-        Some(Step::take(program, node, Cause::Restart))
+    fn on_restart(config: &Config, node: &mut Node) -> Option<Rc<Step>> {
+        node.client
+            .is_none()
+            .then(|| node.take_step(config, Cause::Restart))
     }
 
-    fn observer(_: &Self::Config) -> Monitor {
+    fn observer(_: &Config) -> Monitor {
         Monitor::default()
     }
 
     fn saw_step(
         monitor: &mut Monitor,
-        program: &Self::Config,
+        config: &Config,
         _: &dyn Nodes<Node>,
         process: ProcessId,
-        step: &Self::Step,
+        step: &Rc<Step>,
     ) -> Seen {
-        let proposal = match &step.cause {
-            Cause::Proposal(value) => Some(&**value),
-            _ => None,
+        let mut ask = |value, text: &Arc<str>, client| {
+            if let Ok(request) = Request::parse(text) {
+                monitor.ask(command_id(value), text, &request, client);
+            }
         };
-        monitor.see(program, process, proposal, &step.outcome);
+        match &step.cause {
+            Cause::Proposal(value, text) if config.program.traits.takes_requests => {
+                ask(*value, text, None)
+            }
+            Cause::Client(ClientStep::Asked { command, .. }, text, _) => {
+                ask(*command, text, Some(process))
+            }
+            Cause::Client(ClientStep::Told { .. }, _, Some(reply)) => monitor.answer(*reply),
+            Cause::Proposal(_, value) => monitor.propose(value),
+            _ => {}
+        }
+        monitor.clock = step.clock;
+        monitor.see(&config.program, process, &step.outcome);
         let broken = monitor
             .violations
             .iter()
@@ -348,7 +279,8 @@ impl Protocol for Programmed {
     }
 
     fn summary(step: &Self::Step) -> StepSummary<'_> {
-        let learned = (!step.outcome.learns.is_empty()).then_some(Milestone::Learned);
+        let learned = (step.outcome.learns.len() + step.outcome.commits.len() > 0)
+            .then_some(Milestone::Learned);
         let failed = step
             .outcome
             .failure
@@ -356,7 +288,12 @@ impl Protocol for Programmed {
             .map(|_| Milestone::Contradicted);
         StepSummary {
             name: match step.cause {
-                Cause::Proposal(_) => "proposed",
+                Cause::Proposal(..) => "proposed",
+                Cause::Timer => "fired",
+                Cause::Client(ClientStep::Asked { .. }, ..) => "command-asked",
+                Cause::Client(ClientStep::Queued { .. }, ..) => "command-queued",
+                Cause::Client(ClientStep::Told { .. }, ..) => "answered",
+                Cause::Client(ClientStep::Ignored { .. }, ..) => "ignored",
                 Cause::Delivery(..) if step.effects().is_empty() && step.messages.is_empty() => {
                     "ignored"
                 }
@@ -371,21 +308,20 @@ impl Protocol for Programmed {
 
     fn describe(
         names: &dyn Vocabulary,
-        _: &Self::Config,
+        config: &Config,
         process: ProcessId,
-        step: &Self::Step,
+        step: &Rc<Step>,
     ) -> Phrase {
-        let line = step
-            .handler
-            .as_ref()
-            .map(|(_, line)| format!(" (line {line})"));
-        let effects = Some(step.effects().join("; ")).filter(|it| !it.is_empty());
-        let effects = effects.unwrap_or_else(|| "no variable changes".into());
-        let text = format!(
-            " runs {}{}: {effects}",
-            step.call(),
-            line.unwrap_or_default()
+        let mut text = format!(" {}", step.action(&config.program));
+        text.extend(
+            step.handler
+                .as_ref()
+                .map(|(_, line)| format!(" (line {line})")),
         );
+        if !matches!(step.cause, Cause::Client(..)) {
+            let effects = Some(step.effects().join("; ")).filter(|it| !it.is_empty());
+            text += &format!(": {}", effects.as_deref().unwrap_or("no variable changes"));
+        }
         phrase![names.process(process), text]
     }
 

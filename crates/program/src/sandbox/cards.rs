@@ -4,8 +4,9 @@ use paxos_sim::base::{ProcessId, shorten};
 use paxos_sim::simulation::Cluster;
 use serde_json::{Value, json};
 
-use crate::harness::{Program, Variable};
+use crate::program::Program;
 use crate::protocol::Programmed;
+use crate::reply::Variable;
 
 /// The most variables of a process, and the most characters of a value.
 const VARIABLES: usize = 60;
@@ -24,6 +25,7 @@ pub fn card(cluster: &Cluster<Programmed>, id: ProcessId) -> Value {
     let variable = |it: &Variable| json!({"name": shown_name(&it.name), "text": shorten(&it.text, LENGTH), "brief": shorten(&it.brief, LENGTH)});
     json!({
         "isUp": process.up,
+        "hasTimer": process.node.due.is_some(),
         "learned": process.node.learned.as_ref().map(|it| shorten(it, LENGTH)),
         "variables": Vec::from_iter(process.node.variables.iter().take(VARIABLES).map(variable)),
     })

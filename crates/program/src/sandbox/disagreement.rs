@@ -5,7 +5,7 @@ use paxos_sim::simulation::{Cluster, Command, Selector};
 use serde_json::{Value, json};
 
 use super::narration::Narrated;
-use crate::harness::Program;
+use crate::program::Program;
 use crate::protocol::Programmed;
 
 /// Adds a remark to each step after which the messages to the learners are enough for another value, which is when that

@@ -9,8 +9,8 @@ use super::schedule::{ACTIONS, selector};
 use crate::engine::Engine;
 use crate::error::ProgramError;
 use crate::file::{ProgramFile, VALUES};
-use crate::harness::Program;
 use crate::playback::Playback;
+use crate::program::Program;
 use crate::protocol::{Cause, Programmed};
 
 /// An action and its time in the file.
@@ -26,6 +26,13 @@ pub fn import(name: &str, text: &str, engine: Box<dyn Engine>) -> Result<Value, 
     }
     let file = ProgramFile::parse(name, text)?;
     let scenario = &file.scenario;
+    if scenario.setup.processes.iter().any(|it| it.roles.client) {
+        return Err(ProgramError::new(
+            name,
+            None,
+            "the editor's stage has no clients. Use `paxos run`",
+        ));
+    }
     let too_long = || {
         let why = format!("the run exceeds the editor's limit of {ACTIONS} steps. Use `paxos run`");
         ProgramError::new(name, None, why)
@@ -81,6 +88,7 @@ pub fn import(name: &str, text: &str, engine: Box<dyn Engine>) -> Result<Value, 
             "processes": Vec::from_iter(processes),
             "script": Vec::from_iter(actions.into_iter().map(|(_, action)| action)),
             "opening": notes[0].join(" "),
+            "seed": scenario.setup.seed,
             "violates": file.expect.violation,
         },
     }))
@@ -120,7 +128,8 @@ fn action(program: &Program, fact: &Fact<Programmed>) -> Option<Value> {
     let between = |name, link: &Link| json!({"do": name, "from": program.name(link.from), "to": program.name(link.to), "oneWay": link.one_way});
     Some(match fact {
         Fact::Step { process, step } => match &step.cause {
-            Cause::Proposal(value) => {
+            Cause::Timer => to("timeout", process),
+            Cause::Proposal(_, value) => {
                 json!({"do": "propose", "process": program.name(*process), "value": &**value})
             }
             _ => return None,

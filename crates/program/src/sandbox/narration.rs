@@ -8,10 +8,11 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::cards::{card, shown_name};
-use crate::check::list;
-use crate::harness::{Program, Variable};
+use crate::program::Program;
 use crate::property::Property;
 use crate::protocol::{Cause, Message, Programmed, Step};
+use crate::reply::Variable;
+use crate::words::list;
 
 /// The most characters of a value, and the most items of a list, in a sentence.
 const LENGTH: usize = 80;
@@ -84,7 +85,7 @@ fn some_of(items: impl Iterator<Item = String>) -> String {
         let more = format!("{} more", items.len() - ITEMS + 1);
         items.splice(ITEMS - 1.., [more]);
     }
-    list(&Vec::from_iter(items.iter().map(String::as_str)))
+    list(&items)
 }
 
 /// A message's first argument, if that is a whole number.
@@ -332,8 +333,12 @@ impl<'a> Narrator<'a> {
     ) {
         let name = self.program.name(id);
         match step.cause {
-            Cause::Proposal(_) => {
-                told.title = format!("{name} calls {}.", step.call());
+            Cause::Timer => told.title = format!("{name} {}.", step.action(self.program)),
+            Cause::Proposal(..) => {
+                told.title = format!(
+                    "{name} {}.",
+                    step.action(self.program).replacen("runs", "calls", 1)
+                );
                 self.fresh_start.insert(id, (self.number, "proposal"));
             }
             Cause::Restart => {
@@ -341,7 +346,7 @@ impl<'a> Narrator<'a> {
                 self.fresh_start.insert(id, (self.number, "restart"));
                 self.restarted_in.insert(id, self.number);
             }
-            Cause::Delivery(..) => {}
+            Cause::Delivery(..) | Cause::Client(..) => {}
         }
         let outcome = &step.outcome;
         let changes = step
@@ -366,6 +371,11 @@ impl<'a> Narrator<'a> {
                 .push(format!("{name} learns {}.", shorten(&learned.text, LENGTH)));
             told.calls.extend(learned.line);
         }
+        told.effects.extend(
+            step.decisions()
+                .take(ITEMS)
+                .map(|it| format!("{name} {it}.")),
+        );
         let has_failed = outcome.failure.is_some() || step.error.is_some();
         if told.changes.is_none()
             && told.effects.is_empty()

@@ -14,8 +14,8 @@ use super::stage::{Geometry, draw};
 use crate::engine::Engine;
 use crate::error::ProgramError;
 use crate::file::{ProgramFile, VALUES};
-use crate::harness::Program;
-use crate::protocol::Programmed;
+use crate::program::Program;
+use crate::protocol::{Programmed, start_cluster};
 
 /// The most deliveries that follow a schedule, and the most messages in flight.
 const DELIVERIES: usize = 200;
@@ -46,11 +46,15 @@ impl Sandbox {
         let mut file = ProgramFile::parse("program", scenario)?;
         file.scenario.setup.network.hand = true;
         let program = file.load(engine)?;
-        let start = Cluster::with_config(&file.scenario.setup, |_| program.clone());
-        let start = start.map_err(|why| ProgramError::new("", None, why))?;
+        let start = start_cluster(&program, &file.scenario.setup)?;
         let proposer = program.ids().find(|id| program.roles(*id).proposer);
+        let value = if program.traits.takes_requests {
+            "set x 1"
+        } else {
+            VALUES[0]
+        };
         let proposal = proposer
-            .map(|id| json!({"do": "propose", "process": program.name(id), "value": VALUES[0]}));
+            .map(|id| json!({"do": "propose", "process": program.name(id), "value": value}));
         let mut sandbox = Self {
             file,
             program,
@@ -86,6 +90,7 @@ impl Sandbox {
         let monitor = end.observer();
         json!({
             "steps": steps,
+            "takesRequests": program.traits.takes_requests,
             "cards": Vec::from_iter(program.ids().map(|id| card(&self.frames[0], id))),
             "rows": Vec::from_iter(program.ids().map(|id| rows(program, [&self.sample, end], id))),
             "violations": Vec::from_iter(monitor.violations.iter().map(|it| it.property)),

@@ -5,7 +5,7 @@ use paxos_sim::base::{Amnesia, shorten};
 use paxos_sim::simulation::{Cluster, Command, Envelope, Selector};
 use serde_json::Value;
 
-use crate::harness::Program;
+use crate::program::Program;
 use crate::protocol::{Message, Programmed, name_message};
 
 /// The most actions of a schedule.

@@ -18,7 +18,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use super::schedule::selector;
-use crate::harness::Program;
+use crate::program::Program;
 use crate::protocol::{Message, Programmed};
 
 /// The most messages that are drawn, oldest first.

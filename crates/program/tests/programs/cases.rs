@@ -3,14 +3,17 @@
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{PAXOS, check, edited, playback};
+use super::{PAXOS, check, edited, playback, sample, test};
 
-/// A program, as its own source or as edits of Paxos, and what its check must give.
+/// A program, as its own source, a sample or edits of Paxos, and what its check must give.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Case {
     name: String,
+    /// `test` in place of a check.
+    search: Option<String>,
     source: Option<Vec<String>>,
+    file: Option<String>,
     #[serde(default)]
     edits: Vec<(String, String)>,
     bounds: Option<Value>,
@@ -26,11 +29,21 @@ fn run_all(cases: &str) {
         let edits = Vec::from_iter(case.edits.iter().map(|(old, new)| (&**old, &**new)));
         let source = case
             .source
-            .map_or_else(|| edited(&edits), |lines| lines.join("\n"));
-        let result = check(&source, &case.bounds.unwrap_or(json!({"proposals": 2})));
+            .map(|lines| lines.join("\n"))
+            .or(case.file.map(|it| sample(&it)));
+        let source = source.unwrap_or_else(|| edited(&edits));
+        let mut bounds = case.bounds.unwrap_or(json!({"proposals": 2}));
+        bounds
+            .as_object_mut()
+            .unwrap()
+            .entry("steps")
+            .or_insert(json!(1_000));
+        let result = match case.search {
+            Some(_) => test(&source, &bounds).map(|it| json!(it)),
+            None => check(&source, &bounds).map(|it| json!(it)),
+        };
         let (is_right, got) = match (result, case.report, case.error) {
             (Ok(report), Some(Value::Object(fields)), _) => {
-                let report = json!(report);
                 let shown = [
                     "verdict",
                     "property",
@@ -38,6 +51,7 @@ fn run_all(cases: &str) {
                     "limitSays",
                     "vacuous",
                     "cause",
+                    "says",
                 ]
                 .map(|it| report[it].to_string());
                 (
@@ -51,7 +65,10 @@ fn run_all(cases: &str) {
             ),
             (result, ..) => (
                 false,
-                format!("{:?}", result.map(|it| (it.verdict, it.cause))),
+                format!(
+                    "{:?}",
+                    result.map(|it| format!("{} {}", it["verdict"], it["cause"]))
+                ),
             ),
         };
         wrong.extend((!is_right).then(|| format!("{}: {got}", case.name)));
@@ -65,8 +82,13 @@ fn each_program_gets_its_verdict_and_length() {
 }
 
 #[test]
-fn state_is_preserved_or_refused() {
+fn state_is_stored_or_stays_live() {
     run_all(include_str!("../../../../tests/programs/state.json"));
+}
+
+#[test]
+fn ordinary_javascript_gets_the_right_result() {
+    run_all(include_str!("../../../../tests/programs/ordinary.json"));
 }
 
 #[test]
@@ -100,37 +122,4 @@ fn a_limit_leaves_the_check_incomplete_and_says_what_was_covered() {
     );
     assert!(report.about.covered[0].contains("up to 2 proposals and no crash"));
     assert_eq!((report.about.covered.len(), report.about.proposals), (2, 3));
-}
-
-#[test]
-fn a_line_that_may_rely_on_the_order_of_insertion_gets_a_warning() {
-    let warning = |code: &str| {
-        check(
-            &format!("function propose(seen) {{ new Set();\n{code} }}"),
-            &json!({}),
-        )
-        .unwrap()
-        .about
-        .warning
-    };
-    for code in [
-        "const [first] = seen",
-        "[...seen][0]",
-        "for (const first of seen) break",
-        "[...seen].find(Boolean)",
-        "seen.forEach?.(Boolean)",
-        "JSON.stringify(seen)",
-        "const [a, b] = Object.values(seen)",
-    ] {
-        assert!(
-            warning(code)
-                .unwrap()
-                .starts_with("Line 2 may rely on the order"),
-            "{code}"
-        );
-    }
-    assert_eq!(
-        warning("for (const name of acceptors) [...seen].length"),
-        None
-    );
 }

@@ -2,10 +2,10 @@
 
 use std::fs;
 
-use paxos_program::{QuickJs, Report, Sandbox};
+use paxos_program::{QuickJs, Sandbox};
 use serde_json::{Value, json};
 
-use super::check;
+use super::{check, test};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/programs");
 
@@ -39,16 +39,31 @@ fn solution(id: &str) -> String {
     fs::read_to_string(format!("{FOLDER}/course/{id}.solution.js")).unwrap()
 }
 
-/// The first check that does not pass, as the editor grades.
-fn first_failure(source: &str, checks: &[Value]) -> Option<Report> {
-    let mut reports = checks.iter().map(|bounds| check(source, bounds).unwrap());
-    reports.find(|it| it.verdict != "holds" || it.vacuous.is_some())
+/// The property that the first stage which does not pass has found violated, as the editor grades.
+fn violated(source: &str, checks: &[Value]) -> Option<&'static str> {
+    checks.iter().find_map(|bounds| {
+        let mut bounds = bounds.clone();
+        let (verdict, property, vacuous) =
+            if bounds.as_object_mut().unwrap().remove("test").is_some() {
+                bounds["steps"] = json!(if is_long_run() { 60_000 } else { 20_000 });
+                test(source, &bounds)
+                    .map(|it| (it.verdict, it.property, it.vacuous))
+                    .unwrap()
+            } else {
+                check(source, &bounds)
+                    .map(|it| (it.verdict, it.property, it.vacuous))
+                    .unwrap()
+            };
+        assert!(
+            verdict != "incomplete" && vacuous.is_none(),
+            "{bounds}: {verdict}, {vacuous:?}"
+        );
+        (verdict == "violated").then_some(property)
+    })
 }
 
-fn violated(source: &str, checks: &[Value]) -> Option<&'static str> {
-    let report = first_failure(source, checks)?;
-    assert_eq!(report.verdict, "violated", "{report:?}");
-    Some(report.property)
+fn is_long_run() -> bool {
+    std::env::var_os("PAXOS_SEEDS").is_some()
 }
 
 fn checks_of(exercise: &Entry) -> &[Value] {
@@ -64,10 +79,9 @@ fn exercise(id: &str) -> Entry {
 
 /// Checks with three proposals take seconds each, so the default suite keeps only those that find a bug.
 fn quick(checks: &[Value]) -> Vec<Value> {
-    let is_long_run = std::env::var_os("PAXOS_SEEDS").is_some();
     checks
         .iter()
-        .filter(|it| is_long_run || it["proposals"] != 3)
+        .filter(|it| is_long_run() || it["proposals"] != 3)
         .cloned()
         .collect()
 }
@@ -168,21 +182,46 @@ fn each_exercise_starts_broken_and_its_solution_passes() {
 fn no_exercise_is_passed_by_never_learning_or_by_learning_a_constant() {
     for exercise in entries("course") {
         for (cheat, property) in [
-            ("", "termination"),
+            ("if (!me) learn(me)", "termination"),
             ("learn('x')", "validity"),
             ("learn('y')", "validity"),
         ] {
             let source = format!(
                 "function propose() {{ send(learners, 'Go'); }} function receiveGo() {{ {cheat} }}"
             );
-            let report = first_failure(&source, checks_of(&exercise)).unwrap();
             assert_eq!(
-                (report.verdict, report.property),
-                ("violated", property),
+                violated(&source, checks_of(&exercise)),
+                Some(property),
                 "{}",
                 exercise.id
             );
         }
+    }
+}
+
+#[test]
+fn the_random_runs_reject_answers_that_small_bounds_let_pass() {
+    let tests = |id| Vec::from_iter(checks_of(&exercise(id)).last().cloned());
+    for (old, new) in [
+        ("vote.n > reported.n", "vote.value > reported.value"),
+        ("vote.n > reported.n", "vote.value < reported.value"),
+        ("if (!votes.has(n))", "n = value; if (!votes.has(n))"),
+    ] {
+        let source = solution("highest-vote");
+        assert!(source.contains(old), "{old}");
+        assert_eq!(
+            violated(&source.replace(old, new), &tests("highest-vote")),
+            Some("agreement"),
+            "{new}"
+        );
+    }
+    let lone_learner = "disk.first ??= null;
+        function propose(value) { send(learners[0], 'Ask', value); }
+        function receiveAsk(value) { send(learners, 'Tell', disk.first ??= value); }
+        function receiveTell(value) { learn(value); }";
+    for Entry { id, .. } in entries("course") {
+        let bounds = Vec::from_iter(checks_of(&exercise(&id)).last().cloned());
+        assert_eq!(violated(lone_learner, &bounds), Some("termination"), "{id}");
     }
 }
 
@@ -203,7 +242,11 @@ fn a_learner_that_keeps_its_first_value_does_not_hide_a_disagreement() {
         let pair = json!({"proposals": 2, "learners": 2});
         assert_eq!(violated(&source, &[pair]), Some("agreement"));
     }
-    let silent = check("function propose() {}", &json!({"property": "agreement"})).unwrap();
+    let silent = check(
+        "const propose = () => me || learn(me);",
+        &json!({"property": "agreement"}),
+    )
+    .unwrap();
     assert_eq!(json!(silent)["needsSecondLearner"], false);
     assert!(silent.vacuous.unwrap().contains("never learns"));
     let correct = once(&solution("promises"));

@@ -1,7 +1,8 @@
-//! Programs, run and checked in the native engine.
+//! Programs, run, tested and checked in the native engine.
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod bugs;
 mod built_in;
 mod cases;
 mod catalog;
@@ -9,7 +10,9 @@ mod reduction;
 mod runs;
 mod sandbox;
 
-use paxos_program::{Bounds, Check, Playback, ProgramError, ProgramFile, QuickJs, Report};
+use paxos_program::{
+    Bounds, Check, Playback, ProgramError, ProgramFile, QuickJs, Report, Test, TestReport,
+};
 use serde_json::Value;
 
 const PAXOS: &str = include_str!("../../../../examples/programs/paxos.js");
@@ -28,16 +31,44 @@ fn playback(text: &str) -> Result<Playback, ProgramError> {
     Playback::new(file, program, Playback::EVENTS)
 }
 
-/// Checks a program, and replays its counterexample from the file that would be saved.
+fn sample(name: &str) -> String {
+    std::fs::read_to_string(format!(
+        "{}/../../tests/programs/samples/{name}",
+        env!("CARGO_MANIFEST_DIR")
+    ))
+    .unwrap()
+}
+
+fn assert_replays(scenario: Option<&str>) {
+    if let Some(scenario) = scenario {
+        let end = playback(scenario).unwrap().finish().unwrap();
+        assert!(end.met && end.never_sent.is_empty(), "{end:?}\n{scenario}");
+    }
+}
+
+/// Checks a program, and replays its counterexample from the file that would be saved. It has random runs only if the
+/// bounds give their steps, so that they cannot stand in for the exhaustive search.
 fn check(text: &str, bounds: &Value) -> Result<Report, ProgramError> {
-    let bounds: Bounds = serde_json::from_value(bounds.clone()).unwrap();
+    let mut bounds: Bounds = serde_json::from_value(bounds.clone()).unwrap();
+    bounds.steps.get_or_insert(0);
     let mut check = Check::start(ProgramFile::parse("my.js", text)?, bounds, QuickJs::start())?;
     while !check.advance(5_000)? {}
     let report = check.report(0.0)?;
-    if let Some(scenario) = &report.scenario {
-        let end = playback(scenario).unwrap().finish().unwrap();
-        assert!(end.met && end.never_sent.is_empty(), "{end:?}\n{scenario}");
-        assert_eq!(Some(report.trace.len()), report.steps);
-    }
+    assert_replays(report.scenario.as_deref());
+    assert_eq!(report.steps.unwrap_or(0), report.trace.len());
+    Ok(report)
+}
+
+/// The same for a test.
+fn test(text: &str, bounds: &Value) -> Result<TestReport, ProgramError> {
+    let bounds: Bounds = serde_json::from_value(bounds.clone()).unwrap();
+    let mut test = Test::start(
+        ProgramFile::parse("my.js", text)?,
+        &bounds,
+        QuickJs::start(),
+    )?;
+    while !test.advance(5_000)? {}
+    let report = test.report(0.0)?;
+    assert_replays(report.scenario.as_deref());
     Ok(report)
 }

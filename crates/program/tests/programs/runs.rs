@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{PAXOS, check, edited, playback};
+use super::{PAXOS, check, edited, playback, sample};
 
 fn scenario(source: &str, more: Value) -> String {
     let process = |id, role| json!({"id": id, "roles": [role]});
@@ -161,6 +161,14 @@ fn exports_draw_a_counterexample_and_keep_its_text_as_text() {
 }
 
 #[test]
+fn private_fields_are_shown() {
+    let source = "class Count { #n = 0; #store = disk; next() { this.#store.last = ++this.#n } }
+        const count = new Count(), propose = () => count.next();";
+    let lines = events(&scenario(source, json!({"script": [propose(0)]}))).join("\n");
+    assert!(lines.contains("count.#n = 1, disk.last = 1"), "{lines}");
+}
+
+#[test]
 fn changes_to_functions_and_prototypes_are_shown() {
     let source =
         "function idle() {}\nfunction busy() {}\nlet mode = idle;\nidle.prototype.list = [];
@@ -169,5 +177,82 @@ fn changes_to_functions_and_prototypes_are_shown() {
         events(source)[0].ends_with("mode = function busy, idle.prototype.list = [1]"),
         "{:?}",
         events(source)
+    );
+}
+
+fn servers(source: &str, more: Value) -> String {
+    let server = |id| json!({"id": id, "roles": ["proposer", "acceptor", "learner"]});
+    let mut more = more;
+    more["processes"] =
+        json!([server("A"), server("B"), server("C"), {"id": "Ann", "roles": ["client"]}]);
+    scenario(source, more)
+}
+
+#[test]
+fn raft_by_itself_elects_a_leader_and_answers_its_client() {
+    let mut run = playback(&sample("raft.js")).unwrap();
+    let end = json!(run.finish().unwrap());
+    let results = Vec::from_iter(
+        end["commands"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|it| it["result"].clone()),
+    );
+    assert_eq!(results, [1, 3, 3]);
+    assert!(end["committed"]["leader of term 1"].is_string(), "{end}");
+    assert_eq!(
+        (&end["linearizability"], &end["met"]),
+        (&json!("holds"), &json!(true))
+    );
+    for format in ["html", "svg", "svg-animated", "mermaid", "shiviz"] {
+        assert!(
+            run.export(format).unwrap().text.contains("RequestVote"),
+            "{format}"
+        );
+    }
+    let saved = run.export("scenario").unwrap().text;
+    assert_eq!(events(&saved)[..50], events(&sample("raft.js"))[..50]);
+}
+
+#[test]
+fn a_workload_goes_on_through_a_crash_of_each_server() {
+    let faults = ["A", "B", "C"].iter().zip(1..).flat_map(|(id, turn)| {
+        [
+            json!({"at": 1_000 * turn, "do": "crash", "process": id}),
+            json!({"at": 1_000 * turn + 900, "do": "restart", "process": id}),
+        ]
+    });
+    let more = json!({"workload": 50, "until": 6_000, "network": {"delay": [5, 15]}, "script": Vec::from_iter(faults)});
+    let end = playback(&servers(&sample("multi-paxos.js"), more))
+        .unwrap()
+        .finish()
+        .unwrap();
+    assert!(end.met && end.linearizability == Some("holds"), "{end:?}");
+    assert!(
+        end.commands.iter().filter(|it| it.answered).count() > 20,
+        "{end:?}"
+    );
+}
+
+#[test]
+fn a_step_that_throws_leaves_even_hidden_state_unchanged() {
+    let source = "const next = (n => () => ++n)(0);
+        function propose(value) { const n = next(); console.log(n); if (value === 'bad') throw n; }";
+    let proposal = |(at, value)| json!({"at": at, "do": "propose", "process": "P", "value": value});
+    let script = [(0, "good"), (1, "bad"), (2, "good")].map(proposal);
+    let mut logs = events(&scenario(source, json!({"script": script})));
+    logs.retain(|it| it.contains("logs"));
+    assert_eq!(logs, ["P logs: 1", "P logs: 2", "P logs: 2"]);
+}
+
+#[test]
+fn a_program_that_does_not_suit_its_processes_is_refused() {
+    let error = |text: String| playback(&text).err().unwrap();
+    assert!(error(scenario(&sample("raft.js"), json!({}))).needs_servers());
+    assert!(
+        error(servers(&sample("await-paxos.js"), json!({})))
+            .cause
+            .contains("has no `request`")
     );
 }

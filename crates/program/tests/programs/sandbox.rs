@@ -456,3 +456,28 @@ fn a_scene_has_each_message_in_flight_on_its_link() {
     }
     assert!(sandbox.scene(99, &geometry).is_err() && sandbox.scene(1, "{}").is_err());
 }
+
+#[test]
+fn a_branch_replays_live_state_and_draws_the_same_numbers() {
+    let source = "const draw = (all => () => (all.push(Math.random()), all.join()))([]);
+        let drawn;
+        function propose() { drawn = draw(); setTimeout(() => { drawn = `${draw()} at ${Date.now()}`; }, 70); }";
+    let scenario = json!({"version": 1, "program": source, "processes": [{"id": "P", "roles": ["proposer", "acceptor"]}]}).to_string();
+    let (propose, fire) = (
+        json!({"do": "propose", "process": "P", "value": "x"}),
+        json!({"do": "timeout", "process": "P"}),
+    );
+    let open = || Sandbox::open(&scenario, QuickJs::start()).unwrap();
+    let mut branching = open();
+    branching.play(&[propose.clone(), propose.clone(), fire.clone()]);
+    let schedule = [propose, fire];
+    let run = branching.play(&schedule);
+    assert_eq!(run["steps"], open().play(&schedule)["steps"]);
+    let drawn = run["steps"][1]["card"]["variables"][0]["text"]
+        .as_str()
+        .unwrap();
+    assert!(
+        drawn.matches(',').count() == 1 && drawn.ends_with(" at 70\""),
+        "{drawn}"
+    );
+}

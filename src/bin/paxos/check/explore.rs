@@ -56,37 +56,15 @@ const TURN: Duration = Duration::from_millis(50);
 /// to expand them, and the slower it gets the fewer it would get.
 const LEAST: usize = 2_048;
 
-/// A search that advances in slices.
-pub trait Sliced {
-    /// Expands up to this many states, and returns whether the search has ended.
-    fn advance(&mut self, states: usize) -> Result<bool, String>;
-    fn stop(&mut self);
-    fn progress(&self) -> Progress;
-}
-
-impl Sliced for Box<dyn Check> {
-    fn advance(&mut self, states: usize) -> Result<bool, String> {
-        Ok((**self).advance(states))
-    }
-
-    fn stop(&mut self) {
-        (**self).stop();
-    }
-
-    fn progress(&self) -> Progress {
-        (**self).progress()
-    }
-}
-
 /// Runs a check to its end, or until Ctrl-C.
-pub fn explore(check: &mut dyn Sliced, how: &How) -> Result<(), String> {
+pub fn explore(check: &mut dyn Check, how: &How) -> Result<(), String> {
     let interrupted = listen()?;
     let mut progress_line = ProgressLine::new(how);
     let least = LEAST * how.threads();
     let mut states = least.max(10_000);
     loop {
         let begun = Instant::now();
-        if check.advance(states)? {
+        if check.advance(states) {
             break;
         }
         // A verdict that came first counts: somebody who presses Ctrl-C too late has still found it.

@@ -22,10 +22,9 @@ only one value, the checker adds a proposer with a second value and says so. A s
 another protocol is checked against a model of that protocol. If the protocol can get stuck with
 nothing chosen, the shortest such schedule is printed too.
 
-A program is your own algorithm in one JavaScript file, which every process runs. Top-level variables
-are its state, and the object `disk` survives a crash. It defines propose(value), and receiveName(...args)
-for each message. It calls send(to, \"Name\", ...args), learn(value) and assert(condition, text), and
-reads me, sender, proposers, acceptors and learners. See docs/programs.md.";
+A program is your own algorithm in JavaScript; `paxos test --help` shows how to write one. It is tested
+under random schedules first. Then every schedule is searched, unless the program has timers, promises,
+random numbers or other state that cannot be stored.";
 
 const NOTES: &str = "\
 Ctrl-C stops the search and reports what was covered. A second Ctrl-C exits immediately.

@@ -1,33 +1,18 @@
 //! `paxos check` for a user's program.
 
 use std::fmt::Write as _;
-use std::path::Path;
 use std::time::Instant;
 
-use paxos_playground::base::shorten;
-use paxos_playground::checker::Progress;
-use paxos_program::{Bounds, Check, ProgramError, ProgramFile, QuickJs, Report};
+use paxos_program::{Bounds, Check, ProgramFile, QuickJs, Report};
 
-use super::explore::{Sliced, explore};
 use super::extension::ExtensionOptions;
 use super::request::Request;
-use crate::file::save;
-use crate::screen::print;
+use crate::program::search::{check_target, conclude, explanation, length, said};
+use crate::program::watch::Watch;
 use crate::status::Status;
 
-impl Sliced for Check {
-    fn advance(&mut self, states: usize) -> Result<bool, String> {
-        self.advance(states).map_err(|why| why.to_string())
-    }
-
-    fn stop(&mut self) {
-        self.stop();
-    }
-
-    fn progress(&self) -> Progress {
-        self.progress()
-    }
-}
+/// The work between two looks for Ctrl-C, in states.
+const SLICE: usize = 2_000;
 
 fn bounds(request: &Request) -> Result<Bounds, String> {
     let others = [
@@ -48,42 +33,46 @@ fn bounds(request: &Request) -> Result<Bounds, String> {
         .find(|it| *it != "property")
     {
         return Err(format!(
-            "--{option} needs Paxos's own rules; a program's bounds are --acceptors, --proposers, --learners, --proposals and --crashes"
+            "--{option} needs Paxos's own rules; a program's bounds are --servers, --acceptors, --proposers, --learners, --proposals and --crashes"
         ));
     }
-    let (mut bounds, options) = (Bounds::default(), &request.program);
-    (bounds.acceptors, bounds.proposers, bounds.learners) =
-        (request.acceptors, options.proposers, options.learners);
-    (bounds.proposals, bounds.crashes) = (options.proposals, options.crashes);
+    let mut bounds = request
+        .program
+        .bounds(request.acceptors, request.model.property.as_deref());
     (bounds.max_states, bounds.max_memory) = (request.how.max_states, request.how.max_memory);
-    bounds.property.clone_from(&request.model.property);
     Ok(bounds)
 }
 
 /// Checks a program, and prints the result.
 pub fn check(file: ProgramFile, request: &Request) -> Result<Status, String> {
-    let said =
-        |error: ProgramError| format!("{}{error}", if error.file.is_empty() { "--" } else { "" });
-    let real = |path: &Path| path.canonicalize().ok();
-    let target = request.save.as_deref().and_then(real);
-    if target.is_some() && target == request.source.as_deref().and_then(real) {
-        return Err("--save would overwrite the program: choose another file".into());
+    check_target(request.source.as_deref(), request.save.as_deref())?;
+    let (begun, bounds, watch) = (Instant::now(), bounds(request)?, Watch::start()?);
+    let mut check = Check::start(file, bounds, QuickJs::start()).map_err(said)?;
+    while !check.advance(SLICE).map_err(said)? {
+        let (runs, progress) = (check.activity().runs, check.progress());
+        let line = format!(
+            "{runs} random runs, {} states, depth {}, {} MiB",
+            progress.distinct,
+            progress.depth,
+            progress.bytes.div_ceil(1 << 20)
+        );
+        if watch.update(line, check.found()) {
+            check.stop();
+        }
     }
-    let begun = Instant::now();
-    let mut check = Check::start(file, bounds(request)?, QuickJs::start()).map_err(said)?;
-    explore(&mut check, &request.how)?;
     let report = check.report(begun.elapsed().as_secs_f64()).map_err(said)?;
-    let wanted = request.save.as_deref().zip(report.scenario.as_deref());
-    let saved = wanted.map(|(path, text)| save(path, text).map(|()| path));
-    print(&match request.json {
-        true => serde_json::to_string(&report).expect("strings and numbers are always JSON") + "\n",
-        false => words(&report, saved.clone().and_then(Result::ok)),
-    })?;
-    saved.transpose()?;
+    drop(watch);
+    let words = (!request.json).then(|| words(&report));
+    conclude(
+        &report,
+        words,
+        request.save.as_deref(),
+        report.scenario.as_deref(),
+    )?;
     Ok(Status::of_verdict(report.verdict, report.vacuous.is_some()))
 }
 
-fn words(report: &Report, saved: Option<&Path>) -> String {
+fn words(report: &Report) -> String {
     let (about, property) = (&report.about, report.property);
     let mut text = format!("{}: {}\n", about.program, about.scope);
     for covered in about.covered.iter().filter(|_| report.vacuous.is_none()) {
@@ -101,7 +90,6 @@ fn words(report: &Report, saved: Option<&Path>) -> String {
         ("termination", _) | (_, 1) => "one proposal".into(),
         (_, most) => format!("up to {most} proposals"),
     };
-    let length = |steps| format!("{steps} step{}", if steps == 1 { "" } else { "s" });
     let _ = match (
         report.steps.map(length),
         &report.limit_says,
@@ -115,6 +103,9 @@ fn words(report: &Report, saved: Option<&Path>) -> String {
             text,
             "violated: {property}, in {steps} (there may be a shorter counterexample: {why})"
         ),
+        (None, Some(why), _) if report.limit == Some("unsupported") => {
+            writeln!(text, "incomplete: {why}")
+        }
         (None, Some(why), _) => {
             let within = report
                 .within
@@ -130,34 +121,31 @@ fn words(report: &Report, saved: Option<&Path>) -> String {
             .iter()
             .try_for_each(|says| writeln!(text, "{says}")),
     };
+    if report.verdict == "incomplete" {
+        let tests = &report.tests;
+        let _ = writeln!(
+            text,
+            "tested: no violation in {}{}",
+            tests.says,
+            tests
+                .vacuous
+                .map(|why| format!("; but {why}"))
+                .unwrap_or_default()
+        );
+    }
     let _ = writeln!(
         text,
-        "{} distinct states, {} generated, {} handler calls, {:.3} s, {} MiB",
+        "{} distinct states, {} generated, {} handler calls, {} random runs, {:.3} s, {} MiB",
         report.distinct,
         report.generated,
         report.calls,
+        report.tests.activity.runs,
         report.seconds,
         report.bytes.div_ceil(1 << 20)
     );
-    text.extend((!report.trace.is_empty()).then_some("\n"));
-    for (number, step) in (1..).zip(&report.trace) {
-        let line = step
-            .line
-            .map(|line| format!("line {line}"))
-            .unwrap_or_default();
-        let _ = writeln!(text, "{number:>4}  {line:<9} {}", step.says);
-        text.extend(
-            step.logs
-                .iter()
-                .map(|log| format!("{:16}logs: {}\n", "", shorten(log, 1_000))),
-        );
-    }
-    text.extend(report.cause.iter().map(|cause| format!("\n{cause}\n")));
-    text.extend(about.warning.iter().map(|warning| format!("\n{warning}\n")));
-    text.extend((!report.advice.is_empty()).then_some("\nsuggestions:\n"));
-    text.extend(report.advice.iter().map(|advice| format!("  {advice}\n")));
-    if let Some(path) = saved.map(Path::display) {
-        let _ = writeln!(text, "\nsaved: {path}; replay it with `paxos run {path}`");
-    }
-    text
+    text + &explanation(
+        [&report.trace, &report.retries],
+        report.cause.as_deref(),
+        &report.advice,
+    )
 }

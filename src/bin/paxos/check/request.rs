@@ -11,6 +11,7 @@ use super::extension::{ExtensionOptions, NamedModel, named_model};
 use super::help;
 use crate::model::{ModelOptions, protocols};
 use crate::options::{Parser, one_of, path, small};
+use crate::program::search::ProgramOptions;
 
 /// The arguments of `paxos check`.
 #[derive(clap::Args)]
@@ -59,37 +60,5 @@ impl Request {
     /// Returns the scenario argument as it was typed.
     pub(super) fn source(&self) -> Option<&OsStr> {
         self.source.as_deref().map(Path::as_os_str)
-    }
-}
-
-/// The bounds that only programs have.
-#[derive(clap::Args)]
-pub struct ProgramOptions {
-    /// number of proposers, each with a value of its own (default: 2)
-    #[arg(long, value_name = "n", value_parser = Parser::new(small))]
-    pub(super) proposers: Option<u32>,
-    /// number of learners (default: 1)
-    #[arg(long, value_name = "n", value_parser = Parser::new(small))]
-    pub(super) learners: Option<u32>,
-    /// calls of propose in all (default: 2, and then 3)
-    #[arg(long, value_name = "n", value_parser = Parser::new(small))]
-    pub(super) proposals: Option<u32>,
-    /// crashes in all, each with its restart (default: 0)
-    #[arg(long, value_name = "n", value_parser = Parser::new(small))]
-    pub(super) crashes: Option<u32>,
-}
-
-impl ProgramOptions {
-    /// The names of the options that were given.
-    pub fn given(&self) -> impl Iterator<Item = &'static str> {
-        let options = [
-            ("proposers", self.proposers),
-            ("learners", self.learners),
-            ("proposals", self.proposals),
-            ("crashes", self.crashes),
-        ];
-        options
-            .into_iter()
-            .filter_map(|(name, value)| value.map(|_| name))
     }
 }

@@ -1,0 +1,47 @@
+// @ts-check
+// Lists the variables of a process for people. The fields of objects that stay in place count as variables.
+
+import { boundParts, getPrototypeOf, intrinsics, isObject, keys } from './realm.js';
+import { className, own, show } from './show.js';
+
+/** @param {any} value */
+const isRecord = value => isObject(value) && !intrinsics.has(value)
+  && ![Array, Set, Map, Promise, RegExp, Date].some(kind => value instanceof kind);
+
+/**
+ * The name, text and brief text of each variable.
+ * @param {import('./process.js').Process} process
+ * @param {Set<string>} nested the paths of class instances whose fields are listed
+ * @param {boolean} findsNested whether to add the paths of the current instances first
+ */
+export function listVariables({ program, scope, disk, receivers, privateFields }, nested, findsNested = false) {
+  /** @type {[name: string, text: string, brief: string][]} */
+  const rows = [];
+  const values = scope.all(), listed = new Set();
+  // Prototypes and the receivers of bound and arrow functions have no variable of their own.
+  /** @type {[name: string | undefined, value: any][]} */
+  const hidden = receivers.map(receiver => [undefined, receiver]);
+  const constants = new Set(values.filter((_, index) => !program.bindings[index].isAssigned));
+  const fieldsOf = (/** @type {object} */ object) => [
+    ...keys(object).sort().map(key => [key, own(object, key)]),
+    ...privateFields.filter(([, isIn]) => isIn(object)).map(([key, , read]) => [key, read(object)]),
+  ];
+  /** @type {(name: string, value: any, isFixed: boolean) => void} */
+  const add = (name, value, isFixed) => {
+    if (isFixed && typeof value === 'function' && intrinsics.has(value)) return;
+    if (!isFixed || !isRecord(value)) return void rows.push([name, show(value), show(value, true)]);
+    if (listed.has(value)) return;
+    listed.add(value);
+    for (const [key, field] of fieldsOf(value)) {
+      if (field === disk) continue;
+      const path = `${name}.${key}`;
+      if (findsNested && isRecord(field) && !intrinsics.has(getPrototypeOf(field)) && fieldsOf(field).length) nested.add(path);
+      add(path, field, typeof field === 'function' || constants.has(field) || nested.has(path));
+    }
+    if (typeof value === 'function') hidden.push([`${name}.prototype`, own(value, 'prototype')], [undefined, boundParts.get(value)?.[1]]);
+  };
+  program.bindings.forEach(({ name, isAssigned }, index) => add(name, values[index], !isAssigned));
+  add('disk', disk, true);
+  for (const [name, value] of hidden) if (isRecord(value)) add(name ?? (className(value) || 'this'), value, true);
+  return rows;
+}

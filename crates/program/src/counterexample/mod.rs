@@ -1,0 +1,193 @@
+//! Replays what a search has found in the simulator, on live state. That confirms it, and supplies its words.
+
+mod script;
+
+use std::rc::Rc;
+
+use paxos_sim::base::ProcessId;
+use paxos_sim::simulation::Fact;
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use crate::error::ProgramError;
+use crate::file::{ProgramFile, write};
+use crate::playback::Playback;
+use crate::program::Program;
+use crate::property::Property;
+use crate::protocol::{Cause, Step};
+use crate::words::list;
+pub use script::{Act, Move, Route};
+
+/// The most steps that are shown of the retries that fail.
+const RETRIES: usize = 20;
+
+/// A run that a search claims to violate a property.
+pub struct Schedule {
+    pub property: Property,
+    pub seed: u64,
+    pub moves: Vec<Move>,
+    /// How many of the moves lead to the violation. For `progress`, the others are the retries that fail.
+    pub length: usize,
+    /// What goes wrong, if the run alone does not show that.
+    pub cause: Option<String>,
+}
+
+/// A confirmed violation.
+#[derive(Clone)]
+pub struct Counterexample {
+    pub property: Property,
+    pub trace: Vec<TraceStep>,
+    pub retries: Vec<TraceStep>,
+    pub cause: String,
+    pub advice: Vec<String>,
+    /// The run as a scenario file.
+    pub scenario: String,
+}
+
+/// One step of a counterexample.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct TraceStep {
+    action: &'static str,
+    process: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    from: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    handler: Option<String>,
+    /// The handler's line. A crash has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub line: Option<u32>,
+    /// Whether its message has arrived before.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    duplicate: bool,
+    /// The step as a sentence.
+    pub says: String,
+    /// Its output of `console.log`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub logs: Vec<String>,
+}
+
+impl Schedule {
+    /// The counterexample, unless the violation does not occur.
+    pub fn replay(
+        &self,
+        file: &ProgramFile,
+        program: &Rc<Program>,
+    ) -> Result<Option<Counterexample>, ProgramError> {
+        let property = self.property.name();
+        let mut fields = vec![
+            ("id", json!(format!("violates-{property}"))),
+            ("title", json!(format!("A run that violates {property}"))),
+            ("network", json!({"hand": true})),
+            ("expect", json!({"violation": property})),
+            ("script", Value::Array(script::script(program, &self.moves))),
+        ];
+        fields.extend((self.seed != 0).then(|| ("seed", json!(self.seed))));
+        let scenario = write(&program.processes, &file.source, &fields);
+        let saved = ProgramFile::read(&file.name, scenario.clone(), None).map_err(|why| {
+            let cause = format!(
+                "{property} is violated, but the simulator cannot replay the counterexample: {why}"
+            );
+            ProgramError::new(&file.name, None, cause)
+        })?;
+        let mut playback = Playback::new(saved, program.clone(), u64::MAX)?;
+        let mut violations = playback.finish()?.violations.into_iter();
+        let Some(violation) = violations.find(|it| it.invariant == self.property) else {
+            return Ok(None);
+        };
+        let mut is_duplicate = false;
+        let mut steps = playback
+            .run
+            .events()
+            .iter()
+            .filter_map(|event| match &event.fact {
+                Fact::Step { process, step } => Some(trace_step(
+                    program,
+                    *process,
+                    step,
+                    std::mem::take(&mut is_duplicate),
+                )),
+                Fact::Delivered(envelope) => {
+                    is_duplicate = envelope.copy;
+                    None
+                }
+                _ => None,
+            });
+        let is_log =
+            self.property == Property::Agreement && playback.run.cluster().observer().learns_pairs;
+        let advice = "`learn` ignores its second argument: for the slots of a log, write `commit(slot, value)`";
+        Ok(Some(Counterexample {
+            property: self.property,
+            trace: steps.by_ref().take(self.length).collect(),
+            retries: steps.take(RETRIES).collect(),
+            cause: self.cause.clone().unwrap_or(violation.text),
+            advice: Vec::from_iter(is_log.then(|| advice.into())),
+            scenario,
+        }))
+    }
+}
+
+/// What precedes the failing retries of a progress violation.
+pub fn stall_words(program: &Program, down: &[ProcessId]) -> String {
+    let names = list(&Vec::from_iter(down.iter().map(|id| program.name(*id))));
+    let crashes = match down.len() {
+        0 => String::new(),
+        1 => format!(", and {names} crashes and stays down"),
+        _ => format!(", and {names} crash and stay down"),
+    };
+    format!("Next, any messages in flight are lost{crashes}.")
+}
+
+fn trace_step(program: &Program, process: ProcessId, step: &Step, duplicate: bool) -> TraceStep {
+    let (action, from, does) = match step.cause {
+        Cause::Delivery(from, _) => {
+            let (from, again) = (
+                program.name(from),
+                if duplicate { " (a duplicate)" } else { "" },
+            );
+            (
+                "Deliver",
+                Some(from.to_owned()),
+                format!("{} from {from}{again}", step.action(program)),
+            )
+        }
+        Cause::Restart => ("Crash", None, "crashes and restarts".into()),
+        Cause::Timer => ("Timer", None, step.action(program)),
+        _ if program.traits.takes_requests => ("Request", None, step.action(program)),
+        _ => ("Propose", None, step.action(program)),
+    };
+    let broadcasts = step.messages.chunk_by(|(_, one), (_, other)| one == other);
+    let sends = broadcasts.map(|same| {
+        let recipients = Vec::from_iter(same.iter().map(|(to, _)| program.name(*to)));
+        // A handler may only pass the message on to a method above it.
+        let is_elsewhere =
+            |line: &u32| step.handler.as_ref().is_some_and(|(_, start)| line < start);
+        let line = same[0]
+            .1
+            .line
+            .filter(is_elsewhere)
+            .map(|line| format!(" (line {line})"));
+        format!(
+            "sends {} to {}{}",
+            same[0].1.label(120),
+            list(&recipients),
+            line.unwrap_or_default()
+        )
+    });
+    let effects = Vec::from_iter(step.effects().into_iter().chain(sends)).join("; ");
+    let (handler, line) = step.handler.clone().unzip();
+    TraceStep {
+        action,
+        process: program.name(process).into(),
+        from,
+        handler,
+        line,
+        duplicate,
+        says: format!(
+            "{} {does}{}{effects}",
+            program.name(process),
+            if effects.is_empty() { "" } else { ": " }
+        ),
+        logs: step.outcome.logs.clone(),
+    }
+}

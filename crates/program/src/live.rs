@@ -1,0 +1,136 @@
+//! Steps of processes whose state stays in the engine.
+
+use paxos_sim::base::ProcessId;
+use paxos_sim::protocol::multi::Request;
+use rand_core::Rng as _;
+use rand_pcg::Pcg32;
+use serde_json::json;
+
+use crate::error::ProgramError;
+use crate::program::Program;
+use crate::reply::Effects;
+
+/// In manual delivery, a process that gets the same proposal again gets it at least this many milliseconds later.
+pub const RETRY: u64 = 300;
+
+/// Where the engine keeps a live process. The simulator and the tests each have their own.
+#[derive(Clone, Copy)]
+pub struct Slot {
+    pub process: ProcessId,
+    pub index: u16,
+    /// Whether its steps also have texts, lines, log output and variables.
+    is_detailed: bool,
+}
+
+impl Slot {
+    pub fn of_test(process: ProcessId) -> Self {
+        Self {
+            process,
+            index: 2 * process.0,
+            is_detailed: false,
+        }
+    }
+
+    pub fn of_simulation(process: ProcessId) -> Self {
+        Self {
+            process,
+            index: 2 * process.0 + 1,
+            is_detailed: true,
+        }
+    }
+
+    /// The request for what survives a crash.
+    pub fn disk_request(self) -> String {
+        format!(r#"["disk",false,{}]"#, self.index)
+    }
+}
+
+/// What makes a live process take a step.
+#[derive(Clone, Copy)]
+pub enum Call<'a> {
+    /// Runs the top-level code with an encoded disk.
+    Start {
+        seed: u64,
+        restarts: u32,
+        disk: &'a str,
+    },
+    /// Calls a handler with encoded arguments.
+    Handle {
+        handler: usize,
+        sender: Option<ProcessId>,
+        args: &'a str,
+    },
+    /// Fires the earliest timer.
+    Fire,
+}
+
+impl Call<'_> {
+    pub fn first_start(seed: u64) -> Self {
+        Self::Start {
+            seed,
+            restarts: 0,
+            disk: "null",
+        }
+    }
+}
+
+/// The encoded argument of `request`.
+pub fn command_args(id: i64, request: &Request) -> String {
+    let key = json!(request.key());
+    let (op, rest) = match request {
+        Request::Get(_) => ("get", "null".into()),
+        Request::Set(_, value) => ("set", value.to_string()),
+        Request::Add(_, value) => ("add", value.to_string()),
+        Request::Cas(_, expected, value) => ("cas", format!(r#"{value},"expected":{expected}"#)),
+    };
+    format!(r#"[{{"id":{id},"op":"{op}","key":{key},"value":{rest}}}]"#)
+}
+
+impl Program {
+    pub(crate) fn request(&self, slot: Slot, clock: u64, call: Call) -> String {
+        let Slot {
+            process,
+            index,
+            is_detailed,
+        } = slot;
+        match call {
+            Call::Start {
+                seed,
+                restarts,
+                disk,
+            } => {
+                let stream = u64::from(restarts) << 16 | u64::from(process.0);
+                let seed = Pcg32::new(seed, stream).next_u32();
+                format!(
+                    r#"["start",{is_detailed},{index},{clock},{},{seed},{restarts},{disk}]"#,
+                    process.0
+                )
+            }
+            Call::Handle {
+                handler,
+                sender,
+                args,
+            } => {
+                let sender = sender.map_or("null", |id| &self.quoted_names[usize::from(id.0)]);
+                format!(r#"["handle",{is_detailed},{index},{clock},{handler},{sender},{args}]"#)
+            }
+            Call::Fire => format!(r#"["fire",{is_detailed},{index},{clock}]"#),
+        }
+    }
+
+    /// The line at which an error in a call is reported if it has none of its own.
+    pub(crate) fn line_of(&self, call: Call) -> u32 {
+        match call {
+            Call::Handle { handler, .. } => self.handlers[handler].line,
+            Call::Start { .. } | Call::Fire => 1,
+        }
+    }
+
+    /// Runs one step of the process in a slot.
+    pub(crate) fn call(&self, slot: Slot, clock: u64, call: Call) -> Result<Effects, ProgramError> {
+        let line = self.line_of(call);
+        Ok(self
+            .ask(&self.request(slot, clock, call), line)?
+            .effects(line))
+    }
+}

@@ -1,0 +1,91 @@
+//! Judges a finished run for termination and progress.
+
+use paxos_sim::base::ProcessId;
+use paxos_sim::simulation::{Fact, LossReason};
+
+use super::Playback;
+use crate::property::Property;
+use crate::protocol::Cause;
+
+/// The liveness property that a finished run violates. One run cannot prove that progress is impossible, or that timers
+/// will never help, so those are judged only if the scenario expects the violation.
+pub fn violation(playback: &Playback) -> Option<(Property, String)> {
+    let (cluster, program) = (playback.run.cluster(), &playback.program);
+    let (monitor, expected) = (cluster.observer(), playback.file.expect.violation);
+    let is_at_rest =
+        cluster.count_under_way() == 0 && cluster.processes().all(|(_, it)| it.node.due.is_none());
+    let is_expected = expected.is_some_and(Property::is_liveness);
+    if !monitor.violations.is_empty() || !(is_expected || is_at_rest && program.traits.decides()) {
+        return None;
+    }
+    // The proposals since the last fault, and the processes that have received a message.
+    let (mut proposals, mut has_faults, mut receivers) = (Vec::new(), false, Vec::new());
+    for event in playback.run.events().iter() {
+        match &event.fact {
+            Fact::Step { process, step } => match step.cause {
+                Cause::Proposal(value, _) => proposals.push((*process, value)),
+                Cause::Delivery(..) if !receivers.contains(process) => receivers.push(*process),
+                _ => {}
+            },
+            Fact::Lost {
+                why: LossReason::ReceiverDown,
+                ..
+            } => {}
+            Fact::Lost { .. } | Fact::Duplicated { .. } | Fact::Crashed { .. } => {
+                (proposals, has_faults) = (Vec::new(), true)
+            }
+            _ => {}
+        }
+    }
+    let &(last, value) = proposals.last()?;
+    let is_up = |id: &ProcessId| cluster.process(*id).is_some_and(|it| it.up);
+    let has_decided =
+        monitor.first.is_some() || !program.traits.uses_learn && !monitor.committed.is_empty();
+    if expected == Some(Property::Progress) {
+        let acceptors = program.having(|roles| roles.acceptor);
+        let has_majority = 2 * acceptors.iter().filter(|id| is_up(id)).count() > acceptors.len();
+        let is_retry = |it: &&(ProcessId, _)| {
+            if program.traits.takes_requests {
+                it.1 == value
+            } else {
+                it.0 == last
+            }
+        };
+        let tries = proposals.iter().rev().take_while(is_retry).count();
+        let (is_stuck, text) = match monitor.commands.get(&crate::protocol::command_id(value)) {
+            Some(command) => (
+                command.answered.is_none(),
+                format!(
+                    "“{}” has been sent {tries} times, and has no reply.",
+                    crate::words::without_number(&command.text)
+                ),
+            ),
+            None => (
+                !has_decided,
+                format!(
+                    "{} has tried {tries} times alone, and no value is learned.",
+                    program.name(last)
+                ),
+            ),
+        };
+        return (tries > 1 && has_majority && is_stuck).then_some((Property::Progress, text));
+    }
+    let mut learners = program.having(|roles| roles.learner);
+    learners.retain(is_up);
+    // Any process may decide if the learners are not told, or are the servers themselves.
+    let needs_learners = is_expected
+        || !program.traits.uses_servers && learners.iter().any(|id| receivers.contains(id));
+    let who = match learners.iter().find(|id| !monitor.learned.contains_key(id)) {
+        Some(id)
+            if needs_learners && program.traits.uses_learn
+                || !has_decided && !program.traits.uses_servers =>
+        {
+            format!("{} has not", program.name(*id))
+        }
+        _ => (!has_decided).then(|| "no process has".into())?,
+    };
+    let text = format!("Every message has arrived, and {who} learned a value.");
+    let is_judged =
+        proposals.len() == 1 && !program.traits.takes_requests && (!has_faults || is_expected);
+    is_judged.then_some((Property::Termination, text))
+}

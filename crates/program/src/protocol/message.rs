@@ -1,0 +1,120 @@
+//! A program's messages in the simulator, and how scripts name them.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use paxos_sim::base::{ProcessId, Value, shorten};
+use paxos_sim::protocol::{HasKind, Kind};
+use serde_json::json;
+
+use super::{SHOWN, command_id};
+use crate::program::Program;
+use crate::reply::{Response, Sent};
+use crate::stored::Payload;
+use crate::words::command;
+
+/// The [`Kind`] that stands for a handler's messages, and whether it is that handler's alone. The simulator counts the
+/// messages on a link by kind.
+pub fn kind_of(program: &Program, handler: usize) -> (Kind, bool) {
+    let last = Kind::ALL.len() - 1;
+    let is_unique = handler <= last || program.handlers.len() <= last + 2;
+    (Kind::ALL[(handler - 1).min(last)], is_unique)
+}
+
+/// How a script names the `nth` message from a sender to a receiver's handler: by that, or else by its `id`.
+pub fn name_message(
+    program: &Program,
+    (from, to, handler): (ProcessId, ProcessId, usize),
+    nth: u32,
+    id: u64,
+) -> serde_json::Value {
+    let (kind, from, to) = (
+        program.handlers[handler].message(),
+        program.name(from),
+        program.name(to),
+    );
+    match kind_of(program, handler) {
+        (_, true) => json!({"kind": kind, "from": from, "to": to, "nth": nth}),
+        (_, false) => json!({"id": id}),
+    }
+}
+
+/// What passes between a client and a server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Exchange {
+    Request(Value, Arc<str>),
+    Reply(Response),
+}
+
+/// A message between two processes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Message {
+    kind: Kind,
+    pub payload: Payload,
+    /// Its name, such as `Prepare`.
+    pub name: Rc<str>,
+    /// Its arguments as text.
+    pub args: Rc<str>,
+    /// The same for pictures.
+    pub brief: Rc<str>,
+    /// The line of the `send`.
+    pub line: Option<u32>,
+    pub exchange: Option<Exchange>,
+}
+
+impl Message {
+    pub fn sent(program: &Program, sent: &Sent) -> Self {
+        let handler = sent.payload.handler;
+        Self {
+            kind: kind_of(program, handler).0,
+            payload: sent.payload.clone(),
+            name: program.handlers[handler]
+                .message()
+                .unwrap_or_default()
+                .into(),
+            args: sent.text.as_str().into(),
+            brief: sent.brief.as_str().into(),
+            line: sent.line,
+            exchange: None,
+        }
+    }
+
+    pub fn of_exchange(program: &Program, exchange: Exchange) -> Self {
+        let (handler, text) = match &exchange {
+            Exchange::Request(value, text) => (
+                program.handlers.len() - 2,
+                command(command_id(*value), text),
+            ),
+            Exchange::Reply(it) => (program.handlers.len() - 1, json!(it.result).to_string()),
+        };
+        let sent = Sent {
+            to: ProcessId(0),
+            payload: Payload {
+                handler,
+                args: "".into(),
+            },
+            brief: text.clone(),
+            text,
+            line: None,
+        };
+        Self {
+            exchange: Some(exchange),
+            ..Self::sent(program, &sent)
+        }
+    }
+
+    /// The message as it is written, with at most so many characters of its arguments.
+    pub fn label(&self, length: usize) -> String {
+        format!(
+            "{}({})",
+            shorten(&self.name, SHOWN),
+            shorten(&self.args, length)
+        )
+    }
+}
+
+impl HasKind for Message {
+    fn kind(&self) -> Kind {
+        self.kind
+    }
+}

@@ -1,0 +1,236 @@
+//! A process in the simulator: a server or a role that runs the program, or a client.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use paxos_sim::base::{ProcessId, Value};
+use paxos_sim::protocol::multi::{Client, ClientStep, Request};
+use serde_json::json;
+
+use super::message::Exchange;
+use super::step::{Cause, Step, command_id};
+use super::{Config, Message};
+use crate::error::ProgramError;
+use crate::history::Entry;
+use crate::live::{Call, RETRY, command_args};
+use crate::program::Program;
+use crate::reply::{Effects, Response, Variable};
+
+/// A process.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Node {
+    id: ProcessId,
+    /// Its place in the program's history. A client has none.
+    entry: Option<Entry>,
+    restarts: u32,
+    pub variables: Rc<[Variable]>,
+    /// The variables that its handlers have changed since it started, the latest last.
+    pub changed: Vec<String>,
+    /// The text of the value that it has learned last.
+    pub learned: Option<String>,
+    /// The value that a retry proposes, and when it was last proposed.
+    pub(super) proposal: Option<(Value, Arc<str>, u64)>,
+    /// When its earliest timer is due.
+    pub due: Option<u64>,
+    pub(super) clock: u64,
+    /// Whether its own steps move the clock, as in manual delivery.
+    pub(super) moves_clock: bool,
+    /// A client, and the texts of the commands that it wants.
+    pub(super) client: Option<(Client, BTreeMap<Value, Arc<str>>)>,
+}
+
+impl Node {
+    pub(super) fn new(config: &Config, id: ProcessId) -> Self {
+        let start = config.starts[usize::from(id.0)].as_ref();
+        Self {
+            id,
+            entry: start.map(|(entry, _)| *entry),
+            restarts: 0,
+            variables: start
+                .map(|(_, it)| it.variables.clone())
+                .unwrap_or_default(),
+            changed: Vec::new(),
+            learned: None,
+            proposal: None,
+            due: start.and_then(|(_, it)| it.due),
+            clock: 0,
+            moves_clock: false,
+            client: start.is_none().then(|| (Client::new(id), BTreeMap::new())),
+        }
+    }
+
+    /// Whether it is a client with a command that has no answer.
+    pub fn is_waiting(&self) -> bool {
+        self.client
+            .as_ref()
+            .is_some_and(|(_, wanted)| !wanted.is_empty())
+    }
+
+    pub(super) fn propose(&mut self, config: &Config, value: Value, text: Arc<str>) -> Rc<Step> {
+        if let Some((_, _, before)) = self
+            .proposal
+            .as_ref()
+            .filter(|it| self.moves_clock && it.0 == value)
+        {
+            self.clock = self.clock.max(before + RETRY);
+        }
+        self.proposal = Some((value, text.clone(), self.clock));
+        self.take_step(config, Cause::Proposal(value, text))
+    }
+
+    pub(super) fn take_step(&mut self, config: &Config, cause: Cause) -> Rc<Step> {
+        let program = &*config.program;
+        let result = self.run(config, &cause);
+        let error = result.as_ref().err().cloned();
+        let (entry, outcome) =
+            result.map_or_else(|_| (None, Rc::default()), |(entry, it)| (Some(entry), it));
+        let mut changes = Vec::new();
+        if entry.is_some() && outcome.failure.is_none() {
+            self.entry = entry;
+            changes = self.update(&outcome);
+        } else if cause == Cause::Timer {
+            // The step has no effect, so its timer would fire again at once.
+            self.due = None;
+        }
+        let handler = |index: usize| {
+            let handler = &program.handlers[index];
+            Some((
+                handler.name.clone(),
+                outcome.callback.as_ref().map_or(handler.line, |it| it.1),
+            ))
+        };
+        Rc::new(Step {
+            handler: match &cause {
+                Cause::Proposal(..) => handler(0),
+                Cause::Delivery(_, message) => handler(message.payload.handler),
+                _ => outcome.callback.clone(),
+            },
+            cause,
+            clock: self.clock,
+            changes,
+            messages: outcome
+                .sends
+                .iter()
+                .map(|it| (it.to, Message::sent(program, it)))
+                .collect(),
+            outcome,
+            error,
+        })
+    }
+
+    fn run(
+        &mut self,
+        config: &Config,
+        cause: &Cause,
+    ) -> Result<(Entry, Rc<Effects>), ProgramError> {
+        let program = &*config.program;
+        let (args, disk);
+        let call = match cause {
+            Cause::Proposal(value, text)
+            | Cause::Delivery(
+                _,
+                Message {
+                    exchange: Some(Exchange::Request(value, text)),
+                    ..
+                },
+            ) => {
+                args = entry_args(program, *value, text)?;
+                Call::Handle {
+                    handler: 0,
+                    sender: None,
+                    args: &args,
+                }
+            }
+            Cause::Delivery(from, Message { payload, .. }) => Call::Handle {
+                handler: payload.handler,
+                sender: Some(*from),
+                args: &payload.args,
+            },
+            Cause::Timer => Call::Fire,
+            Cause::Restart | Cause::Client(..) => {
+                disk =
+                    program.disk_at(self.id, self.entry.expect("only a client has no history"))?;
+                self.restarts += 1;
+                let start = Call::Start {
+                    seed: config.seed,
+                    restarts: self.restarts,
+                    disk: &disk,
+                };
+                return program.advance(self.id, None, self.clock, start);
+            }
+        };
+        program.advance(self.id, self.entry, self.clock, call)
+    }
+
+    /// Applies a step, and returns the variables that it has changed.
+    fn update(&mut self, outcome: &Effects) -> Vec<(String, String)> {
+        let variables = &outcome.variables;
+        let removed = self
+            .variables
+            .iter()
+            .filter(|old| variables.iter().all(|it| it.name != old.name));
+        let removed = removed.map(|old| (old.name.clone(), "undefined".to_owned()));
+        let new = variables.iter().filter(|it| !self.variables.contains(it));
+        let changes = Vec::from_iter(
+            new.map(|it| (it.name.clone(), it.text.clone()))
+                .chain(removed),
+        );
+        for (name, _) in &changes {
+            self.changed.retain(|known| known != name);
+            self.changed.push(name.clone());
+        }
+        if let Some(learned) = outcome.learns.last() {
+            self.learned = Some(learned.text.clone());
+        }
+        (self.variables, self.due) = (variables.clone(), outcome.due);
+        changes
+    }
+
+    /// Lets a client take a step. `reply` is the one that it has got, if any.
+    pub(super) fn as_client(
+        &mut self,
+        config: &Config,
+        reply: Option<Response>,
+        act: impl FnOnce(&mut Client, &[ProcessId]) -> Option<ClientStep>,
+    ) -> Option<Rc<Step>> {
+        let (client, texts) = self.client.as_mut()?;
+        let step = act(client, &config.program.having(|roles| !roles.client))?;
+        let (text, message) = match step {
+            ClientStep::Asked { command, of, .. } => {
+                let request = Exchange::Request(command, texts.get(&command)?.clone());
+                (
+                    texts.get(&command).cloned(),
+                    Some((of, Message::of_exchange(&config.program, request))),
+                )
+            }
+            ClientStep::Queued { command } => (texts.get(&command).cloned(), None),
+            ClientStep::Told { command, .. } => (texts.remove(&command), None),
+            ClientStep::Ignored { .. } => (None, None),
+        };
+        Some(Rc::new(Step {
+            cause: Cause::Client(step, text.unwrap_or_default(), reply),
+            clock: self.clock,
+            handler: None,
+            changes: Vec::new(),
+            messages: Vec::from_iter(message),
+            outcome: Rc::default(),
+            error: None,
+        }))
+    }
+}
+
+/// The encoded argument of `propose` or `request`.
+pub fn entry_args(program: &Program, value: Value, text: &str) -> Result<String, ProgramError> {
+    let error = |cause: String| ProgramError::new(&program.file, None, cause);
+    if !program.traits.has_entry {
+        return Err(error(
+            "the script proposes a value, but the program has no `propose`".into(),
+        ));
+    }
+    if !program.traits.takes_requests {
+        return Ok(json!([text]).to_string());
+    }
+    let request = Request::parse(text).map_err(|why| error(format!("“{text}” {why}")))?;
+    Ok(command_args(command_id(value), &request))
+}

@@ -1,0 +1,126 @@
+//! One step of a process in the simulator, and its description.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use paxos_sim::base::{ProcessId, Value, shorten, shorten_name};
+use paxos_sim::protocol::multi::ClientStep;
+use serde_json::json;
+
+use super::{Message, SHOWN};
+use crate::error::ProgramError;
+use crate::monitor::describe_key;
+use crate::program::Program;
+use crate::property::Property;
+use crate::reply::{Effects, Response};
+use crate::words::command;
+
+/// Why a step is taken.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Cause {
+    /// A call of `propose`, or of `request` without a client.
+    Proposal(Value, Arc<str>),
+    Delivery(ProcessId, Message),
+    Timer,
+    Restart,
+    /// A step of a client, with the text of its command and the reply that it has got.
+    Client(ClientStep, Arc<str>, Option<Response>),
+}
+
+/// One call of a handler or a timer, one run of the top-level code, or one step of a client.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Step {
+    pub cause: Cause,
+    /// The time on the program's clock.
+    pub clock: u64,
+    /// The name and line of the function that runs. A restart and a client have none.
+    pub handler: Option<(String, u32)>,
+    /// The name and new text of each variable that has changed.
+    pub changes: Vec<(String, String)>,
+    pub messages: Vec<(ProcessId, Message)>,
+    pub outcome: Rc<Effects>,
+    /// Why the program is rejected. The step then has no effect, and playback ends.
+    pub error: Option<ProgramError>,
+}
+
+/// The id that a program sees of a command.
+pub fn command_id(value: Value) -> i64 {
+    i64::from(value.0) + 1
+}
+
+impl Step {
+    /// What the process does, such as "runs receivePrepare(2)".
+    pub fn action(&self, program: &Program) -> String {
+        let name = self.handler.as_ref().map_or("", |(name, _)| name);
+        match &self.cause {
+            Cause::Proposal(value, text) if program.traits.takes_requests => {
+                format!("runs {name}({})", command(command_id(*value), text))
+            }
+            Cause::Proposal(_, value) => format!(
+                "runs {name}({})",
+                shorten(&json!(&**value).to_string(), SHOWN)
+            ),
+            Cause::Delivery(_, message) if program.handlers[message.payload.handler].is_result => {
+                format!(
+                    "gets {} for its call of {name}",
+                    shorten(&message.args, SHOWN)
+                )
+            }
+            Cause::Delivery(_, message) => {
+                format!("runs {name}({})", shorten(&message.args, SHOWN))
+            }
+            Cause::Timer if name.is_empty() => "runs a timer".into(),
+            Cause::Timer => format!("runs {}() on a timer", shorten(name, SHOWN)),
+            Cause::Restart => "runs the file again".into(),
+            Cause::Client(step, command, reply) => match step {
+                ClientStep::Asked { of, again, .. } => {
+                    let again = if *again { " instead" } else { "" };
+                    format!("asks {} for “{command}”{again}", program.name(*of))
+                }
+                ClientStep::Queued { .. } => format!("queues “{command}”"),
+                ClientStep::Told { .. } => {
+                    format!(
+                        "gets the answer {} to “{command}”",
+                        json!(reply.and_then(|it| it.result))
+                    )
+                }
+                ClientStep::Ignored { .. } => "ignores a reply that it no longer waits for".into(),
+            },
+        }
+    }
+
+    /// What the step changed, learned, committed and replied, or why it failed.
+    pub fn effects(&self) -> Vec<String> {
+        let changes = self.changes.iter();
+        let changes = changes.map(|(name, text)| {
+            format!("{} = {}", shorten(name, SHOWN), shorten_name(text, SHOWN))
+        });
+        let changes = Some(Vec::from_iter(changes).join(", ")).filter(|it| !it.is_empty());
+        let learns = self.outcome.learns.iter();
+        let learns = learns.map(|it| format!("learns {}", shorten(&it.text, SHOWN)));
+        let failure = self.outcome.failure.iter().map(|it| match it.property {
+            Property::Assertion => format!("the assertion in line {} fails", it.line),
+            _ => format!("line {} throws", it.line),
+        });
+        changes
+            .into_iter()
+            .chain(learns)
+            .chain(self.decisions())
+            .chain(failure)
+            .collect()
+    }
+
+    /// What the step committed and replied.
+    pub fn decisions(&self) -> impl Iterator<Item = String> {
+        let commits = self.outcome.commits.iter();
+        let commits = commits.map(|(key, it)| {
+            format!(
+                "commits {} for {}",
+                shorten(&it.text, SHOWN),
+                describe_key(key)
+            )
+        });
+        let replies = self.outcome.replies.iter();
+        commits.chain(replies.map(|it| format!("replies {} to #{}", json!(it.result), it.id)))
+    }
+}

@@ -1,0 +1,221 @@
+//! The harness's reply to a request. `harness/step.js` writes it.
+
+use std::rc::Rc;
+
+use paxos_sim::base::ProcessId;
+use serde::Deserialize;
+use serde_json::value::RawValue;
+
+use crate::program::{Handler, Traits};
+use crate::property::Property;
+use crate::stored::Payload;
+
+/// A message that a step has sent.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sent {
+    pub to: ProcessId,
+    pub payload: Payload,
+    /// The arguments as text, in a detailed step.
+    pub text: String,
+    /// The same for pictures.
+    pub brief: String,
+    /// The line of the `send`, in a detailed step.
+    pub line: Option<u32>,
+}
+
+/// A value that a step has learned or committed.
+#[derive(Clone, Debug, Deserialize, PartialEq, Eq)]
+pub struct Learned {
+    /// Its encoding, which for a string is its JSON.
+    pub json: String,
+    /// Its text, in a detailed step.
+    pub text: String,
+    /// The line of the call, in a detailed step.
+    pub line: Option<u32>,
+}
+
+impl Learned {
+    /// A string is itself, and any other value is its text.
+    pub fn value(&self) -> String {
+        serde_json::from_str(&self.json).unwrap_or_else(|_| self.text.clone())
+    }
+}
+
+/// An exception or a failed assertion.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    pub property: Property,
+    pub text: String,
+    pub line: u32,
+}
+
+/// A variable, and its value as text in full and for pictures.
+#[derive(Clone, Debug, Deserialize, PartialEq, Eq)]
+pub struct Variable {
+    pub name: String,
+    pub text: String,
+    pub brief: String,
+}
+
+/// A call of `reply`.
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Eq)]
+pub struct Response {
+    /// The command's id.
+    pub id: i64,
+    pub result: Option<i64>,
+    /// Whether the program has passed a number or `null`.
+    pub has_result: bool,
+}
+
+/// What a step has done. One that fails has no effect except its log lines.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Effects {
+    /// The messages, in the order in which they were sent.
+    pub sends: Vec<Sent>,
+    pub learns: Vec<Learned>,
+    /// The keys and values of its calls of `commit`.
+    pub commits: Vec<(String, Learned)>,
+    pub replies: Vec<Response>,
+    /// The output of `console.log`, in a detailed step.
+    pub logs: Vec<String>,
+    pub failure: Option<Failure>,
+    /// When the process's earliest timer is due.
+    pub due: Option<u64>,
+    /// Whether it has reached an `assert`.
+    pub asserts: bool,
+    /// Whether it has passed a second argument to `learn`, in a detailed step.
+    pub learns_pairs: bool,
+    /// How many ordinary steps its work is worth.
+    pub cost: u64,
+    /// The name and line of a timer's function, or the line of the `call` that it settles, in a detailed step.
+    pub callback: Option<(String, u32)>,
+    /// The variables after a detailed step of a live process.
+    pub variables: Rc<[Variable]>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct Reply {
+    /// A stored state, or a disk.
+    pub state: Option<String>,
+    pub shape: String,
+    /// The kinds of container whose order has decided a stored step.
+    pub depends_on_order: u32,
+    /// Whether a stored step has compared a proposed value with something.
+    pub compares_values: bool,
+    pub variables: Vec<Variable>,
+    pub traits: Traits,
+    pub handlers: Vec<Handler>,
+    pub refusal: Option<Refusal>,
+    /// The name of a message that has no handler, and all top-level names.
+    pub unhandled: Option<(String, Vec<String>)>,
+    #[serde(skip)]
+    sends: Vec<Sent>,
+    learns: Vec<Learned>,
+    commits: Vec<(String, Learned)>,
+    replies: Vec<Response>,
+    logs: Vec<String>,
+    failure: Option<RawFailure>,
+    due: Option<u64>,
+    asserts: bool,
+    learns_pairs: bool,
+    cost: u64,
+    callback: Option<(String, u32)>,
+}
+
+#[derive(Deserialize)]
+struct Broadcast<'a> {
+    to: Vec<u16>,
+    handler: usize,
+    #[serde(borrow)]
+    args: &'a RawValue,
+    /// The id of the call that it makes or answers.
+    call: Option<u64>,
+    /// The arguments as text, in full and in brief, and the line that sends them.
+    details: Option<(String, String, Option<u32>)>,
+}
+
+#[derive(Deserialize)]
+struct RawFailure {
+    property: String,
+    text: String,
+    line: Option<u32>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Refusal {
+    pub message: String,
+    pub line: Option<u32>,
+    pub oversized: Option<String>,
+    pub needs_live_state: bool,
+}
+
+impl Reply {
+    pub fn parse(text: &str) -> serde_json::Result<Self> {
+        let (broadcasts, due, cost, rest): (Vec<Broadcast>, _, _, Option<Self>) =
+            serde_json::from_str(text)?;
+        let mut reply = Self {
+            due,
+            cost,
+            ..rest.unwrap_or_default()
+        };
+        for Broadcast {
+            to,
+            handler,
+            args,
+            call,
+            details,
+        } in broadcasts
+        {
+            // The id follows the arguments in the request that delivers them.
+            let args = call.map_or_else(
+                || args.get().into(),
+                |id| format!("{},{id}", args.get()).into(),
+            );
+            let (payload, (text, brief, line)) =
+                (Payload { handler, args }, details.unwrap_or_default());
+            reply.sends.extend(to.into_iter().map(|to| Sent {
+                to: ProcessId(to),
+                payload: payload.clone(),
+                text: text.clone(),
+                brief: brief.clone(),
+                line,
+            }));
+        }
+        Ok(reply)
+    }
+
+    /// The effects of a step whose code starts in this line.
+    pub fn effects(self, line: u32) -> Effects {
+        let line = self.callback.as_ref().map_or(line, |(_, line)| *line);
+        let mut effects = Effects {
+            logs: self.logs,
+            asserts: self.asserts,
+            cost: 1 + self.cost,
+            callback: self.callback,
+            ..Effects::default()
+        };
+        if let Some(failure) = self.failure {
+            effects.failure = Some(Failure {
+                property: match &*failure.property {
+                    "assertion" => Property::Assertion,
+                    _ => Property::Exception,
+                },
+                text: failure.text,
+                line: failure.line.unwrap_or(line),
+            });
+            return effects;
+        }
+        Effects {
+            sends: self.sends,
+            learns: self.learns,
+            commits: self.commits,
+            replies: self.replies,
+            due: self.due,
+            learns_pairs: self.learns_pairs,
+            variables: self.variables.into(),
+            ..effects
+        }
+    }
+}

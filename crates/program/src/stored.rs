@@ -1,0 +1,211 @@
+//! Handlers as pure functions of a stored state, for the exhaustive search. `harness/stored.js` answers its requests.
+
+use std::rc::Rc;
+
+use indexmap::IndexMap;
+use paxos_sim::base::ProcessId;
+use serde_json::json;
+
+use crate::error::ProgramError;
+use crate::program::Program;
+use crate::reply::{Failure, Learned, Reply, Sent, Variable};
+
+/// The variables and the disk of one process. Equal states behave alike.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct State {
+    /// The run of the top-level code that the state belongs to, as an index into the program's boots.
+    boot: u32,
+    json: Rc<str>,
+}
+
+impl State {
+    pub(crate) fn bytes(&self) -> usize {
+        self.json.len()
+    }
+}
+
+/// What makes a process take a step.
+#[derive(Clone, Copy, Debug)]
+pub enum Input<'a> {
+    /// A call of `propose` with this value.
+    Propose(&'a str),
+    /// A message from this sender.
+    Deliver(ProcessId, &'a Payload),
+    /// A crash and the restart after it.
+    Restart,
+}
+
+/// A message's handler, as an index into the program's handlers, and its encoded arguments.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Payload {
+    /// The handler.
+    pub handler: usize,
+    /// The arguments.
+    pub args: Rc<str>,
+}
+
+/// The result of a step. A step that fails has no effect except its log lines.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// The state after the step.
+    pub state: State,
+    /// The messages, in the order in which they were sent.
+    pub sends: Vec<Sent>,
+    /// The arguments of `learn`.
+    pub learns: Vec<Learned>,
+    /// The output of `console.log`, in a detailed step.
+    pub logs: Vec<String>,
+    /// Why the step failed, if it did.
+    pub failure: Option<Failure>,
+    pub(crate) asserts: bool,
+    pub(crate) cost: u64,
+    /// The kinds of container whose order has decided the step, although the state does not keep it.
+    pub(crate) depends_on_order: u32,
+    pub(crate) compares_values: bool,
+}
+
+impl Outcome {
+    fn new(state: State, reply: Reply, line: u32) -> Self {
+        let (depends_on_order, compares_values) = (reply.depends_on_order, reply.compares_values);
+        let effects = reply.effects(line);
+        Self {
+            state,
+            sends: effects.sends,
+            learns: effects.learns,
+            logs: effects.logs,
+            failure: effects.failure,
+            asserts: effects.asserts,
+            cost: effects.cost,
+            depends_on_order,
+            compares_values,
+        }
+    }
+}
+
+/// For each process, set of ordered containers and result of the top-level code: the request that reproduces that
+/// result, or why it cannot be stored.
+pub type Boots = IndexMap<(ProcessId, u32, String), Result<String, ProgramError>>;
+
+impl Program {
+    /// The state of a process that has taken no step. If it cannot be stored, [`Program::step`] says why.
+    pub fn initial(&self, id: ProcessId) -> &State {
+        &self.initial.get_or_init(|| self.initial_states(0))[usize::from(id.0)]
+    }
+
+    /// The same for every process, in a search that keeps the order of these kinds of container.
+    pub(crate) fn initial_states(&self, ordered: u32) -> Vec<State> {
+        let state = |id| {
+            let started = self
+                .boot(id, ordered, "null", false)
+                .and_then(|(state, reply)| {
+                    state.ok_or_else(|| ProgramError {
+                        needs_live_state: true,
+                        ..self.start_error(id, reply.effects(1).failure)
+                    })
+                });
+            started.unwrap_or_else(|error| State {
+                boot: self
+                    .boots
+                    .borrow_mut()
+                    .insert_full((id, ordered, String::new()), Err(error))
+                    .0 as u32,
+                json: "".into(),
+            })
+        };
+        self.ids().map(state).collect()
+    }
+
+    /// Runs one step. A detailed one also has texts, lines and log output.
+    ///
+    /// # Errors
+    /// If the step exceeds a budget or breaks the contract, or its state cannot be stored.
+    pub fn step(
+        &self,
+        state: &State,
+        input: Input,
+        is_detailed: bool,
+    ) -> Result<Outcome, ProgramError> {
+        let (handler, sender, args) = match input {
+            Input::Propose(value) => (0, None, json!(value).to_string().into()),
+            Input::Deliver(from, it) => (it.handler, Some(self.name(from)), it.args.clone()),
+            Input::Restart => return self.restart(state, is_detailed),
+        };
+        let (of, sender, line) = (
+            self.locate(state)?,
+            json!(sender),
+            self.handlers[handler].line,
+        );
+        let request = format!(r#"["storedCall",{is_detailed},{of},{handler},{sender},{args}]"#);
+        let mut reply = self.ask(&request, line)?;
+        let after = reply.state.take().map(|json| State {
+            boot: state.boot,
+            json: json.into(),
+        });
+        Ok(Outcome::new(
+            after.unwrap_or_else(|| state.clone()),
+            reply,
+            line,
+        ))
+    }
+
+    /// The name and text of each variable.
+    pub(crate) fn variables(&self, state: &State) -> Result<Vec<Variable>, ProgramError> {
+        let request = format!(r#"["storedVariables",false,{}]"#, self.locate(state)?);
+        Ok(self.ask(&request, 1)?.variables)
+    }
+
+    fn restart(&self, state: &State, is_detailed: bool) -> Result<Outcome, ProgramError> {
+        let disk = self.ask(
+            &format!(r#"["storedDisk",false,{}]"#, self.locate(state)?),
+            1,
+        )?;
+        let boots = self.boots.borrow();
+        let (&(id, ordered, _), _) = boots
+            .get_index(state.boot as usize)
+            .expect("it was started");
+        drop(boots);
+        let (after, reply) = self.boot(
+            id,
+            ordered,
+            disk.state.as_deref().unwrap_or("null"),
+            is_detailed,
+        )?;
+        Ok(Outcome::new(
+            after.unwrap_or_else(|| state.clone()),
+            reply,
+            1,
+        ))
+    }
+
+    /// Runs the top-level code. There is no state if it fails.
+    fn boot(
+        &self,
+        id: ProcessId,
+        ordered: u32,
+        disk: &str,
+        is_detailed: bool,
+    ) -> Result<(Option<State>, Reply), ProgramError> {
+        let arguments = format!("{},{ordered},{disk}", id.0);
+        let mut reply = self.ask(&format!(r#"["storedStart",{is_detailed},{arguments}]"#), 1)?;
+        let state = reply.state.take().map(|json| {
+            let mut boots = self.boots.borrow_mut();
+            let entry = boots.entry((id, ordered, std::mem::take(&mut reply.shape)));
+            let boot = entry.index() as u32;
+            entry.or_insert_with(|| Ok(format!("[{boot},{arguments}]")));
+            State {
+                boot,
+                json: json.into(),
+            }
+        });
+        Ok((state, reply))
+    }
+
+    /// The two arguments of a request that say which state it is about.
+    fn locate(&self, state: &State) -> Result<String, ProgramError> {
+        match &self.boots.borrow()[state.boot as usize] {
+            Ok(boot) => Ok([boot, ",", &state.json].concat()),
+            Err(error) => Err(error.clone()),
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! Random choices that are the same on every platform.
+
+use rand_core::Rng as _;
+use rand_pcg::Pcg32;
+
+pub struct Dice(Pcg32);
+
+impl Dice {
+    /// Independent choices for each stream of a seed.
+    pub fn new(seed: u64, stream: u64) -> Self {
+        // Neighboring streams of one state are correlated, so the state depends on the stream too.
+        Self(Pcg32::new(
+            Pcg32::new(seed, 0).next_u64() ^ stream.wrapping_mul(0x9e37_79b9_7f4a_7c15),
+            stream,
+        ))
+    }
+
+    pub fn seed(&mut self) -> u64 {
+        u64::from(self.0.next_u32())
+    }
+
+    /// A number below this one, or 0.
+    pub fn below(&mut self, bound: usize) -> usize {
+        ((u64::from(self.0.next_u32()) * bound as u64) >> 32) as usize
+    }
+
+    pub fn percent(&mut self, chance: u8) -> bool {
+        self.below(100) < usize::from(chance)
+    }
+
+    /// One of the items, which must not be empty.
+    pub fn pick<T: Clone>(&mut self, items: &[T]) -> T {
+        items[self.below(items.len())].clone()
+    }
+
+    pub fn shuffle<T>(&mut self, items: &mut [T]) {
+        for index in 1..items.len() {
+            items.swap(index, self.below(index + 1));
+        }
+    }
+}

@@ -1,0 +1,168 @@
+//! The rates of one run's faults. No single mix finds every bug, so each run draws its own (Groce et al., *Swarm
+//! Testing*, 2012).
+
+use super::dice::Dice;
+
+/// What a process has just done, judging only by the kinds of its messages and by its calls of the contract.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum News {
+    /// It has started something, such as an election or a ballot.
+    Start,
+    /// A message has made it enter another phase, as a quorum of votes does.
+    Phase,
+    /// It has acted on a client's command.
+    Command,
+    /// It is the first to learn a value, to commit a slot or to answer a command.
+    Decision,
+}
+
+/// Chances in percent, where not stated otherwise.
+#[derive(Clone, Copy)]
+pub struct Mix {
+    /// The most steps.
+    pub length: usize,
+    /// That messages reach only a bare majority.
+    pub bare: u8,
+    /// After each kind of news: that a command follows, that the majority is drawn again, and that the process is
+    /// isolated.
+    pub command: [u8; 4],
+    pub redraw: [u8; 4],
+    pub isolate: [u8; 4],
+    /// That some of its messages arrive before it is isolated.
+    pub partial: u8,
+    /// That the next majority leaves out the process with the newest information.
+    pub shun: u8,
+    /// Once no message is left: that another process takes over, and otherwise that a command comes before a timer.
+    pub take_over: u8,
+    pub idle_command: u8,
+    /// That the first message of an attempt leaves the majority, although the reply cannot come back.
+    pub leak: u8,
+    /// That a message is held back, or arrives twice.
+    pub hold: u8,
+    pub duplicate: u8,
+    /// That an old message arrives after its recipient's news, and after any other step.
+    pub stale: [u8; 2],
+    /// That the messages that were held back from earlier leaders arrive before another process takes over.
+    pub release: u8,
+    pub crash: u8,
+    /// That any process's timer fires or any process gets a command, whatever is in flight.
+    pub noise: u8,
+    pub reorder: u8,
+    /// That a command is one that was sent before.
+    pub retry: u8,
+}
+
+/// Isolates a leader just after it has acted. This leaves different entries on minorities, as in Raft's Figure 8.
+const STRIKE: Mix = Mix {
+    length: 80,
+    bare: 100,
+    command: [0, 60, 0, 10],
+    redraw: [0; 4],
+    isolate: [0, 5, 80, 75],
+    partial: 15,
+    shun: 80,
+    take_over: 10,
+    idle_command: 10,
+    leak: 0,
+    hold: 0,
+    duplicate: 0,
+    stale: [0, 0],
+    release: 0,
+    crash: 0,
+    noise: 0,
+    reorder: 50,
+    retry: 10,
+};
+
+/// Each attempt reaches a minority, which the next one then does not hear from.
+const MINORITIES: Mix = Mix {
+    command: [0, 90, 0, 10],
+    isolate: [0, 0, 85, 60],
+    partial: 85,
+    ..STRIKE
+};
+
+/// Each phase has another majority, and the messages of an earlier leader arrive after those of a later one.
+const OVERTAKING: Mix = Mix {
+    command: [0, 90, 0, 0],
+    redraw: [0, 30, 70, 0],
+    isolate: [0, 0, 50, 90],
+    partial: 10,
+    shun: 30,
+    release: 85,
+    ..STRIKE
+};
+
+/// Replies are held back, and arrive once their recipient has begun another attempt.
+const STALE: Mix = Mix {
+    command: [0, 80, 0, 30],
+    isolate: [10, 5, 30, 70],
+    partial: 50,
+    shun: 50,
+    take_over: 15,
+    hold: 5,
+    stale: [50, 10],
+    ..STRIKE
+};
+
+/// Commands mostly finish one after another, at different servers, and many are sent again.
+const RETRYING: Mix = Mix {
+    length: 120,
+    command: [0, 50, 0, 0],
+    isolate: [0, 0, 10, 10],
+    take_over: 20,
+    idle_command: 70,
+    retry: 30,
+    ..STRIKE
+};
+
+impl Mix {
+    pub fn draw(dice: &mut Dice, has_log: bool) -> Self {
+        let mut mix = match dice.below(6 + usize::from(has_log)) {
+            0 | 5 if has_log => STRIKE,
+            0 => OVERTAKING,
+            1 | 5 => Self {
+                isolate: [0, 0, dice.pick(&[55, 85]), 60],
+                ..MINORITIES
+            },
+            2 => OVERTAKING,
+            3 => Self {
+                duplicate: dice.pick(&[0, 0, 20]),
+                ..STALE
+            },
+            6 => return RETRYING,
+            _ => return Self::at_random(dice),
+        };
+        mix.command[News::Command as usize] = dice.pick(&[0, 0, 40]);
+        Self {
+            crash: dice.pick(&[0, 0, 0, 40]),
+            leak: dice.pick(&[0, 0, 80]),
+            ..mix
+        }
+    }
+
+    /// Covers what the other mixes leave out.
+    fn at_random(dice: &mut Dice) -> Self {
+        let mut rate = |most: u8| dice.pick(&[0, most / 3, most]);
+        Self {
+            length: 60 + usize::from(rate(90)),
+            bare: rate(100),
+            command: [30, 90, 60, 60].map(&mut rate),
+            redraw: [60; 4].map(&mut rate),
+            isolate: [30, 40, 80, 80].map(&mut rate),
+            partial: rate(90),
+            shun: rate(90),
+            take_over: 15 + rate(60),
+            idle_command: 15 + rate(60),
+            leak: rate(60),
+            hold: rate(30),
+            duplicate: rate(24),
+            stale: [60, 24].map(&mut rate),
+            release: rate(90),
+            crash: rate(60),
+            noise: rate(15),
+            reorder: rate(100),
+            retry: rate(45),
+        }
+    }
+}

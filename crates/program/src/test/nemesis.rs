@@ -1,0 +1,402 @@
+//! Chooses the steps of a run with faults.
+//!
+//! Independent random faults rarely line up as a consensus bug needs them to. So the nemesis lets one process, the
+//! *focus*, work with a bare majority, and holds all other messages back. When the focus has news, it may get a command
+//! and then be isolated with its messages in flight, and another process takes over. Held messages and duplicates
+//! arrive just after their recipient has moved on. The nemesis knows no names: only kinds of message, roles, and calls
+//! of the contract.
+
+use paxos_sim::base::{ProcessId, Roles};
+
+use super::Limits;
+use super::dice::Dice;
+use super::mix::{Mix, News};
+use super::workload::Workload;
+use super::world::{Action, World};
+use crate::error::ProgramError;
+
+/// How many held messages may still arrive once no process can start anything.
+const LAST_DELIVERIES: u32 = 6;
+/// How many timers or commands in a row a process may ignore and still keep the focus.
+const IGNORED: u32 = 3;
+/// The chance that an isolated process may also be the next to take over, in percent.
+const AGAIN: u8 = 15;
+/// A run ends at this cost, however few steps it has taken.
+const COST: u64 = 20_000;
+
+enum Choice {
+    Deliver(usize),
+    Take(Action),
+}
+
+pub struct Nemesis<'a> {
+    dice: &'a mut Dice,
+    workload: &'a mut Workload,
+    mix: Mix,
+    focus: ProcessId,
+    /// Whether it has got a timer or a command since it took over.
+    has_started: bool,
+    /// The first message that was sent since then.
+    first_of_focus: usize,
+    /// Whether each process is on the focus's side of the partition.
+    side: Vec<bool>,
+    /// The messages that arrive next, oldest first.
+    queue: Vec<usize>,
+    /// What happens before any of those, last first.
+    urgent: Vec<Choice>,
+    /// After how many more deliveries the focus is isolated, if it is to be.
+    countdown: Option<usize>,
+    /// The latest process that a message has reached during that countdown.
+    informed: Option<ProcessId>,
+    /// How many timers or commands in a row have sent nothing.
+    ignored: u32,
+    /// The handler of each process's latest messages that were not replies.
+    phases: Vec<Option<usize>>,
+    crashes: u32,
+    last_deliveries: u32,
+}
+
+/// Takes steps until the run violates a property or has its length, which is at most `longest`.
+pub fn disturb(
+    world: &mut World,
+    limits: &Limits,
+    workload: &mut Workload,
+    dice: &mut Dice,
+    longest: usize,
+) -> Result<(), ProgramError> {
+    let (mix, count) = (
+        Mix::draw(dice, world.program.traits.takes_requests),
+        world.processes.len(),
+    );
+    let length =
+        longest.min(mix.length * world.program.having(|roles| roles.acceptor).len().max(3) / 3);
+    let mut nemesis = Nemesis {
+        focus: ProcessId(dice.below(count) as u16),
+        dice,
+        workload,
+        mix,
+        has_started: false,
+        first_of_focus: 0,
+        side: vec![true; count],
+        queue: Vec::new(),
+        urgent: Vec::new(),
+        countdown: None,
+        informed: None,
+        ignored: 0,
+        phases: vec![None; count],
+        crashes: limits.crashes,
+        last_deliveries: LAST_DELIVERIES,
+    };
+    nemesis.move_focus(world, false);
+    while world.steps.len() < length
+        && world.cost < COST
+        && world.violation(&limits.properties).is_none()
+    {
+        let sent = world.messages.len();
+        match nemesis.choose(world) {
+            Some(Choice::Deliver(message)) => world.deliver(message)?,
+            Some(Choice::Take(action)) => world.take(action)?,
+            None => break,
+        }
+        nemesis.react(world, sent);
+    }
+    Ok(())
+}
+
+fn is_only_learner(world: &World, process: ProcessId) -> bool {
+    world.program.roles(process) == Roles::LEARNER
+}
+
+impl Nemesis<'_> {
+    fn choose(&mut self, world: &World) -> Option<Choice> {
+        if self
+            .countdown
+            .is_some_and(|it| it == 0 || self.queue.is_empty())
+            && self.urgent.is_empty()
+        {
+            self.move_focus(world, true);
+        }
+        if let Some(choice) = self.urgent.pop() {
+            return Some(choice);
+        }
+        if self.dice.percent(self.mix.noise) {
+            let process = ProcessId(self.dice.below(self.side.len()) as u16);
+            if let Some(action) = self.prod(world, process) {
+                return Some(Choice::Take(action));
+            }
+        }
+        if !self.queue.is_empty() {
+            let reach = if self.dice.percent(self.mix.reorder) {
+                self.queue.len()
+            } else {
+                1
+            };
+            let message = self.queue.remove(self.dice.below(reach));
+            if self.dice.percent(self.mix.duplicate) {
+                self.urgent.push(Choice::Deliver(message));
+            }
+            let to = world.messages[message].name.route.1;
+            if !is_only_learner(world, to) {
+                self.countdown = self.countdown.map(|it| it.saturating_sub(1));
+                self.informed = self.countdown.map(|_| to);
+            }
+            return Some(Choice::Deliver(message));
+        }
+        // A process that has ignored a timer or a command gets another one.
+        let is_due =
+            !(1..=IGNORED).contains(&self.ignored) && self.dice.percent(self.mix.take_over);
+        let is_attempt_over =
+            world.due(self.focus).is_none() && !world.program.traits.takes_requests;
+        if self.has_started && (is_due || is_attempt_over) || !self.can_start(world, self.focus) {
+            self.move_focus(world, true);
+        }
+        if let Some(action) = self.prod(world, self.focus) {
+            self.has_started = true;
+            self.urgent.insert(0, Choice::Take(action));
+        }
+        self.urgent.pop().or_else(|| self.last_delivery(world))
+    }
+
+    fn can_propose(&self, world: &World, process: ProcessId) -> bool {
+        world.program.roles(process).proposer && !self.workload.is_exhausted()
+    }
+
+    fn can_start(&self, world: &World, process: ProcessId) -> bool {
+        world.due(process).is_some() || self.can_propose(world, process)
+    }
+
+    /// Fires a process's timer, or gives it a proposal or a command.
+    fn prod(&mut self, world: &World, process: ProcessId) -> Option<Action> {
+        let has_timer = world.due(process).is_some();
+        if (!has_timer || self.dice.percent(self.mix.idle_command))
+            && world.program.roles(process).proposer
+        {
+            let value = self.workload.next(process, self.mix.retry, self.dice);
+            if let Some(value) = value {
+                return Some(Action::Propose(process, value));
+            }
+        }
+        has_timer.then_some(Action::Fire(process))
+    }
+
+    /// Heals the partition, and delivers a message that was held.
+    fn last_delivery(&mut self, world: &World) -> Option<Choice> {
+        self.last_deliveries = self.last_deliveries.checked_sub(1)?;
+        self.side.fill(true);
+        let held = Vec::from_iter(
+            (0..world.messages.len()).filter(|it| world.messages[*it].deliveries == 0),
+        );
+        (!held.is_empty()).then(|| Choice::Deliver(self.dice.pick(&held)))
+    }
+
+    /// Lets another process take over, if one can start something.
+    fn move_focus(&mut self, world: &World, is_isolation: bool) {
+        let isolated = Some(self.focus).filter(|_| is_isolation);
+        let left_out = isolated.filter(|_| !self.dice.percent(AGAIN));
+        let others = world
+            .program
+            .ids()
+            .filter(|id| Some(*id) != left_out && self.can_start(world, *id));
+        let others = Vec::from_iter(others);
+        if !others.is_empty() {
+            self.focus = self.dice.pick(&others);
+        }
+        self.countdown = None;
+        if others.is_empty() && !self.can_start(world, self.focus) {
+            // Nothing could follow, so the last attempt may finish.
+            return;
+        }
+        // What a learner hears changes nothing for the others, and reveals a violation.
+        let mut heard = std::mem::take(&mut self.queue);
+        heard.retain(|it| is_only_learner(world, world.messages[*it].name.route.1));
+        if self.dice.percent(self.mix.release) {
+            self.release(world);
+        }
+        self.urgent.extend(heard.into_iter().map(Choice::Deliver));
+        (self.first_of_focus, self.has_started) = (world.messages.len(), false);
+        let shunned = self
+            .informed
+            .take()
+            .or(isolated)
+            .filter(|_| self.dice.percent(self.mix.shun));
+        self.draw_side(world, shunned);
+        if is_isolation && self.crashes > 0 && self.dice.percent(self.mix.crash) {
+            let any = ProcessId(self.dice.below(self.side.len()) as u16);
+            self.crash(any);
+        }
+    }
+
+    fn crash(&mut self, process: ProcessId) {
+        self.crashes -= 1;
+        self.phases[usize::from(process.0)] = None;
+        self.urgent.push(Choice::Take(Action::Restart(process)));
+    }
+
+    /// Puts the focus, the learners, and a majority of the acceptors and of the other proposers on one side.
+    fn draw_side(&mut self, world: &World, shunned: Option<ProcessId>) {
+        let program = world.program;
+        self.side = vec![true; program.processes.len()];
+        if self.dice.percent(self.mix.bare) {
+            for mut group in [
+                program.having(|it| it.acceptor),
+                program.having(|it| it.proposer && !it.acceptor),
+            ] {
+                self.dice.shuffle(&mut group);
+                group.sort_by_key(|id| (*id != self.focus, Some(*id) == shunned));
+                // The program's own quorum may be larger or smaller than a majority.
+                let size = if self.dice.percent(8) {
+                    1 + self.dice.below(group.len())
+                } else {
+                    group.len() / 2 + 1
+                };
+                for id in group.iter().skip(size) {
+                    self.side[usize::from(id.0)] = false;
+                }
+            }
+        }
+    }
+
+    /// Lets most of the latest messages arrive that were held back before the focus took over.
+    fn release(&mut self, world: &World) {
+        let held = (0..self.first_of_focus)
+            .rev()
+            .filter(|it| world.messages[*it].deliveries == 0);
+        for message in held.take(2 * world.program.having(|it| it.acceptor).len()) {
+            if self.dice.percent(75) {
+                self.urgent.push(Choice::Deliver(message));
+            }
+        }
+    }
+
+    /// Whether a message that has just been sent arrives soon.
+    fn gets_through(&mut self, world: &World, message: usize, news: Option<News>) -> bool {
+        let (from, to, _) = world.messages[message].name.route;
+        let crosses = self.side[usize::from(to.0)]
+            || news == Some(News::Start) && self.dice.percent(self.mix.leak);
+        self.side[usize::from(from.0)] && crosses && !self.dice.percent(self.mix.hold)
+    }
+
+    /// What the latest step, which has sent the messages from `sent` on, means for its process.
+    fn news(&mut self, world: &World, sent: usize) -> Option<News> {
+        let action = &world.steps.last()?.1;
+        let asker = match action {
+            Action::Deliver(name) => Some(name.route.0),
+            _ => None,
+        };
+        let mut routes = world.messages[sent..].iter().map(|it| it.name.route);
+        let phase = routes
+            .rfind(|route| Some(route.1) != asker)
+            .map(|route| route.2);
+        let before = &mut self.phases[usize::from(action.process().0)];
+        let is_new = phase.is_some() && std::mem::replace(before, phase) != phase;
+        match action {
+            _ if world.has_decided => Some(News::Decision),
+            Action::Propose(..) if world.program.traits.takes_requests => {
+                phase.map(|_| News::Command)
+            }
+            Action::Propose(..) => Some(News::Start),
+            Action::Deliver(_) if action.process() != self.focus => None,
+            Action::Deliver(_) if !world.program.traits.takes_requests => {
+                is_new.then_some(News::Command)
+            }
+            Action::Deliver(_) => is_new.then_some(News::Phase),
+            _ => is_new.then_some(News::Start),
+        }
+    }
+
+    fn react(&mut self, world: &World, sent: usize) {
+        let Some(process) = world.steps.last().map(|(_, action)| action.process()) else {
+            return;
+        };
+        let news = self.news(world, sent);
+        let is_prod = matches!(
+            world.steps.last(),
+            Some((_, Action::Fire(_) | Action::Propose(..)))
+        );
+        self.ignored = if is_prod && sent == world.messages.len() {
+            self.ignored + 1
+        } else {
+            0
+        };
+        if self
+            .dice
+            .percent(self.mix.stale[usize::from(news.is_none())])
+        {
+            let stale = self.stale_message(world, process, sent);
+            self.urgent.extend(stale.map(Choice::Deliver));
+        }
+        if let Some(index) = news.map(|it| it as usize) {
+            if self.dice.percent(self.mix.redraw[index]) {
+                // Another acceptor takes the place of one that has taken part so far.
+                let mut members = world.program.having(|it| it.acceptor);
+                members.retain(|id| *id != self.focus && self.side[usize::from(id.0)]);
+                let shunned = members.get(self.dice.below(members.len())).copied();
+                self.draw_side(world, shunned);
+            }
+            let wants_command =
+                world.program.traits.takes_requests && self.dice.percent(self.mix.command[index]);
+            let command =
+                wants_command.then(|| self.workload.next(process, self.mix.retry, self.dice));
+            self.urgent.extend(
+                command
+                    .flatten()
+                    .map(|it| Choice::Take(Action::Propose(process, it))),
+            );
+            if !wants_command
+                && self.countdown.is_none()
+                && self.dice.percent(self.mix.isolate[index])
+            {
+                let is_partial = self.dice.percent(self.mix.partial);
+                self.countdown = Some(
+                    usize::from(is_partial)
+                        * (1 + self
+                            .dice
+                            .below(world.program.having(|it| it.acceptor).len() / 2)),
+                );
+            }
+        }
+        if self.crashes > 0 && self.dice.percent(self.mix.crash / 6) {
+            self.crash(process);
+        }
+        for message in sent..world.messages.len() {
+            if self.gets_through(world, message, news) {
+                self.queue.push(message);
+            }
+        }
+    }
+
+    /// An earlier message to a process. Rare kinds are as likely as frequent ones.
+    fn stale_message(&mut self, world: &World, process: ProcessId, sent: usize) -> Option<usize> {
+        let messages = &world.messages[..sent];
+        let mut old = Vec::from_iter(
+            (0..sent)
+                .filter(|it| messages[*it].name.route.1 == process && !self.queue.contains(it)),
+        );
+        // A reply to an earlier message of the kind that the process has just sent is easily mistaken for a new one.
+        let asked = world.messages.get(sent).map(|it| it.name.route.2);
+        let is_reply = |message: &usize| {
+            let cause = &world.steps[messages[*message].name.origin as usize].1;
+            matches!(cause, Action::Deliver(it) if it.route.0 == process && Some(it.route.2) == asked)
+        };
+        if old.iter().any(is_reply) && self.dice.percent(75) {
+            old.retain(is_reply);
+        }
+        if self.dice.percent(50) && old.iter().any(|it| messages[*it].deliveries == 0) {
+            old.retain(|it| messages[*it].deliveries == 0);
+        }
+        let mut kinds = Vec::from_iter(old.iter().map(|it| messages[*it].name.route.2));
+        kinds.sort_unstable();
+        kinds.dedup();
+        // A message that has been overtaken by one of its own kind is the likeliest to do harm.
+        if let Some((_, Action::Deliver(name))) = world.steps.last()
+            && kinds.contains(&name.route.2)
+            && self.dice.percent(50)
+        {
+            kinds = vec![name.route.2];
+        }
+        let kind = *kinds.get(self.dice.below(kinds.len()))?;
+        old.retain(|it| messages[*it].name.route.2 == kind);
+        let recent = if self.dice.percent(60) { 2 } else { old.len() };
+        Some(self.dice.pick(&old[old.len().saturating_sub(recent)..]))
+    }
+}

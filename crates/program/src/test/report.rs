@@ -1,0 +1,268 @@
+//! The result of a test.
+
+use serde::Serialize;
+
+use super::Test;
+use crate::bounds::scope;
+use crate::counterexample::TraceStep;
+use crate::error::ProgramError;
+use crate::program::Traits;
+use crate::property::Property;
+use crate::words::{count, list};
+
+/// What the runs of a test have done, in all.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Activity {
+    /// The runs.
+    pub runs: u64,
+    /// Their proposals, commands, deliveries, timers and crashes.
+    pub steps: u64,
+    /// The runs in which a value was learned.
+    pub learned: u64,
+    /// The keys that were committed.
+    pub commits: u64,
+    /// The commands that were answered.
+    pub replies: u64,
+    /// How often another server than before was the first to commit a key or to answer a command.
+    pub leader_changes: u64,
+    /// The crashes, each with its restart.
+    pub crashes: u64,
+    /// The steps that reached an `assert`.
+    pub assertions: u64,
+    /// The runs that tested termination, and terminated.
+    pub terminations: u64,
+    /// The runs that tested progress after their faults, and made it.
+    pub recoveries: u64,
+}
+
+impl Activity {
+    pub(super) fn add(&mut self, other: Self) {
+        self.runs += other.runs;
+        self.steps += other.steps;
+        self.learned += other.learned;
+        self.commits += other.commits;
+        self.replies += other.replies;
+        self.leader_changes += other.leader_changes;
+        self.crashes += other.crashes;
+        self.assertions += other.assertions;
+        self.terminations += other.terminations;
+        self.recoveries += other.recoveries;
+    }
+
+    pub(super) fn decisions(&self) -> u64 {
+        self.learned + self.commits + self.replies
+    }
+
+    /// Such as "3 commits, 1 leader change and 0 crashes".
+    fn words(&self, traits: Traits) -> String {
+        let counts = [
+            (
+                traits.uses_learn,
+                self.learned,
+                "value learned",
+                "values learned",
+            ),
+            (traits.uses_commit, self.commits, "commit", "commits"),
+            (traits.uses_reply, self.replies, "reply", "replies"),
+            (
+                traits.uses_commit || traits.uses_reply,
+                self.leader_changes,
+                "leader change",
+                "leader changes",
+            ),
+            (
+                self.assertions > 0 || !traits.decides(),
+                self.assertions,
+                "assertion reached",
+                "assertions reached",
+            ),
+            (
+                self.recoveries > 0,
+                self.recoveries,
+                "recovery from faults",
+                "recoveries from faults",
+            ),
+            (true, self.crashes, "crash", "crashes"),
+        ];
+        let shown = counts.iter().filter(|it| it.0);
+        list(&Vec::from_iter(shown.map(|(_, number, one, several)| {
+            count(*number, one, several)
+        })))
+    }
+}
+
+/// The result of a test.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct TestReport {
+    /// `passed`, `violated`, or `inconclusive` if the runs have achieved nothing or were interrupted.
+    pub verdict: &'static str,
+    /// The violated property, or else the one that was asked for.
+    pub property: &'static str,
+    /// The properties that the runs have tested.
+    pub properties: Vec<Property>,
+    /// What the runs have done.
+    pub activity: Activity,
+    /// The runs and what they have done, as a clause.
+    pub says: String,
+    /// The seed of the runs.
+    pub seed: u64,
+    /// The length of the counterexample.
+    pub steps: Option<usize>,
+    /// How long the test took.
+    pub seconds: f64,
+    /// The counterexample.
+    pub trace: Vec<TraceStep>,
+    /// For `progress`, the first steps of the retries that fail.
+    pub retries: Vec<TraceStep>,
+    /// What goes wrong at its end.
+    pub cause: Option<String>,
+    /// `stopped` if the test was interrupted.
+    pub limit: Option<&'static str>,
+    /// Why the runs show nothing, if that is so.
+    pub vacuous: Option<String>,
+    /// What to try next.
+    pub advice: Vec<String>,
+    /// What was tested.
+    pub about: Tested,
+    /// The counterexample as a scenario file.
+    #[serde(skip)]
+    pub scenario: Option<String>,
+}
+
+/// What was tested.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Tested {
+    /// The file.
+    pub program: String,
+    /// The processes in words.
+    pub scope: String,
+    /// What the test leaves out.
+    pub says: Vec<String>,
+}
+
+impl Test {
+    /// The result of a test that has ended.
+    ///
+    /// # Errors
+    /// If the counterexample cannot be replayed.
+    pub fn report(&self, seconds: f64) -> Result<TestReport, ProgramError> {
+        let (traits, limits) = (self.program.traits, &self.limits);
+        let vacuous = self.vacuity().filter(|_| self.found().is_none());
+        let left_out = [
+            (
+                limits.crashes == 0 && !traits.uses_disk,
+                "Crashes were not tested, because the program does not use `disk` (add --crashes 1).",
+            ),
+            (
+                traits.has_entry
+                    && traits.decides()
+                    && !limits.properties.contains(&Property::Progress),
+                "Progress was not tested (use --property progress).",
+            ),
+            (
+                self.file.has_scenario,
+                "The scenario's script and network were not used.",
+            ),
+        ];
+        let mut report = TestReport {
+            verdict: if vacuous.is_some() || self.is_stopped {
+                "inconclusive"
+            } else {
+                "passed"
+            },
+            property: self.property,
+            properties: self.tested_properties(),
+            activity: self.activity,
+            says: self.summary(),
+            seed: limits.seed,
+            steps: None,
+            seconds,
+            trace: Vec::new(),
+            retries: Vec::new(),
+            cause: None,
+            limit: self.is_stopped.then_some("stopped"),
+            vacuous: vacuous.filter(|_| !self.is_stopped).map(String::from),
+            advice: Vec::new(),
+            about: Tested {
+                program: self.file.name.clone(),
+                scope: scope(&self.program.processes, traits),
+                says: left_out
+                    .iter()
+                    .filter(|it| it.0)
+                    .map(|it| it.1.into())
+                    .collect(),
+            },
+            scenario: None,
+        };
+        if let Some(found) = self.counterexample()? {
+            (report.verdict, report.property, report.steps) =
+                ("violated", found.property.name(), Some(found.trace.len()));
+            (report.trace, report.retries, report.advice) =
+                (found.trace, found.retries, found.advice);
+            (report.cause, report.scenario) = (Some(found.cause), Some(found.scenario));
+        }
+        Ok(report)
+    }
+
+    /// The properties that the program can violate.
+    fn tested_properties(&self) -> Vec<Property> {
+        let traits = self.program.traits;
+        let applies = |property: &Property| match property {
+            Property::Agreement => traits.uses_learn || traits.uses_commit,
+            Property::Validity => traits.uses_learn,
+            Property::Assertion => self.activity.assertions > 0,
+            _ => true,
+        };
+        self.limits
+            .properties
+            .iter()
+            .copied()
+            .filter(applies)
+            .collect()
+    }
+
+    /// The runs and what they have done.
+    pub(crate) fn summary(&self) -> String {
+        let (activity, traits) = (&self.activity, self.program.traits);
+        let (runs, steps) = (
+            count(activity.runs, "run", "runs"),
+            count(activity.steps, "step", "steps"),
+        );
+        format!("{runs} of {steps} in all, with {}", activity.words(traits))
+    }
+
+    /// Why the runs show nothing, if that is so.
+    pub(crate) fn vacuity(&self) -> Option<&'static str> {
+        let (activity, traits) = (&self.activity, self.program.traits);
+        let wants = |property| self.limits.properties.contains(&property);
+        let reasons = [
+            (
+                !traits.decides() && activity.assertions == 0,
+                "the program never calls learn, commit or reply, and no run has reached an assert",
+            ),
+            (
+                traits.uses_reply && traits.takes_requests && activity.replies == 0,
+                "no run has answered a command",
+            ),
+            (
+                traits.decides() && activity.decisions() == 0,
+                "no run has learned or committed a value",
+            ),
+            (
+                wants(Property::Termination) && activity.terminations == 0,
+                "no run without faults has come to an end",
+            ),
+            (
+                wants(Property::Progress) && activity.recoveries == 0,
+                "no run has come to an end after its faults, so progress is not tested",
+            ),
+        ];
+        reasons
+            .into_iter()
+            .find_map(|(applies, why)| applies.then_some(why))
+    }
+}

@@ -1,0 +1,126 @@
+//! Removes steps from a counterexample for as long as it still violates its property (Zeller and Hildebrandt,
+//! *Simplifying and Isolating Failure-Inducing Input*, 2002).
+
+use std::ops::Range;
+
+use super::trial::Finding;
+use super::world::{Action, Labeled};
+use crate::error::ProgramError;
+use crate::program::Program;
+
+/// The most steps that shrinking runs.
+const BUDGET: u64 = 60_000;
+/// Longer runs are tried only without a stretch of consecutive steps.
+const LONGEST_FOR_MORE: usize = 80;
+
+/// A way to make a run shorter.
+enum Cut {
+    Stretch(Range<usize>),
+    /// A step, and the deliveries that it has caused directly or indirectly.
+    Consequences(usize),
+    /// The steps of one process from this one on, up to so many.
+    OfProcess(usize, usize),
+}
+
+pub struct Shrinker {
+    pub best: Finding,
+    /// The cuts that this pass has yet to try, last first.
+    cuts: Vec<Cut>,
+    /// The length at the start of this pass.
+    length: usize,
+    pub cost: u64,
+}
+
+impl Shrinker {
+    pub fn new(best: Finding) -> Self {
+        Self {
+            best,
+            cuts: Vec::new(),
+            length: usize::MAX,
+            cost: 0,
+        }
+    }
+
+    /// Tries one cut, and returns whether shrinking has ended.
+    pub fn advance(&mut self, program: &Program) -> Result<bool, ProgramError> {
+        let length = self.best.steps.len();
+        if self.cuts.is_empty() && length < std::mem::replace(&mut self.length, length) {
+            self.cuts = cuts(length);
+        }
+        let Some(cut) = self.cuts.pop().filter(|_| self.cost < BUDGET) else {
+            return Ok(true);
+        };
+        let steps = cut.apply(&self.best.steps);
+        if steps.len() == length {
+            return Ok(false);
+        }
+        // A cut that leads to an error in the program is of no use, and the violation is still worth reporting.
+        let Ok((mut world, recurs)) = self.best.retry(program, &steps) else {
+            self.cost += BUDGET / 10;
+            return Ok(false);
+        };
+        self.cost += world.cost;
+        if let Some(shorter) = recurs {
+            world.steps.truncate(shorter);
+            self.best.steps = world.steps;
+            // A pass over a long run is costly, and most of its cuts are now out of range.
+            if 2 * shorter < self.length {
+                self.cuts.clear();
+            }
+        }
+        Ok(false)
+    }
+}
+
+/// The cuts of one pass. The largest come last, and so are tried first. Later steps go before earlier ones, so that
+/// a success leaves the positions of the remaining cuts valid.
+fn cuts(length: usize) -> Vec<Cut> {
+    let mut cuts = Vec::new();
+    if length <= LONGEST_FOR_MORE {
+        cuts.extend((0..length).flat_map(|first| [2, 3].map(|count| Cut::OfProcess(first, count))));
+        cuts.extend(
+            (0..length).flat_map(|first| [2, 3, 4].map(|size| Cut::Stretch(first..first + size))),
+        );
+        cuts.extend((0..length).map(|first| Cut::Stretch(first..first + 1)));
+        cuts.extend((0..length).map(Cut::Consequences));
+    }
+    let least = if length <= LONGEST_FOR_MORE { 8 } else { 1 };
+    for size in
+        std::iter::successors(Some(least), |size| Some(2 * size)).take_while(|size| *size <= length)
+    {
+        cuts.extend(
+            (0..length)
+                .step_by(size)
+                .map(|first| Cut::Stretch(first..first + size)),
+        );
+    }
+    cuts.push(Cut::Stretch(0..length));
+    cuts
+}
+
+impl Cut {
+    fn apply(&self, steps: &[Labeled]) -> Vec<Labeled> {
+        let mut removed = Vec::new();
+        let mut is_removed = |index: usize, (label, action): &Labeled| {
+            let is_meant = match *self {
+                Self::Stretch(ref range) => return range.contains(&index),
+                Self::Consequences(first) => {
+                    index == first
+                        || matches!(action, Action::Deliver(name) if removed.contains(&name.origin))
+                }
+                Self::OfProcess(first, count) => {
+                    index >= first
+                        && removed.len() < count
+                        && action.process() == steps[first].1.process()
+                }
+            };
+            removed.extend(is_meant.then_some(*label));
+            is_meant
+        };
+        let kept = steps
+            .iter()
+            .enumerate()
+            .filter(|(index, step)| !is_removed(*index, step));
+        kept.map(|(_, step)| step.clone()).collect()
+    }
+}

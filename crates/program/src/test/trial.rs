@@ -1,0 +1,221 @@
+//! One random run, which depends only on the seed and on its number.
+
+use super::Limits;
+use super::calm::{Calm, Ending};
+use super::dice::Dice;
+use super::nemesis::disturb;
+use super::report::Activity;
+use super::workload::Workload;
+use super::world::{Labeled, World};
+use crate::counterexample::{Act, Move, Schedule};
+use crate::error::ProgramError;
+use crate::program::Program;
+use crate::property::Property;
+
+/// One in so many runs tests termination, and one in so many of the others ends with a test of progress.
+const TERMINATION_EVERY: u64 = 16;
+const PROGRESS_EVERY: u64 = 4;
+/// The most steps of a calm that a saved counterexample has.
+const SAVED_CALM: usize = 300;
+
+/// A run that violates a property.
+#[derive(Clone)]
+pub struct Finding {
+    pub property: Property,
+    /// The seed of the program's own random numbers.
+    pub seed: u64,
+    pub steps: Vec<Labeled>,
+    /// For liveness, what fails after those steps.
+    pub calm: Option<Calm>,
+}
+
+/// What a part of a run has done.
+#[derive(Default)]
+pub struct Part {
+    pub activity: Activity,
+    pub cost: u64,
+    pub finding: Option<Finding>,
+}
+
+/// The result of a run. Any thread can compute it.
+pub struct Trial {
+    pub(super) faults: Part,
+    pub(super) calm: Part,
+}
+
+impl Trial {
+    pub(super) fn run(
+        program: &Program,
+        limits: &Limits,
+        number: u64,
+        wants_calm: bool,
+    ) -> Result<Self, ProgramError> {
+        let mut dice = Dice::new(limits.seed, number);
+        let seed = dice.seed();
+        let mut world = World::start(program, seed)?;
+        let mut workload = Workload::draw(&world, limits, &mut dice);
+        let turns = [
+            (Property::Termination, TERMINATION_EVERY, 0),
+            (Property::Progress, PROGRESS_EVERY, 1),
+        ];
+        let liveness = turns
+            .iter()
+            .find(|(it, every, at)| limits.properties.contains(it) && number % every == *at);
+        let longest = match liveness.map(|it| it.0) {
+            Some(Property::Termination) => 0,
+            // A program can also be stuck from its start.
+            Some(_) if dice.percent(10) => 0,
+            Some(_) => 5 + dice.below(60),
+            None => usize::MAX,
+        };
+        disturb(&mut world, limits, &mut workload, &mut dice, longest)?;
+        let unsafe_run = |world: &World| {
+            let property = world.violation(&limits.properties)?;
+            Some(Finding {
+                property,
+                seed,
+                steps: world.steps.clone(),
+                calm: None,
+            })
+        };
+        let mut faults = Part {
+            activity: std::mem::take(&mut world.activity),
+            cost: world.cost,
+            finding: unsafe_run(&world),
+        };
+        faults.activity.runs = 1;
+        let Some(&(property, ..)) = liveness.filter(|_| wants_calm && faults.finding.is_none())
+        else {
+            return Ok(Self {
+                faults,
+                calm: Part::default(),
+            });
+        };
+        let (calm, length) = (
+            draw_calm(program, limits, property, &mut workload, &mut dice),
+            world.steps.len(),
+        );
+        let ending = calm.play(&mut world, &limits.properties)?;
+        let recoveries = if property == Property::Progress {
+            &mut world.activity.recoveries
+        } else {
+            &mut world.activity.terminations
+        };
+        *recoveries += u64::from(ending == Ending::Succeeds);
+        let stall = (ending == Ending::Stalls).then(|| Finding {
+            property,
+            seed,
+            steps: world.steps[..length].to_vec(),
+            calm: Some(calm),
+        });
+        let calm = Part {
+            finding: unsafe_run(&world).or(stall),
+            cost: world.cost - faults.cost,
+            activity: world.activity,
+        };
+        Ok(Self { faults, calm })
+    }
+}
+
+fn draw_calm(
+    program: &Program,
+    limits: &Limits,
+    property: Property,
+    workload: &mut Workload,
+    dice: &mut Dice,
+) -> Calm {
+    let mut down = program.having(|roles| {
+        if property == Property::Progress {
+            roles.acceptor
+        } else {
+            roles.learner && !roles.proposer
+        }
+    });
+    dice.shuffle(&mut down);
+    down.truncate(match property {
+        Property::Progress if dice.percent(75) => down.len().saturating_sub(1) / 2,
+        Property::Progress => dice.below(down.len().div_ceil(2)),
+        _ => usize::from(limits.independent_learners && down.len() > 1),
+    });
+    let mut asked = program.having(|roles| roles.proposer);
+    dice.shuffle(&mut asked);
+    // Somebody must be left to ask.
+    let survivor = asked
+        .iter()
+        .find(|id| !down.contains(id))
+        .unwrap_or(&asked[0])
+        .to_owned();
+    down.retain(|id| *id != survivor);
+    if !program.traits.takes_requests {
+        // The proposer retries alone.
+        let others = asked.iter().filter(|id| {
+            property == Property::Progress && program.roles(**id).names().count() == 1
+        });
+        down.extend(others.filter(|id| **id != survivor));
+        asked = vec![survivor];
+    }
+    asked.retain(|id| !down.contains(id));
+    down.sort_unstable();
+    Calm {
+        property,
+        value: workload.fresh(survivor, dice),
+        down,
+        asked,
+        needs_all_learners: limits.independent_learners,
+        seed: dice.seed(),
+    }
+}
+
+impl Finding {
+    /// Runs other steps with this seed. Returns the run, and how many of its steps lead to the same kind of violation,
+    /// if it has one.
+    pub fn retry<'a>(
+        &self,
+        program: &'a Program,
+        steps: &[Labeled],
+    ) -> Result<(World<'a>, Option<usize>), ProgramError> {
+        let mut world = World::start(program, self.seed)?;
+        // A live process cannot go on after a failure.
+        let ends = [self.property, Property::Exception, Property::Assertion];
+        for (label, action) in steps {
+            world.repeat(*label, action.clone())?;
+            if world.violation(&ends).is_some() {
+                break;
+            }
+        }
+        let length = world.steps.len();
+        let recurs = match &self.calm {
+            Some(calm) => {
+                world.monitor.violations.is_empty()
+                    && calm.play(&mut world, Property::ALL)? == Ending::Stalls
+            }
+            None => world.violation(&ends) == Some(self.property),
+        };
+        Ok((world, recurs.then_some(length)))
+    }
+
+    /// The run as the simulator replays it.
+    pub fn schedule(&self, program: &Program) -> Result<Schedule, ProgramError> {
+        let mut moves = self.retry(program, &self.steps)?.0.moves();
+        let mut length = self.steps.len();
+        if let Some(calm) = &self.calm {
+            moves.truncate(length + SAVED_CALM);
+            let faults = [Act::DropAll]
+                .into_iter()
+                .chain(calm.down.iter().map(|id| Act::Crash(*id)));
+            let total = moves.len();
+            moves.splice(length..length, faults.map(Move::from));
+            if self.property == Property::Termination {
+                length = total;
+            }
+        }
+        let cause = self.calm.as_ref().and_then(|calm| calm.stall(program));
+        Ok(Schedule {
+            property: self.property,
+            seed: self.seed,
+            moves,
+            length,
+            cause,
+        })
+    }
+}

@@ -1,0 +1,104 @@
+//! The proposals or the clients' commands of one run.
+
+use std::sync::Arc;
+
+use paxos_sim::base::ProcessId;
+
+use super::Limits;
+use super::dice::Dice;
+use super::world::World;
+use crate::file::VALUES;
+
+/// Other values that a test proposes. Texts that look like numbers sort differently, and come first as keys.
+const OTHER_VALUES: [[&str; 4]; 2] = [
+    ["10", "9", "0", "200"],
+    ["Hello", "World", "pizza", "a cup of tea"],
+];
+
+/// Some runs have only one kind of write, because a program may support no other, or have a bug that the others hide.
+const MIXED: &[&str] = &["add", "add", "add", "add", "set", "cas"];
+const WRITES: [&[&str]; 5] = [MIXED, MIXED, &["add"], &["set"], &["set", "cas"]];
+
+pub struct Workload {
+    /// The value of each process, or nothing if the program takes commands.
+    values: Vec<Arc<str>>,
+    commands: Vec<Arc<str>>,
+    /// How many further proposals or new commands there may be.
+    left: u32,
+    /// The chance of a read, in percent.
+    reads: u8,
+    /// The operations of the other commands, each as often as it is likely.
+    writes: &'static [&'static str],
+}
+
+impl Workload {
+    pub fn draw(world: &World, limits: &Limits, dice: &mut Dice) -> Self {
+        let traits = world.program.traits;
+        let pool = match limits.varies_values && dice.percent(30) {
+            true => dice.pick(&OTHER_VALUES),
+            false => VALUES,
+        };
+        let proposers = world.program.having(|roles| roles.proposer);
+        let mut own = Vec::from_iter((0..proposers.len()).map(|rank| value_of_rank(&pool, rank)));
+        dice.shuffle(&mut own);
+        let value = |id| {
+            proposers
+                .iter()
+                .position(|it| *it == id)
+                .map_or_else(Arc::default, |rank| own[rank].clone())
+        };
+        let (least, most) = limits.proposals;
+        Self {
+            values: world
+                .program
+                .ids()
+                .filter(|_| !traits.takes_requests)
+                .map(value)
+                .collect(),
+            commands: Vec::new(),
+            left: u32::from(traits.has_entry)
+                * (least + dice.below((most - least + 1) as usize) as u32),
+            reads: dice.pick(&[0, 30, 60]),
+            writes: dice.pick(&WRITES),
+        }
+    }
+
+    pub fn is_exhausted(&self) -> bool {
+        self.left == 0
+    }
+
+    /// The value that a process proposes, or a command that has not been sent.
+    pub fn fresh(&mut self, process: ProcessId, dice: &mut Dice) -> Arc<str> {
+        if let Some(value) = self.values.get(usize::from(process.0)) {
+            return value.clone();
+        }
+        // Distinct numbers make a lost or repeated command show in later results.
+        let number = self.commands.len() + 1;
+        let command = match dice.pick(self.writes) {
+            _ if dice.percent(self.reads) => format!("get x #{number}"),
+            "cas" => format!("cas x {} {number}", dice.below(number)),
+            write => format!("{write} x {number}"),
+        };
+        self.commands.push(command.into());
+        self.commands[number - 1].clone()
+    }
+
+    /// The next proposal or command, if the bound allows one.
+    pub fn next(&mut self, process: ProcessId, retry: u8, dice: &mut Dice) -> Option<Arc<str>> {
+        if !self.commands.is_empty() && (dice.percent(retry) || self.left == 0) {
+            let reach = dice.pick(&[1, 2, 4]);
+            let recent = &self.commands[self.commands.len().saturating_sub(reach)..];
+            return Some(dice.pick(recent));
+        }
+        self.left = self.left.checked_sub(1)?;
+        Some(self.fresh(process, dice))
+    }
+}
+
+/// Every proposer has a value of its own.
+pub fn value_of_rank(pool: &[&str; 4], rank: usize) -> Arc<str> {
+    match rank / pool.len() {
+        0 => pool[rank].into(),
+        round => format!("{}{round}", pool[rank % pool.len()]).into(),
+    }
+}

@@ -1,0 +1,82 @@
+//! Random runs find the one-line bugs of `tests/programs/bugs.json`, and shrink what they find.
+
+use serde::Deserialize;
+use serde_json::json;
+
+use super::{sample, test};
+
+#[derive(Deserialize)]
+struct Bug {
+    name: String,
+    file: String,
+    replace: String,
+    with: String,
+    violates: String,
+    /// Whether the default budget is known to be too small for it.
+    #[serde(default)]
+    missed: bool,
+}
+
+fn find_bugs_of(file: &str) {
+    let bugs: Vec<Bug> =
+        serde_json::from_str(include_str!("../../../../tests/programs/bugs.json")).unwrap();
+    let seeds = std::env::var("PAXOS_SEEDS").map_or(1, |_| 5);
+    for bug in bugs.iter().filter(|it| it.file == file && !it.missed) {
+        let source = sample(file);
+        assert!(source.contains(&bug.replace), "{}", bug.name);
+        for seed in 1..=seeds {
+            let report = test(
+                &source.replace(&bug.replace, &bug.with),
+                &json!({"seed": seed}),
+            )
+            .unwrap();
+            assert_eq!(
+                (report.verdict, report.property),
+                ("violated", &*bug.violates),
+                "{}",
+                bug.name
+            );
+            assert!(
+                report.trace.len() <= 40,
+                "{}: {}",
+                bug.name,
+                report.trace.len()
+            );
+            assert_eq!(
+                report.retries.is_empty(),
+                bug.violates != "progress",
+                "{}",
+                bug.name
+            );
+        }
+    }
+}
+
+#[test]
+fn the_bugs_in_raft_are_found() {
+    find_bugs_of("raft.js");
+}
+
+#[test]
+fn the_bugs_in_multi_paxos_are_found() {
+    find_bugs_of("multi-paxos.js");
+}
+
+#[test]
+fn the_bug_in_paxos_with_await_is_found() {
+    find_bugs_of("await-paxos.js");
+}
+
+#[test]
+fn a_duplicate_is_marked() {
+    let source = "let seen = 0; const propose = () => send(me, 'Echo'); const receiveEcho = () => assert(++seen < 2);";
+    let report = test(source, &json!({"proposals": 1})).unwrap();
+    let marks = Vec::from_iter(
+        report
+            .trace
+            .iter()
+            .map(|it| it.says.contains("(a duplicate)")),
+    );
+    assert_eq!(marks, [false, false, true]);
+    assert_eq!(json!(report)["trace"][2]["duplicate"], true);
+}

@@ -1,0 +1,121 @@
+//! Watches a program from another thread, because a built-in function can keep the engine busy for minutes.
+
+use std::io::{self, IsTerminal as _, Write as _};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use paxos_program::{Property, Watchdog};
+
+use crate::interrupt::{INTERRUPTED, listen};
+
+/// The time between two looks at the engines.
+const LOOK: Duration = Duration::from_millis(100);
+/// After how many looks one handler call is too long, and Ctrl-C no longer waits for the search to stop.
+const STUCK: u32 = 50;
+const IMPATIENT: u32 = 7;
+
+/// What the search has last said about itself.
+#[derive(Default)]
+struct Board {
+    progress: String,
+    found: Option<Property>,
+    has_ended: bool,
+}
+
+/// Prints the progress each second, and ends the process if the engine is stuck.
+pub struct Watch {
+    board: Arc<Mutex<Board>>,
+    interrupted: Arc<AtomicBool>,
+}
+
+fn lock(board: &Mutex<Board>) -> MutexGuard<'_, Board> {
+    board.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// On a terminal, each line replaces the progress, and the progress does not end its line.
+fn say(text: &str, is_lasting: bool) {
+    let _ = match (io::stderr().is_terminal(), is_lasting) {
+        (true, true) => writeln!(io::stderr(), "\r\x1b[K{text}"),
+        (true, false) => write!(io::stderr(), "\r\x1b[K{text}"),
+        (false, _) if text.is_empty() => Ok(()),
+        (false, _) => writeln!(io::stderr(), "{text}"),
+    };
+}
+
+/// Starts a thread that ends the process if an engine is stuck, and calls back with the number of each look.
+pub fn guard(mut on_look: impl FnMut(u32) + Send + 'static) {
+    std::thread::spawn(move || {
+        let mut watchdog = Watchdog::default();
+        for look in 1.. {
+            std::thread::sleep(LOOK);
+            if watchdog.look() > STUCK {
+                let seconds = (LOOK * STUCK).as_secs();
+                say(
+                    &format!(
+                        "paxos: one step of the program has taken more than {seconds} s, inside a built-in function. Use smaller numbers and texts"
+                    ),
+                    true,
+                );
+                std::process::exit(2);
+            }
+            on_look(look);
+        }
+    });
+}
+
+impl Watch {
+    pub fn start() -> Result<Self, String> {
+        let watch = Self {
+            board: Arc::default(),
+            interrupted: listen()?,
+        };
+        let (board, interrupted) = (watch.board.clone(), watch.interrupted.clone());
+        let (begun, mut waited) = (Instant::now(), 0);
+        guard(move |look| {
+            let board = lock(&board);
+            waited += u32::from(interrupted.load(Ordering::Relaxed));
+            if board.has_ended {
+                return;
+            } else if waited > IMPATIENT {
+                say("paxos: interrupted in a slow step of the program", true);
+                std::process::exit(INTERRUPTED);
+            }
+            if look % 10 == 0 {
+                let progress = Some(&*board.progress).filter(|it| !it.is_empty());
+                say(
+                    &format!(
+                        "{} s: {}",
+                        begun.elapsed().as_secs(),
+                        progress.unwrap_or("in the first run")
+                    ),
+                    false,
+                );
+            }
+        });
+        Ok(watch)
+    }
+
+    /// Notes how far the search is, and announces a violation at once. Returns whether Ctrl-C was pressed.
+    pub fn update(&self, progress: String, found: Option<Property>) -> bool {
+        let mut board = lock(&self.board);
+        if let Some(property) = found.filter(|_| found != board.found) {
+            say(
+                &format!(
+                    "found a violation of {}; looking for a simpler one",
+                    property.name()
+                ),
+                true,
+            );
+        }
+        (board.progress, board.found) = (progress, found);
+        self.interrupted.load(Ordering::Relaxed)
+    }
+}
+
+impl Drop for Watch {
+    fn drop(&mut self) {
+        lock(&self.board).has_ended = true;
+        say("", false);
+    }
+}
