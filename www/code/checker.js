@@ -1,5 +1,5 @@
 // @ts-check
-// Runs the checks of one version of the code, one after another, until one does not pass.
+// Runs the checks and tests of one version of the code, one after another, until one does not pass.
 
 import { toScenario } from './formats.js';
 import { freeName } from './library.js';
@@ -8,7 +8,11 @@ import { Remote } from './remote.js';
 /**
  * @typedef {import('./types.js').Bounds} Bounds
  * @typedef {import('./types.js').Report} Report
- * @typedef {{ bounds: Bounds, report?: Report, states?: number, addedLearner?: string }} Stage
+ * @typedef {object} Stage
+ * @property {Bounds} bounds
+ * @property {Report} [report]
+ * @property {{ distinct?: number, activity?: { runs: number }, found?: string | null }} [progress]
+ * @property {string} [addedLearner]
  * @typedef {{ stages: Stage[], problem?: import('./types.js').Problem, isDone: boolean }} Result
  */
 
@@ -16,11 +20,35 @@ import { Remote } from './remote.js';
 const MEMORY = 512;
 const LARGE = 64;
 
+/** The steps of each stage's random runs. */
+const STEPS = 60_000;
+
 /** @returns {Bounds[]} */
 export const usualChecks = (/** @type {boolean} */ hasCrash) =>
-  /** @type {Bounds[]} */ ([{ proposals: 2 }, { proposals: 3 }, { proposals: 2, property: 'progress' }]).map(it => ({ ...it, crashes: Number(hasCrash) }));
+  /** @type {Bounds[]} */ ([{ proposals: 2 }, { proposals: 3 }, { proposals: 2, property: 'progress' }, { test: true }]).map(it => ({ ...it, crashes: Number(hasCrash) }));
 
-export const holds = (/** @type {Stage} */ { report }) => report?.verdict === 'holds' && !report.vacuous;
+/** The report of a stage that was a check. */
+export const checked = (/** @type {Stage | undefined} */ stage) => stage?.report && 'tests' in stage.report ? stage.report : undefined;
+
+/** Whether a stage has found no violation, in every schedule or else in random runs that have achieved something. */
+export function passes(/** @type {Stage} */ stage) {
+  const { verdict, vacuous } = stage.report ?? {};
+  return verdict === 'incomplete' ? Boolean(checked(stage)?.tests.passed) : verdict === 'passed' || (verdict === 'holds' && !vacuous);
+}
+
+/**
+ * The job for a stage. Its bounds on processes apply to the cluster, which a program with `servers` replaces.
+ * @param {string} source
+ * @param {import('./types.js').Process[]} processes
+ * @param {Bounds} bounds
+ */
+function jobOf(source, processes, { test, proposers, property, ...bounds }) {
+  const idle = proposers ? processes.filter(it => it.roles.includes('proposer')).slice(proposers) : [];
+  const text = JSON.stringify(toScenario(source, { processes: processes.filter(it => !idle.includes(it)), script: [] }));
+  // Unlike `progress`, `all` suits every program. With three proposals, the shortest counterexample takes too long.
+  const options = { ...bounds, property: property && 'all', steps: STEPS, ...!test && { maxMemory: MEMORY, shortest: Number(bounds.proposals) < 3 } };
+  return { kind: test ? 'test' : 'check', name: 'program', text, options };
+}
 
 export class Checker {
   /** @type {Result | undefined} The result so far. Any change of what is checked removes it. */
@@ -49,26 +77,26 @@ export class Checker {
     const result = this.result = { stages: checks.map(bounds => ({ bounds })), isDone: false };
     const changed = () => result === this.result && this.onChange();
     const run = async (/** @type {Stage} */ stage, /** @type {typeof processes} */ cluster) => {
-      [stage.report, stage.states] = [undefined, 0];
+      [stage.report, stage.progress] = [undefined, {}];
       changed();
-      const text = JSON.stringify(toScenario(source, { processes: cluster, script: [] }));
-      const job = { kind: 'check', name: 'program', text, options: { ...stage.bounds, maxMemory: MEMORY } };
-      stage.report = await this.#remote.call('job', [job], ({ distinct }) => {
-        stage.states = distinct;
+      // Once one search could not finish, the later and larger ones cannot either.
+      const test = stage.bounds.test || result.stages.some(it => it.report?.verdict === 'incomplete');
+      stage.report = await this.#remote.call('job', [jobOf(source, cluster, { ...stage.bounds, test })], progress => {
+        stage.progress = progress;
         changed();
       });
-      if ((stage.report?.bytes ?? 0) > LARGE << 20) this.#remote.restart();
+      if ((checked(stage)?.bytes ?? 0) > LARGE << 20) this.#remote.restart();
+    };
+    const runWithLearner = (/** @type {Stage} */ stage) => {
+      const id = stage.addedLearner = processes.filter(it => it.roles.includes('learner')).length === 1 ? freeName('learner', processes) : undefined;
+      return run(stage, id ? [...processes, { id, roles: ['learner'] }] : processes);
     };
     try {
       for (const stage of result.stages) {
-        await run(stage, processes);
         // A lone learner that keeps its first value hides a disagreement, which a second learner reveals.
-        const id = freeName('learner', processes);
-        if (result === this.result && stage.report?.needsSecondLearner && id) {
-          stage.addedLearner = id;
-          await run(stage, [...processes, { id, roles: ['learner'] }]);
-        }
-        if (result !== this.result || !holds(stage)) break;
+        await (stage.bounds.test ? runWithLearner(stage) : run(stage, processes));
+        if (result === this.result && checked(stage)?.needsSecondLearner) await runWithLearner(stage);
+        if (result !== this.result || !passes(stage)) break;
       }
     } catch (error) {
       result.problem = /** @type {Error} */ (error);

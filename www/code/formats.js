@@ -21,11 +21,12 @@ export const bare = (/** @type {Action} */ { note: _note, noteFor: _noteFor, ...
  * @param {import('./types.js').Run} run
  * @param {string} [title]
  */
-export function toScenario(source, { processes, script, opening, violates }, title) {
+export function toScenario(source, { processes, script, opening, violates, seed = 0 }, title) {
   const notes = [opening, ...script.map(action => action.note)].flatMap((text, at) => text ? [{ at, text }] : []);
   return {
     version: 1,
     ...title && { id: fileStem(title), title },
+    ...seed !== 0 && { seed },
     processes,
     network: { hand: true },
     script: script.map((action, index) => ({ at: index + 1, ...bare(action) })),

@@ -27,7 +27,7 @@ function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player,
   const { processes } = player, { id, roles } = processes[index], card = player.cards()[index];
   const proposers = processes.filter(it => it.roles.includes('proposer'));
   const previous = player.steps.slice(0, player.cursor).reverse().find(({ action }) => action.do === 'propose' && action.process === id);
-  const value = h('input', { 'aria-label': 'Value', required: true, pattern: '.*\\S.*', maxlength: 200, value: previous?.action.value ?? 'xyzw'[proposers.indexOf(processes[index]) % 4] });
+  const value = h('input', { 'aria-label': 'Value', required: true, pattern: '.*\\S.*', maxlength: 200, value: previous?.action.value ?? (player.played?.takesRequests ? 'set x 1' : 'xyzw'[proposers.indexOf(processes[index]) % 4]) });
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
     act({ do: 'propose', process: id, value: value.value });
@@ -49,6 +49,7 @@ function ofProcess(/** @type {number} */ index, /** @type {Context} */ { player,
     title: `${id}, ${roles.join(' and ')}`,
     controls: [
       card.isUp && roles.includes('proposer') && h('form', { submit }, value, h('button', {}, 'Propose')),
+      card.hasTimer && button('Fire timer', () => act({ do: 'timeout', process: id })),
       button(card.isUp ? 'Crash' : 'Restart', () => act({ do: card.isUp ? 'crash' : 'restart', process: id })),
       groups.every(group => group.length > 0) && button(isSplit ? 'Switch sides' : hasCuts ? 'Partition instead' : 'Partition', () => act({ do: 'partition', groups }),
         { title: isSplit ? `Move ${id} to the other side of the partition` : `Cut ${id} off from all others${hasCuts ? ', and heal the other links' : ''}` }),

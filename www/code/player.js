@@ -21,7 +21,10 @@ import { bare, toScenario } from './formats.js';
 /** How long a message flies during playback, in milliseconds. */
 const FLIGHT = 450;
 
-const scheduleOf = (/** @type {Run} */ { processes, script }) => JSON.stringify([processes, script.map(bare)]);
+const scheduleOf = (/** @type {Run} */ { processes, script, seed = 0 }) => JSON.stringify([processes, script.map(bare), seed]);
+/** Earlier releases sorted the items of a Set or a Map, so a note does not rely on their order. */
+const unordered = (text = '') => text.replace(/(Set|Map) \{.*\}/, items => [...items].sort().join(''));
+const SERVERS = ['A', 'B', 'C'].map(id => ({ id, roles: ['proposer', 'acceptor', 'learner'] }));
 const sleep = (/** @type {number} */ duration) => new Promise(resolve => setTimeout(resolve, duration));
 
 export class Player {
@@ -81,20 +84,21 @@ export class Player {
    * @returns {Promise<boolean>} false if a later replay has replaced this one
    */
   async replay(cursor = this.cursor > 0 && this.cursor === this.steps.length ? Infinity : this.cursor) {
-    const number = ++this.#replays, { processes, script } = this.run;
+    const number = ++this.#replays, { processes, script, seed } = this.run;
     const play = async (/** @type {string} */ source) => {
-      const scenario = JSON.stringify(toScenario(source, { processes, script: [] }));
+      const scenario = JSON.stringify(toScenario(source, { processes, script: [], seed }));
       return { source, played: /** @type {Played} */ (await this.remote.call('play', [scenario, script.map(bare)])) };
     };
     this.pause();
     this.remote.cancel();
     this.isReplaying = true;
-    let problem = null;
+    let problem = /** @type {Problem | null} */ (null);
     const result = await play(this.doc.source).catch(error => {
       problem = error;
       return this.played && number === this.#replays ? play(this.source).catch(() => undefined) : undefined;
     });
     if (number !== this.#replays) return false;
+    if (problem?.needsServers) return this.switchTo({ name: 'servers', processes: SERVERS, script: [] });
     [this.isReplaying, this.problem, this.processes, this.played, this.source] = [false, problem, processes, result?.played, result?.source ?? ''];
     script.forEach((action, index) => {
       if (action.note && this.steps[index]) action.noteFor ??= this.#signature(this.steps[index]);
@@ -124,7 +128,7 @@ export class Player {
 
   /** The note after so many steps, unless it is outdated: its step has changed, or no longer happens. */
   note(cursor = this.cursor) {
-    const holds = cursor === 0 || !this.played || this.happens(cursor) && this.run.script[cursor - 1]?.noteFor === this.#signature(this.steps[cursor - 1]);
+    const holds = cursor === 0 || !this.played || this.happens(cursor) && unordered(this.run.script[cursor - 1]?.noteFor) === unordered(this.#signature(this.steps[cursor - 1]));
     return holds ? this.writtenNote(cursor) : undefined;
   }
 
@@ -221,7 +225,7 @@ export class Player {
     const future = run.script.slice(cursor);
     // A fault before the first proposal should not cancel that proposal.
     const pending = script.some(it => it.do === 'propose') ? undefined : future.find(it => it.do === 'propose');
-    const next = { processes: run.processes, script: pending ? [...script, pending] : script };
+    const next = { processes: run.processes, seed: run.seed, script: pending ? [...script, pending] : script };
     if (this.#seen > cursor || future.some(it => it !== pending)) {
       this.#addBranch({ ...next, name: `${action.do} in step ${cursor + 1}` });
     } else {
@@ -257,7 +261,7 @@ export class Player {
     const regroup = (/** @type {string[][]} */ groups) => groups
       .map((group, index) => [...group.filter(has), ...index === 0 ? processes.map(it => it.id).filter(id => !this.run.processes.some(it => it.id === id)) : []])
       .filter(group => group.length > 0);
-    const next = { processes, opening: this.run.opening, violates: null, script: script.map(it => it.groups ? { ...it, groups: regroup(it.groups) } : it) };
+    const next = { processes, seed: this.run.seed, opening: this.run.opening, violates: null, script: script.map(it => it.groups ? { ...it, groups: regroup(it.groups) } : it) };
     if (script.length < this.run.script.length) this.#addBranch({ ...next, name: `without ${this.run.processes.find(it => !has(it.id))?.id ?? 'some steps'}` });
     else Object.assign(this.run, next);
     this.listeners.onEdit();

@@ -3,6 +3,8 @@
 
 /** How long a worker may take to give up its work, in milliseconds, before it is replaced. */
 const PATIENCE = 1_500;
+/** After how many silent seconds a worker that has work is stuck. */
+const SILENCE = 10;
 
 /** @type {Promise<WebAssembly.Module[]> | undefined} */
 let compiled;
@@ -24,6 +26,8 @@ export class Remote {
   /** @type {Worker | undefined} */
   #worker;
   #lastId = 0;
+  /** @type {ReturnType<typeof setInterval> | undefined} */
+  #watchdog;
   /** @type {Map<number, { request: object, resolve(result: any): void, reject(error: Error): void, onProgress?(progress: any): void }>} */
   #pending = new Map();
 
@@ -54,6 +58,7 @@ export class Remote {
   /** Replaces the worker, which also frees its memory. The requests up to `last` fail. */
   restart(last = 0, why = '') {
     this.#worker?.terminate();
+    clearInterval(this.#watchdog);
     this.#worker = undefined;
     for (const [id, { request, reject }] of this.#pending) {
       if (id > last) {
@@ -65,6 +70,16 @@ export class Remote {
     }
   }
 
+  /** Counts the seconds from the worker's latest sign of life, for as long as it has work. */
+  #watch() {
+    let silence = 0;
+    clearInterval(this.#watchdog);
+    this.#watchdog = setInterval(() => {
+      if (this.#pending.size === 0) clearInterval(this.#watchdog);
+      else if (++silence > SILENCE) this.restart(Infinity, 'one step of the program does not end, inside a built-in function. Use smaller numbers and texts');
+    }, 1_000);
+  }
+
   #start() {
     if (this.#worker) return this.#worker;
     const worker = this.#worker = new Worker('./code-worker.js');
@@ -73,10 +88,11 @@ export class Remote {
     modules().then(modules => worker.postMessage({ modules }), fail);
     worker.addEventListener('error', fail);
     worker.addEventListener('message', ({ data: { id, progress, result, error, isBroken } }) => {
+      this.#watch();
       const call = this.#pending.get(id);
       if (progress) return call?.onProgress?.(progress);
       this.#pending.delete(id);
-      if (error) call?.reject(Object.assign(new Error(error.message), { line: error.line }));
+      if (error) call?.reject(Object.assign(new Error(error.message), error));
       else call?.resolve(result);
       if (isBroken) this.restart();
     });

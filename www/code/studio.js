@@ -37,7 +37,7 @@ export class Studio {
     this.editor = new Editor(listing, { onRun, onChange: source => this.#onType(source) });
     this.theater = new Theater(this.editor, {
       onReveal,
-      onRun: () => this.#showProblem(),
+      onRun: () => [this.#showProblem(), this.#showVerdict()],
       onStep: isNext => this.onStep(isNext),
       onEdit: () => this.#onRunsChanged(),
       onProcesses: () => this.#exercise && this.notify('An exercise is checked with its original processes, whichever ones are on the stage.'),
@@ -219,7 +219,8 @@ export class Studio {
   #showVerdict() {
     const exercise = this.#exercise, { result } = this.checker;
     const idle = this.isEmbedded ? 'Edit the code, or press Check to try every schedule.' : 'The check starts when you pause.';
-    const hasPassed = this.verdict.show(result, idle, exercise, exercise && (library.course[library.course.indexOf(exercise) + 1] ?? library.entryOf(exercise.next ?? '')));
+    const onStage = this.player.isCurrent ? this.player.played?.violations[0] : undefined;
+    const hasPassed = this.verdict.show(result, idle, onStage, exercise, exercise && (library.course[library.course.indexOf(exercise) + 1] ?? library.entryOf(exercise.next ?? '')));
     if (exercise && hasPassed && !library.passed().includes(exercise.id)) {
       library.markPassed(exercise.id);
       this.header.show(this.doc);

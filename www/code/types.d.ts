@@ -1,7 +1,10 @@
 // The data of the code editor. crates/program/src/sandbox produces `Played`, `Scene` and `Imported`.
 
-export type { ProgramCheckOptions as Bounds, ProgramCheckResult as Report } from "../program.js";
-import type { ProgramCheckOptions as Bounds } from "../program.js";
+import type { ProgramCheckOptions, ProgramCheckResult, ProgramTestResult } from "../program.js";
+
+/** With `test`, a stage has only random runs. */
+export type Bounds = ProgramCheckOptions & { test?: boolean; independentLearners?: boolean };
+export type Report = ProgramCheckResult | ProgramTestResult;
 
 export interface Process { id: string; roles: string[] }
 export interface Selector { kind?: string; from?: string; to?: string; nth?: number; id?: number }
@@ -29,6 +32,8 @@ export interface Run {
   opening?: string;
   /** The property that it violated when it was found. */
   violates?: string | null;
+  /** The seed of `Math.random`; 0 by default. */
+  seed?: number;
 }
 
 export interface Imported { title: string; source: string; run: Run; warning?: string | null }
@@ -69,8 +74,8 @@ export interface Doc {
 }
 
 export interface Variable { name: string; text: string; brief: string }
-export interface Card { isUp: boolean; learned: string | null; contradicted?: string; variables: Variable[] }
-export interface Problem { message: string; line?: number | null }
+export interface Card { isUp: boolean; hasTimer: boolean; learned: string | null; contradicted?: string; variables: Variable[] }
+export interface Problem { message: string; line?: number | null; needsServers?: boolean }
 
 export interface Step {
   action: Action;
@@ -96,6 +101,7 @@ export interface Step {
 }
 
 export interface Played {
+  takesRequests: boolean;
   steps: Step[];
   /** The cards at the start, and the names of the variables that each shows. */
   cards: Card[];

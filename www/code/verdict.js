@@ -1,7 +1,7 @@
 // @ts-check
 // Shows the result of the checks, and grades an exercise by it.
 
-import { holds } from './checker.js';
+import { checked, passes } from './checker.js';
 import { button, fill, h, plural, prose, sentence } from './dom.js';
 
 /**
@@ -18,6 +18,7 @@ import { button, fill, h, plural, prose, sentence } from './dom.js';
 /** @type {Record<string, string>} */
 const HEADLINES = {
   agreement: 'Two different values can be learned.',
+  linearizability: 'A client can get a wrong reply.',
   validity: 'A value that was never proposed can be learned.',
   exception: 'A handler can throw.',
   assertion: 'An assertion can fail.',
@@ -25,8 +26,8 @@ const HEADLINES = {
   progress: 'It can get stuck, although a majority is up.',
 };
 
-function label(/** @type {import('./types.js').Bounds} */ { property, proposals = 0, proposers, crashes }) {
-  const what = property !== 'progress' ? plural(proposals, 'proposal') : proposers === 1 ? 'progress of one proposer' : 'progress';
+function label(/** @type {import('./types.js').Bounds} */ { test, property, proposals = 0, proposers, crashes }) {
+  const what = test ? 'random runs' : property !== 'progress' ? plural(proposals, 'proposal') : proposers === 1 ? 'progress of one proposer' : 'progress';
   return crashes ? `${what} + crash` : what;
 }
 
@@ -34,13 +35,27 @@ function label(/** @type {import('./types.js').Bounds} */ { property, proposals 
 function counterexample(/** @type {Report} */ { counterexample: scenario, property, steps, cause }) {
   /** @type {import('./types.js').Action[]} */
   const script = (scenario?.script ?? []).map(({ at: _at, ...action }) => action);
-  const run = { name: `counterexample to ${property}`, processes: /** @type {any} */ (scenario?.processes), script, violates: property, opening: '' };
+  const run = { name: `counterexample to ${property}`, processes: /** @type {any} */ (scenario?.processes), script, violates: property, opening: '', seed: scenario?.seed };
   if (property !== 'progress' || !cause) return run;
   // The checker's steps end where the failures and retries start. It counts neither duplication nor the crash before a restart.
   const last = script.filter(action => action.do !== 'duplicate' && action.do !== 'crash')[Number(steps) - 1];
   if (last) last.note = cause;
   else run.opening = cause;
   return run;
+}
+
+/** What a stage has covered. */
+function coverage(/** @type {Report} */ report) {
+  if ('tests' in report && report.verdict === 'holds') return `${plural(report.distinct, 'state')}. ${report.about.covered.map(sentence).join(' ')}`;
+  return `Tried ${'tests' in report ? report.tests.says : report.says}.`;
+}
+
+/** Why not every schedule was searched, if that is so. */
+function whyOnlyTested(/** @type {Stage[]} */ stages) {
+  const { limit, limitSays } = stages.map(checked).find(it => it?.verdict === 'incomplete') ?? {};
+  if (!limit) return undefined;
+  return sentence(limit === 'unsupported' ? String(limitSays)
+    : `not every schedule can be searched, because ${limit.startsWith('max-') ? 'there are too many states for a browser' : limitSays}`);
 }
 
 export class Verdict {
@@ -60,26 +75,30 @@ export class Verdict {
   /**
    * @param {import('./checker.js').Result | undefined} result
    * @param {string} idle what to say without a result
+   * @param {string | undefined} onStage the property that the run on the stage violates
    * @param {import('./types.js').Entry} [exercise]
    * @param {import('./types.js').Entry} [next]
    */
-  show(result, idle, exercise, next) {
+  show(result, idle, onStage, exercise, next) {
     const graded = result?.stages.slice(0, exercise?.checks?.length) ?? [];
+    const isSilent = Boolean(exercise) && checked(graded[0])?.about.decides === false && passes(graded[0]);
+    const hasPassed = graded.length > 0 && graded.every(passes) && !isSilent, isGreen = hasPassed && !onStage;
     const item = (/** @type {Stage} */ stage) => {
-      const { report, states, bounds } = stage;
-      const [look, sign] = holds(stage) ? ['ok', '✓ '] : report?.verdict === 'violated' ? ['bad', '✗ '] : ['soft', report ? '? ' : ''];
-      const isRunning = !report && states !== undefined && !result?.isDone;
-      const suffix = isRunning ? `: ${plural(states, 'state')}…` : '';
-      return (report || isRunning) && h('li', { class: look, title: report && `${plural(report.distinct, 'state')}. ${report.about.covered.map(sentence).join(' ')}` }, sign + label(bounds) + suffix);
+      const { report, progress, bounds } = stage, isRunning = !report && progress && !result?.isDone;
+      const [look, sign] = passes(stage) ? [isGreen ? 'passed ok' : 'passed soft', '✓ '] : report?.verdict === 'violated' ? ['bad', '✗ '] : ['soft', report ? '? ' : ''];
+      const figure = progress?.distinct && progress.distinct > 1 ? plural(progress.distinct, 'state') : plural(progress?.activity?.runs ?? 0, 'run');
+      const suffix = isRunning ? `: ${figure}…` : !bounds.test && passes(stage) && report?.verdict !== 'holds' ? ' (tested)' : '';
+      return (report || isRunning) && h('li', { class: look, title: report && coverage(report) }, sign + label(bounds) + suffix);
     };
     fill(this.#stages, ...graded.map(item));
-    const hasPassed = graded.length > 0 && graded.every(holds);
     const [verdict, ...children] = !result ? ['none', h('p', { class: 'soft' }, idle)]
-      : exercise && hasPassed ? this.#passed(exercise, result.stages[graded.length], next)
-        : this.#outcome(result, hasPassed, Boolean(exercise));
+      : isSilent ? ['incomplete', h('p', {}, h('b', {}, 'Nothing is learned:'), ...prose(' the code never calls `learn`.'))]
+        : exercise && hasPassed ? this.#passed(exercise, graded, result.stages[graded.length], next)
+          : this.#outcome(result, hasPassed, Boolean(exercise));
+    if (hasPassed && onStage) children.unshift(h('p', {}, h('b', {}, `The run on the stage violates ${onStage}.`), ' It goes beyond what was checked:'));
     const key = `${verdict} ${children.map(child => child ? child.textContent : '')}`;
     if (key !== this.#shown) fill(this.#message, ...children);
-    [this.#shown, this.element.dataset.verdict] = [key, verdict];
+    [this.#shown, this.element.dataset.verdict] = [key, hasPassed && onStage ? 'contradicted' : verdict];
     return hasPassed;
   }
 
@@ -88,52 +107,58 @@ export class Verdict {
   }
 
   /** @returns {[string, ...(Node | false | undefined)[]]} */
-  #outcome(/** @type {import('./checker.js').Result} */ { stages, problem, isDone }, /** @type {boolean} */ hasPassed, /** @type {boolean} */ isExercise) {
+  #outcome(/** @type {import('./checker.js').Result} */ { stages, problem }, /** @type {boolean} */ hasPassed, /** @type {boolean} */ isExercise) {
     if (problem) {
       const { line, message } = problem;
       return ['error', h('p', {}, line ? button(`Line ${line}`, () => this.listeners.onReveal(line), { class: 'where fails' }) : undefined, ...prose(sentence(message)))];
     }
-    const stage = stages.find(it => !holds(it)) ?? stages[stages.length - 1], { report } = stage;
-    if (!report || !isDone) {
-      const last = stages.filter(holds).pop();
-      const delay = Number(stage.states) > 1e6 && ' A search this large can take minutes, and may end without a verdict.';
-      return ['checking', h('p', {}, last ? `Safe so far, with ${label(last.bounds)}. Still checking…` : 'Checking every schedule…', delay)];
+    const text = (/** @type {string} */ headline, /** @type {string} */ rest) => h('p', {}, h('b', {}, headline), ' ', ...prose(rest));
+    const stage = stages.find(it => !passes(it)), last = stages[stages.length - 1].report;
+    if (hasPassed || !stage) {
+      const why = whyOnlyTested(stages), first = checked(stages[0])?.about;
+      return why ? ['tested', text('No random run breaks it.', `${why} ${last ? coverage(last) : ''}`)]
+        : ['holds', text('No schedule breaks it', `with ${first?.scope}, up to 3 proposals and ${first?.crashes ? 'one crash' : 'no crash'}. Neither do random runs with more proposals.`)];
     }
-    const remarks = [stage.addedLearner && `Your learner keeps its first value, so the check added a second learner, ${stage.addedLearner}.`, report.about.warning].filter(Boolean).join(' ');
-    const warning = remarks && h('small', {}, remarks);
-    const text = (/** @type {string} */ headline, /** @type {string} */ rest) => h('p', {}, h('b', {}, headline), ' ', ...prose(rest), warning);
-    if (hasPassed) {
-      const { scope, crashes } = report.about;
-      return ['holds', text('No schedule breaks it', `with ${scope}, up to 3 proposals and ${crashes ? 'one crash' : 'no crash'}.`)];
+    const { report, progress } = stage, check = checked(stage);
+    if (!report) {
+      if (progress?.found) return ['violated', text(HEADLINES[progress.found], 'Looking for a short run that shows it…')];
+      const delay = Number(progress?.distinct) > 1e6 && ' A search this large can take minutes, and may end without a verdict.';
+      return ['checking', h('p', {}, 'Checking…', delay)];
     }
-    if (report.verdict === 'violated') {
-      const cause = report.property === 'termination' && report.about.learners === 0 ? 'The cluster has no learners.'
-        : report.property === 'progress' ? 'A proposer retries alone and never succeeds.' : sentence(report.cause ?? '');
-      const restart = report.property !== 'progress' && report.counterexample?.script?.find(action => action.do === 'restart');
-      const example = !isExercise && ' The example “Paxos on disk” shows what Paxos must store.';
-      const loss = restart ? [` Before that, ${restart.process} restarts`, ...prose(' and keeps only what is on `disk`.'), example] : [];
-      return ['violated', h('p', {}, h('b', {}, HEADLINES[report.property]), ` ${cause}`, ...loss, warning), this.#playButton(report)];
-    }
-    const { acceptors, proposers, learners } = report.about;
-    const advice = report.vacuous ? (proposers === 1 ? 'Add a proposer.' : '') : report.limit !== 'growth' && acceptors + proposers + learners > 6 ? 'Remove a process, so that there are fewer.'
-      : report.advice.filter(it => !it.includes('max-')).slice(0, 2).map(sentence).join(' ');
-    const why = report.limit?.startsWith('max-') ? 'there are too many states for a browser' : report.limitSays ?? report.vacuous;
-    return ['incomplete', text(`No verdict for ${label(stage.bounds)}:`, `${why}. ${advice}`)];
+    if (report.verdict === 'violated') return ['violated', this.#violation(stage, report, isExercise), this.#playButton(report)];
+    const advice = check?.about.proposers === 1 && check.vacuous ? 'Add a proposer.' : '';
+    return ['incomplete', text(`No verdict for ${label(stage.bounds)}:`, `${report.vacuous ?? check?.tests.vacuous ?? 'the check was stopped'}. ${advice}`)];
+  }
+
+  #violation(/** @type {Stage} */ stage, /** @type {Report} */ report, /** @type {boolean} */ isExercise) {
+    const { property, counterexample: scenario } = report, takesRequests = report.trace.concat(report.retries).some(step => step.action === 'Request');
+    const actions = scenario?.script ?? [], down = property === 'termination' && actions.find(action => action.do === 'crash');
+    const cause = property === 'termination' && checked(stage)?.about.learners === 0 ? 'The cluster has no learners.'
+      : down ? `While ${down.process} is down, the other learner learns nothing.`
+        : property === 'progress' ? (takesRequests ? 'A client keeps trying and gets no reply.' : 'A proposer retries alone and never succeeds.') : sentence(report.cause ?? '');
+    const restart = property !== 'progress' && actions.find(action => action.do === 'restart');
+    const example = !isExercise && ' The example “Paxos on disk” shows what Paxos must store.';
+    const loss = restart ? [` Before that, ${restart.process} restarts`, ...prose(' and keeps only what is on `disk`.'), example] : [];
+    const hasAdded = scenario?.processes?.some(it => it.id === stage.addedLearner);
+    const added = hasAdded && `${stage.bounds.test ? 'The random runs have' : 'Your learner keeps its first value, so the check'} added a second learner, ${stage.addedLearner}.`;
+    const remarks = [added, ...report.advice.map(sentence)].filter(Boolean).join(' ');
+    return h('p', {}, h('b', {}, down ? 'One learner decides for the others.' : HEADLINES[property]), ` ${cause}`, ...loss, remarks && h('small', {}, ...prose(remarks)));
   }
 
   /**
    * @param {import('./types.js').Entry} exercise
+   * @param {Stage[]} graded
    * @param {Stage | undefined} outlook
    * @param {import('./types.js').Entry | undefined} next
    * @returns {[string, ...(Node | false | undefined)[]]}
    */
-  #passed(exercise, outlook, next) {
-    const report = outlook?.report, breaks = report?.verdict === 'violated';
+  #passed(exercise, graded, outlook, next) {
+    const report = outlook?.report, breaks = report?.verdict === 'violated', why = whyOnlyTested(graded);
     const most = (/** @type {'proposals' | 'crashes'} */ name) => Math.max(...(exercise.checks ?? []).map(it => it[name] ?? 0));
-    const bound = h('small', {}, `A bug that needs more than ${plural(most('proposals'), 'proposal')}, or ${most('crashes') ? 'a second crash' : 'a restart after a crash'}, would pass too.`);
-    const answer = breaks ? `Then ${HEADLINES[report.property].replace(/^./, letter => letter.toLowerCase())}` : outlook && holds(outlook) ? 'Your code already survives that.' : '';
+    const bound = h('small', {}, ...prose(why ?? `A bug that needs more than ${plural(most('proposals'), 'proposal')}, or ${most('crashes') ? 'a second crash' : 'a restart after a crash'}, could pass too.`));
+    const answer = breaks ? `Then ${HEADLINES[report.property].replace(/^./, letter => letter.toLowerCase())}` : outlook && passes(outlook) ? 'Your code already survives that.' : '';
     return ['passed',
-      h('p', {}, h('b', {}, 'Passed.'), ` ${exercise.passed} `, bound, answer && h('span', { class: 'outlook' }, h('b', {}, `Next: ${exercise.outlook?.question}`), ` ${answer}`)),
+      h('p', {}, h('b', {}, why ? 'Passed on random tests.' : 'Passed.'), ` ${exercise.passed} `, bound, answer && h('span', { class: 'outlook' }, h('b', {}, `Next: ${exercise.outlook?.question}`), ` ${answer}`)),
       breaks && this.#playButton(report),
       next && button(next.checks ? 'Next exercise' : `Try ${next.title}`, () => this.listeners.onOpen(next.id), { class: !breaks && 'primary' })];
   }

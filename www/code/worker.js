@@ -2,16 +2,17 @@
 // Runs users' code for the editor, so that it cannot block the page. One worker holds the sandbox, and one checks.
 //
 // To it:    { modules } once, { id, method, args }, or { stop: id }, which ends the checks up to that request
-// From it:  any number of { id, progress }, and then { id, result } or { id, error: { message, line }, isBroken }
+// From it:  any number of { id, progress } and of empty signs of life, and then { id, result } or { id, error, isBroken }
 
 import { embedded } from '../loader.js';
 // @ts-expect-error: wasm-bindgen generates this file during the build.
 import { importProgram, ProgramSandbox } from '../paxos_program.js';
-import { core, perform, prepareEngine, takeEngine } from '../program-jobs.js';
+import { core, perform, prepareEngine, pulse, takeEngine } from '../program-jobs.js';
 
 /** @type {{ scenario: string, sandbox: any } | undefined} */
 let current;
 let stopped = 0;
+pulse.onBeat = () => postMessage({});
 
 /** @type {Record<string, (id: number, ...args: any[]) => unknown>} */
 const methods = {
@@ -52,8 +53,8 @@ addEventListener('message', ({ data: { id, method, args, stop } }) => {
     try {
       postMessage({ id, result: await methods[method](id, ...args) });
     } catch (error) {
-      const { message, reason, line } = /** @type {any} */ (error);
-      postMessage({ id, error: { message: reason ?? message, line }, isBroken: core.isBroken() });
+      const { message, reason, line, needsServers } = /** @type {any} */ (error);
+      postMessage({ id, error: { message: reason ?? message, line, needsServers }, isBroken: core.isBroken() });
     }
     // The next program should not wait for its engine. If this fails, so does the request that takes the engine.
     clearTimeout(idle);

@@ -64,7 +64,8 @@ function receiveAccepted(n, value) {
   "checks": [
     {"proposals": 2},
     {"proposals": 3},
-    {"proposals": 2, "property": "progress"}
+    {"proposals": 2, "property": "progress"},
+    {"test": true, "crashes": 0, "independentLearners": true}
   ],
   "passed": "A vote must raise the promise too, or an older Accept can overwrite it.",
   "outlook": {"question": "what if a process crashes and restarts?", "check": {"proposals": 2, "crashes": 1}}

@@ -62,7 +62,8 @@ function receiveAccepted(n, value) {
   "checks": [
     {"proposals": 2, "crashes": 1},
     {"proposals": 3, "crashes": 1},
-    {"proposals": 2, "property": "progress"}
+    {"proposals": 2, "property": "progress"},
+    {"test": true, "crashes": 1, "independentLearners": true}
   ],
   "next": "flexible-paxos",
   "passed": "You have built Paxos. It survives lost, duplicated and reordered messages, and crashes."

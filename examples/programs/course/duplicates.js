@@ -62,7 +62,8 @@ function receiveAccepted(n, value) {
   "checks": [
     {"proposals": 2},
     {"proposals": 3},
-    {"proposals": 2, "property": "progress"}
+    {"proposals": 2, "property": "progress"},
+    {"test": true, "crashes": 0, "independentLearners": true}
   ],
   "passed": "Each acceptor now counts once, and only in the ballot that it answered."
 } */

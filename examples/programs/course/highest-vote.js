@@ -62,7 +62,8 @@ function receiveAccepted(n, value) {
   "checks": [
     {"proposals": 2},
     {"proposals": 3},
-    {"proposals": 2, "property": "progress"}
+    {"proposals": 2, "property": "progress"},
+    {"test": true, "crashes": 0, "independentLearners": true}
   ],
   "passed": "Adopting the vote with the highest ballot is the last rule of Paxos. The next two exercises have bugs that real implementations have had."
 } */

@@ -30,7 +30,8 @@ function receiveVote(value) {
   "checks": [
     {"proposals": 2},
     {"proposals": 3},
-    {"proposals": 1, "proposers": 1, "property": "progress"}
+    {"proposals": 1, "proposers": 1, "property": "progress"},
+    {"test": true, "crashes": 0, "independentLearners": true}
   ],
   "passed": "Two majorities always overlap, and one acceptor may crash.",
   "outlook": {"question": "what if two proposers split the vote?", "check": {"proposals": 2, "property": "progress"}}

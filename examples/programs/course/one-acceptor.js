@@ -28,7 +28,8 @@ function receiveVote(value) {
   ],
   "checks": [
     {"proposals": 2},
-    {"proposals": 3}
+    {"proposals": 3},
+    {"test": true, "crashes": 0, "independentLearners": true}
   ],
   "passed": "One acceptor is enough for safety.",
   "outlook": {"question": "what if A crashes?", "check": {"proposals": 1, "proposers": 1, "property": "progress"}}

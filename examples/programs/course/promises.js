@@ -57,8 +57,9 @@ function receiveAccepted(n, value) {
   ],
   "checks": [
     {"proposals": 2},
-    {"proposals": 2, "property": "progress"}
+    {"proposals": 2, "property": "progress"},
+    {"test": true, "proposals": 2, "crashes": 0, "independentLearners": true}
   ],
-  "passed": "With two proposals, this is safe and cannot get stuck.",
+  "passed": "With two proposals, no value is overwritten, and a retry gets past a split vote.",
   "outlook": {"question": "what about a third proposal?", "check": {"proposals": 3}}
 } */

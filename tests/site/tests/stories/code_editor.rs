@@ -106,6 +106,52 @@ fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
 }
 
 #[test]
+fn a_program_with_timers_is_tested_and_its_counterexample_plays() {
+    story(async |page| {
+        let page = open(page, "first-vote").await;
+        let source = include_str!("../../../programs/samples/await-paxos.js");
+        edit(&page, None, &source.replace("b.n - a.n", "a.n - b.n")).await;
+        shows(&page, "[data-process=A]", "A").await;
+        shows(&page, ".result", "Two different values").await;
+        page.press("Play it").await;
+        shows(&page, ".transport select", "counterexample").await;
+        seek(&page, 99).await;
+        shows(&page, ".narrative", "and now").await;
+        edit(&page, Some("a.n - b.n"), "b.n - a.n").await;
+        shows(
+            &page,
+            ".result[data-verdict=tested]",
+            "No random run breaks it",
+        )
+        .await;
+    });
+}
+
+#[test]
+fn nothing_is_green_while_the_stage_violates_a_property() {
+    story(async |page| {
+        let page = open(page, "promises").await;
+        page.press("Solution").await;
+        page.press("Use this code").await;
+        shows(
+            &page,
+            ".result[data-verdict=passed]",
+            "Then two different values",
+        )
+        .await;
+        page.press("Play it").await;
+        shows(
+            &page,
+            ".result[data-verdict=contradicted]",
+            "stage violates agreement",
+        )
+        .await;
+        assert_eq!(text(&page, ".stages .ok").await, "");
+        assert!(page.has_button("Next exercise").await);
+    });
+}
+
+#[test]
 fn a_violation_names_the_restart_before_it() {
     story(async |page| {
         let page = open(page, "disk").await;

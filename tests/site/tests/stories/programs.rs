@@ -15,7 +15,8 @@ fn a_worker_checks_a_program_and_survives_a_bad_one() {
         let programs = json!([
             "function propose() { for (;;); }",
             "function propose() { propose(); }",
-            "function propose() { let list = [0]; for (;;) list = [...list, ...list]; }",
+            "function propose() { let text = 'ab'; for (;;) text += text; }",
+            "function propose() { const text = 'a'.repeat(900000); ''.includes.call({ toString: () => text }, text.slice(500000) + 'b'); }",
             PAXOS.replace("highest ? highest.value : ", ""),
         ]);
         let results: Vec<String> = page
@@ -30,6 +31,7 @@ fn a_worker_checks_a_program_and_survives_a_bad_one() {
             "does not end",
             "recursion is too deep",
             "out of memory",
+            "inside a built-in function",
             "agreement 18",
         ];
         for (result, expected) in results.iter().zip(expected) {
