@@ -34,11 +34,24 @@ const MEASURE = `
     for (let i = 0; i < 9; i += 1) {
       const start = performance.now();
       edit(' ');
-      await until(() => !find('.stages .ok'));
-      await until(() => find('.stages .ok'));
+      await until(() => !find('.stages .passed'));
+      await until(() => find('.stages .passed'));
       verdicts.push(performance.now() - start);
       await pause(500);
     }
+    const { view } = find('.cm-content').cmTile.root, code = String(view.state.doc), reds = [];
+    const setCode = insert => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } });
+    for (let i = 0; i < 9; i += 1) {
+      const start = performance.now();
+      setCode(code.replace('promised = n;\\n    accepted', 'accepted') + ' '.repeat(i));
+      await until(() => !find('[data-verdict=violated]'));
+      await until(() => find('[data-verdict=violated]'));
+      reds.push(performance.now() - start);
+      await until(() => find('.result .primary'));
+      await pause(500);
+    }
+    setCode(code);
+    await until(() => find('.stages .passed'));
     find('.result input').click();
     find('.bar > .primary').click();
     const frames = [];
@@ -47,7 +60,7 @@ const MEASURE = `
       await new Promise(frame);
       frames.push(meter.spent);
     }
-    done({ verdicts, frames });
+    done({ verdicts, reds, frames });
   })();`;
 
 function print(/** @type {string} */ what, /** @type {number[]} */ times) {
@@ -61,9 +74,10 @@ try {
     await ask('POST', `${window}/timeouts`, { script: 120_000 });
     await ask('POST', `${window}/goog/cdp/execute`, { cmd: 'Page.addScriptToEvaluateOnNewDocument', params: { source: INSTRUMENT } });
     await ask('POST', `${window}/url`, { url: `${address}?code=paxos` });
-    const { verdicts, frames } = await run(window, MEASURE);
+    const { verdicts, reds, frames } = await run(window, MEASURE);
     print('from the last keystroke to the first verdict', verdicts);
-    print('script time per frame, playing during a check', frames);
+    print('from deleting a vote’s `promised = n` to red', reds);
+  print('script time per frame, playing during a check', frames);
   });
 } finally {
   close();

@@ -92,7 +92,12 @@ const LINES = {
   ],
   figures: [[/^(.+): ([\d.]+) (bytes|ms)$/, ([, what, number, unit]) => row(what, { measured: `${grouped(number)} ${unit}` })]],
   editor: [[/^(.+): median ([\d.]+), p95 ([\d.]+), longest ([\d.]+) ms$/, spread]],
-  programs: [[/^(.+): ([\d.]+) s(?:, (\d+) MB)?$/, ([, what, seconds, memory]) => row(what, { seconds, ...memory && { 'peak MB': memory } })]],
+  programs: [
+    [/^(.+): ([\d.]+) s(?:, (\d+) MB)?$/, ([, what, seconds, memory]) => row(what, { seconds, ...memory && { 'peak MB': memory } })],
+    [/^(.+): (\d+) steps\/s$/, ([, what, rate]) => row(what, { 'steps/s': grouped(rate) })],
+  ],
+  bugs: [[/^(.+): found (\d+ of \d+), steps (\d+), length (\d+), longest (\d+)$/, ([, bug, found, steps, length, longest]) =>
+    row(`\`${bug}\``, { found, 'median steps': grouped(steps), ...!found.startsWith('0') && { 'median length': length, longest } })]],
   lighthouse: [
     [/^(phone|desk|article) +(\d+) (\d+) (\d+) (\d+) +largest thing seen ([\d.]+)\s*s, blocked ([\d.,]+)\s*ms, shift ([\d.]+)/,
       ([, what, performance, accessibility, practices, seo, largest, blocked, shift]) => row(what, {
