@@ -77,7 +77,7 @@ try {
     const { verdicts, reds, frames } = await run(window, MEASURE);
     print('from the last keystroke to the first verdict', verdicts);
     print('from deleting a vote’s `promised = n` to red', reds);
-  print('script time per frame, playing during a check', frames);
+    print('script time per frame, playing during a check', frames);
   });
 } finally {
   close();

@@ -5,8 +5,8 @@ use serde::Deserialize;
 
 use crate::error::ProgramError;
 use crate::file::{ProgramFile, VALUES, are_servers, cluster, servers};
-use crate::program::Traits;
 use crate::property::Property;
+use crate::reply::Traits;
 use crate::words::{count, list};
 
 /// The most processes of a check or a test.

@@ -4,6 +4,9 @@ use std::fmt;
 
 use paxos_sim::base::shorten;
 
+/// The error for a program that uses `servers` in a cluster of separate roles.
+pub const NEEDS_SERVERS: &str = "the program runs on servers, so each process must be a proposer, an acceptor and a learner, or else a client";
+
 /// An error in a program, as opposed to a property that it violates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -24,7 +27,7 @@ impl ProgramError {
     /// Whether the program cannot run because its scenario has no servers.
     #[doc(hidden)]
     pub fn needs_servers(&self) -> bool {
-        self.cause == crate::file::NEEDS_SERVERS
+        self.cause == NEEDS_SERVERS
     }
 
     pub(crate) fn new(file: &str, line: Option<u32>, cause: impl fmt::Display) -> Self {

@@ -12,10 +12,11 @@ use paxos_sim::simulation::ProcessSpec;
 use serde_json::{Value, json};
 
 use crate::engine::Engine;
-use crate::error::ProgramError;
-use crate::program::{Program, Traits};
+use crate::error::{NEEDS_SERVERS, ProgramError};
+use crate::program::Program;
 use crate::property::Property;
 use crate::protocol::kind_of;
+use crate::reply::Traits;
 use crate::source;
 
 /// The most processes that run a program.
@@ -361,9 +362,6 @@ fn check_supported(scenario: &Scenario) -> Result<(), String> {
     }
     Ok(())
 }
-
-/// The error for a program that uses `servers` in a cluster of separate roles.
-pub const NEEDS_SERVERS: &str = "the program runs on servers, so each process must be a proposer, an acceptor and a learner, or else a client";
 
 /// Whether there are servers, and nothing else except clients.
 pub fn are_servers(processes: &[ProcessSpec]) -> bool {

@@ -10,9 +10,8 @@ use indexmap::IndexMap;
 use paxos_sim::base::ProcessId;
 
 use crate::error::ProgramError;
-use crate::live::{Call, Slot};
-use crate::program::Program;
-use crate::reply::Effects;
+use crate::live::Slot;
+use crate::reply::{Effects, Reply};
 
 /// A process after the steps that lead to this entry of the tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -27,11 +26,14 @@ pub struct History {
     live: HashMap<ProcessId, Entry>,
 }
 
+/// Sends a request to the engine, with the line for an error that has none.
+type Ask<'a> = &'a dyn Fn(&str, u32) -> Result<Reply, ProgramError>;
+
 impl History {
     /// Brings the live instance of a process to an entry. Its next request leaves that entry, so it is forgotten.
     fn replay(
         &mut self,
-        program: &Program,
+        ask: Ask,
         process: ProcessId,
         entry: Option<Entry>,
     ) -> Result<(), ProgramError> {
@@ -42,55 +44,49 @@ impl History {
         let path = Vec::from_iter(std::iter::successors(entry, |&it| key(it).0));
         path.into_iter()
             .rev()
-            .try_for_each(|it| program.ask(&key(it).1, 1).map(drop))
+            .try_for_each(|it| ask(&key(it).1, 1).map(drop))
     }
-}
 
-impl Program {
-    /// Runs one step of a process at an entry, or its start without one.
-    pub(crate) fn advance(
-        &self,
+    /// Runs one step of a process at an entry, or its start without one. The step's code starts in `line`.
+    pub fn advance(
+        &mut self,
+        ask: Ask,
         process: ProcessId,
         entry: Option<Entry>,
-        clock: u64,
-        call: Call,
+        request: String,
+        line: u32,
     ) -> Result<(Entry, Rc<Effects>), ProgramError> {
-        let mut history = self.history.borrow_mut();
-        let key = (
-            entry,
-            self.request(Slot::of_simulation(process), clock, call),
-        );
-        if let Some((index, _, effects)) = history.steps.get_full(&key) {
+        let key = (entry, request);
+        if let Some((index, _, effects)) = self.steps.get_full(&key) {
             return Ok((Entry(index), effects.clone()));
         }
-        history.replay(self, process, entry)?;
-        let line = self.line_of(call);
-        let mut effects = self.ask(&key.1, line)?.effects(line);
+        self.replay(ask, process, entry)?;
+        let mut effects = ask(&key.1, line)?.effects(line);
         // Most steps change no variable.
-        let before = entry.map(|it| &history.steps[it.0].variables);
+        let before = entry.map(|it| &self.steps[it.0].variables);
         if let Some(same) = before.filter(|it| **it == effects.variables) {
             effects.variables = same.clone();
         }
         let effects = Rc::new(effects);
-        let after = Entry(history.steps.insert_full(key, effects.clone()).0);
-        history.live.insert(process, after);
+        let after = Entry(self.steps.insert_full(key, effects.clone()).0);
+        self.live.insert(process, after);
         Ok((after, effects))
     }
 
     /// The encoded disk of a process at an entry.
-    pub(crate) fn disk_at(
-        &self,
+    pub fn disk_at(
+        &mut self,
+        ask: Ask,
         process: ProcessId,
         entry: Entry,
     ) -> Result<Rc<str>, ProgramError> {
-        let mut history = self.history.borrow_mut();
-        if let Some(disk) = history.disks.get(&entry) {
+        if let Some(disk) = self.disks.get(&entry) {
             return Ok(disk.clone());
         }
-        history.replay(self, process, Some(entry))?;
-        let reply = self.ask(&Slot::of_simulation(process).disk_request(), 1)?;
+        self.replay(ask, process, Some(entry))?;
+        let reply = ask(&Slot::of_simulation(process).disk_request(), 1)?;
         let disk: Rc<str> = reply.state.unwrap_or_default().into();
-        history.disks.insert(entry, disk.clone());
+        self.disks.insert(entry, disk.clone());
         Ok(disk)
     }
 }

@@ -24,6 +24,7 @@ mod reply;
 mod sandbox;
 mod source;
 mod stored;
+mod stored_state;
 mod test;
 mod words;
 
@@ -39,9 +40,11 @@ pub use paxos_scenario::scenario::sniff::is_program;
 pub use playback::{Playback, Record, Summary};
 pub use program::Program;
 pub use property::Property;
+pub use reply::Payload;
 #[doc(hidden)]
 pub use sandbox::{Sandbox, import};
-pub use stored::{Input, Outcome, Payload, State};
+pub use stored::{Input, Outcome};
+pub use stored_state::State;
 #[doc(hidden)]
 pub use test::Trial;
 pub use test::{Activity, Test, TestReport};

@@ -1,14 +1,10 @@
-//! Steps of processes whose state stays in the engine.
+//! The requests for steps of processes whose state stays in the engine.
 
-use paxos_sim::base::ProcessId;
+use paxos_sim::base::{ProcessId, Value};
 use paxos_sim::protocol::multi::Request;
 use rand_core::Rng as _;
 use rand_pcg::Pcg32;
 use serde_json::json;
-
-use crate::error::ProgramError;
-use crate::program::Program;
-use crate::reply::Effects;
 
 /// In manual delivery, a process that gets the same proposal again gets it at least this many milliseconds later.
 pub const RETRY: u64 = 300;
@@ -36,6 +32,38 @@ impl Slot {
             process,
             index: 2 * process.0 + 1,
             is_detailed: true,
+        }
+    }
+
+    /// The request for a call. `names` has the name of each process as JSON.
+    pub fn request(self, clock: u64, call: Call, names: &[String]) -> String {
+        let Self {
+            process,
+            index,
+            is_detailed,
+        } = self;
+        match call {
+            Call::Start {
+                seed,
+                restarts,
+                disk,
+            } => {
+                let stream = u64::from(restarts) << 16 | u64::from(process.0);
+                let seed = Pcg32::new(seed, stream).next_u32();
+                format!(
+                    r#"["start",{is_detailed},{index},{clock},{},{seed},{restarts},{disk}]"#,
+                    process.0
+                )
+            }
+            Call::Handle {
+                handler,
+                sender,
+                args,
+            } => {
+                let sender = sender.map_or("null", |id| &names[usize::from(id.0)]);
+                format!(r#"["handle",{is_detailed},{index},{clock},{handler},{sender},{args}]"#)
+            }
+            Call::Fire => format!(r#"["fire",{is_detailed},{index},{clock}]"#),
         }
     }
 
@@ -74,6 +102,11 @@ impl Call<'_> {
     }
 }
 
+/// The id that a program sees of a command.
+pub fn command_id(value: Value) -> i64 {
+    i64::from(value.0) + 1
+}
+
 /// The encoded argument of `request`.
 pub fn command_args(id: i64, request: &Request) -> String {
     let key = json!(request.key());
@@ -84,53 +117,4 @@ pub fn command_args(id: i64, request: &Request) -> String {
         Request::Cas(_, expected, value) => ("cas", format!(r#"{value},"expected":{expected}"#)),
     };
     format!(r#"[{{"id":{id},"op":"{op}","key":{key},"value":{rest}}}]"#)
-}
-
-impl Program {
-    pub(crate) fn request(&self, slot: Slot, clock: u64, call: Call) -> String {
-        let Slot {
-            process,
-            index,
-            is_detailed,
-        } = slot;
-        match call {
-            Call::Start {
-                seed,
-                restarts,
-                disk,
-            } => {
-                let stream = u64::from(restarts) << 16 | u64::from(process.0);
-                let seed = Pcg32::new(seed, stream).next_u32();
-                format!(
-                    r#"["start",{is_detailed},{index},{clock},{},{seed},{restarts},{disk}]"#,
-                    process.0
-                )
-            }
-            Call::Handle {
-                handler,
-                sender,
-                args,
-            } => {
-                let sender = sender.map_or("null", |id| &self.quoted_names[usize::from(id.0)]);
-                format!(r#"["handle",{is_detailed},{index},{clock},{handler},{sender},{args}]"#)
-            }
-            Call::Fire => format!(r#"["fire",{is_detailed},{index},{clock}]"#),
-        }
-    }
-
-    /// The line at which an error in a call is reported if it has none of its own.
-    pub(crate) fn line_of(&self, call: Call) -> u32 {
-        match call {
-            Call::Handle { handler, .. } => self.handlers[handler].line,
-            Call::Start { .. } | Call::Fire => 1,
-        }
-    }
-
-    /// Runs one step of the process in a slot.
-    pub(crate) fn call(&self, slot: Slot, clock: u64, call: Call) -> Result<Effects, ProgramError> {
-        let line = self.line_of(call);
-        Ok(self
-            .ask(&self.request(slot, clock, call), line)?
-            .effects(line))
-    }
 }

@@ -214,7 +214,10 @@ impl Playback {
         let at = self.run.cluster().now().0;
         let safety = self.run.cluster().observer().violations.iter();
         let safety = safety.map(|it| (it.property, it.text.clone(), it.line));
-        let liveness = self.has_ended.then(|| liveness::violation(self)).flatten();
+        let liveness = self
+            .has_ended
+            .then(|| liveness::violation(&self.run, &self.program, self.file.expect.violation))
+            .flatten();
         let liveness = liveness.map(|(property, text)| (property, text, None));
         for (invariant, text, line) in
             Vec::from_iter(safety.skip(self.violations.len()).chain(liveness))

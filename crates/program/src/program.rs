@@ -2,57 +2,18 @@
 
 use std::cell::{OnceCell, RefCell};
 use std::fmt;
+use std::rc::Rc;
 
 use paxos_sim::base::{ProcessId, Roles, shorten};
 use paxos_sim::simulation::ProcessSpec;
-use serde::Deserialize;
 use serde_json::json;
 
 use crate::engine::Engine;
 use crate::error::ProgramError;
-use crate::history::History;
+use crate::history::{Entry, History};
 use crate::live::{Call, Slot};
-use crate::reply::{Failure, Reply};
-use crate::stored::{Boots, State};
-
-/// What a program's source says about it.
-#[derive(Clone, Copy, Debug, Default, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Traits {
-    /// Whether it has `propose` or `request`. Otherwise only its timers make it run.
-    pub has_entry: bool,
-    pub takes_requests: bool,
-    pub uses_servers: bool,
-    pub uses_disk: bool,
-    pub uses_timers: bool,
-    pub uses_learn: bool,
-    pub uses_commit: bool,
-    pub uses_reply: bool,
-}
-
-impl Traits {
-    /// Whether it mentions `learn`, `commit` or `reply`. Otherwise only its assertions judge it.
-    pub fn decides(self) -> bool {
-        self.uses_learn || self.uses_commit || self.uses_reply
-    }
-}
-
-/// What receives an input: `propose` or `request`, a message's function, or the promise of a call.
-#[derive(Debug, Deserialize, PartialEq, Eq)]
-pub struct Handler {
-    /// The function's name, or that of the message whose result it receives.
-    pub name: String,
-    message: Option<String>,
-    pub line: u32,
-    pub is_result: bool,
-}
-
-impl Handler {
-    /// The name of the message that it receives.
-    pub fn message(&self) -> Option<&str> {
-        self.message.as_deref()
-    }
-}
+use crate::reply::{Effects, Failure, Handler, Reply, Traits};
+use crate::stored_state::{Boots, State};
 
 /// A program that is loaded for one cluster.
 pub struct Program {
@@ -60,10 +21,10 @@ pub struct Program {
     pub(crate) traits: Traits,
     pub(crate) processes: Vec<ProcessSpec>,
     /// The name of each process as JSON.
-    pub(crate) quoted_names: Vec<String>,
+    quoted_names: Vec<String>,
     /// `propose` or `request`, and then one for each kind of message. A client's request and its reply come last.
     pub(crate) handlers: Vec<Handler>,
-    pub(crate) history: RefCell<History>,
+    history: RefCell<History>,
     pub(crate) boots: RefCell<Boots>,
     pub(crate) initial: OnceCell<Vec<State>>,
     engine: Box<dyn Engine>,
@@ -174,6 +135,48 @@ impl Program {
     /// The processes that have a role.
     pub(crate) fn having(&self, role: impl Fn(Roles) -> bool) -> Vec<ProcessId> {
         self.ids().filter(|id| role(self.roles(*id))).collect()
+    }
+
+    /// The line at which an error in a call is reported if it has none of its own.
+    fn line_of(&self, call: Call) -> u32 {
+        match call {
+            Call::Handle { handler, .. } => self.handlers[handler].line,
+            Call::Start { .. } | Call::Fire => 1,
+        }
+    }
+
+    /// Runs one step of the live process in a slot.
+    pub(crate) fn call(&self, slot: Slot, clock: u64, call: Call) -> Result<Effects, ProgramError> {
+        let (request, line) = (
+            slot.request(clock, call, &self.quoted_names),
+            self.line_of(call),
+        );
+        Ok(self.ask(&request, line)?.effects(line))
+    }
+
+    /// Runs one step of a process at an entry of its history, or its start without one.
+    pub(crate) fn advance(
+        &self,
+        process: ProcessId,
+        entry: Option<Entry>,
+        clock: u64,
+        call: Call,
+    ) -> Result<(Entry, Rc<Effects>), ProgramError> {
+        let request = Slot::of_simulation(process).request(clock, call, &self.quoted_names);
+        let ask = |request: &str, line| self.ask(request, line);
+        self.history
+            .borrow_mut()
+            .advance(&ask, process, entry, request, self.line_of(call))
+    }
+
+    /// The encoded disk of a process at an entry of its history.
+    pub(crate) fn disk_at(
+        &self,
+        process: ProcessId,
+        entry: Entry,
+    ) -> Result<Rc<str>, ProgramError> {
+        let ask = |request: &str, line| self.ask(request, line);
+        self.history.borrow_mut().disk_at(&ask, process, entry)
     }
 
     /// Sends a request. An error without a line of its own gets this one.

@@ -6,9 +6,55 @@ use paxos_sim::base::ProcessId;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use crate::program::{Handler, Traits};
 use crate::property::Property;
-use crate::stored::Payload;
+
+/// What a program's source says about it.
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Traits {
+    /// Whether it has `propose` or `request`. Otherwise only its timers make it run.
+    pub has_entry: bool,
+    pub takes_requests: bool,
+    pub uses_servers: bool,
+    pub uses_disk: bool,
+    pub uses_timers: bool,
+    pub uses_learn: bool,
+    pub uses_commit: bool,
+    pub uses_reply: bool,
+}
+
+impl Traits {
+    /// Whether it mentions `learn`, `commit` or `reply`. Otherwise only its assertions judge it.
+    pub fn decides(self) -> bool {
+        self.uses_learn || self.uses_commit || self.uses_reply
+    }
+}
+
+/// What receives an input: `propose` or `request`, a message's function, or the promise of a call.
+#[derive(Debug, Deserialize, PartialEq, Eq)]
+pub struct Handler {
+    /// The function's name, or that of the message whose result it receives.
+    pub name: String,
+    pub message: Option<String>,
+    pub line: u32,
+    pub is_result: bool,
+}
+
+impl Handler {
+    /// The name of the message that it receives.
+    pub fn message(&self) -> Option<&str> {
+        self.message.as_deref()
+    }
+}
+
+/// A message's handler, as an index into the program's handlers, and its encoded arguments.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Payload {
+    /// The handler.
+    pub handler: usize,
+    /// The arguments.
+    pub args: Rc<str>,
+}
 
 /// A message that a step has sent.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,28 +1,12 @@
 //! Handlers as pure functions of a stored state, for the exhaustive search. `harness/stored.js` answers its requests.
 
-use std::rc::Rc;
-
-use indexmap::IndexMap;
 use paxos_sim::base::ProcessId;
 use serde_json::json;
 
 use crate::error::ProgramError;
 use crate::program::Program;
-use crate::reply::{Failure, Learned, Reply, Sent, Variable};
-
-/// The variables and the disk of one process. Equal states behave alike.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct State {
-    /// The run of the top-level code that the state belongs to, as an index into the program's boots.
-    boot: u32,
-    json: Rc<str>,
-}
-
-impl State {
-    pub(crate) fn bytes(&self) -> usize {
-        self.json.len()
-    }
-}
+use crate::reply::{Failure, Learned, Payload, Reply, Sent, Variable};
+use crate::stored_state::State;
 
 /// What makes a process take a step.
 #[derive(Clone, Copy, Debug)]
@@ -33,15 +17,6 @@ pub enum Input<'a> {
     Deliver(ProcessId, &'a Payload),
     /// A crash and the restart after it.
     Restart,
-}
-
-/// A message's handler, as an index into the program's handlers, and its encoded arguments.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Payload {
-    /// The handler.
-    pub handler: usize,
-    /// The arguments.
-    pub args: Rc<str>,
 }
 
 /// The result of a step. A step that fails has no effect except its log lines.
@@ -82,10 +57,6 @@ impl Outcome {
         }
     }
 }
-
-/// For each process, set of ordered containers and result of the top-level code: the request that reproduces that
-/// result, or why it cannot be stored.
-pub type Boots = IndexMap<(ProcessId, u32, String), Result<String, ProgramError>>;
 
 impl Program {
     /// The state of a process that has taken no step. If it cannot be stored, [`Program::step`] says why.

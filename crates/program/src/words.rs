@@ -24,3 +24,6 @@ pub fn command(id: i64, text: &str) -> String {
 pub fn without_number(text: &str) -> &str {
     text.split('#').next().unwrap_or(text).trim()
 }
+
+/// The most characters of a value in a sentence.
+pub const SHOWN: usize = 120;

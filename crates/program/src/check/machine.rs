@@ -11,8 +11,10 @@ use paxos_sim::base::ProcessId;
 use crate::error::ProgramError;
 use crate::program::Program;
 use crate::property::Property;
+use crate::reply::Payload;
 use crate::reply::Variable;
-use crate::stored::{Input, Payload, State};
+use crate::stored::Input;
+use crate::stored_state::State;
 
 /// The work of so many live steps counts as one more call.
 const SLOW: usize = 4;

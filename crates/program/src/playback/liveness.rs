@@ -1,17 +1,23 @@
 //! Judges a finished run for termination and progress.
 
+use paxos_scenario::history::Run;
 use paxos_sim::base::ProcessId;
 use paxos_sim::simulation::{Fact, LossReason};
 
-use super::Playback;
+use crate::live::command_id;
+use crate::program::Program;
 use crate::property::Property;
-use crate::protocol::Cause;
+use crate::protocol::{Cause, Programmed};
+use crate::words::without_number;
 
 /// The liveness property that a finished run violates. One run cannot prove that progress is impossible, or that timers
 /// will never help, so those are judged only if the scenario expects the violation.
-pub fn violation(playback: &Playback) -> Option<(Property, String)> {
-    let (cluster, program) = (playback.run.cluster(), &playback.program);
-    let (monitor, expected) = (cluster.observer(), playback.file.expect.violation);
+pub fn violation(
+    run: &Run<Programmed>,
+    program: &Program,
+    expected: Option<Property>,
+) -> Option<(Property, String)> {
+    let (cluster, monitor) = (run.cluster(), run.cluster().observer());
     let is_at_rest =
         cluster.count_under_way() == 0 && cluster.processes().all(|(_, it)| it.node.due.is_none());
     let is_expected = expected.is_some_and(Property::is_liveness);
@@ -20,7 +26,7 @@ pub fn violation(playback: &Playback) -> Option<(Property, String)> {
     }
     // The proposals since the last fault, and the processes that have received a message.
     let (mut proposals, mut has_faults, mut receivers) = (Vec::new(), false, Vec::new());
-    for event in playback.run.events().iter() {
+    for event in run.events().iter() {
         match &event.fact {
             Fact::Step { process, step } => match step.cause {
                 Cause::Proposal(value, _) => proposals.push((*process, value)),
@@ -52,12 +58,12 @@ pub fn violation(playback: &Playback) -> Option<(Property, String)> {
             }
         };
         let tries = proposals.iter().rev().take_while(is_retry).count();
-        let (is_stuck, text) = match monitor.commands.get(&crate::protocol::command_id(value)) {
+        let (is_stuck, text) = match monitor.commands.get(&command_id(value)) {
             Some(command) => (
                 command.answered.is_none(),
                 format!(
                     "“{}” has been sent {tries} times, and has no reply.",
-                    crate::words::without_number(&command.text)
+                    without_number(&command.text)
                 ),
             ),
             None => (

@@ -7,11 +7,10 @@ use paxos_sim::base::{ProcessId, Value, shorten};
 use paxos_sim::protocol::{HasKind, Kind};
 use serde_json::json;
 
-use super::{SHOWN, command_id};
+use crate::live::command_id;
 use crate::program::Program;
-use crate::reply::{Response, Sent};
-use crate::stored::Payload;
-use crate::words::command;
+use crate::reply::{Payload, Response, Sent};
+use crate::words::{SHOWN, command};
 
 /// The [`Kind`] that stands for a handler's messages, and whether it is that handler's alone. The simulator counts the
 /// messages on a link by kind.

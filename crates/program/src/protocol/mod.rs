@@ -24,33 +24,23 @@ use paxos_sim::simulation::{Cluster, Setup};
 
 use crate::error::ProgramError;
 use crate::history::Entry;
-use crate::live::Call;
+use crate::live::{Call, command_id};
 use crate::monitor::Monitor;
 use crate::program::Program;
 use crate::property::Property;
 use crate::reply::Effects;
+use crate::words::SHOWN;
 use message::Exchange;
 pub use message::{Message, kind_of, name_message};
-pub use node::{Node, entry_args};
-pub use step::{Cause, Step, command_id};
+pub use node::{Config, Node, entry_args};
+pub use step::{Cause, Step};
 
-/// The most characters of a value in a sentence.
-const SHOWN: usize = 120;
 /// The simulator's timer for the earliest one of a process.
 const EARLIEST: TimerName = TimerName("program");
 
 /// The protocol in which every process runs a program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Programmed;
-
-/// A program with the seed of a run.
-#[derive(Debug, PartialEq, Eq)]
-pub struct Config {
-    program: Rc<Program>,
-    seed: u64,
-    /// The first start of each process, except for clients.
-    starts: Vec<Option<(Entry, Rc<Effects>)>>,
-}
 
 /// Runs the top-level code of a process that is not a client.
 pub fn first_start(

@@ -8,14 +8,22 @@ use paxos_sim::base::{ProcessId, Value};
 use paxos_sim::protocol::multi::{Client, ClientStep, Request};
 use serde_json::json;
 
-use super::message::Exchange;
-use super::step::{Cause, Step, command_id};
-use super::{Config, Message};
+use super::message::{Exchange, Message};
+use super::step::{Cause, Step};
 use crate::error::ProgramError;
 use crate::history::Entry;
-use crate::live::{Call, RETRY, command_args};
+use crate::live::{Call, RETRY, command_args, command_id};
 use crate::program::Program;
 use crate::reply::{Effects, Response, Variable};
+
+/// A program with the seed of a run.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Config {
+    pub(super) program: Rc<Program>,
+    pub(super) seed: u64,
+    /// The first start of each process, except for clients.
+    pub(super) starts: Vec<Option<(Entry, Rc<Effects>)>>,
+}
 
 /// A process.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,13 +7,14 @@ use paxos_sim::base::{ProcessId, Value, shorten, shorten_name};
 use paxos_sim::protocol::multi::ClientStep;
 use serde_json::json;
 
-use super::{Message, SHOWN};
+use super::message::Message;
 use crate::error::ProgramError;
+use crate::live::command_id;
 use crate::monitor::describe_key;
 use crate::program::Program;
 use crate::property::Property;
 use crate::reply::{Effects, Response};
-use crate::words::command;
+use crate::words::{SHOWN, command};
 
 /// Why a step is taken.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,11 +42,6 @@ pub struct Step {
     pub outcome: Rc<Effects>,
     /// Why the program is rejected. The step then has no effect, and playback ends.
     pub error: Option<ProgramError>,
-}
-
-/// The id that a program sees of a command.
-pub fn command_id(value: Value) -> i64 {
-    i64::from(value.0) + 1
 }
 
 impl Step {

@@ -3,8 +3,10 @@
 //! Each run depends only on the seed and on its number, and results are recorded in that order. So any number of
 //! threads can compute them, and the result is the same.
 
+mod activity;
 mod calm;
 mod dice;
+mod limits;
 mod mix;
 mod nemesis;
 mod report;
@@ -15,78 +17,22 @@ mod world;
 
 use std::rc::Rc;
 
-use crate::bounds::{Bounds, Plan};
+use crate::bounds::Bounds;
 use crate::counterexample::Counterexample;
 use crate::engine::Engine;
 use crate::error::ProgramError;
 use crate::file::ProgramFile;
-use crate::program::{Program, Traits};
+use crate::program::Program;
 use crate::property::Property;
-pub use report::{Activity, TestReport};
+pub use activity::Activity;
+pub use limits::Limits;
+pub use report::TestReport;
 use shrink::Shrinker;
 pub use trial::Trial;
 pub use workload::value_of_rank;
 
-/// The steps of all runs together, unless the user sets them.
-pub const STEPS: u64 = 500_000;
 /// The most further steps in which a violation of safety can still displace one of liveness.
 const STEPS_FOR_SAFETY: u64 = 40_000;
-/// The least and the most proposals of a run, its most commands, and its most crashes.
-const PROPOSALS: (u32, u32) = (2, 6);
-const COMMANDS: u32 = 10;
-const CRASHES: u32 = 4;
-
-/// What the runs may do.
-#[derive(Clone)]
-pub struct Limits {
-    pub seed: u64,
-    pub steps: u64,
-    pub properties: Vec<Property>,
-    /// The least and the most proposals or distinct commands of a run.
-    pub proposals: (u32, u32),
-    pub crashes: u32,
-    /// Whether other values than the usual ones are proposed too.
-    varies_values: bool,
-    independent_learners: bool,
-}
-
-impl Limits {
-    /// The limits of a test, which explores more than a check unless the user has set bounds.
-    fn of_test(bounds: &Bounds, plan: &Plan, traits: Traits) -> Self {
-        let mut limits = Self::of_check(bounds, plan, traits);
-        limits.varies_values = true;
-        if bounds.proposals.is_none() && !traits.takes_requests {
-            limits.proposals = PROPOSALS;
-        }
-        if bounds.crashes.is_none() && traits.uses_disk {
-            limits.crashes = CRASHES;
-        }
-        limits
-    }
-
-    /// The limits that keep every run within the bounds of a check.
-    pub fn of_check(bounds: &Bounds, plan: &Plan, traits: Traits) -> Self {
-        let has_no_bounds = |bound: Option<u32>| traits.takes_requests && bound.is_none();
-        let most = if has_no_bounds(bounds.proposals) {
-            COMMANDS
-        } else {
-            plan.proposals[plan.proposals.len() - 1]
-        };
-        Self {
-            seed: bounds.seed.unwrap_or(1),
-            steps: bounds.steps.unwrap_or(STEPS),
-            properties: plan.properties.clone(),
-            proposals: (most, most),
-            crashes: if has_no_bounds(bounds.crashes) && traits.uses_disk {
-                CRASHES
-            } else {
-                plan.crashes
-            },
-            varies_values: false,
-            independent_learners: bounds.independent_learners,
-        }
-    }
-}
 
 /// A test in progress. It does nothing until [`Test::advance`] is called.
 pub struct Test {

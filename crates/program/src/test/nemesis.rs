@@ -8,8 +8,8 @@
 
 use paxos_sim::base::{ProcessId, Roles};
 
-use super::Limits;
 use super::dice::Dice;
+use super::limits::Limits;
 use super::mix::{Mix, News};
 use super::workload::Workload;
 use super::world::{Action, World};

@@ -1,10 +1,10 @@
 //! One random run, which depends only on the seed and on its number.
 
-use super::Limits;
+use super::activity::Activity;
 use super::calm::{Calm, Ending};
 use super::dice::Dice;
+use super::limits::Limits;
 use super::nemesis::disturb;
-use super::report::Activity;
 use super::workload::Workload;
 use super::world::{Labeled, World};
 use crate::counterexample::{Act, Move, Schedule};

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use paxos_sim::base::ProcessId;
 
-use super::Limits;
 use super::dice::Dice;
+use super::limits::Limits;
 use super::world::World;
 use crate::file::VALUES;
 

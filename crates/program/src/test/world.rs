@@ -8,14 +8,14 @@ use std::sync::Arc;
 use paxos_sim::base::{ProcessId, Value};
 use paxos_sim::protocol::multi::Request;
 
-use super::report::Activity;
+use super::activity::Activity;
 use crate::counterexample::{Act, Move, Route};
 use crate::error::ProgramError;
-use crate::live::{Call, RETRY, Slot};
+use crate::live::{Call, RETRY, Slot, command_id};
 use crate::monitor::Monitor;
 use crate::program::Program;
 use crate::property::Property;
-use crate::protocol::{command_id, entry_args};
+use crate::protocol::entry_args;
 
 /// Names a message by the step that has sent it, so that the name outlasts the removal of other steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

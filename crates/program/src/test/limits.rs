@@ -1,0 +1,64 @@
+//! The bounds on a test's runs.
+
+use crate::bounds::{Bounds, Plan};
+use crate::property::Property;
+use crate::reply::Traits;
+
+/// The steps of all runs together, unless the user sets them.
+const STEPS: u64 = 500_000;
+/// The least and the most proposals of a run, its most commands, and its most crashes.
+const PROPOSALS: (u32, u32) = (2, 6);
+const COMMANDS: u32 = 10;
+const CRASHES: u32 = 4;
+
+/// What the runs may do.
+#[derive(Clone)]
+pub struct Limits {
+    pub seed: u64,
+    pub steps: u64,
+    pub properties: Vec<Property>,
+    /// The least and the most proposals or distinct commands of a run.
+    pub proposals: (u32, u32),
+    pub crashes: u32,
+    /// Whether other values than the usual ones are proposed too.
+    pub(super) varies_values: bool,
+    pub(super) independent_learners: bool,
+}
+
+impl Limits {
+    /// The limits of a test, which explores more than a check unless the user has set bounds.
+    pub(super) fn of_test(bounds: &Bounds, plan: &Plan, traits: Traits) -> Self {
+        let mut limits = Self::of_check(bounds, plan, traits);
+        limits.varies_values = true;
+        if bounds.proposals.is_none() && !traits.takes_requests {
+            limits.proposals = PROPOSALS;
+        }
+        if bounds.crashes.is_none() && traits.uses_disk {
+            limits.crashes = CRASHES;
+        }
+        limits
+    }
+
+    /// The limits that keep every run within the bounds of a check.
+    pub fn of_check(bounds: &Bounds, plan: &Plan, traits: Traits) -> Self {
+        let has_no_bounds = |bound: Option<u32>| traits.takes_requests && bound.is_none();
+        let most = if has_no_bounds(bounds.proposals) {
+            COMMANDS
+        } else {
+            plan.proposals[plan.proposals.len() - 1]
+        };
+        Self {
+            seed: bounds.seed.unwrap_or(1),
+            steps: bounds.steps.unwrap_or(STEPS),
+            properties: plan.properties.clone(),
+            proposals: (most, most),
+            crashes: if has_no_bounds(bounds.crashes) && traits.uses_disk {
+                CRASHES
+            } else {
+                plan.crashes
+            },
+            varies_values: false,
+            independent_learners: bounds.independent_learners,
+        }
+    }
+}
