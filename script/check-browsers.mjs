@@ -28,6 +28,7 @@ const ALLOWED = new Set(Object.values({
     frameRate encodeQueueSize resize`,
   'an old feature has the same name': 'colorScheme error grow mediaType pause setStatus',
   'the bindings of QuickJS supply it': 'dispose',
+  'only Node.js runs it': 'createContext',
   'Mediabunny has a field of that name': 'sampleCount',
 }).flatMap(names => names.split(/\s+/)));
 
