@@ -20,8 +20,9 @@ import { Remote } from './remote.js';
 const MEMORY = 512;
 const LARGE = 64;
 
-/** The steps of each stage's random runs. */
+/** The steps of a stage's random runs, and of one whose bounds the last stage's runs mostly cover. */
 const STEPS = 60_000;
+const FEW_STEPS = 12_000;
 
 /** @returns {Bounds[]} */
 export const usualChecks = (/** @type {boolean} */ hasCrash) =>
@@ -41,13 +42,16 @@ export function passes(/** @type {Stage} */ stage) {
  * @param {string} source
  * @param {import('./types.js').Process[]} processes
  * @param {Bounds} bounds
+ * @param {boolean} isTested whether random runs replace the stage's check
  */
-function jobOf(source, processes, { test, proposers, property, ...bounds }) {
+function jobOf(source, processes, { test, proposers, property, ...bounds }, isTested) {
   const idle = proposers ? processes.filter(it => it.roles.includes('proposer')).slice(proposers) : [];
   const text = JSON.stringify(toScenario(source, { processes: processes.filter(it => !idle.includes(it)), script: [] }));
   // Unlike `progress`, `all` suits every program. With three proposals, the shortest counterexample takes too long.
-  const options = { ...bounds, property: property && 'all', steps: STEPS, ...!test && { maxMemory: MEMORY, shortest: Number(bounds.proposals) < 3 } };
-  return { kind: test ? 'test' : 'check', name: 'program', text, options };
+  const isCheck = !test && !isTested, isSmall = Number(bounds.proposals) < 3;
+  const steps = test || (isCheck && !isSmall) ? STEPS : FEW_STEPS;
+  const options = { ...bounds, property: property && 'all', steps, ...isCheck && { maxMemory: MEMORY, shortest: isSmall } };
+  return { kind: isCheck ? 'check' : 'test', name: 'program', text, options };
 }
 
 export class Checker {
@@ -80,8 +84,8 @@ export class Checker {
       [stage.report, stage.progress] = [undefined, {}];
       changed();
       // Once one search could not finish, the later and larger ones cannot either.
-      const test = stage.bounds.test || result.stages.some(it => it.report?.verdict === 'incomplete');
-      stage.report = await this.#remote.call('job', [jobOf(source, cluster, { ...stage.bounds, test })], progress => {
+      const isTested = result.stages.some(it => it.report?.verdict === 'incomplete');
+      stage.report = await this.#remote.call('job', [jobOf(source, cluster, stage.bounds, isTested)], progress => {
         stage.progress = progress;
         changed();
       });
