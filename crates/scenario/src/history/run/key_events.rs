@@ -82,6 +82,34 @@ pub(super) fn sentence<P: Protocol>(names: &Names<P>, fact: &Fact<P>) -> String 
 }
 
 impl<P: Protocol> Run<P> {
+    /// The caption of a recorded event. That of a violation says who did what to cause it.
+    fn caption_of(&self, index: usize, names: &Names<P>) -> String {
+        let events = self.recorded();
+        let Fact::Violated { invariant } = events[index].fact else {
+            return sentence(names, &events[index].fact);
+        };
+        let earlier = (0..index).rev().map(|it| &events[it]);
+        let mut facts = earlier
+            .take_while(|it| it.at == events[index].at)
+            .map(|it| &it.fact);
+        match facts.find(|it| {
+            matches!(
+                it,
+                Fact::Step { .. }
+                    | Fact::Chosen { .. }
+                    | Fact::Crashed { .. }
+                    | Fact::Restarted { .. }
+            )
+        }) {
+            Some(cause) => format!(
+                "{} This violates {}.",
+                sentence(names, cause),
+                invariant.name()
+            ),
+            None => sentence(names, &events[index].fact),
+        }
+    }
+
     /// The ballot of the latest key event that has one.
     #[doc(hidden)]
     pub fn key_ballot(&self) -> Option<Ballot> {
@@ -105,27 +133,35 @@ impl<P: Protocol> Run<P> {
     ) -> Option<String> {
         let events = self.events();
         let start = self.line.events_at(steps);
-        let events = events.range(start.max(events.len().saturating_sub(RECENT))..usize::MAX);
-        // The status line names a violated invariant, so its cause in the same instant makes the better caption.
-        let rank = |event: &&Event<P>| match event.fact {
-            Fact::Violated { invariant } => (invariant == Invariant::Agreement, event.at, false),
-            _ => (false, event.at, true),
+        let mut indices = start.max(events.len().saturating_sub(RECENT))..events.len();
+        let rank = |&index: &usize| {
+            let Event { fact, at, .. } = &events[index];
+            (
+                matches!(
+                    fact,
+                    Fact::Violated {
+                        invariant: Invariant::Agreement
+                    }
+                ),
+                *at,
+            )
         };
-        let key_events = events
-            .iter()
-            .filter(|event| importance(&event.fact).is_some());
-        let key_event = key_events.max_by_key(rank).map(|event| &event.fact);
-        let fact = key_event.or_else(|| events.iter().map(|it| &it.fact).find(|it| is_notable(it)));
-        fact.map(|fact| sentence(names, fact))
+        let key_events = indices
+            .clone()
+            .filter(|&it| importance(&events[it].fact).is_some());
+        let index = key_events
+            .max_by_key(rank)
+            .or_else(|| indices.find(|&it| is_notable(&events[it].fact)));
+        index.map(|it| self.caption_of(it, names))
     }
 
     /// The longest caption that a recorded key event has.
     #[doc(hidden)]
     pub fn longest_caption(&self, names: &Names<P>) -> Option<String> {
-        let events = self.recorded().iter().take(RECENT);
-        let key_events = events.filter(|event| importance(&event.fact).is_some());
+        let events = self.recorded().iter().take(RECENT).enumerate();
+        let key_events = events.filter(|(_, event)| importance(&event.fact).is_some());
         key_events
-            .map(|event| sentence(names, &event.fact))
+            .map(|(index, _)| self.caption_of(index, names))
             .max_by_key(String::len)
     }
 
@@ -140,8 +176,8 @@ impl<P: Protocol> Run<P> {
             let moment = self.line.at_event(index, self.end());
             // One step is one stop.
             match found.last_mut().filter(|(_, at, _)| *at == moment) {
-                Some(last) if last.0 < rank => *last = (rank, moment, event),
-                None if stops.shows(moment) => found.push((rank, moment, event)),
+                Some(last) if last.0 < rank => *last = (rank, moment, index),
+                None if stops.shows(moment) => found.push((rank, moment, index)),
                 _ => {}
             }
             if found.len() > MOST {
@@ -150,8 +186,8 @@ impl<P: Protocol> Run<P> {
                 found.remove(least.map_or(0, |(index, _)| index));
             }
         }
-        for (_, moment, event) in found {
-            let caption = [String::new(), sentence(names, &event.fact)];
+        for (_, moment, index) in found {
+            let caption = [String::new(), self.caption_of(index, names)];
             stops.add(caption, Some(moment), Vec::new());
         }
         stops

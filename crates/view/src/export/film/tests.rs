@@ -355,9 +355,16 @@ fn every_fault_has_a_caption_and_a_violation_has_the_last_one() {
         assert!(all.contains(fault), "{fault}: {all}");
     }
     let all = captions(built_in("amnesia").unwrap());
-    assert!(all.iter().any(|it| it.contains("crashes")), "{all:?}");
+    assert!(
+        all.iter()
+            .any(|it| it.contains("crashes") && it.ends_with("violates promise-never-falls.")),
+        "{all:?}"
+    );
     let last = captions(built_in("why-promise").unwrap()).pop().unwrap();
-    assert!(last.contains("Two different values are chosen"), "{last}");
+    assert!(
+        last.starts_with("Two values are chosen") && last.ends_with("violates agreement."),
+        "{last}"
+    );
 }
 
 #[test]
