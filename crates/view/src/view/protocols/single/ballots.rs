@@ -31,6 +31,8 @@ struct Attempt {
     events: Vec<(ProcessId, usize)>,
     /// The first acceptor that voted in it after promising a higher ballot, and that ballot.
     breach: Option<(ProcessId, Ballot)>,
+    /// The first acceptor whose counted promise left out an earlier vote, and the index of that vote's attempt.
+    omitted: Option<(ProcessId, usize)>,
 }
 
 /// The vote that the table marks.
@@ -94,6 +96,7 @@ impl Ballots {
                 voted_by: ProcessSet::new(),
                 events: Vec::new(),
                 breach: None,
+                omitted: None,
             });
             return Some(());
         }
@@ -105,6 +108,8 @@ impl Ballots {
         let is_higher = |it: &&Attempt| it.ballot > ballot && it.promised_by.contains(process);
         let broken =
             (step.name == "voted").then(|| Some(self.attempts.iter().rfind(is_higher)?.ballot));
+        let omitted = (step.role == "proposer" && reported.is_none())
+            .then(|| self.vote_before_promise(sender, ballot));
         let attempts = self.attempts.iter_mut().rev();
         let mut attempts = attempts.filter(|it| (it.ballot, it.proposer) == (ballot, proposer));
         match step.name {
@@ -127,11 +132,42 @@ impl Ballots {
                 if ballot(reported) > ballot(attempt.highest.map(|(_, vote)| vote)) {
                     attempt.highest = reported.map(|vote| (sender, vote));
                 }
+                attempt.omitted = attempt.omitted.or(omitted.flatten().map(|it| (sender, it)));
                 attempt.proposal = step.value;
             }
             _ => {}
         }
         Some(())
+    }
+
+    /// The latest attempt in which an acceptor voted before it promised a ballot.
+    fn vote_before_promise(&self, acceptor: ProcessId, ballot: Ballot) -> Option<usize> {
+        let events = |it: &Attempt| {
+            Vec::from_iter(
+                it.events
+                    .iter()
+                    .filter(|it| it.0 == acceptor)
+                    .map(|it| it.1),
+            )
+        };
+        let promised = *events(self.attempts.iter().rfind(|it| it.ballot == ballot)?).first()?;
+        self.attempts
+            .iter()
+            .rposition(|it| it.voted_by.contains(acceptor) && events(it).last() < Some(&promised))
+    }
+
+    /// The vote that a promise to an attempt left out, unless the attempt proposes that value anyway.
+    fn omission(&self, attempt: &Attempt, names: &Names) -> Option<Source> {
+        let (acceptor, index) = attempt.omitted?;
+        (attempt.proposal != self.attempts[index].proposal).then(|| Source {
+            acceptor,
+            attempt: index,
+            report: None,
+            reason: format!(
+                "missing from its promise to {}",
+                names.ballot_text(attempt.ballot)
+            ),
+        })
     }
 
     /// The reported vote that an attempt adopted or ignored.
@@ -203,8 +239,14 @@ impl Tabulator<Any> for Ballots {
             all.iter()
                 .position(|it| it.tone(cluster) == Tone::Violation)
         });
-        let explained = rival.or_else(|| all.iter().rposition(|it| it.source().is_some()));
-        let source = explained.and_then(|index| self.source_of(&all[index], &moment.names));
+        let explained = rival.or_else(|| {
+            all.iter()
+                .rposition(|it| it.source().is_some() || it.omitted.is_some())
+        });
+        let source = explained.and_then(|index| {
+            self.omission(&all[index], &moment.names)
+                .or_else(|| self.source_of(&all[index], &moment.names))
+        });
         let source = source.or_else(|| self.breach(&moment.names));
         // The columns that matter stay in view, and the newest ballots take the other places.
         let newest = all.len().checked_sub(1);
@@ -421,6 +463,17 @@ mod tests {
         ] {
             assert_eq!(distinct_end(text, [other].into_iter()).as_deref(), shown);
         }
+    }
+
+    #[test]
+    fn a_forgotten_vote_is_marked() {
+        let table = last("amnesia");
+        assert_eq!(table[5], "missing from its promise to 1.Q");
+        assert_eq!(
+            table.iter().filter(|it| it.contains("Pale Hello!")).count(),
+            1,
+            "{table:?}"
+        );
     }
 
     #[test]
