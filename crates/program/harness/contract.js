@@ -145,5 +145,14 @@ export function virtualClock() {
     toJSON() { return this.toISOString(); }
     toString() { return this.toISOString(); }
   }
+  for (const name of Object.getOwnPropertyNames(NativeDate.prototype).filter(it => /^([gs]etUTC|setTime$)/.test(it))) {
+    for (const alias of [name, name.replace('UTC', '')]) {
+      /** @type {any} */ (VirtualDate.prototype)[alias] = function (/** @type {number[]} */ ...args) {
+        const date = /** @type {any} */ (new NativeDate(this.time)), result = date[name](...args);
+        this.time = date.getTime();
+        return result;
+      };
+    }
+  }
   return { Date: VirtualDate, performance: { now } };
 }

@@ -33,6 +33,7 @@ function privateReader(/** @type {Node} */ node) {
 function hooksFor(node, parent, statementLine) {
   const { line } = node.loc.start, isBody = parent.body === node;
   if (isBody && /^(For|While|DoWhile)/.test(parent.type)) return [around(node, `{__paxos.countIteration(${parent.loc.start.line});`, '}')];
+  if (parent.type === 'TryStatement' && parent.block === node) return [around(node, '{try', 'catch(__paxosError){throw __paxos.noteCatch(__paxosError)}}')];
   if (parent.type === 'ThrowStatement') return [around(node, ` __paxos.noteThrow(${line}, (`, '))')];
   if (parent.type === 'SpreadElement' || (parent.type === 'ForInStatement' && parent.right === node)) return [around(node, ' __paxos.noteIteration((', '))')];
   if (parent.left === node && /^[<>]=?$/.test(parent.operator) && ![node, parent.right].some(isEvidentNumber)) return [around(node, ' __paxos.noteComparison((', '))')];

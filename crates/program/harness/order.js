@@ -50,6 +50,15 @@ function summary(/** @type {Attempt} */ { result: { state, learns, failure }, se
 }
 
 /**
+ * The kinds of sorted container that the top-level code has iterated after a restart, as a bit for each tag.
+ * @param {unknown[]} recovered the containers on the disk
+ * @param {Set<unknown>} iterated
+ * @param {number} ordered the kinds that are not sorted
+ */
+export const iteratedKinds = (recovered, iterated, ordered) =>
+  recovered.filter(it => iterated.has(it) && !Array.isArray(it)).map(tagOf).reduce((bits, tag) => bits | 1 << tag, 0) & ~ordered;
+
+/**
  * The kinds of sorted container whose order matters to a step, as a bit for each tag.
  * @param {Attempt} first the step on sorted state
  * @param {number} ordered the kinds that are not sorted

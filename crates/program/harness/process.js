@@ -6,7 +6,7 @@ import { builtInLayouts, Decoder, Encoder, Unstorable } from './codec.js';
 import { noteComparison, noteIteration } from './meter.js';
 import { noteAwait, watch } from './promises.js';
 import { boundParts, getPrototypeOf, isObject, setPrototypeOf } from './realm.js';
-import { step } from './step.js';
+import { noteCatch, step } from './step.js';
 
 /** @typedef {[name: string, isIn: (object: object) => boolean, read: (object: object) => unknown]} PrivateField */
 
@@ -17,7 +17,7 @@ export const ALL_ORDERED = ~0;
 
 /** What the instrumented program calls. */
 const hooks = {
-  countIteration, noteAwait, noteComparison, noteIteration, noteThrow, watch,
+  countIteration, noteAwait, noteCatch, noteComparison, noteIteration, noteThrow, watch,
   noteClass(/** @type {string} */ name, /** @type {Function} */ declared) {
     const { process } = step;
     process.classes.push([name, declared]);
@@ -67,6 +67,8 @@ export class Process {
     this.sender = null;
     /** @type {any} */
     this.disk = {};
+    /** @type {unknown[]} The containers that it has decoded from its disk. */
+    this.recovered = [];
     this.scope = /** @type {import('./compile.js').Scope} */ (/** @type {unknown} */ (undefined));
   }
 
@@ -76,7 +78,12 @@ export class Process {
    * @param {any} savedDisk the encoded disk, the disk itself in `plain`, or null for an empty one
    */
   boot(contract, savedDisk) {
-    if (savedDisk) this.disk = savedDisk.plain ?? new Decoder((object, name) => this.classless.push([object, name]), []).value(savedDisk);
+    if (savedDisk?.plain) {
+      this.disk = savedDisk.plain;
+    } else if (savedDisk) {
+      const decoder = new Decoder((object, name) => this.classless.push([object, name]), []);
+      [this.disk, this.recovered] = [decoder.value(savedDisk), decoder.seen];
+    }
     step.process = this;
     step.isStarting = true;
     this.scope = this.program.run(hooks, usage, contract, this.disk);

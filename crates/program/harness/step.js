@@ -1,7 +1,7 @@
 // @ts-check
 // The step that is running: whose it is, and what it has done so far. src/reply.rs reads the reply.
 
-import { lineOf, refuseIfExhausted, usage } from './budget.js';
+import { lineOf, needLiveState, refuseIfExhausted, usage } from './budget.js';
 import { stringify } from './realm.js';
 import { show } from './show.js';
 
@@ -48,6 +48,18 @@ export function wellFormed(value) {
   return includes.call(json, '\\ud') ? json.replace(/\\(?:\\|(ud[89a-f]..))/g, (whole, half) => half ? '\ufffd' : whole) : json;
 }
 
+/** Whether an error's text says that the program has tried to change something frozen. */
+const isFrozenError = (/** @type {string} */ text) => /read-only|not extensible|could not delete/.test(text);
+
+/**
+ * Runs for each exception that leaves a `try` block, and returns it. Storing state freezes functions and prototypes.
+ * @param {unknown} error
+ */
+export function noteCatch(error) {
+  if (step.isStored && error instanceof TypeError && isFrozenError(error.message)) needLiveState('it catches the error of changing a function or another frozen object', lineOf(error));
+  return error;
+}
+
 /**
  * Records an exception as the failure of the step, unless it rejects the program.
  * @param {any} error
@@ -57,7 +69,7 @@ export function fail(error) {
   const thrownAt = usage.thrown?.value === error ? usage.thrown?.line : undefined;
   if (!thrownAt || error !== null) refuseIfExhausted(error, step.line);
   let text = error instanceof Error ? `${error.name}: ${error.message}` : `uncaught ${show(error)}`;
-  if (!thrownAt && /read-only|not extensible|could not delete/.test(text)) {
+  if (!thrownAt && isFrozenError(text)) {
     text += '. Constants, frozen objects, built-ins and the arrays of names cannot change: use a variable or a copy';
   }
   step.reply.failure ??= { property: 'exception', text, line: thrownAt ?? lineOf(error) };

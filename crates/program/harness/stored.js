@@ -5,7 +5,7 @@ import { needLiveState, refuse, resetUsage, usage } from './budget.js';
 import { cluster } from './cluster.js';
 import { Decoder, OBJECT } from './codec.js';
 import { Instance } from './instance.js';
-import { orderDependence } from './order.js';
+import { iteratedKinds, orderDependence } from './order.js';
 import { stringify } from './realm.js';
 import { show } from './show.js';
 import { clearReply, fail, step } from './step.js';
@@ -29,13 +29,17 @@ export function storedOperations(program, contracts) {
     step.isStored = true;
     if (program.unstorable) needLiveState(program.unstorable.cause, program.unstorable.line);
     // A rest pattern copies an object in its order without a hook.
-    const instance = new Instance(program, ordered | Number(program.hasObjectRest) << OBJECT);
+    const instance = new Instance(program, ordered | Number(program.hasObjectRest) << OBJECT), iterated = new Set();
+    usage.iterated = iterated;
     try {
       instance.boot(contracts[process], disk);
     } catch (error) {
       fail(error);
     }
     step.isStarting = false;
+    usage.iterated = undefined;
+    const kinds = iteratedKinds(instance.recovered, iterated, instance.format.ordered);
+    if (kinds) step.reply.dependsOnOrder = kinds;
     if (step.reply.failure) return undefined;
     instance.pin();
     return instance;

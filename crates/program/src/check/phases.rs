@@ -18,7 +18,7 @@ use crate::property::Property;
 use crate::test::{Activity, Limits, Test};
 
 /// The steps of the first tests, with up to two proposals and with more.
-const FIRST_STEPS: [u64; 2] = [3_000, 30_000];
+const FIRST_STEPS: [u64; 2] = [1_000, 30_000];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Phase {

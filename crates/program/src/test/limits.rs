@@ -20,8 +20,6 @@ pub struct Limits {
     /// The least and the most proposals or distinct commands of a run.
     pub proposals: (u32, u32),
     pub crashes: u32,
-    /// Whether other values than the usual ones are proposed too.
-    pub(super) varies_values: bool,
     pub(super) independent_learners: bool,
 }
 
@@ -29,7 +27,6 @@ impl Limits {
     /// The limits of a test, which explores more than a check unless the user has set bounds.
     pub(super) fn of_test(bounds: &Bounds, plan: &Plan, traits: Traits) -> Self {
         let mut limits = Self::of_check(bounds, plan, traits);
-        limits.varies_values = true;
         if bounds.proposals.is_none() && !traits.takes_requests {
             limits.proposals = PROPOSALS;
         }
@@ -57,7 +54,6 @@ impl Limits {
             } else {
                 plan.crashes
             },
-            varies_values: false,
             independent_learners: bounds.independent_learners,
         }
     }

@@ -34,7 +34,7 @@ pub struct Workload {
 impl Workload {
     pub fn draw(world: &World, limits: &Limits, dice: &mut Dice) -> Self {
         let traits = world.program.traits;
-        let pool = match limits.varies_values && dice.percent(30) {
+        let pool = match dice.percent(30) {
             true => dice.pick(&OTHER_VALUES),
             false => VALUES,
         };
