@@ -22,8 +22,8 @@ import { bare, toScenario } from './formats.js';
 const FLIGHT = 450;
 
 const scheduleOf = (/** @type {Run} */ { processes, script, seed = 0 }) => JSON.stringify([processes, script.map(bare), seed]);
-/** Earlier releases sorted the items of a Set or a Map, so a note does not rely on their order. */
-const unordered = (text = '') => text.replace(/(Set|Map) \{.*\}/, items => [...items].sort().join(''));
+/** Earlier releases sorted the items of a Set, a Map or an object, so a note does not rely on their order. */
+const unordered = (text = '') => text.replace(/\{.*\}/, items => [...items].sort().join(''));
 const SERVERS = ['A', 'B', 'C'].map(id => ({ id, roles: ['proposer', 'acceptor', 'learner'] }));
 const sleep = (/** @type {number} */ duration) => new Promise(resolve => setTimeout(resolve, duration));
 

@@ -39,7 +39,7 @@ const inOrder = (/** @type {string[]} */ texts) => texts.sort((a, b) => parseFlo
 /**
  * @param {unknown} root
  * @param {boolean} isBrief whether to leave out quotes and the names of classes and fields, for pictures
- * @param {(items: string[]) => string[]} arrange orders the items of a Set or a Map
+ * @param {(items: string[]) => string[]} arrange orders the items of a Set, a Map or an object
  * @returns {string}
  */
 export function show(root, isBrief = false, arrange = items => items) {
@@ -61,7 +61,7 @@ export function show(root, isBrief = false, arrange = items => items) {
     const items = [
       ...value instanceof Set ? arrange([...value].map(write)) : [],
       ...value instanceof Map ? arrange([...value].map(([key, item]) => `${write(key)} => ${write(item)}`)) : [],
-      ...isList ? value.map(write) : names.sort().map(key => label(key) + write(own(value, key))),
+      ...isList ? value.map(write) : arrange(names.map(key => label(key) + write(own(value, key)))),
     ];
     enclosing.pop();
     if (isCommand) {

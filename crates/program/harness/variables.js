@@ -36,7 +36,8 @@ export function listVariables({ program, scope, disk, receivers, privateFields }
       if (field === disk) continue;
       const path = `${name}.${key}`;
       if (findsNested && isRecord(field) && !intrinsics.has(getPrototypeOf(field)) && fieldsOf(field).length) nested.add(path);
-      add(path, field, typeof field === 'function' || constants.has(field) || nested.has(path));
+      // A restart rebuilds the objects on the disk, so they must be listed alike whatever refers to them.
+      add(path, field, value !== disk && (typeof field === 'function' || constants.has(field) || nested.has(path)));
     }
     if (typeof value === 'function') hidden.push([`${name}.prototype`, own(value, 'prototype')], [undefined, boundParts.get(value)?.[1]]);
   };

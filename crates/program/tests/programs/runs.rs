@@ -169,6 +169,18 @@ fn private_fields_are_shown() {
 }
 
 #[test]
+fn keys_are_shown_in_their_order_and_a_restart_shows_no_false_change() {
+    let source = "class Ballot { n = 0 }\nconst ZERO = new Ballot();\ndisk.ballot ??= ZERO;
+        function propose() { disk.seen = {b: 1, a: 2}; }";
+    let script = json!([propose(0), {"at": 1, "do": "crash", "process": "P"}, {"at": 2, "do": "restart", "process": "P"}]);
+    let lines = events(&scenario(source, json!({"script": script}))).join("\n");
+    assert!(
+        lines.contains("disk.seen = {b: 1, a: 2}") && lines.contains("again: no variable changes"),
+        "{lines}"
+    );
+}
+
+#[test]
 fn changes_to_functions_and_prototypes_are_shown() {
     let source =
         "function idle() {}\nfunction busy() {}\nlet mode = idle;\nidle.prototype.list = [];
