@@ -26,8 +26,8 @@ const HEADLINES = {
   progress: 'It can get stuck, although a majority is up.',
 };
 
-function label(/** @type {import('./types.js').Bounds} */ { test, property, proposals = 0, proposers, crashes }) {
-  const what = test ? 'random runs' : property !== 'progress' ? plural(proposals, 'proposal') : proposers === 1 ? 'progress of one proposer' : 'progress';
+function label(/** @type {import('./types.js').Bounds} */ { test, property, proposals = 0, proposers, acceptors, crashes }) {
+  const what = acceptors ? plural(acceptors, 'acceptor') : test ? 'random runs' : property !== 'progress' ? plural(proposals, 'proposal') : proposers === 1 ? 'progress of one proposer' : 'progress';
   return crashes ? `${what} + crash` : what;
 }
 
@@ -139,9 +139,9 @@ export class Verdict {
     const restart = property !== 'progress' && actions.find(action => action.do === 'restart');
     const example = !isExercise && ' The example “Paxos on disk” shows what Paxos must store.';
     const loss = restart ? [` Before that, ${restart.process} restarts`, ...prose(' and keeps only what is on `disk`.'), example] : [];
-    const hasAdded = scenario?.processes?.some(it => it.id === stage.addedLearner);
+    const hasAdded = scenario?.processes?.some(it => it.id === stage.addedLearner), { acceptors } = stage.bounds;
     const added = hasAdded && `${stage.bounds.test ? 'The random runs have' : 'Your learner keeps its first value, so the check'} added a second learner, ${stage.addedLearner}.`;
-    const remarks = [added, ...report.advice.map(sentence)].filter(Boolean).join(' ');
+    const remarks = [acceptors && `This run has ${acceptors} acceptors.`, added, ...report.advice.map(sentence)].filter(Boolean).join(' ');
     return h('p', {}, h('b', {}, down ? 'One learner decides for the others.' : HEADLINES[property]), ` ${cause}`, ...loss, remarks && h('small', {}, ...prose(remarks)));
   }
 
@@ -155,7 +155,7 @@ export class Verdict {
   #passed(exercise, graded, outlook, next) {
     const report = outlook?.report, breaks = report?.verdict === 'violated', why = whyOnlyTested(graded);
     const most = (/** @type {'proposals' | 'crashes'} */ name) => Math.max(...(exercise.checks ?? []).map(it => it[name] ?? 0));
-    const bound = h('small', {}, ...prose(why ?? `A bug that needs more than ${plural(most('proposals'), 'proposal')}, or ${most('crashes') ? 'a second crash' : 'a restart after a crash'}, could pass too.`));
+    const bound = h('small', {}, ...prose(why ?? `A bug that needs more than ${plural(most('proposals'), 'proposal')}, more acceptors, or ${most('crashes') ? 'a second crash' : 'a restart after a crash'}, could pass too.`));
     const answer = breaks ? `Then ${HEADLINES[report.property].replace(/^./, letter => letter.toLowerCase())}` : outlook && passes(outlook) ? 'Your code already survives that.' : '';
     return ['passed',
       h('p', {}, h('b', {}, why ? 'Passed on random tests.' : 'Passed.'), ` ${exercise.passed} `, bound, answer && h('span', { class: 'outlook' }, h('b', {}, `Next: ${exercise.outlook?.question}`), ` ${answer}`)),

@@ -63,6 +63,7 @@ function receiveAccepted(n, value) {
     {"proposals": 2},
     {"proposals": 3},
     {"proposals": 2, "property": "progress"},
+    {"test": true, "crashes": 0, "acceptors": 5},
     {"test": true, "crashes": 0, "independentLearners": true}
   ],
   "passed": "Each acceptor now counts once, and only in the ballot that it answered."

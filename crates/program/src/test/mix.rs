@@ -133,6 +133,10 @@ impl Mix {
             6 => return RETRYING,
             _ => return Self::at_random(dice),
         };
+        // A log needs its steps for changes of leader.
+        if !has_log && dice.percent(25) {
+            mix.duplicate = 30;
+        }
         mix.command[News::Command as usize] = dice.pick(&[0, 0, 40]);
         Self {
             crash: dice.pick(&[0, 0, 0, 40]),

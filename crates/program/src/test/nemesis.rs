@@ -133,7 +133,11 @@ impl Nemesis<'_> {
             };
             let message = self.queue.remove(self.dice.below(reach));
             if self.dice.percent(self.mix.duplicate) {
-                self.urgent.push(Choice::Deliver(message));
+                // The copy arrives at once, or after another message.
+                match self.dice.percent(50) {
+                    true => self.urgent.push(Choice::Deliver(message)),
+                    false => self.queue.insert(self.queue.len().min(1), message),
+                }
             }
             let to = world.messages[message].name.route.1;
             if !is_only_learner(world, to) {

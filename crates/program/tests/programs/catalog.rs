@@ -215,6 +215,17 @@ fn the_random_runs_reject_answers_that_small_bounds_let_pass() {
             "{new}"
         );
     }
+    // Three promises are a majority of five, and A, B, A passes for three.
+    let only_the_latest = solution("duplicates")
+        .replace("promises.add(sender)", "promises.add(promises.last === sender ? promises.size - 1 : promises.size); promises.last = sender");
+    let five = checks_of(&exercise("duplicates"))
+        .iter()
+        .find(|it| it["acceptors"] == 5)
+        .cloned();
+    assert_eq!(
+        violated(&only_the_latest, &[five.unwrap()]),
+        Some("agreement")
+    );
     let lone_learner = "disk.first ??= null;
         function propose(value) { send(learners[0], 'Ask', value); }
         function receiveAsk(value) { send(learners, 'Tell', disk.first ??= value); }
