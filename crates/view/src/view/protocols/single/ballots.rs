@@ -2,7 +2,7 @@
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, phrase, shorten};
 use crate::protocol::{Any, Invariant, StepSummary};
-use crate::simulation::{Cluster, Event, Fact, Names};
+use crate::simulation::{Cluster, Event, Fact, Names, Stored};
 use crate::view::description::{Moment, Tabulator};
 use crate::view::hues::Hues;
 use crate::view::table::{Cell, Column, Mark, Row, Table, Tone};
@@ -31,6 +31,9 @@ struct Attempt {
     events: Vec<(ProcessId, usize)>,
     /// The first acceptor that voted in it after promising a higher ballot, and that ballot.
     breach: Option<(ProcessId, Ballot)>,
+    /// The acceptors that have since lost its promise, and its vote, in a crash.
+    promise_lost_by: ProcessSet,
+    vote_lost_by: ProcessSet,
     /// The first acceptor whose counted promise left out an earlier vote, and the index of that vote's attempt.
     omitted: Option<(ProcessId, usize)>,
 }
@@ -96,6 +99,8 @@ impl Ballots {
                 voted_by: ProcessSet::new(),
                 events: Vec::new(),
                 breach: None,
+                promise_lost_by: ProcessSet::new(),
+                vote_lost_by: ProcessSet::new(),
                 omitted: None,
             });
             return Some(());
@@ -140,6 +145,17 @@ impl Ballots {
         Some(())
     }
 
+    fn record_crash(&mut self, process: ProcessId, Stored { before, after }: &Stored) {
+        for attempt in &mut self.attempts {
+            if before.promised() == Some(attempt.ballot) && after.promised() != before.promised() {
+                attempt.promise_lost_by.insert(process);
+            }
+            if before.vote() == attempt.vote() && after.vote() != before.vote() {
+                attempt.vote_lost_by.insert(process);
+            }
+        }
+    }
+
     /// The latest attempt in which an acceptor voted before it promised a ballot.
     fn vote_before_promise(&self, acceptor: ProcessId, ballot: Ballot) -> Option<usize> {
         let events = |it: &Attempt| {
@@ -159,14 +175,15 @@ impl Ballots {
     /// The vote that a promise to an attempt left out, unless the attempt proposes that value anyway.
     fn omission(&self, attempt: &Attempt, names: &Names) -> Option<Source> {
         let (acceptor, index) = attempt.omitted?;
-        (attempt.proposal != self.attempts[index].proposal).then(|| Source {
+        let (voted, ballot) = (&self.attempts[index], names.ballot_text(attempt.ballot));
+        (attempt.proposal != voted.proposal).then(|| Source {
             acceptor,
             attempt: index,
             report: None,
-            reason: format!(
-                "missing from its promise to {}",
-                names.ballot_text(attempt.ballot)
-            ),
+            reason: match voted.vote_lost_by.contains(acceptor) {
+                true => format!("lost in a crash, not told to {ballot}"),
+                false => format!("missing from its promise to {ballot}"),
+            },
         })
     }
 
@@ -203,11 +220,16 @@ impl Ballots {
     fn breach(&self, names: &Names) -> Option<Source> {
         let attempt = self.attempts.iter().rposition(|it| it.breach.is_some())?;
         let (acceptor, promised) = self.attempts[attempt].breach?;
+        let is_lost = |it: &Attempt| it.ballot == promised && it.promise_lost_by.contains(acceptor);
+        let promised = names.ballot_text(promised);
         Some(Source {
             acceptor,
             attempt,
             report: None,
-            reason: format!("voted after promising {}", names.ballot_text(promised)),
+            reason: match self.attempts.iter().any(is_lost) {
+                true => format!("promise to {promised} lost in a crash"),
+                false => format!("voted after promising {promised}"),
+            },
         })
     }
 }
@@ -217,6 +239,9 @@ impl Tabulator<Any> for Ballots {
         match &event.fact {
             Fact::Delivered(it) => self.delivered = Some((it.from, it.message.reported())),
             Fact::Step { process, step } => _ = self.record_step(*process, &step.summary()),
+            Fact::Crashed {
+                process, stored, ..
+            } => self.record_crash(*process, stored),
             _ => {}
         }
         self.recorded += 1;
@@ -468,7 +493,7 @@ mod tests {
     #[test]
     fn a_forgotten_vote_is_marked() {
         let table = last("amnesia");
-        assert_eq!(table[5], "missing from its promise to 1.Q");
+        assert_eq!(table[5], "lost in a crash, not told to 1.Q");
         assert_eq!(
             table.iter().filter(|it| it.contains("Pale Hello!")).count(),
             1,
