@@ -76,8 +76,15 @@ function checkSyntax(node) {
   }
   if (node.async) return 'an `async` function cannot be stored while it waits';
   if (node.type === 'PrivateIdentifier') return `\`#${node.name}\` is private, so it cannot be stored`;
+  if (node.type === 'TaggedTemplateExpression') return 'the strings of a tagged template cannot be stored';
   if (node.type === 'Property' && node.kind !== 'init') return `an object literal with \`${node.kind}\` cannot be stored`;
   return undefined;
+}
+
+/** Whether a node is a text or a key that names one of the values that the exhaustive search proposes. */
+function namesValue(/** @type {import('./scopes.js').Node} */ { type, value, key, property, computed }) {
+  const text = type === 'Literal' ? value : type === 'TemplateElement' ? value.cooked : !computed && (key ?? property)?.name;
+  return typeof text === 'string' && /(^|[^a-zA-Z])[w-z]+([^a-zA-Z]|$)/.test(text);
 }
 
 /**
@@ -123,9 +130,10 @@ export function compile(source) {
   const tree = parseProgram(source);
   const names = resolve(tree), { bindings, free } = names;
   /** @type {{ cause: string, line: number } | undefined} Why the exhaustive search cannot run the program. */
-  let unstorable;
+  let unstorable, mentionsValues = false;
   const { text, functions, sent, isAsync, hasObjectRest } = instrument(source, tree, names, node => {
     const cause = checkSyntax(node);
+    mentionsValues ||= namesValue(node);
     if (cause) unstorable ??= { cause, line: node.loc.start.line };
   });
   checkNames(names);
@@ -151,7 +159,7 @@ export function compile(source) {
       set: __paxosValues => { ${assignments.join('')} }, setSender: __paxosSender => { sender = __paxosSender; } }; } })`,
   );
   return {
-    run, bindings, variables, functions, sent, entry, unstorable, hasObjectRest,
+    run, bindings, variables, functions, sent, entry, unstorable, hasObjectRest, mentionsValues,
     traits: traitsOf(names, entry),
     isAsync: isAsync || Boolean(find('Promise', 'call', 'queueMicrotask')),
     usesSymbols: Boolean(find('Symbol')),

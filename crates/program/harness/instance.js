@@ -38,8 +38,11 @@ export class Instance extends Process {
     this.nested = new Set();
   }
 
-  /** Finds every object that the top-level code has left behind, and pins those that need it. */
-  pin() {
+  /**
+   * Finds every object that the top-level code has left behind, and pins those that need it.
+   * @param {object} contract whose arrays of names a handler may keep
+   */
+  pin(contract) {
     const { receivers } = this, shared = this.classLayouts();
     /** @type {Map<any, Origin>} */
     const found = new Map();
@@ -53,6 +56,7 @@ export class Instance extends Process {
     const values = this.scope.all();
     this.program.bindings.forEach(({ name, line, isAssigned }, index) => reach(values[index], name, line, !isAssigned));
     reach(this.disk, 'disk', 1, true);
+    for (const [name, value] of Object.entries(contract)) if (Array.isArray(value)) reach(value, name, 1, true);
     receivers.forEach((receiver, index) => reach(receiver, `this${index || ''}`, 1, true));
 
     const isConstant = (/** @type {any} */ object) => object instanceof RegExp || (Object.isFrozen(object) && !(object instanceof Set || object instanceof Map));

@@ -36,7 +36,7 @@ function hooksFor(node, parent, statementLine) {
   if (parent.type === 'TryStatement' && parent.block === node) return [around(node, '{try', 'catch(__paxosError){throw __paxos.noteCatch(__paxosError)}}')];
   if (parent.type === 'ThrowStatement') return [around(node, ` __paxos.noteThrow(${line}, (`, '))')];
   if (parent.type === 'SpreadElement' || (parent.type === 'ForInStatement' && parent.right === node)) return [around(node, ' __paxos.noteIteration((', '))')];
-  if (parent.left === node && /^[<>]=?$/.test(parent.operator) && ![node, parent.right].some(isEvidentNumber)) return [around(node, ' __paxos.noteComparison((', '))')];
+  if (/^[<>]=?$/.test(parent.operator) && ![parent.left, parent.right].some(isEvidentNumber)) return [around(node, ' __paxos.noteComparison((', '))')];
   // The engine in the browser knows a position only at calls, operators and expression statements.
   if (isListed(parent) && /Statement$|^VariableDeclaration$/.test(node.type) && node.type !== 'ExpressionStatement') return [[[node.start, '0;']]];
   if (parent.object === node && node.type === 'Identifier' && line !== statementLine) return [around(node, '(0|0,', ')')];

@@ -1,13 +1,15 @@
 // @ts-check
-// Counts the work of built-in functions, and notes when they reveal the order of a collection or of two values.
+// Counts the work of built-in functions, and notes when they reveal the order of a collection or tell values apart.
+//
+// The exhaustive search proposes the letters w to z. A program that only moves them and tests them for equality behaves
+// alike whichever proposer has which. Anything else that it does with such a letter makes the search try each way.
 
 import { countElements, needLiveState, usage } from './budget.js';
 import { step } from './step.js';
 
 const { keys: ownNames } = Object;
 export const { apply: invoke } = Reflect;
-/** Where a text contains a value that the exhaustive search proposes. */
-const PROPOSED = /(^|[^a-zA-Z])[w-z]([^a-zA-Z]|$)/;
+const { exec } = RegExp.prototype, PROPOSED = /[w-z]/;
 
 /**
  * Runs `before` with the receiver and the arguments of each call of a method.
@@ -49,13 +51,14 @@ export function noteDeepIteration(root) {
 }
 
 /**
- * Runs for an operand of `<` and the like, and returns it.
+ * Runs for an operand of `<` and the like, or of a built-in function that reads a text, and returns it.
  * @param {any} operand
  */
 export function noteComparison(operand) {
-  if (typeof operand === 'number' || !step.isStored) return operand;
+  if (typeof operand === 'number' || !usage.iterated) return operand;
+  // An object converts itself to any text that it likes.
   if (Array.isArray(operand)) operand.forEach(noteComparison);
-  else if (typeof operand === 'string' && PROPOSED.test(operand)) step.reply.comparesValues = true;
+  else if (typeof operand === 'string' ? invoke(exec, PROPOSED, [operand]) : typeof operand === 'object' && operand) step.reply.comparesValues = true;
   return operand;
 }
 
@@ -90,7 +93,12 @@ function meterText() {
   for (const name of ['includes', 'indexOf', 'lastIndexOf', 'split', 'replace', 'replaceAll']) {
     intercept(String.prototype, name, (text, [needle]) => countElements(text.length * (1 + (needle?.length >> 4))));
   }
-  for (const name of ['localeCompare', 'charCodeAt', 'codePointAt']) intercept(String.prototype, name, noteComparison);
+  const noteTexts = (/** @type {unknown} */ receiver, /** @type {unknown[]} */ args) => {
+    if (usage.iterated) noteComparison([receiver, ...args].filter(it => typeof it === 'string' || it instanceof String));
+  };
+  for (const name of Object.getOwnPropertyNames(String.prototype)) if (name !== 'constructor') intercept(String.prototype, name, noteTexts);
+  intercept(RegExp.prototype, 'exec', noteTexts);
+  for (const owner of [globalThis, Number]) intercept(owner, 'parseInt', noteTexts);
 
   const { stringify: write } = JSON, { toString: digits } = BigInt.prototype;
   intercept(JSON, 'parse', (_, [text]) => countElements(text?.length));

@@ -41,7 +41,7 @@ export function storedOperations(program, contracts) {
     const kinds = iteratedKinds(instance.recovered, iterated, instance.format.ordered);
     if (kinds) step.reply.dependsOnOrder = kinds;
     if (step.reply.failure) return undefined;
-    instance.pin();
+    instance.pin(contracts[process]);
     return instance;
   }
 
@@ -104,6 +104,7 @@ export function storedOperations(program, contracts) {
       step.reply = first.result;
       step.sends = first.sends;
       if (kinds) step.reply.dependsOnOrder = kinds;
+      if (program.mentionsValues) step.reply.comparesValues = true;
     },
 
     storedVariables(/** @type {Boot} */ key, /** @type {unknown[]} */ state) {

@@ -99,6 +99,10 @@ impl Check {
     fn end_search(&mut self) -> Result<(), ProgramError> {
         self.confirm()?;
         let is_settled = self.found().is_some_and(|it| !it.is_liveness());
+        if !is_settled && self.search.limit.is_none() && self.search.has_deals_left() {
+            self.search.deal_again();
+            return Ok(());
+        }
         let is_own_limit =
             self.bounds.max_states.is_some() && self.search.limit == Some(Limit::States);
         if is_settled || is_own_limit || self.search.limit.is_none() {

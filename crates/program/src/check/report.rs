@@ -157,7 +157,7 @@ impl Check {
             generated: progress.generated,
             depth,
             within: limit
-                .filter(|_| is_exact && search.unsupported.is_none())
+                .filter(|_| is_exact && search.unsupported.is_none() && !search.has_deals_left())
                 .map(|_| depth.saturating_sub(2)),
             frontier: progress.frontier,
             calls: search.earlier_calls + search.space.machine.calls(),
@@ -198,6 +198,8 @@ impl Check {
             report.advice = search.advice(vacuity);
             return Ok(report);
         };
+        // A random run has other values, so it can break bounds that the search has passed.
+        report.about.covered.retain(|_| is_shortest);
         if !is_shortest && limit.is_none() {
             (report.limit, report.limit_says) =
                 Some(search.describe_limit(Limit::Shortening)).unzip();
@@ -304,7 +306,7 @@ impl Exhaustive {
                 )
             }
         });
-        covered.collect()
+        covered.filter(|_| !self.has_deals_left()).collect()
     }
 
     fn describe_limit(&self, limit: Limit) -> (&'static str, String) {

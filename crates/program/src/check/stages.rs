@@ -99,7 +99,7 @@ pub struct Exhaustive {
     pub(super) stall_proposals: u32,
     /// Why the state cannot be stored, if that is so.
     pub(super) unsupported: Option<ProgramError>,
-    /// Whether a random run has violated safety, so that only a shorter counterexample is wanted.
+    /// Whether a violation is known, so that only a shorter one of safety is wanted.
     pub(super) only_shortens: bool,
     /// The kinds of container whose order the state keeps.
     ordered: u32,
@@ -179,6 +179,7 @@ impl Exhaustive {
             earlier: self.progress(),
             earlier_calls: self.earlier_calls + self.space.machine.calls(),
             only_shortens: self.only_shortens,
+            stall_proposals: self.stall_proposals,
             ..Self::with(
                 program,
                 self.bounds.clone(),
@@ -341,16 +342,26 @@ impl Exhaustive {
         if self.only_shortens {
             self.pending.retain(|it| matches!(it, Stage::Safety(_)));
         }
-        let machine = &self.space.machine;
-        let deals = (1..=machine.proposers.len()).product::<usize>();
         if let Some(stage) = self.pending.pop_front() {
             self.begin(
                 stage,
                 stage != Stage::Termination && self.space.growth.is_none(),
             );
-        } else if machine.compares_values && self.stall.is_none() && self.deal + 1 < deals {
+        } else if self.stall.is_none() && self.has_deals_left() {
             self.restart(self.ordered, self.deal + 1);
         }
+    }
+
+    /// Whether the program tells the values apart, and some way to deal them to the proposers is yet to be searched.
+    pub fn has_deals_left(&self) -> bool {
+        let machine = &self.space.machine;
+        machine.compares_values && self.deal + 1 < (1..=machine.proposers.len()).product()
+    }
+
+    /// After a violation of liveness, looks for one of safety with the values dealt in the other ways.
+    pub fn deal_again(&mut self) {
+        self.only_shortens = true;
+        self.restart(self.ordered, self.deal + 1);
     }
 
     fn begin(&mut self, stage: Stage, is_greedy: bool) {

@@ -28,7 +28,7 @@ pub struct ProgramOptions {
     /// crashes in all, each with its restart (default: 0)
     #[arg(long, value_name = "n", value_parser = Parser::new(small))]
     crashes: Option<u32>,
-    /// steps of all random runs together (default: 500000)
+    /// most steps of all random runs together (default: 500000)
     #[arg(long, value_name = "n", value_parser = number(1_000_000_000_000))]
     steps: Option<u64>,
     /// seed of the random runs (default: 1)
