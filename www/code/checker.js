@@ -24,9 +24,14 @@ const LARGE = 64;
 const STEPS = 60_000;
 const FEW_STEPS = 12_000;
 
-/** @returns {Bounds[]} */
-export const usualChecks = (/** @type {boolean} */ hasCrash) =>
-  /** @type {Bounds[]} */ ([{ proposals: 2 }, { proposals: 3 }, { proposals: 2, property: 'progress' }, { test: true }]).map(it => ({ ...it, crashes: Number(hasCrash) }));
+/**
+ * The random runs of the last stage have crashes in any case if the program uses `disk`.
+ * @returns {Bounds[]}
+ */
+export const usualChecks = (/** @type {boolean} */ hasCrash) => [
+  .../** @type {Bounds[]} */ ([{ proposals: 2 }, { proposals: 3 }, { proposals: 2, property: 'progress' }]).map(it => ({ ...it, crashes: Number(hasCrash) })),
+  { test: true, ...hasCrash && { crashes: 4 } },
+];
 
 /** The report of a stage that was a check. */
 export const checked = (/** @type {Stage | undefined} */ stage) => stage?.report && 'tests' in stage.report ? stage.report : undefined;
