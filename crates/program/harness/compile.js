@@ -76,6 +76,7 @@ function checkSyntax(node) {
   }
   if (node.async) return 'an `async` function cannot be stored while it waits';
   if (node.type === 'PrivateIdentifier') return `\`#${node.name}\` is private, so it cannot be stored`;
+  if ((node.property?.name ?? node.property?.value) === '__proto__') return '`__proto__` is an ordinary key here';
   if (node.type === 'TaggedTemplateExpression') return 'the strings of a tagged template cannot be stored';
   if (node.type === 'Property' && node.kind !== 'init') return `an object literal with \`${node.kind}\` cannot be stored`;
   return undefined;

@@ -3,6 +3,7 @@
 
 import { refuse } from './budget.js';
 import { meterBuiltIns } from './meter.js';
+import { standardizeSorting } from './sorting.js';
 
 export const { create, defineProperty, freeze, getOwnPropertyDescriptor, getPrototypeOf, keys, setPrototypeOf, values: ownValues } = Object;
 export const { ownKeys } = Reflect;
@@ -18,6 +19,7 @@ const KEPT = `Array BigInt Boolean Date Error AggregateError Infinity Iterator J
 /** The names that a program cannot use, grouped with the reason and the alternative. */
 const UNAVAILABLE = [
   ['Temporal', 'there is no calendar. Write `Date.now()`'],
+  ['Intl', 'there are no locales. Compare texts with `<` or `localeCompare`'],
   ['crypto', 'a run must be repeatable. Write `Math.random()`, which follows the seed'],
   ['setImmediate', 'write `setTimeout(callback, 1)`'],
   ['require module exports', 'a program is one file without imports or exports. Declare `propose` and the handlers at the top level'],
@@ -106,6 +108,7 @@ export function lockDown(globals) {
     boundParts.set(bound, [this, ...args]);
     return bound;
   };
+  standardizeSorting();
   meterBuiltIns();
 
   for (const key of ownKeys(realm)) if (!KEPT.includes(String(key))) delete realm[key];

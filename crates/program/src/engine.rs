@@ -18,10 +18,11 @@ pub trait Engine {
 
 /// The script that every engine runs. It evaluates to a function from a string to a string.
 pub fn harness() -> String {
-    const MODULES: [&str; 19] = [
+    const MODULES: [&str; 20] = [
         include_str!("../harness/budget.js"),
         include_str!("../harness/step.js"),
         include_str!("../harness/meter.js"),
+        include_str!("../harness/sorting.js"),
         include_str!("../harness/realm.js"),
         include_str!("../harness/promises.js"),
         include_str!("../harness/scopes.js"),

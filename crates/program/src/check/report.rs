@@ -232,6 +232,10 @@ impl Check {
                 "Progress was not checked (use --property progress).",
             ),
             (
+                search.space.machine.compares_values,
+                "The program reads its values, and only the random runs had others than x, y, z and w.",
+            ),
+            (
                 self.file.has_scenario,
                 "The scenario's script and network were not used.",
             ),
