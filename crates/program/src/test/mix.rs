@@ -2,6 +2,7 @@
 //! Testing*, 2012).
 
 use super::dice::Dice;
+use crate::reply::Traits;
 
 /// What a process has just done, judging only by the kinds of its messages and by its calls of the contract.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -116,8 +117,26 @@ const RETRYING: Mix = Mix {
     ..STRIKE
 };
 
+/// A write stops at a minority in its last phase, and later commands finish with different majorities. A register
+/// without a leader is exposed in that phase, and not on getting a command.
+const UNFINISHED_WRITES: Mix = Mix {
+    length: 120,
+    command: [0; 4],
+    isolate: [0, 60, 0, 70],
+    partial: 90,
+    shun: 50,
+    take_over: 50,
+    idle_command: 70,
+    retry: 0,
+    ..STRIKE
+};
+
 impl Mix {
-    pub fn draw(dice: &mut Dice, has_log: bool) -> Self {
+    pub fn draw(dice: &mut Dice, traits: Traits) -> Self {
+        let has_log = traits.takes_requests;
+        if has_log && !traits.uses_commit && dice.percent(50) {
+            return UNFINISHED_WRITES;
+        }
         let mut mix = match dice.below(6 + usize::from(has_log)) {
             0 | 5 if has_log => STRIKE,
             0 => OVERTAKING,

@@ -64,10 +64,7 @@ pub fn disturb(
     dice: &mut Dice,
     longest: usize,
 ) -> Result<(), ProgramError> {
-    let (mix, count) = (
-        Mix::draw(dice, world.program.traits.takes_requests),
-        world.processes.len(),
-    );
+    let (mix, count) = (Mix::draw(dice, world.program.traits), world.processes.len());
     let length =
         longest.min(mix.length * world.program.having(|roles| roles.acceptor).len().max(3) / 3);
     let mut nemesis = Nemesis {

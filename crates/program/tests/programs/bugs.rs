@@ -68,6 +68,16 @@ fn the_bug_in_paxos_with_await_is_found() {
 }
 
 #[test]
+fn a_read_that_does_not_write_back_is_found() {
+    let write = "await fromMajority(\"Write\"";
+    let source = sample("register.js").replace(write, &format!("if (op === 'set') {write}"));
+    for seed in 1..=3 {
+        let bounds = json!({"seed": seed, "steps": 100_000, "property": "linearizability"});
+        assert_eq!(test(&source, &bounds).unwrap().verdict, "violated");
+    }
+}
+
+#[test]
 fn a_duplicate_is_marked() {
     let source = "let seen = 0; const propose = () => send(me, 'Echo'); const receiveEcho = () => assert(++seen < 2);";
     let report = test(source, &json!({"proposals": 1})).unwrap();

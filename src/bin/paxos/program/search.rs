@@ -81,7 +81,7 @@ pub fn check_target(source: Option<&Path>, target: Option<&Path>) -> Result<(), 
 /// Such as "18 steps".
 pub fn length(steps: usize) -> String {
     match steps {
-        0 => "its initial state".into(),
+        0 => "a run without faults".into(),
         1 => "1 step".into(),
         _ => format!("{steps} steps"),
     }
