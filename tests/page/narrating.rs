@@ -249,6 +249,20 @@ fn an_embed_plays_the_trimmed_run_and_replays_it() {
 }
 
 #[test]
+fn an_embed_of_a_shared_run_starts_over_with_the_commands_of_its_author() {
+    let (author, mut reader) = (own_run(), User::open("embed"));
+    reader.act(Action::Open(OpenAction::Link(author.run().to_link())));
+    assert_eq!(reader.run().cursor(), author.run().cursor());
+    assert!(!reader.page.is_changed_by_reader(&reader.run()));
+    reader.crash("A");
+    assert!(reader.page.is_changed_by_reader(&reader.run()));
+    reader.act(Action::Time(TimeAction::Restart));
+    assert!(!reader.page.is_changed_by_reader(&reader.run()));
+    assert_eq!(reader.run().cursor().steps, 0);
+    assert!(reader.run().commands().eq(author.run().commands()));
+}
+
+#[test]
 fn a_live_cluster_is_too_long_for_a_figure_until_it_is_trimmed() {
     let mut user = User::open("scenario=live-cluster");
     seek(&mut user, 30_000);

@@ -276,6 +276,10 @@ impl Page {
 
     /// The same scenario anew, with the processes that have joined. The sandbox also keeps the user's proposals.
     pub(super) fn restart(&mut self) {
+        if let Some(authored) = &self.authored {
+            *self.session.borrow_mut().run_mut() = (**authored).clone();
+            return self.go_to_start();
+        }
         // The notes are about this very run, so it is rewound. An embed has the author's commands in its scenario.
         let narration = self.narration();
         let is_told = self.teaching.presents || narration != Some(Default::default());

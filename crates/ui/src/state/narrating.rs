@@ -179,14 +179,25 @@ impl Page {
         self.seek_with(|run| run.play_to(run.stops().start.unwrap_or_default()));
     }
 
+    /// Whether the reader of an embed has done anything beyond what its author did.
+    pub fn is_changed_by_reader(&self, run: &Run) -> bool {
+        let extent = |run: &Run| (run.branches().len(), run.commands().count());
+        run.is_touched() && self.authored.as_deref().map(extent) != Some(extent(run))
+    }
+
     /// Prepares the run that an embed has just opened.
     pub(super) fn narrate_embed(&mut self) {
         let scenario = self.scenario();
         let is_live = scenario.setup.workload.is_some() && scenario.commands().next().is_none();
+        self.authored = None;
         if self.embed.is_none() || !self.is_narrated() {
             if self.embed == Some(Controls::Minimal) && !is_live {
                 self.narrate_itself();
             }
+            let session = self.session.borrow();
+            let is_kept = self.embed.is_some_and(|it| it != Controls::Full);
+            self.authored =
+                (is_kept && session.run().is_touched()).then(|| session.run().clone().into());
             return;
         }
         // The author's commands become part of the scenario, so that Replay repeats them.

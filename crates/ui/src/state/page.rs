@@ -45,6 +45,8 @@ pub struct Page {
     pub goal: Option<Rc<StartedGoal>>,
     /// If the page is part of another one, how much of it is shown.
     pub embed: Option<Controls>,
+    /// The run that an embed has opened, if it has commands of its author.
+    pub authored: Option<Rc<Run>>,
     /// Why an embedded page has nothing to show; empty while it waits for a scenario.
     pub unavailable: Option<Rc<str>>,
     /// How time passes.
@@ -158,6 +160,7 @@ impl Page {
             imports: Imports::default(),
             feedback: Feedback::default(),
             embed: wanted.embed,
+            authored: None,
             unavailable: None,
         };
         if wanted.embed.is_some() {

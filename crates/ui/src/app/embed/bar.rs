@@ -30,10 +30,10 @@ pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, told: boo
             { next }
             { reading_ring(page, run) }
             { scrubber(page, dispatch, painter) }
-            if told && count > 1 && !run.is_touched() {
-                { progress(page.place_in_story(run), count) }
-            } else if run.is_touched() {
+            if page.is_changed_by_reader(run) {
                 { button(dispatch, Action::Time(TimeAction::Restart), None, "Start over".into(), None) }
+            } else if told && count > 1 {
+                { progress(page.place_in_story(run), count) }
             }
             { open(Some(page)) }
         </div>
