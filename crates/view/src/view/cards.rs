@@ -52,6 +52,8 @@ const MARGIN: f64 = 6.0;
 /// The stage on which cards have their natural size, and how much larger they get.
 const NATURAL: (f64, f64) = (1040.0, 470.0);
 const LARGEST: f64 = 1.6;
+/// Five acceptors have cards of this size in a blog's column on a phone.
+const SMALLEST: f64 = 0.88;
 /// What messages need between two nodes that talk.
 const LANE: (f64, f64) = (170.0, 56.0);
 /// The shares of that lane to try for, before giving up on it.
@@ -219,7 +221,7 @@ pub(super) fn on_canvas(size: (f64, f64), nodes: &[(Roles, Point)]) -> (Option<C
     )
 }
 
-/// How much cards are enlarged. They never shrink: where there is less room, they take a smaller form.
+/// How much cards are enlarged. Where there is less room, they take a smaller form.
 fn scale((width, height): (f64, f64), natural: (f64, f64)) -> f64 {
     let scale = match is_upright((width, height)) {
         true => (width / 620.0).min(height / 700.0),
@@ -246,15 +248,17 @@ fn roomiest(
         (Form::Flat, 1.0),
         (Form::Tall, 1.0),
     ];
-    LANE_SHARES.into_iter().find_map(|lane| {
-        forms.into_iter().find_map(|(form, scale)| {
-            let cards = Cards { form, scale };
-            let edge = edge_of(cards)?;
-            // Tall cards cut values short, which a wider lane does not justify.
-            let is_suitable = form != Form::Tall || is_upright(size) || lane == 0.0;
-            (is_suitable && fits(cards, edge, size, nodes, lane)).then_some((cards, edge))
-        })
-    })
+    let fitting = |lane: f64, (form, scale): (Form, f64)| {
+        let cards = Cards { form, scale };
+        let edge = edge_of(cards)?;
+        // Tall cards cut values short, which a wider lane does not justify.
+        let is_suitable = form != Form::Tall || is_upright(size) || lane == 0.0;
+        (is_suitable && fits(cards, edge, size, nodes, lane)).then_some((cards, edge))
+    };
+    let full_size = LANE_SHARES
+        .into_iter()
+        .find_map(|lane| forms.into_iter().find_map(|form| fitting(lane, form)));
+    full_size.or_else(|| fitting(0.0, (Form::Tall, SMALLEST)).filter(|_| size.0 < NARROW_CANVAS))
 }
 
 /// How much room at each edge keeps all nodes inside.

@@ -146,9 +146,12 @@ impl<P: Protocol> Run<P> {
                 *at,
             )
         };
-        let key_events = indices
-            .clone()
-            .filter(|&it| importance(&events[it].fact).is_some());
+        // Once two values are chosen, a lost message explains nothing.
+        let is_split = self.cluster().failure(Invariant::Agreement).is_some();
+        let is_key = |fact: &Fact<P>| {
+            importance(fact).is_some() && !(is_split && matches!(fact, Fact::Lost { .. }))
+        };
+        let key_events = indices.clone().filter(|&it| is_key(&events[it].fact));
         let index = key_events
             .max_by_key(rank)
             .or_else(|| indices.find(|&it| is_notable(&events[it].fact)));

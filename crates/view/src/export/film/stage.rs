@@ -213,7 +213,10 @@ impl<'a, P: Described> Stage<'a, P> {
                 }
                 (None, layer) => grouped(layer.class()),
             };
-            parts.push((part, drawn.clone()));
+            parts.push(match scene.is_split && item.layer == Layer::Processes {
+                true => (part, format!(r#"<g class="split">{drawn}</g>"#)),
+                false => (part, drawn.clone()),
+            });
             self.written.insert(part, (item.drawing.clone(), drawn));
         }
         for timer in &scene.timers {

@@ -41,7 +41,7 @@ pub const STYLE: &str = concat!(table!(light), "\
 .timeout,circle.grant,.lease{fill:none;stroke:#8d8f95;stroke-width:3}circle.grant{stroke:#1b6e4b}.lease{stroke:#fff}
 .links,.wall,.ghost-of,.threads path{fill:none}.whole{stroke:#dedcd2;stroke-width:1.5}.severed{stroke:#a4262c;stroke-dasharray:3 7}
 .bars,.ghost-of{stroke:#a4262c;stroke-width:3;stroke-linecap:round}.wall{stroke:#b3a68c}.stones{stroke:#e4dbc8;stroke-dasharray:22 2}
-.quorum path{paint-order:stroke;stroke-width:4}.forming{fill:#f0eee7;stroke:currentColor;stroke-dasharray:3 4}.rival,.down-label rect{fill:#fdeceb;stroke:#a4262c;stroke-dasharray:none}
+.quorum path{paint-order:stroke;stroke-width:4}.forming{fill:#f0eee7;stroke:currentColor;stroke-dasharray:3 4}.rival,.split .learned .lone,.down-label rect{fill:#fdeceb;stroke:#a4262c;stroke-dasharray:none}
 .chosen,.threads rect{fill:#fff3cf;stroke:#d9a520;stroke-width:2;stroke-dasharray:none}.tag .plate{stroke:currentColor}.tag text{font-size:12px}
 .line{stroke:#d9a520;stroke-width:3}.end{fill:#d9a520}
 .body{fill:#fff;stroke:currentColor;stroke-width:2}.heading,.filled .body,.heartbeat .body{fill:currentColor}.filled .body{stroke-dasharray:none}
@@ -58,6 +58,6 @@ pub const DARK: &str = concat!(table!(dark), "\
 .learned .lone,.learned .outline.ring{fill:#14301f;stroke:#6fd0a3}circle.grant{stroke:#6fd0a3}.lease,.inlay{stroke:#262c37}.mark{stroke:#f0c04a}
 .process.down .outline,.process.down .ring{fill:#090b0e}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#a2aab8}
 .severed,.bars,.ghost-of{stroke:#ff9a94}.wall{stroke:#626a7a}.stones{stroke:#363c48}.chosen,.threads rect{fill:#3a2e10}
-.forming{fill:#20252e}.rival,.down-label rect{fill:#3c1b1b;stroke:#ff9a94}.down-label text{fill:#ff9a94}
+.forming{fill:#20252e}.rival,.split .learned .lone,.down-label rect{fill:#3c1b1b;stroke:#ff9a94}.down-label text{fill:#ff9a94}
 .caption{stroke:#14171d}.pointer{stroke:#6db3f2}.time{fill:#2a2f39}.past{fill:#f0c04a}
 ");

@@ -5,9 +5,11 @@ use roxmltree::{Document, Node};
 use crate::export::figure::LAYOUTS;
 use crate::export::markup::markup;
 use crate::history::Run;
+use crate::protocol::Invariant;
 use crate::scenario::{COURSE, Played, Scenario, built_in};
-use crate::simulation::Millis;
+use crate::simulation::{Command, Fact, Millis, Names, Selector};
 use crate::view::area::Area;
+use crate::view::arrange::arranged;
 use crate::view::description::Moment;
 use crate::view::element::class_if;
 use crate::view::flights::Flight;
@@ -326,7 +328,7 @@ fn a_violation_ends_in_red_and_in_words() {
         assert!(
             last.contains("class=\"note status bad\"") && last.contains("✗ Two values are chosen")
         );
-        assert!(last.contains("✗ also chosen"));
+        assert!(last.contains("✗ also chosen") && last.contains("class=\"split\""));
         for once in [
             "rival\"",
             ">highest reported to 1.Q, ignored<",
@@ -365,6 +367,51 @@ fn every_fault_has_a_caption_and_a_violation_has_the_last_one() {
         last.starts_with("Two values are chosen") && last.ends_with("violates agreement."),
         "{last}"
     );
+}
+
+#[test]
+fn a_lost_message_has_no_caption_after_a_violation() {
+    let played = Played::of(built_in("why-promise").unwrap()).unwrap();
+    let mut run = Script::of("html", &played, usize::MAX).unwrap().run;
+    while run.cluster().failure(Invariant::Agreement).is_some() {
+        run.step_back();
+    }
+    run.step();
+    let (steps, lost) = (
+        run.cursor().steps,
+        run.cluster().in_flight().next().unwrap().id,
+    );
+    run.apply(Command::Drop {
+        message: Selector::Id(lost),
+    });
+    assert!(matches!(
+        run.events().iter().last().unwrap().fact,
+        Fact::Lost { .. }
+    ));
+    let names = Names::new(&run.scenario().setup, run.cluster());
+    assert_eq!(run.caption_since(steps, &names, &|_| false), None);
+}
+
+#[test]
+fn five_cards_on_a_phone_tell_values_apart_that_begin_alike() {
+    let mut scenario = seeded(5, 1);
+    for width in [326.0, 341.0, 356.0, 388.0] {
+        let frame =
+            Frame::new(width, 1.04 * width).of(&scenario.setup.processes, &arranged(&scenario));
+        assert!(frame.cards().is_some(), "{width}");
+    }
+    for (_, command) in &mut scenario.script {
+        if let Command::Propose { process, value } = command {
+            *value = format!("leader=node-{}", process.0).into();
+        }
+    }
+    for shot in shots(scenario) {
+        let texts = texts(&frame(&shot, shot.duration));
+        assert!(
+            texts.iter().all(|(text, _)| !text.ends_with("leader…")),
+            "{texts:?}"
+        );
+    }
 }
 
 #[test]

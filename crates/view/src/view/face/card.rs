@@ -378,9 +378,13 @@ impl Writer {
             .unwrap_or_else(|| phrase![Token::Value(self.fitting(&shortest.to_string(), room))])
     }
 
-    /// As much of a text as has room.
+    /// As much of a text as has room. One that is cut in its middle keeps its end, which tells it from others.
     fn fitting(&self, text: &str, room: f64) -> String {
-        fitting(text, self.letters, room)
+        let end = text.split_once('…').map_or("", |(_, end)| end);
+        let ends = end.char_indices().map(|(at, _)| format!("…{}", &end[at..]));
+        let mut texts = [text.to_owned()].into_iter().chain(ends);
+        let found = texts.find(|it| bold_width(it, self.letters) <= room);
+        found.unwrap_or_else(|| fitting(text, self.letters, room))
     }
 
     /// As much of a name as has room.
