@@ -412,7 +412,7 @@ const PROMISES: &[(&str, &[&str])] = &[
     (
         "so-29880949",
         &[
-            "C votes for “b” in ballot 1.P2: it has made no promise",
+            "C votes for “b” in ballot 1.P2: it has no promise",
             "C refuses to vote in ballot 1.P1: it has promised 1.P2",
             "so it must send Accept(1.P3, b) instead of “c”",
         ],
@@ -421,7 +421,7 @@ const PROMISES: &[(&str, &[&str])] = &[
         "so-29880949-broken",
         &[
             "C votes for “b” in ballot 1.P2",
-            "C votes for “a” in ballot 1.P1: it has made no promise",
+            "C votes for “a” in ballot 1.P1: it has no promise",
             "Two values are chosen! “b” earlier, and now “a”:",
         ],
     ),

@@ -214,6 +214,11 @@ impl Record {
         let ballot = message.ballot();
         let (mutations, held) = (self.mutations, self.held[&process]);
         let of = |ballot: Ballot| names.ballot_text(ballot);
+        let has = if mutations.amnesia().promise {
+            "remembers"
+        } else {
+            "has"
+        };
         match message {
             Message::Prepare { .. } => {
                 let again = match held.promised {
@@ -241,7 +246,7 @@ impl Record {
                     return Some(("prepare-refused", said));
                 }
                 let reason = match held.promised {
-                    None => ": it has no earlier promise".into(),
+                    None => format!(": it {has} no earlier promise"),
                     Some(lower) => format!(": higher than {}", of(lower)),
                 };
                 let report = self.report(held, names);
@@ -276,8 +281,8 @@ impl Record {
                     return Some(("voted-again", said));
                 }
                 let reason = match held.promised {
-                    None => ": it has made no promise".into(),
-                    Some(same) if same == ballot => ": it has promised no higher ballot".into(),
+                    None => format!(": it {has} no promise"),
+                    Some(same) if same == ballot => format!(": it {has} no higher promise"),
                     Some(lower) if lower < ballot => {
                         format!(": higher than {}, its last promise", of(lower))
                     }

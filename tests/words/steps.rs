@@ -241,11 +241,11 @@ fn acceptors() {
         ),
         (
             voted(None),
-            "A votes for “Hello” in ballot 2.P: it has made no promise",
+            "A votes for “Hello” in ballot 2.P: it has no promise",
         ),
         (
             voted(Some(n(2))),
-            "A votes for “Hello” in ballot 2.P: it has promised no higher ballot",
+            "A votes for “Hello” in ballot 2.P: it has no higher promise",
         ),
         (
             voted(Some(n(1))),

@@ -304,7 +304,7 @@ impl Words<'_> {
             } => {
                 let promises = phrase![me, " promises ", self.names.ballot(*ballot)];
                 let reason = match before {
-                    None => phrase![": it has no earlier promise"],
+                    None => self.holds_no("earlier promise"),
                     Some(before) => phrase![": higher than ", self.names.ballot(*before)],
                 };
                 promises.and(reason).and(self.report(*report))
@@ -393,14 +393,22 @@ impl Words<'_> {
         }
     }
 
+    /// A reason from an acceptor's state, which after amnesia may differ from what it has done.
+    fn holds_no(&self, promise: &'static str) -> Phrase {
+        match self.config.mutations.amnesia().promise {
+            true => phrase![": it remembers no ", promise],
+            false => phrase![": it has no ", promise],
+        }
+    }
+
     /// Why an acceptor that had promised this `before` votes in a ballot.
     fn why_it_may_vote(&self, ballot: Ballot, before: Option<Ballot>) -> Phrase {
         let Some(before) = before else {
-            return phrase![": it has made no promise"];
+            return self.holds_no("promise");
         };
         let promised = self.names.ballot(before);
         match before.cmp(&ballot) {
-            Ordering::Equal => phrase![": it has promised no higher ballot"],
+            Ordering::Equal => self.holds_no("higher promise"),
             Ordering::Less => phrase![": higher than ", promised, ", its last promise"],
             Ordering::Greater => phrase![" although it has promised ", promised, " (broken rule)"],
         }
