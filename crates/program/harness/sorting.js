@@ -1,5 +1,5 @@
 // @ts-check
-// Gives `sort` and `localeCompare` the results of Node.js and Chrome, where the standard leaves them to the engine.
+// Gives `sort` and `localeCompare` the results of Node.js 20, where the standard leaves them to the engine.
 
 import { refuse } from './budget.js';
 
@@ -10,21 +10,39 @@ const PUNCTUATION = '\t\n\v\f\r _-,;:!?.\'"()[]{}@*/\\&#%`^+<=>|~$';
 /** Numbers with up to so many digits compare by their value. */
 const DIGITS = 40;
 
+/** V8 sorts a shorter array by binary insertion, after the run of ordered items at its start. */
+const MERGED = 64;
+
 /**
- * V8 moves an item ahead of an earlier one only if comparing the two, in that order, gives a negative number. QuickJS
- * asks the opposite question, so it would hide the bug in a comparator that returns a boolean.
+ * Makes the comparisons that V8 makes. QuickJS makes others, which can hide the bug in a comparator that returns a
+ * boolean or `NaN`.
  * @param {unknown[]} array
  * @param {(a: unknown, b: unknown) => number} order
  */
 function sortLikeV8(array, order) {
   // This moves `undefined` and holes to the end.
   if (hasItem.call(array, undefined)) nativeSort.call(array, () => 0);
-  const items = /** @type {unknown[]} */ ([]), places = /** @type {number[]} */ ([]);
-  for (let index = 0; array[index] !== undefined; index++) [items[index], places[index]] = [array[index], index];
-  nativeSort.call(places, (/** @type {number} */ a, /** @type {number} */ b) => a < b ? (order(items[b], items[a]) < 0 ? 1 : -1) : (order(items[a], items[b]) < 0 ? -1 : 1));
-  for (let index = 0; index < places.length; index++) array[index] = items[places[index]];
+  let [run, count] = [2, 0];
+  while (array[count] !== undefined) count++;
+  if (count < 2) return array;
+  const isDescending = order(array[1], array[0]) < 0;
+  while (run < count && order(array[run], array[run - 1]) < 0 === isDescending) run++;
+  for (let low = 0, high = run - 1; isDescending && low < high; low++, high--) [array[low], array[high]] = [array[high], array[low]];
+  for (; run < count; run++) {
+    const item = array[run];
+    let low = 0;
+    for (let high = run; low < high;) {
+      const middle = (low + high) >> 1;
+      if (order(item, array[middle]) < 0) high = middle;
+      else low = middle + 1;
+    }
+    for (let index = run; index > low; index--) array[index] = array[index - 1];
+    array[low] = item;
+  }
   return array;
 }
+
+const isShortSort = (/** @type {unknown} */ array, /** @type {unknown} */ order) => typeof order === 'function' && Array.isArray(array) && array.length < MERGED;
 
 /** A text whose code units are in the order of collation: by its letters, and then with lowercase first. */
 function collationKey(/** @type {string} */ text, /** @type {boolean} */ isNumeric) {
@@ -36,10 +54,10 @@ function collationKey(/** @type {string} */ text, /** @type {boolean} */ isNumer
 export function standardizeSorting() {
   const [arrays, texts] = /** @type {any[]} */ ([Array.prototype, String.prototype]);
   arrays.sort = function (/** @type {any} */ order) {
-    return typeof order === 'function' && Array.isArray(this) ? sortLikeV8(this, order) : nativeSort.call(this, order);
+    return isShortSort(this, order) ? sortLikeV8(this, order) : nativeSort.call(this, order);
   };
   arrays.toSorted = function (/** @type {any} */ order) {
-    return typeof order === 'function' && Array.isArray(this) ? sortLikeV8([...this], order) : nativeToSorted.call(this, order);
+    return isShortSort(this, order) ? sortLikeV8([...this], order) : nativeToSorted.call(this, order);
   };
   texts.localeCompare = function (/** @type {unknown} */ other, /** @type {unknown} */ _locales, { numeric = false, ...options } = {}) {
     for (const name in options) refuse(`\`localeCompare\` has only the option \`numeric\`. Remove \`${name}\``);
