@@ -181,7 +181,7 @@ fn words(report: &TestReport) -> String {
     let _ = match (report.steps, &report.vacuous) {
         (Some(steps), _) => writeln!(
             text,
-            "violated: {}, in {}\nfound after {}",
+            "violated: {}, {}\nfound after {}",
             report.property,
             length(steps),
             report.says

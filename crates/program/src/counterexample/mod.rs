@@ -2,6 +2,7 @@
 
 mod script;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use paxos_sim::base::ProcessId;
@@ -95,18 +96,19 @@ impl Schedule {
         let Some(violation) = violations.find(|it| it.invariant == self.property) else {
             return Ok(None);
         };
-        let mut is_duplicate = false;
+        let (mut is_duplicate, mut commands) = (false, BTreeSet::new());
         let mut steps = playback
             .run
             .events()
             .iter()
             .filter_map(|event| match &event.fact {
-                Fact::Step { process, step } => Some(trace_step(
-                    program,
-                    *process,
-                    step,
-                    std::mem::take(&mut is_duplicate),
-                )),
+                Fact::Step { process, step } => {
+                    let is_repeated = match step.cause {
+                        Cause::Proposal(command, _) => !commands.insert(command),
+                        _ => std::mem::take(&mut is_duplicate),
+                    };
+                    Some(trace_step(program, *process, step, is_repeated))
+                }
                 Fact::Delivered(envelope) => {
                     is_duplicate = envelope.copy;
                     None
@@ -138,12 +140,12 @@ pub fn stall_words(program: &Program, down: &[ProcessId]) -> String {
     format!("Next, any messages in flight are lost{crashes}.")
 }
 
-fn trace_step(program: &Program, process: ProcessId, step: &Step, duplicate: bool) -> TraceStep {
+fn trace_step(program: &Program, process: ProcessId, step: &Step, is_repeated: bool) -> TraceStep {
     let (action, from, does) = match step.cause {
         Cause::Delivery(from, _) => {
             let (from, again) = (
                 program.name(from),
-                if duplicate { " (a duplicate)" } else { "" },
+                if is_repeated { " (a duplicate)" } else { "" },
             );
             (
                 "Deliver",
@@ -153,7 +155,10 @@ fn trace_step(program: &Program, process: ProcessId, step: &Step, duplicate: boo
         }
         Cause::Restart => ("Crash", None, "crashes and restarts".into()),
         Cause::Timer => ("Timer", None, step.action(program)),
-        _ if program.traits.takes_requests => ("Request", None, step.action(program)),
+        _ if program.traits.takes_requests => {
+            let again = if is_repeated { " (a retry)" } else { "" };
+            ("Request", None, step.action(program) + again)
+        }
         _ => ("Propose", None, step.action(program)),
     };
     let broadcasts = step.messages.chunk_by(|(_, one), (_, other)| one == other);
@@ -182,7 +187,7 @@ fn trace_step(program: &Program, process: ProcessId, step: &Step, duplicate: boo
         from,
         handler,
         line,
-        duplicate,
+        duplicate: is_repeated && action == "Deliver",
         says: format!(
             "{} {does}{}{effects}",
             program.name(process),

@@ -3,7 +3,7 @@
 use serde::Deserialize;
 use serde_json::json;
 
-use super::{sample, test};
+use super::{check, sample, test};
 
 #[derive(Deserialize)]
 struct Bug {
@@ -75,6 +75,28 @@ fn a_read_that_does_not_write_back_is_found() {
         let bounds = json!({"seed": seed, "steps": 100_000, "property": "linearizability"});
         assert_eq!(test(&source, &bounds).unwrap().verdict, "violated");
     }
+}
+
+#[test]
+fn a_retried_command_is_marked() {
+    let source = "const seen = new Set(); const request = ({ id }) => assert(seen.size < seen.add(id).size);";
+    let trace = test(source, &json!({})).unwrap().trace;
+    let marks = Vec::from_iter(trace.iter().map(|it| it.says.contains("(a retry)")));
+    assert_eq!(marks, [false, true]);
+}
+
+#[test]
+fn a_pass_says_which_values_were_searched_if_the_program_reads_them() {
+    let mentions_values = |condition: &str| {
+        let source = format!("const propose = value => assert({condition});");
+        let report = check(&source, &json!({"proposals": 1, "steps": 100})).unwrap();
+        report
+            .about
+            .says
+            .iter()
+            .any(|it| it.contains("x, y, z and w"))
+    };
+    assert!(mentions_values("value.trim()") && !mentions_values("value"));
 }
 
 #[test]

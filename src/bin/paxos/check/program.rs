@@ -97,11 +97,11 @@ fn words(report: &Report) -> String {
     ) {
         (Some(steps), None, _) => writeln!(
             text,
-            "violated: {property}, in {steps} (the shortest counterexample with {proposals})"
+            "violated: {property}, {steps} (the shortest counterexample with {proposals})"
         ),
         (Some(steps), Some(why), _) => writeln!(
             text,
-            "violated: {property}, in {steps} (there may be a shorter counterexample: {why})"
+            "violated: {property}, {steps} (there may be a shorter counterexample: {why})"
         ),
         (None, Some(why), _) if report.limit == Some("unsupported") => {
             writeln!(text, "incomplete: {why}")

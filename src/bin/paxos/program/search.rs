@@ -78,12 +78,12 @@ pub fn check_target(source: Option<&Path>, target: Option<&Path>) -> Result<(), 
     }
 }
 
-/// Such as "18 steps".
+/// Such as "in 18 steps".
 pub fn length(steps: usize) -> String {
     match steps {
-        0 => "a run without faults".into(),
-        1 => "1 step".into(),
-        _ => format!("{steps} steps"),
+        0 => "from the start".into(),
+        1 => "in 1 step".into(),
+        _ => format!("in {steps} steps"),
     }
 }
 
