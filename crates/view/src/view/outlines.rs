@@ -340,7 +340,7 @@ fn words(names: &Names, quorum: &PartialQuorum) -> String {
     };
     match quorum.missing() {
         0 => format!("{ballot}: quorum of {many}"),
-        1 => format!("{ballot}: 1 {one} missing"),
-        missing => format!("{ballot}: {missing} {many} missing"),
+        1 => format!("{ballot} awaits 1 {one}"),
+        missing => format!("{ballot} awaits {missing} {many}"),
     }
 }

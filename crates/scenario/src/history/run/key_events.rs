@@ -101,10 +101,13 @@ impl<P: Protocol> Run<P> {
                     | Fact::Restarted { .. }
             )
         }) {
+            Some(cause) if invariant == Invariant::Agreement => {
+                format!("{} This violates agreement.", sentence(names, cause))
+            }
             Some(cause) => format!(
-                "{} This violates {}.",
+                "{} Invariant violated: {}",
                 sentence(names, cause),
-                invariant.name()
+                invariant.violation()
             ),
             None => sentence(names, &events[index].fact),
         }

@@ -359,7 +359,7 @@ fn every_fault_has_a_caption_and_a_violation_has_the_last_one() {
     let all = captions(built_in("amnesia").unwrap());
     assert!(
         all.iter()
-            .any(|it| it.contains("crashes") && it.ends_with("violates promise-never-falls.")),
+            .any(|it| it.contains("crashes") && it.ends_with("promise has decreased.")),
         "{all:?}"
     );
     let last = captions(built_in("why-promise").unwrap()).pop().unwrap();

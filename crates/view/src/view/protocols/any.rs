@@ -140,6 +140,7 @@ impl Described for Any {
         // A log has a quorum in every slot, which its table shows. A thread is the only emphasis while it is drawn.
         let all = match it.frame.has_ring() || has_threads(moment, it) {
             true => Vec::new(),
+            false if it.subject.is_empty() => single::quorums::around(cluster, moment.key_ballot),
             false => partial_quorums(cluster),
         };
         let marked = single::quorums::marked(&all, it.subject, moment.key_ballot);
@@ -188,10 +189,14 @@ impl Described for Any {
             _ if cluster.failure(Invariant::Agreement).is_some() => {
                 ("✗ Two values are chosen".into(), Tone::Violation)
             }
-            (.., Some((invariant, _))) => (
-                format!("✗ {} is violated", invariant.name()),
-                Tone::Violation,
-            ),
+            (.., Some((invariant, _))) => {
+                // A longer sentence would be cut on a phone.
+                let text = match invariant.violation().trim_end_matches('.') {
+                    text if text.len() <= 48 => format!("✗ {text}"),
+                    _ => format!("✗ Invariant violated: {}", invariant.name()),
+                };
+                (text, Tone::Violation)
+            }
             (None, ..) => ("Nothing is chosen yet".into(), Tone::Plain),
             _ if has_log => (format!("◆ {}", chosen_slots(cluster)), Tone::Chosen),
             (Some(first), ..) => (phrase!["◆ ", first, " is chosen"].to_string(), Tone::Chosen),

@@ -42,6 +42,21 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
     all
 }
 
+/// The same, but if this ballot has chosen the value again, with its quorum in place of the first.
+pub fn around(cluster: &Cluster, ballot: Option<Ballot>) -> Vec<PartialQuorum> {
+    let mut all = partial_quorums(cluster);
+    if let Some(first) = all.first_mut().filter(|it| it.chosen)
+        && let Some(tally) = cluster
+            .votes_cast()
+            .iter()
+            .find(|it| (Some(it.vote.ballot), Some(it.vote.value)) == (ballot, first.value))
+        && cluster.quorums().votes().is_filled_by(&tally.voted_by)
+    {
+        *first = chosen_by(cluster, tally.vote, &tally.voted_by);
+    }
+    all
+}
+
 /// The one quorum that the stage outlines: the one that the caption is about, or else the one that chose last.
 pub fn marked<'a>(
     all: &'a [PartialQuorum],
@@ -88,14 +103,18 @@ fn voters(cluster: &Cluster, ballot: Ballot) -> ProcessSet {
         .collect()
 }
 
-/// The quorums that have chosen a value.
-fn chosen(cluster: &Cluster) -> Vec<PartialQuorum> {
-    let quorums = cluster.quorums();
-    let of = |vote: Vote, voted_by: &ProcessSet| PartialQuorum {
+fn chosen_by(cluster: &Cluster, vote: Vote, voted_by: &ProcessSet) -> PartialQuorum {
+    PartialQuorum {
         value: Some(vote.value),
         chosen: true,
         ..PartialQuorum::of(cluster, QuorumKind::Vote, vote.ballot, voted_by)
-    };
+    }
+}
+
+/// The quorums that have chosen a value.
+fn chosen(cluster: &Cluster) -> Vec<PartialQuorum> {
+    let quorums = cluster.quorums();
+    let of = |vote, voted_by: &ProcessSet| chosen_by(cluster, vote, voted_by);
     let chosen = cluster.chosen();
     let chosen = chosen.map(|vote| of(vote, &voters(cluster, vote.ballot)));
     // Where agreement is broken, what was chosen beside it.
@@ -198,4 +217,26 @@ pub fn gives_way(cluster: &Cluster) -> Vec<GivesWay> {
         })
     });
     found.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::built_in;
+
+    #[test]
+    fn a_ballot_that_chooses_the_value_again_has_the_outline() {
+        let cluster = built_in("late-proposer").unwrap().play(|_, _| {}).unwrap();
+        let ballots = Vec::from_iter(cluster.votes_cast().iter().map(|it| it.vote.ballot));
+        assert_eq!(ballots.len(), 2);
+        for ballot in ballots {
+            let all = around(&cluster, Some(ballot));
+            let marked = marked(&all, &[], Some(ballot)).unwrap();
+            assert_eq!((marked.ballot, marked.chosen), (ballot, true));
+            assert_eq!(
+                marked.members,
+                Vec::from_iter(voters(&cluster, ballot).iter())
+            );
+        }
+    }
 }
