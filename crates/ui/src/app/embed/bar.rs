@@ -6,12 +6,13 @@ use crate::app::lessons::note::Ring;
 use crate::app::playback::painter::Painter;
 use crate::app::playback::scrubber::scrubber;
 use crate::app::state::{Action, Dispatch, Page, StoryAction, TimeAction};
-use crate::app::widgets::buttons::{button, press, shape_icon};
+use crate::app::widgets::buttons::{press, shape_icon};
 use crate::history::Run;
 use crate::scenario::{Narration, built_in};
 use crate::view::acts::is_at_rest;
 
 const BACK: &str = "M15 4L7 10l8 6zM4 4v12";
+const AGAIN: &str = "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9";
 const NEXT: &str = "M5 4l8 6-8 6zM16 4v12";
 
 /// The controls; `told` says whether there is a story to go through.
@@ -31,7 +32,10 @@ pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, told: boo
             { reading_ring(page, run) }
             { scrubber(page, dispatch, painter) }
             if page.is_changed_by_reader(run) {
-                { button(dispatch, Action::Time(TimeAction::Restart), None, "Start over".into(), None) }
+                <button type="button" class="again" aria-label="Start over" onclick={press(dispatch, Action::Time(TimeAction::Restart), None)}>
+                    <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d={AGAIN} /></svg>
+                    <span>{ "Start over" }</span>
+                </button>
             } else if told && count > 1 {
                 { progress(page.place_in_story(run), count) }
             }
@@ -104,7 +108,7 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
                 dispatch.dispatch(Action::Time(TimeAction::Restart));
                 dispatch.dispatch(Action::Time(TimeAction::Play));
             });
-            ("Replay", again, "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9")
+            ("Replay", again, AGAIN)
         }
         _ => ("Play", send(TimeAction::Play, dead), "M6 4l10 6-10 6z"),
     };
