@@ -145,12 +145,26 @@ fn a_process_keeps_the_focus_when_it_loses_its_card() {
         page.open("?scenario=minority-partition").await;
         page.ask::<()>("document.querySelector('[data-process=A]').focus(); return null")
             .await;
-        page.use_screen(330, 640).await;
+        page.use_screen(300, 640).await;
         holds(
             &page,
             "A has the focus and no card",
             "document.activeElement.matches('[data-process=A]:not(.detailed)')",
         )
         .await;
+    });
+}
+
+#[test]
+fn the_focus_leaves_a_message_that_starts_to_move() {
+    story(async |page| {
+        page.open("?scenario=duel&speed=0.1").await;
+        page.press("Step").await;
+        let message = "document.querySelector('.flights [tabindex]')";
+        holds(&page, "a message rests", message).await;
+        let play = "document.querySelector('.controls .primary').click(); return null";
+        page.ask::<()>(&format!("{message}.focus(); {play}")).await;
+        let has_moved = "document.activeElement.matches('svg.stage') && document.querySelector('.flights').ariaHidden === 'true'";
+        holds(&page, "the stage has the focus", has_moved).await;
     });
 }

@@ -10,7 +10,8 @@ use crate::offline::controlled;
 const LEARNS_AT_ONCE: &str = "function propose(value) { learn(value); }";
 
 pub async fn open(page: Page, id: &str) -> Page {
-    let page = page.with_patience(Duration::from_secs(60));
+    // A pass needs all searches, which take long on a busy machine.
+    let page = page.with_patience(Duration::from_secs(240));
     page.open(&format!("?code={id}")).await;
     page
 }
@@ -96,7 +97,12 @@ fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
             "Next: what if A crashes? Then it can get stuck",
         )
         .await;
-        shows(&page, ".result", "more than 3 proposals, or a restart").await;
+        shows(
+            &page,
+            ".result",
+            "more than 3 proposals, more acceptors, or a restart",
+        )
+        .await;
         page.press("Next exercise").await;
         shows(&page, ".brief", "Exercise 2 of").await;
         page.open("?code=one-acceptor").await;

@@ -62,7 +62,6 @@ pub fn use_layers(
     listeners: Listeners,
 ) -> Html {
     let many = (motion.flights.len() > CROWD).then_some("many");
-    let is_offered = motion.flights.iter().any(|flight| flight.says.is_some());
     let items = |layer: Layer| -> Html {
         let items = scene.items.iter().filter(|item| item.layer == layer);
         items
@@ -87,7 +86,7 @@ pub fn use_layers(
             </g>
             <g class={classes!("swarm", many)} aria-hidden="true" ref={painter.swarm_layer.clone()}
                 onpointermove={point(true)} onpointerout={point(false)}></g>
-            <g class={classes!("flights", many)} aria-hidden={(!is_offered).to_string()} ref={painter.layer.clone()}
+            <g class={classes!("flights", many)} ref={painter.layer.clone()}
                 onpointermove={point(true)} onpointerout={point(false)} onkeydown={listeners.message_keys}></g>
             <g class="leaving" aria-hidden="true" ref={painter.leaving.clone()}></g>
             { for [Layer::Tags, Layer::Words].map(group) }

@@ -6,7 +6,7 @@ use web_sys::{Document, Element};
 use yew::prelude::*;
 
 use crate::app::browser::dom::closest;
-use crate::app::browser::focus::enter_card;
+use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::keyed::Templates;
 use crate::app::playback::painter::{Flight, Painter};
 use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
@@ -79,6 +79,15 @@ fn describe(names: &Names, envelope: &Envelope, label: &Phrase) -> [String; 2] {
 /// Brings the nodes in the painter's layer in line with the messages.
 pub fn draw(painter: &Painter, flights: &[Flight]) {
     if let Some(layer) = painter.layer.cast::<Element>() {
+        let is_hidden = flights.iter().all(|flight| flight.says.is_none());
+        let hidden = if is_hidden { "true" } else { "false" };
+        if layer.get_attribute("aria-hidden").as_deref() != Some(hidden) {
+            // The focus must leave a message before that is hidden from screen readers.
+            if is_hidden && layer.matches(":focus-within") == Ok(true) {
+                focus_stage();
+            }
+            let _ = layer.set_attribute("aria-hidden", hidden);
+        }
         let wanted = flights.iter();
         let wanted: Vec<_> = wanted
             .map(|flight| {
