@@ -26,7 +26,11 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
             }) => PartialQuorum::of(cluster, QuorumKind::Promise, *ballot, promised_by),
             // Until there is a vote, the promises are what it has.
             Some(&Phase::Accepting { ballot, .. }) if voters(cluster, ballot).is_empty() => {
-                promises(cluster, ballot)
+                match promises(cluster, ballot) {
+                    quorum if quorum.missing() == 0 => quorum,
+                    // An acceptor has since replaced or lost its promise, which the proposer does not await.
+                    _ => continue,
+                }
             }
             Some(&Phase::Accepting { ballot, .. }) => {
                 PartialQuorum::of(cluster, QuorumKind::Vote, ballot, &voters(cluster, ballot))
@@ -223,6 +227,24 @@ pub fn gives_way(cluster: &Cluster) -> Vec<GivesWay> {
 mod tests {
     use super::*;
     use crate::scenario::built_in;
+
+    #[test]
+    fn a_ballot_in_its_second_phase_awaits_no_promise() {
+        for id in ["duel", "why-promise", "amnesia"] {
+            let look = |cluster: &Cluster, _: &[_]| {
+                for quorum in partial_quorums(cluster) {
+                    let proposer = cluster.process(quorum.ballot.proposer).unwrap();
+                    let is_preparing = matches!(
+                        proposer.node.proposer().unwrap().phase(),
+                        Phase::Preparing { .. }
+                    );
+                    let awaits = quorum.kind == QuorumKind::Promise && quorum.missing() > 0;
+                    assert!(is_preparing || !awaits, "{id}: {quorum:?}");
+                }
+            };
+            built_in(id).unwrap().play(look).unwrap();
+        }
+    }
 
     #[test]
     fn a_ballot_that_chooses_the_value_again_has_the_outline() {
