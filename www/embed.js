@@ -63,7 +63,8 @@
       if (alpha > 127) return red * 0.299 + green * 0.587 + blue * 0.114 < 128;
     }
     // Nothing but the canvas: dark if the page says that it can be, and the reader wants it.
-    const schemes = getComputedStyle(document.documentElement).colorScheme;
+    const { colorScheme } = getComputedStyle(document.documentElement);
+    const schemes = colorScheme === 'normal' ? document.querySelector('meta[name=color-scheme]')?.getAttribute('content') ?? '' : colorScheme;
     const dark = schemes.includes('dark');
     return dark && (!schemes.includes('light') || matchMedia('(prefers-color-scheme: dark)').matches);
   }

@@ -131,6 +131,11 @@ fn it_is_as_light_or_dark_as_the_page_around() {
         page.prefer("prefers-color-scheme", "light").await;
         page.wait_until("and goes on to", async |page| ground(page).await == LIGHT)
             .await;
+        page.ask::<()>("document.documentElement.style.colorScheme = '';
+            document.head.insertAdjacentHTML('beforeend', '<meta name=color-scheme content=\"light dark\">'); return null").await;
+        page.prefer("prefers-color-scheme", "dark").await;
+        page.wait_until("a meta tag counts", async |page| ground(page).await == DARK)
+            .await;
     });
 }
 
