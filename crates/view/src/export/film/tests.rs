@@ -385,7 +385,7 @@ fn a_lost_message_has_no_caption_after_a_violation() {
         message: Selector::Id(lost),
     });
     assert!(matches!(
-        run.events().iter().last().unwrap().fact,
+        run.events().iter().next_back().unwrap().fact,
         Fact::Lost { .. }
     ));
     let names = Names::new(&run.scenario().setup, run.cluster());
