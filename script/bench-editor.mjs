@@ -1,5 +1,6 @@
 // @ts-check
-// Edits Paxos in the code editor in Chromium. Prints how long a verdict takes, and the script time per frame.
+// Edits Paxos in the code editor in Chromium. Prints how long a verdict takes, the script time per frame and per seek,
+// and the longest frame with programs that misbehave.
 
 import { address, ask, close, inWindow, run } from './bench-browser.mjs';
 
@@ -19,11 +20,32 @@ const INSTRUMENT = `{
   Worker.prototype.addEventListener = function (name, callback) { addEventListener.call(this, name, timed(callback)); };
 }`;
 
-const MEASURE = `
+/** Its run has more than 10,000 events. */
+const LONG = `let last = 0;
+  function propose() { send(acceptors, "Ping", 0); }
+  function receivePing(n) { last = n; send(sender, "Pong", n); }
+  function receivePong(n) { last = n; if (n < 280) send(sender, "Ping", n + 1); }`;
+
+const HOSTILE = [
+  'for (;;);',
+  '/(a+)+b/.test("a".repeat(99));',
+  'send(acceptors, "Go");',
+  'for (let i = 0; i < 300; i++) send(acceptors, "Go");',
+  'state.push("x".repeat(2000)); send(sender, "Go", state);',
+].map(body => `let state = []; function propose() { send(acceptors, "Go"); } function receiveGo() { ${body} }`);
+
+const HELPERS = `
   const done = arguments[0], { wait, frame } = meter;
   const pause = ms => new Promise(resolve => wait(resolve, ms));
   const until = async test => { while (!test()) await pause(4); };
   const find = selector => document.querySelector(selector);
+  const setCode = insert => {
+    const { view } = find('.cm-content').cmTile.root;
+    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } });
+  };
+  const play = () => find('.result footer button:last-child').click();`;
+
+const MEASURE = `${HELPERS}
   const edit = text => {
     find('.cm-content').focus();
     document.execCommand('insertText', false, text);
@@ -39,8 +61,7 @@ const MEASURE = `
       verdicts.push(performance.now() - start);
       await pause(500);
     }
-    const { view } = find('.cm-content').cmTile.root, code = String(view.state.doc), reds = [];
-    const setCode = insert => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } });
+    const code = String(find('.cm-content').cmTile.root.view.state.doc), reds = [];
     for (let i = 0; i < 9; i += 1) {
       const start = performance.now();
       setCode(code.replace('promised = n;\\n    accepted', 'accepted') + ' '.repeat(i));
@@ -53,7 +74,7 @@ const MEASURE = `
     setCode(code);
     await until(() => find('.stages .passed'));
     find('.result input').click();
-    find('.bar > .primary').click();
+    play();
     const frames = [];
     meter.spent = 0;
     for (const end = performance.now() + 8000; performance.now() < end; meter.spent = 0) {
@@ -61,6 +82,42 @@ const MEASURE = `
       frames.push(meter.spent);
     }
     done({ verdicts, reds, frames });
+  })();`;
+
+const STRAIN = `${HELPERS}
+  const slider = () => find('.controls input[type=range]');
+  const seek = async share => {
+    const start = performance.now();
+    slider().value = slider().max * share;
+    slider().dispatchEvent(new Event('input', { bubbles: true }));
+    for (let i = 0; i < 20; i += 1) await null;
+    return performance.now() - start;
+  };
+  (async () => {
+    await until(() => find('[data-ready]'));
+    setCode(${JSON.stringify(LONG)});
+    await until(() => find('svg.stage').textContent.includes('last'));
+    while (find('svg.stage').textContent.split('last280').length <= 3) {
+      await seek(1);
+      await pause(100);
+    }
+    const seeks = [], stalls = [];
+    for (let i = 1; i <= 100; i += 1) {
+      seeks.push(await seek(i * 0.618 % 1));
+      await new Promise(frame);
+    }
+    for (const code of ${JSON.stringify(HOSTILE)}) {
+      setCode(code);
+      play();
+      let longest = 0;
+      for (let last = performance.now(), end = last + 6000, i = 0; last < end; last = performance.now()) {
+        if (++i % 30 === 0) seek(1);
+        await pause(16);
+        longest = Math.max(longest, performance.now() - last - 16);
+      }
+      stalls.push(longest);
+    }
+    done({ seeks, stalls });
   })();`;
 
 function print(/** @type {string} */ what, /** @type {number[]} */ times) {
@@ -71,13 +128,17 @@ function print(/** @type {string} */ what, /** @type {number[]} */ times) {
 
 try {
   await inWindow(async (/** @type {string} */ window) => {
-    await ask('POST', `${window}/timeouts`, { script: 120_000 });
+    await ask('POST', `${window}/timeouts`, { script: 240_000 });
     await ask('POST', `${window}/goog/cdp/execute`, { cmd: 'Page.addScriptToEvaluateOnNewDocument', params: { source: INSTRUMENT } });
     await ask('POST', `${window}/url`, { url: `${address}?code=paxos` });
     const { verdicts, reds, frames } = await run(window, MEASURE);
     print('from the last keystroke to the first verdict', verdicts);
     print('from deleting a vote’s `promised = n` to red', reds);
     print('script time per frame, playing during a check', frames);
+    await ask('POST', `${window}/url`, { url: `${address}?code=one-acceptor` });
+    const { seeks, stalls } = await run(window, STRAIN);
+    print('seeking in a run of 10,000 events', seeks);
+    print('longest stall of the page, for each of five programs that misbehave', stalls);
   });
 } finally {
   close();

@@ -16,7 +16,7 @@ const GROUPS = [
   ['on the first export or trace: the core module', /^(paxos_core(\.js|_bg\.wasm)|(conform|trace-input|core|loader|paxos_playground)\.js)$/],
   ['with a program: the engine, and the simulator and checker for programs', /^(quickjs\.wasm|paxos_program(\.js|_bg\.wasm)|program(-\w+)?\.js)$/],
   ['the code editor with the engine', /^(code\.(js|css)|code-worker\.js|quickjs\.wasm)$/],
-  ['its simulator and checker', /^paxos_program_bg\.wasm$/],
+  ['the editor, until its first verdict', /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline)\.js|code\.(js|css)|code-worker\.js|(quickjs|playground_code_bg)\.wasm)$/],
   ['for embedding: embed.js, preview.svg', /^(embed\.js|preview\.svg)$/],
   ['the article', /^paxos-explained\./],
 ];

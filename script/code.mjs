@@ -1,10 +1,10 @@
 // @ts-check
-// Bundles the code editor in www/code with its libraries and the programs in examples/programs, and the classic workers
+// Bundles the glue in www/code with its libraries and the programs in examples/programs, and the classic workers
 // that run programs.
 //
 // node script/code.mjs [FOLDER]
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,7 +14,7 @@ import { folder } from './folder.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** The programs in a folder. Each file ends with a comment that has the fields of `Entry` in www/code/types.d.ts. */
+/** The programs in a folder. Each file ends with a comment that has the fields of `Entry` in crates/ui/src/state/program/catalog.rs. */
 function entries(/** @type {string} */ path) {
   const read = (/** @type {string} */ name) => readFileSync(join(root, path, name), 'utf8').replaceAll('\r\n', '\n');
   return readdirSync(join(root, path)).filter(name => /^[\w-]+\.js$/.test(name)).map(name => {
@@ -27,34 +27,39 @@ function entries(/** @type {string} */ path) {
 
 async function bundle(/** @type {string} */ tools) {
   const catalog = { examples: entries('examples/programs'), course: entries('examples/programs/course') };
-  const plugin = {
+  /** @param {Record<string, string>} renamed */
+  const plugin = (renamed = {}) => ({
     name: 'generated',
     setup(/** @type {any} */ build) {
       build.onResolve({ filter: /^catalog$/ }, () => ({ path: 'catalog', namespace: 'generated' }));
       build.onLoad({ filter: /^catalog$/, namespace: 'generated' }, () => ({ contents: JSON.stringify(catalog), loader: 'json' }));
-      // The build has generated the one and bundled the other.
-      build.onResolve({ filter: /\/(paxos_program|program-engine)\.js$/ }, (/** @type {{ path: string }} */ { path }) => ({ path: resolve(folder, basename(path)) }));
+      // The build has generated or bundled these.
+      build.onResolve({ filter: /\/(paxos_program|playground_code|program-engine)\.js$/ }, (/** @type {{ path: string }} */ { path }) =>
+        ({ path: resolve(folder, renamed[basename(path)] ?? basename(path)) }));
     },
-  };
+  });
   const { build } = createRequire(join(tools, 'package.json'))('esbuild');
-  const options = { bundle: true, minify: true, target: TARGET, charset: 'utf8', legalComments: 'none', logLevel: 'warning', nodePaths: [join(tools, 'node_modules')], plugins: [plugin] };
+  const options = { bundle: true, minify: true, target: TARGET, charset: 'utf8', legalComments: 'none', logLevel: 'warning', nodePaths: [join(tools, 'node_modules')], plugins: [plugin()] };
   await build({
     ...options,
     entryPoints: [join(root, 'www/code/main.js')],
     outfile: join(folder, 'code.js'),
     format: 'esm',
-    banner: { js: '/*! With CodeMirror, MIT: https://codemirror.net, and fflate, MIT: https://github.com/101arrowz/fflate */' },
+    banner: { js: '/*! With CodeMirror, MIT: https://codemirror.net */' },
   });
   // Firefox has module workers only from version 114.
-  await build({
+  const classic = {
     ...options,
-    entryPoints: { 'code-worker': join(root, 'www/code/worker.js'), 'program-worker-classic': join(root, 'www/program-worker.js') },
-    outdir: folder,
     format: 'iife',
     // A worker of another origin starts from a blob, so www/program.js tells it where its script is.
     define: { 'import.meta.url': 'self.scriptURL' },
     banner: { js: '/*! With quickjs-emscripten-core, MIT: https://github.com/justjake/quickjs-emscripten */self.scriptURL??=location.href;' },
-  });
+  };
+  await build({ ...classic, entryPoints: [join(root, 'www/program-worker.js')], outfile: join(folder, 'program-worker-classic.js') });
+  // The page's own module has the searches too, so its workers need no second one. They never use `ProgramRun`.
+  const plugins = [plugin({ 'paxos_program.js': 'playground_code.js' })];
+  await build({ ...classic, plugins, entryPoints: [join(root, 'www/code/worker.js')], outfile: join(folder, 'code-worker.js'), logOverride: { 'import-is-undefined': 'silent' } });
+  rmSync(join(folder, 'playground_code.js'));
 }
 
 const { NPM_BUILD } = process.env;

@@ -28,7 +28,7 @@ const npmPackage = (/** @type {string} */ name, /** @type {string} */ version) =
 
 /** The address of each package whose code the build ships. */
 function shipped() {
-  const options = '--locked --target wasm32-unknown-unknown --features page,module --edges normal,no-proc-macro --prefix none';
+  const options = '--locked --target wasm32-unknown-unknown --package paxos-playground --package paxos-ui-programs --features paxos-playground/page,paxos-playground/module --edges normal,no-proc-macro --prefix none';
   const tree = execFileSync('cargo', ['tree', '--quiet', ...options.split(' ')], { encoding: 'utf8' });
   // The workspace's own crates are followed by their paths.
   const crates = [...tree.matchAll(/^(\S+) v(\S+)(?: \(\*\))?$/gm)].map(([, name, version]) => crate(name, version));

@@ -60,8 +60,8 @@ addEventListener('beforeunload', leave);
     if (!CSS.supports('selector(:has(a))')) await import('./legacy.js');
     const { default: start } = await import('./code.js');
     if (document.readyState === 'loading') await new Promise(then => addEventListener('DOMContentLoaded', then));
-    removeEventListener('beforeunload', leave);
-    return start();
+    await start();
+    return removeEventListener('beforeunload', leave);
   }
   const needsTools = asked.getAll('controls').includes('full') || ['compare', 'goal', 'present'].some(name => asked.has(name));
   const isSmall = asked.has('embed') && !needsTools && !location.hash.includes('~');

@@ -70,8 +70,9 @@ fn the_page_reads_from_the_top_down() {
     let rank = |file: &str| {
         let folder = file.strip_prefix("src/app/")?.split(['/', '.']).next()?;
         let rank = PAGE.iter().position(|known| *known == folder);
+        // What differs between the two builds plugs into every layer. The test above covers its files.
         assert!(
-            rank.is_some() || folder == "mod",
+            rank.is_some() || ["mod", "built_in", "program"].contains(&folder),
             "{folder} has no place in the order"
         );
         rank

@@ -88,7 +88,7 @@ customElements.define('paxos-author', class extends HTMLElement {
 
     this.replaceChildren(
       advice,
-      make('div', { class: 'fields' }, ...CHOICES.map(choice), ...[['autoplay', 'Autoplay'], ['predict', 'Quiz mode']].map(box)),
+      make('div', { class: 'fields' }, ...CHOICES.map(choice), ...[['autoplay', 'Autoplay'], ['predict', 'Quiz mode']].slice(0, what.protocol === 'program' ? 1 : 2).map(box)),
       field,
       make('div', { class: 'actions' }, copy, said),
       make('h3', {}, 'Preview'),

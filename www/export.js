@@ -15,7 +15,7 @@ const FORMATS = [
   ['scenario', 'Scenario'],
 ];
 
-/** Formats that speak of ballots, which one protocol does not have. */
+/** Formats that speak of ballots, which first-vote-wins and programs do not have. */
 const WITH_BALLOTS = ['itf', 'tla'];
 
 /** Pixels for each unit of the drawing: sharp also when it is printed. */
@@ -77,7 +77,7 @@ customElements.define('paxos-export', class extends HTMLElement {
     actions.className = 'actions';
     const { protocol } = shown();
     for (const [format, label] of FORMATS) {
-      if (protocol === 'first-vote' && WITH_BALLOTS.includes(format)) continue;
+      if (['first-vote', 'program'].includes(protocol) && WITH_BALLOTS.includes(format)) continue;
       const button = document.createElement('button');
       button.type = 'button';
       button.textContent = label;

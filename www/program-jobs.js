@@ -3,7 +3,7 @@
 
 import { loader, turn } from './loader.js';
 // @ts-expect-error: wasm-bindgen generates this file during the build.
-import init, { engineSetup, ProgramCheck, ProgramRun, ProgramTest } from './paxos_program.js';
+import init, * as bindings from './paxos_program.js';
 import { startEngine } from './program-engine.js';
 
 /** How long a slice is, and how often a check reports its progress, in milliseconds. */
@@ -39,7 +39,7 @@ let nextEngine;
 const load = () => Promise.all([core.load(), engine.load()]);
 
 /** Starts the engine for the next program. An engine runs only one. */
-export const prepareEngine = () => nextEngine ??= load().then(() => startEngine(quickjs, JSON.parse(engineSetup())));
+export const prepareEngine = () => nextEngine ??= load().then(() => startEngine(quickjs, JSON.parse(bindings.engineSetup())));
 
 export async function takeEngine() {
   const taken = prepareEngine();
@@ -138,8 +138,8 @@ export async function perform({ kind, name, text, options }, caller) {
   await load();
   const begun = performance.now();
   const call = await takeEngine();
-  const Search = { check: ProgramCheck, test: ProgramTest, run: undefined, export: undefined }[kind];
-  let work = slice(() => Search ? new Search(name, text, JSON.stringify(options), call) : new ProgramRun(name, text, options.seed, options.maxEvents, call));
+  const Search = { check: bindings.ProgramCheck, test: bindings.ProgramTest, run: undefined, export: undefined }[kind];
+  let work = slice(() => Search ? new Search(name, text, JSON.stringify(options), call) : new bindings.ProgramRun(name, text, options.seed, options.maxEvents, call));
   try {
     return await (Search ? finishSearch(work, caller, begun) : finishRun(work, caller, options));
   } catch (error) {

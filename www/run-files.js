@@ -16,9 +16,9 @@ export function make(name, attributes = {}, ...children) {
   return node;
 }
 
-/** The page's session as text, and what there is to know about the run that is shown. */
+/** The page's session as text, or for a program an exporter, and what there is to know about the run that is shown. */
 export function shown() {
-  const detail = { session: '', protocol: '', title: '', narrated: '' };
+  const detail = { session: '', protocol: '', title: '', narrated: '', exporter: /** @type {any} */ (undefined) };
   window.dispatchEvent(new CustomEvent('paxos:author', { detail }));
   return detail;
 }
@@ -39,8 +39,10 @@ async function loadCore() {
  * @returns {Promise<File[]>}
  */
 export async function exported(format) {
+  const { session, exporter } = shown(), playground = isLocal ? undefined : location.href;
+  if (exporter) return exporter.files(format, playground);
   const { guarded, core } = await loadCore();
-  return guarded(() => core.export_session(shown().session, format, isLocal ? undefined : location.href));
+  return guarded(() => core.export_session(session, format, playground));
 }
 
 /**
@@ -49,8 +51,9 @@ export async function exported(format) {
  * @param {(film: Film) => Promise<T>} task
  */
 export async function withFilm(task, whole = true) {
-  const { guarded, core } = await loadCore();
-  const film = guarded(() => new core.Film(shown().session, whole));
+  const { session, exporter } = shown();
+  const { guarded, core } = exporter ? { guarded: (/** @type {() => any} */ call) => call(), core: undefined } : await loadCore();
+  const film = exporter?.film(whole) ?? guarded(() => new core.Film(session, whole));
   try {
     const { stem, duration, description } = film;
     return await task({ stem, duration, description, still: at => guarded(() => film.still(at)) });

@@ -35,6 +35,7 @@ export function address({ id, link }, base, parameters = []) {
   // An author who had to name the file is on a host without folder indexes.
   const url = new URL(new URL(base).pathname.endsWith('/index.html') ? 'index.html' : './', base);
   for (const [name, value] of id ? [...parameters, ['scenario', id]] : parameters) url.searchParams.set(name, value);
+  if (link?.startsWith('js.')) url.searchParams.set('code', 'link');
   if (link) url.hash = link;
   return url.href;
 }
@@ -68,7 +69,7 @@ function frame(what, chosen, base) {
     ['src', address(what, base, [['embed', ''], ...choices(chosen)])],
     ['title', `${TITLE}: ${what.title}`],
     ['width', '100%'],
-    ['height', String(HEIGHTS[chosen.controls])],
+    ['height', String(Math.max(HEIGHTS[chosen.controls], what.link?.startsWith('js.') ? 680 : 0))],
     ['frameborder', '0'],
     ['loading', 'lazy'],
     ['allow', 'clipboard-write'],

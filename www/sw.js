@@ -31,7 +31,7 @@ const NAMES = new Set(FILES.map(([name]) => name));
 /** The build tool puts a hash into the names of files that only a page of the same build asks for. */
 const HASHED = /-[0-9a-f]{8,}(_bg)?\.\w+$/;
 /** The code editor's files are cached only for readers who have opened it. */
-const EDITOR = /^(code[.-]|paxos_program|quickjs)/;
+const EDITOR = /^(code[.-]|paxos_program|playground_code|quickjs)/;
 const PREVIEW = /^scenario\/([\w-]+)(?:\.html)?$/;
 
 self.addEventListener('install', event => event.waitUntil(install()));

@@ -7,12 +7,14 @@ mod demo;
 #[path = "../../examples/support/dice.rs"]
 mod dice;
 mod experiments;
+mod flows;
 mod lessons;
 mod live;
 mod narrating;
 mod outlook;
 mod own_cluster;
 mod playback;
+mod protocol;
 mod random;
 mod reload;
 mod resume;

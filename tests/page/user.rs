@@ -1,17 +1,21 @@
-//! A page without a browser: actions go to the reducer, and simulated real time to its clock.
+//! A page without a browser: actions go to the reducer, and simulated real time to its clock. The tests of
+//! `paxos-ui-programs` include this file too, with a `protocol` module of their own.
 
 use std::cell::Ref;
 use std::rc::Rc;
 
-use paxos_playground::base::{Amnesia, ProcessId};
-use paxos_playground::history::{Run, Session};
-use paxos_playground::simulation::{Command, Names, Roles};
-use paxos_playground::view::address;
-use paxos_playground::view::events::{has_row, sentence};
+use paxos_scenario::history::{Run, Session};
+use paxos_sim::base::{Amnesia, ProcessId};
+use paxos_sim::simulation::{Command, Names, Roles};
+use paxos_ui::Active;
 use paxos_ui::state::{
     Action, Clock, ClusterAction, HistoryAction, Mode, Offer, OpenAction, Page, Screen,
     ScreenAction, TimeAction,
 };
+use paxos_view::view::address;
+use paxos_view::view::events::{has_row, sentence};
+
+use crate::protocol;
 
 /// Real milliseconds between two animation frames.
 pub const FRAME: u32 = 20;
@@ -38,13 +42,13 @@ impl User {
                 .collect(),
         );
         assert_eq!(wanted.complaints, [""; 0]);
-        let page = Rc::new(Page::open(&wanted, None, reduced_motion));
+        let page = Rc::new(protocol::open(&wanted, reduced_motion));
         Self { page, timer: 0 }
     }
 
     pub fn act(&mut self, action: Action) {
         let before = (self.page.clock(), self.page.notes.shown);
-        self.page = self.page.clone().reduce(action);
+        self.page = protocol::reduce(self.page.clone(), action);
         if before != (self.page.clock(), self.page.notes.shown) {
             self.timer = 0;
         }
@@ -161,7 +165,7 @@ impl User {
         )));
     }
 
-    pub fn run(&self) -> Ref<'_, Run> {
+    pub fn run(&self) -> Ref<'_, Run<Active>> {
         Ref::map(self.page.session.borrow(), Session::run)
     }
 
@@ -213,21 +217,11 @@ impl User {
     }
 
     pub fn chosen(&self) -> Option<String> {
-        let run = self.run();
-        Some(
-            run.cluster()
-                .text(run.cluster().chosen()?.value)
-                .to_string(),
-        )
+        self.page.decided()[0].clone()
     }
 
     pub fn learned(&self) -> Option<String> {
-        let run = self.run();
-        let vote = run
-            .cluster()
-            .processes()
-            .find_map(|(_, process)| process.node.learner()?.learned())?;
-        Some(run.cluster().text(vote.value).to_string())
+        self.page.decided()[1].clone()
     }
 
     pub fn note(&self) -> Option<usize> {

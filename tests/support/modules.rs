@@ -16,14 +16,22 @@ pub fn uses() -> BTreeMap<String, BTreeSet<String>> {
     read(Path::new("."), Path::new("src"), &mut modules);
     // Each crate imports lower layers under their own names, so one root stands for all crates.
     modules.get_mut(&Vec::new()).unwrap().imports.clear();
-    let mut uses = BTreeMap::new();
-    for (name, module) in &modules {
-        let imports = module.imports.values().filter(|(_, handed_on)| !handed_on);
-        let imports = imports.map(|(path, _)| path.clone());
-        let used = imports.chain(inline_paths(&module.code));
-        let used = used.filter_map(|path| defined_in(&modules, name, &path));
-        let others = used.filter(|file| *file != module.file);
-        uses.insert(module.file.clone(), others.map(String::from).collect());
+    let mut uses = BTreeMap::<String, BTreeSet<String>>::new();
+    // The page is compiled twice, and `app::specific` is another module each time.
+    for build in ["built_in", "program"] {
+        let app = modules.get_mut(&vec!["app".to_owned()]).unwrap();
+        app.imports
+            .insert("specific".into(), (vec![build.into()], true));
+        for (name, module) in &modules {
+            let imports = module.imports.values().filter(|(_, handed_on)| !handed_on);
+            let imports = imports.map(|(path, _)| path.clone());
+            let used = imports.chain(inline_paths(&module.code));
+            let used = used.filter_map(|path| defined_in(&modules, name, &path));
+            let others = used.filter(|file| *file != module.file);
+            uses.entry(module.file.clone())
+                .or_default()
+                .extend(others.map(String::from));
+        }
     }
     let arrows: usize = uses.values().map(BTreeSet::len).sum();
     assert!(arrows > 700, "paths are not found: {arrows}");

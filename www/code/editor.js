@@ -4,7 +4,7 @@
 // @ts-expect-error: these packages are installed only for the build.
 import { autocompletion, completeFromList, ifNotIn } from '@codemirror/autocomplete';
 // @ts-expect-error
-import { defaultKeymap, history, historyField, historyKeymap, isolateHistory, redoDepth, undo, undoDepth } from '@codemirror/commands';
+import { defaultKeymap, history, historyField, isolateHistory, redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
 // @ts-expect-error
 import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript';
 // @ts-expect-error
@@ -19,7 +19,9 @@ import { classHighlighter } from '@lezer/highlight';
 import { StyleModule } from 'style-mod';
 
 import { CONTRACT } from './contract.js';
-import { h, prose, sentence } from './dom.js';
+
+/** An undo history lasts as long as its tab. */
+const UNDO = 'paxos-code-undo:';
 
 /** The content security policy forbids style elements, so CodeMirror's rules go into a style sheet that is linked. */
 export function mountStylesIn(/** @type {CSSStyleSheet} */ sheet) {
@@ -43,16 +45,16 @@ function layer(/** @type {boolean} */ survivesEdits) {
   const set = StateEffect.define();
   const field = StateField.define({
     create: () => Decoration.none,
-    update(/** @type {any} */ current, /** @type {any} */ { effects, docChanged, changes }) {
+    update(/** @type {any} */ current, /** @type {any} */ { effects, docChanged, changes: edits }) {
       const effect = effects.find((/** @type {any} */ it) => it.is(set));
       if (effect) return Decoration.set(effect.value, true);
-      return docChanged && !survivesEdits ? Decoration.none : current.map(changes);
+      return docChanged && !survivesEdits ? Decoration.none : current.map(edits);
     },
     provide: (/** @type {unknown} */ it) => EditorView.decorations.from(it),
   });
   return { set, field };
 }
-const marks = layer(false), problems = layer(true);
+const marks = layer(false), problems = layer(true), changes = layer(true);
 
 class ProblemWidget extends WidgetType {
   constructor(/** @type {string} */ message) {
@@ -61,7 +63,7 @@ class ProblemWidget extends WidgetType {
   }
 
   toDOM() {
-    return h('div', { class: 'problem' }, ...prose(sentence(this.message)));
+    return Object.assign(document.createElement('div'), { className: 'problem', textContent: this.message.replaceAll('`', '') });
   }
 }
 
@@ -80,35 +82,84 @@ function completeMessages(/** @type {any} */ context) {
 }
 
 export class Editor {
-  /**
-   * @param {HTMLElement} parent
-   * @param {{ onChange(source: string): void, onRun(): void }} listeners
-   */
-  constructor(parent, { onChange, onRun }) {
-    const sources = [completeMessages, localCompletionSource, ifNotIn(['String', 'TemplateString', 'LineComment', 'BlockComment', 'PropertyName', '.', '?.', 'VariableDefinition'], completeFromList(names))];
+  /** The id of the open document. Until there is one, the code cannot be edited. @type {string | undefined} */
+  #id;
+  #onChange = (/** @type {string} */ _source, /** @type {string} */ _cause) => {};
+  #onKey = (/** @type {string} */ _name) => {};
+  /** @type {number | undefined} The line to show once the editor is visible. */
+  #wanted;
+  /** @type {number | undefined} The line that was shown last. A browser forgets the scroll position of a detached element. */
+  #revealed;
+
+  constructor() {
+    const sources = [completeMessages, localCompletionSource,
+      ifNotIn(['String', 'TemplateString', 'LineComment', 'BlockComment', 'PropertyName', '.', '?.', 'VariableDefinition'], completeFromList(names))];
+    // The page decides whether Undo is for the code or for the run.
+    const keys = { 'Mod-Enter': 'run', 'Mod-z': 'undo', 'Mod-y': 'redo', 'Mod-Shift-z': 'redo' };
+    const onUpdate = (/** @type {any} */ { docChanged, state, transactions }) => {
+      const cause = ['undo', 'redo'].find(name => transactions.some((/** @type {any} */ it) => it.isUserEvent(name)));
+      if (docChanged) this.#onChange(String(state.doc), cause ?? '');
+    };
     this.extensions = [
       lineNumbers(), history(), indentOnInput(), bracketMatching(), EditorView.lineWrapping,
-      javascriptLanguage, syntaxHighlighting(classHighlighter), marks.field, problems.field,
-      sources.map(autocomplete => javascriptLanguage.data.of({ autocomplete })),
-      autocompletion({ icons: false }),
+      javascriptLanguage, syntaxHighlighting(classHighlighter), changes.field, marks.field, problems.field,
+      sources.map(autocomplete => javascriptLanguage.data.of({ autocomplete })), autocompletion({ icons: false }),
       // Tab is not bound, so it leaves the editor.
-      keymap.of([{ key: 'Mod-Enter', run: () => (onRun(), true) }, ...defaultKeymap, ...historyKeymap]),
+      keymap.of([...Object.entries(keys).map(([key, name]) => ({ key, run: () => (this.#onKey(name), true) })), ...defaultKeymap]),
       EditorView.contentAttributes.of({ 'aria-label': 'Code', tabindex: '0' }),
       // The page opens a dropped file as a document of its own.
       EditorView.domEventHandlers({ drop: (/** @type {DragEvent} */ event) => Boolean(event.dataTransfer?.files.length) }),
-      EditorView.updateListener.of((/** @type {any} */ update) => update.docChanged && onChange(String(update.state.doc))),
+      EditorView.updateListener.of(onUpdate),
     ];
-    this.view = new EditorView({ parent });
+    this.view = new EditorView();
+    new ResizeObserver(() => requestAnimationFrame(() => this.#wanted && this.reveal(this.#wanted))).observe(this.view.dom);
+    addEventListener('pagehide', () => this.#keepHistory());
   }
 
-  /** The code and its undo history, as JSON. */
-  get snapshot() { return this.view.state.toJSON({ history: historyField }); }
+  /**
+   * @param {(source: string, cause: string) => void} onChange the cause is "undo", "redo" or empty
+   * @param {(name: string) => void} onKey the name is "run", "undo" or "redo"
+   */
+  listen(onChange, onKey) {
+    // The page may answer with calls of its own, which CodeMirror refuses during an update.
+    this.#onChange = (source, cause) => queueMicrotask(() => onChange(source, cause));
+    this.#onKey = onKey;
+  }
 
-  /** Shows another document. It gets the history of an earlier `snapshot` of the same code, or else a new one. */
-  open(/** @type {string} */ source, /** @type {{ doc: string } | undefined} */ snapshot) {
-    const { extensions } = this;
-    this.view.setState(snapshot?.doc === source ? EditorState.fromJSON(snapshot, { extensions }, { history: historyField }) : EditorState.create({ doc: source, extensions }));
-    this.view.scrollDOM.scrollTop = 0;
+  mount(/** @type {Element} */ parent) {
+    parent.append(this.view.dom);
+    if (this.#revealed) this.reveal(this.#revealed);
+  }
+
+  /** Shows code while the page is still loading. */
+  preview(/** @type {string} */ doc) {
+    this.view.setState(EditorState.create({ doc, extensions: [this.extensions, EditorState.readOnly.of(true)] }));
+  }
+
+  #keepHistory() {
+    const { state } = this.view;
+    if (this.#id === undefined || undoDepth(state) + redoDepth(state) === 0) return;
+    try {
+      sessionStorage.setItem(UNDO + this.#id, JSON.stringify(state.toJSON({ history: historyField })));
+    } catch { /* The code itself is saved elsewhere. */ }
+  }
+
+  /** Shows another document, with the undo history that it had in this tab. */
+  open(/** @type {string} */ id, /** @type {string} */ doc) {
+    const { extensions, view } = this, scrollTop = (this.#id ?? id) === id ? view.scrollDOM.scrollTop : 0;
+    let state;
+    this.#keepHistory();
+    try {
+      const snapshot = JSON.parse(sessionStorage.getItem(UNDO + id) ?? '{}');
+      if (snapshot.doc === doc) state = EditorState.fromJSON(snapshot, { extensions }, { history: historyField });
+    } catch { /* It starts a new history. */ }
+    [this.#id, this.#revealed] = [id, undefined];
+    view.setState(state ?? EditorState.create({ doc, extensions }));
+    view.scrollDOM.scrollTop = scrollTop;
+  }
+
+  rename(/** @type {string} */ id) {
+    if (this.#id !== undefined) this.#id = id;
   }
 
   /** Replaces the code, as an edit that can be undone. */
@@ -117,11 +168,12 @@ export class Editor {
     this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert }, annotations: isolateHistory.of('full') });
   }
 
-  get canUndo() { return undoDepth(this.view.state) > 0; }
-  get hasHistory() { return this.canUndo || redoDepth(this.view.state) > 0; }
-
   undo() {
     undo(this.view);
+  }
+
+  redo() {
+    redo(this.view);
   }
 
   /** @returns {{ from: number, to: number, number: number, text: string }} */
@@ -140,29 +192,44 @@ export class Editor {
     return Array.from({ length: Math.max(1, last - first.number + 1) }, (_, index) => this.line(first.number + index));
   }
 
-  mark(/** @type {import('./types.js').Marks} */ { handler, cause, calls = [], failure }) {
-    const lines = (/** @type {string} */ name, /** @type {(number | null | undefined)[]} */ numbers) =>
-      numbers.flatMap(number => number ? [Decoration.line({ class: name }).range(this.line(number).from)] : []);
-    const running = handler ? this.statement(handler).map(line => line.number) : [];
-    this.view.dispatch({ effects: marks.set.of([...lines('runs', running), ...lines('caused', [cause]), ...lines('calls', calls), ...lines('fails', [failure])]) });
+  #lines(/** @type {string} */ name, /** @type {(number | null | undefined)[]} */ numbers) {
+    return numbers.flatMap(number => number ? [Decoration.line({ class: name }).range(this.line(number).from)] : []);
   }
 
-  /** Scrolls the statement that starts on a line into view. */
+  /** Highlights the lines of a step, given as the JSON of `Marks` in crates/ui/src/state/program/editor.rs. */
+  mark(/** @type {string} */ json) {
+    const { handler, cause, calls, failure } = JSON.parse(json), first = failure ?? handler ?? cause;
+    const running = handler ? this.statement(handler).map(line => line.number) : [];
+    const lines = [this.#lines('runs', running), this.#lines('caused', [cause]), this.#lines('calls', calls), this.#lines('fails', [failure])];
+    this.view.dispatch({ effects: marks.set.of(lines.flat()) });
+    // A replay after an edit must not scroll the code away from the caret.
+    if (first && !this.view.hasFocus) this.reveal(first);
+  }
+
+  /** Marks the lines that differ from the code that passed, given as JSON. */
+  markChanged(/** @type {string} */ json) {
+    const numbers = JSON.parse(json);
+    this.view.dispatch({ effects: changes.set.of(this.#lines('changed', numbers)) });
+    if (numbers.length > 0 && undoDepth(this.view.state) === 0 && !this.view.hasFocus) this.reveal(numbers[0]);
+  }
+
+  /** Scrolls the statement that starts on a line into view. Its layout is read together with CodeMirror's own. */
   reveal(/** @type {number} */ number) {
-    const lines = this.statement(number), { scrollDOM } = this.view;
-    const top = this.view.lineBlockAt(lines[0].from).top - 24, bottom = this.view.lineBlockAt(lines[lines.length - 1].from).bottom + 24;
+    const { view } = this, { scrollDOM } = view;
+    const read = () => {
+      const lines = this.statement(number), height = scrollDOM.clientHeight;
+      const top = view.lineBlockAt(lines[0].from).top - 24, bottom = view.lineBlockAt(lines[lines.length - 1].from).bottom + 24;
+      if (height > 0) this.#wanted = undefined;
+      return Math.min(top, Math.max(scrollDOM.scrollTop, bottom - height));
+    };
+    this.#wanted = this.#revealed = number;
     // CodeMirror's own scrolling would also scroll the page around an embed.
-    scrollDOM.scrollTop = Math.min(top, Math.max(scrollDOM.scrollTop, bottom - scrollDOM.clientHeight));
+    view.requestMeasure({ key: this, read, write: (/** @type {number} */ top) => { scrollDOM.scrollTop = top; } });
   }
 
   /** Shows an error below its line, or removes the one that is shown. */
-  showProblem(/** @type {import('./types.js').Problem | null} */ problem) {
-    const line = problem?.line ? this.line(problem.line) : undefined;
-    this.view.dispatch({
-      effects: problems.set.of(problem && line ? [
-        Decoration.line({ class: 'fails' }).range(line.from),
-        Decoration.widget({ widget: new ProblemWidget(problem.message), block: true, side: 1 }).range(line.to),
-      ] : []),
-    });
+  showProblem(/** @type {number | undefined} */ number, /** @type {string} */ message) {
+    const widget = Decoration.widget({ widget: new ProblemWidget(message), block: true, side: 1 });
+    this.view.dispatch({ effects: problems.set.of(number ? [...this.#lines('fails', [number]), widget.range(this.line(number).to)] : []) });
   }
 }

@@ -1,72 +1,63 @@
 // @ts-check
-// Starts the code editor, which index.html loads in place of the playground if the URL has `code`.
+// Starts the page's build for programs, which index.html loads if the URL has `code`. It gives that page the code editor
+// and the workers; crates/ui/src/app/program/glue.rs is the other end.
 
-import { h } from './dom.js';
-import { mountStylesIn } from './editor.js';
-import { fromFragment } from './formats.js';
-import { connect, setSpeed, setTheme } from './host.js';
-import * as library from './library.js';
-import { Studio } from './studio.js';
+// @ts-expect-error: script/code.mjs makes it from examples/programs.
+import catalog from 'catalog';
+// @ts-expect-error: wasm-bindgen generates this file during the build.
+import init from '../playground_code.js';
+import { CONTRACT } from './contract.js';
+import { Editor, mountStylesIn } from './editor.js';
+import { Remote, modules } from './remote.js';
 
-/**
- * The document that the URL names.
- * @param {Studio} studio
- */
-async function requested(studio) {
-  const id = new URLSearchParams(location.search).get('code') || library.examples[0].id;
-  if (history.state?.doc?.id === id) return /** @type {import('./types.js').Doc} */ (structuredClone(history.state.doc));
-  const read = async (/** @type {string} */ name, /** @type {() => string} */ text) => {
-    try {
-      return { ...await studio.read(name, text()), id };
-    } catch (error) {
-      throw new Error(`Cannot open ${id === 'link' ? 'the link' : name}: ${/** @type {Error} */ (error).message}`, { cause: error });
-    }
+/** After a search that has used this many bytes, its worker is replaced to give the memory back. */
+const LARGE = 64 << 20;
+
+/** @typedef {(result: string | Error) => void} Done */
+
+function provide(/** @type {Editor} */ editor) {
+  const steps = new Remote(), searches = new Remote();
+  const paxosCode = {
+    catalog: () => JSON.stringify(catalog),
+    contract: () => JSON.stringify(CONTRACT),
+    editor: () => editor,
+    step(/** @type {boolean} */ isFirst, /** @type {string[]} */ requests, /** @type {Done} */ done) {
+      // The prefix is `STOPPED` in crates/program/src/engine.rs.
+      steps.call('step', [isFirst, requests]).then(done, error => done(error.isStopped ? new Error(`stopped: ${error.message}`) : error));
+    },
+    search(/** @type {string} */ job, /** @type {(json: string) => void} */ onProgress, /** @type {Done} */ done) {
+      searches.call('job', [JSON.parse(job)], progress => onProgress(JSON.stringify(progress))).then(report => {
+        if (report?.bytes > LARGE) searches.restart();
+        done(JSON.stringify(report ?? null));
+      }, done);
+    },
+    stopSearch: () => searches.cancel(),
   };
-  if (id === 'link') return read('Link', () => fromFragment(location.hash.slice(1)));
-  const file = id === 'file' && library.handedOver();
-  if (file) return read(file.name, () => file.text);
-  const doc = library.find(id);
-  if (doc) return doc;
-  if (id === 'multi-paxos') throw new Error('A program chooses one value, so Multi-Paxos has no editable version');
-  if (id.startsWith('my-')) throw new Error('That program is not saved in this browser. To send a program, use Share');
-  throw new Error(`There is no program “${id.slice(0, 60)}”`);
+  Object.assign(globalThis, { paxosCode });
 }
 
-/** Opens what the URL names, or else Paxos. Resolves to the error, if there is one. */
-async function follow(/** @type {Studio} */ studio) {
-  try {
-    const doc = await requested(studio);
-    await (doc.id === 'file' ? studio.openOwn(doc, 'replaceState') : studio.open(doc));
-    return undefined;
-  } catch (error) {
-    const { message } = /** @type {Error} */ (error), { id, title } = library.examples[0];
-    await studio.open(/** @type {import('./types.js').Doc} */ (library.find(id)));
-    studio.notify(`${message.replace(/\.$/, '')}. This is the example “${title}”.`);
-    return message;
+/** The code that the URL names, if it is at hand without the page. */
+async function previewed() {
+  const query = new URLSearchParams(location.search), id = query.get('code') || catalog.examples[0].id;
+  if (query.get('embed') === 'inline') return undefined;
+  if (id !== 'link') {
+    const saved = parent === window && JSON.parse(localStorage.getItem(`paxos-code:${id}`) ?? '{}').source;
+    return saved || [...catalog.examples, ...catalog.course].find(it => it.id === id)?.source;
   }
+  const bytes = Uint8Array.from(atob(location.hash.slice('#js.1'.length, 9_000).replaceAll('-', '+').replaceAll('_', '/')), it => it.charCodeAt(0));
+  const { source, program } = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'))).json();
+  return source ?? [program].flat().join('\n');
 }
 
-function listenToBrowser(/** @type {Studio} */ studio) {
-  addEventListener('popstate', () => follow(studio));
-  addEventListener('pagehide', () => studio.keepUndo());
-  addEventListener('beforeunload', event => {
-    if (library.unsaved().length === 0) return;
-    event.preventDefault();
-    // Older versions of Chrome ask only if this is set.
-    event.returnValue = 'unsaved';
-  });
-  addEventListener('storage', ({ key }) => {
-    if (library.isKeyOf(key, studio.doc.id)) studio.refresh();
-    else if (library.isEditorKey(key)) studio.header.show(studio.doc);
-  });
-  // A page in the back/forward cache gets no storage events.
-  addEventListener('pageshow', ({ persisted }) => persisted && studio.refresh());
-  addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault());
-  addEventListener('drop', async event => {
-    const files = [...event.dataTransfer?.files ?? []];
-    if (files.length > 0) event.preventDefault();
-    for (const file of files) await studio.openFile(file);
-  });
+async function showPreview(/** @type {Editor} */ editor) {
+  const source = await previewed().catch(() => undefined), playground = document.getElementById('playground');
+  if (typeof source !== 'string' || !playground) return;
+  const listing = Object.assign(document.createElement('div'), { className: 'listing early' });
+  const status = Object.assign(document.createElement('p'), { className: 'early', role: 'status', textContent: 'The playground is loading…' });
+  editor.preview(source.slice(0, 100_000));
+  editor.mount(listing);
+  document.getElementById('front')?.setAttribute('hidden', '');
+  playground.replaceChildren(listing, status);
 }
 
 /** Asks the service worker to cache the editor's files, which other visitors never download. */
@@ -78,33 +69,18 @@ async function cacheForOffline() {
 }
 
 export default async function start() {
-  const root = document.documentElement, query = new URLSearchParams(location.search), isEmbedded = query.has('embed');
-  const link = h('link', { rel: 'stylesheet', href: './code.css' });
+  const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: './code.css' });
   await new Promise((resolve, reject) => {
     link.addEventListener('load', resolve);
     link.addEventListener('error', () => reject(new Error('its style sheet is missing')));
     document.head.append(link);
   });
+  const [page] = modules();
   mountStylesIn(/** @type {CSSStyleSheet} */ (link.sheet));
-  const studio = new Studio(isEmbedded), autoplays = query.has('autoplay');
+  const editor = new Editor();
+  provide(editor);
+  await showPreview(editor);
+  await init({ module_or_path: await page });
   document.getElementById('front')?.remove();
-  document.getElementById('playground')?.replaceChildren(studio.element);
-
-  const isInline = query.get('embed') === 'inline';
-  if (isInline) studio.open(library.shared({ title: 'Program', source: library.BLANK, run: library.firstRun({}) }));
-  const opening = isInline ? undefined : follow(studio);
-  let complaint;
-  try {
-    setTheme(query.get('theme') || library.savedTheme() || 'auto');
-    setSpeed(studio.player, query.get('speed') ?? 1);
-  } catch (error) {
-    complaint = /** @type {Error} */ (error).message;
-  }
-  if (isEmbedded) connect(studio, opening, autoplays);
-  else listenToBrowser(studio);
-  await opening;
-  if (complaint) studio.notify(complaint);
-  root.dataset.ready = 'true';
-  if (autoplays && !isEmbedded) studio.player.play();
   if (parent === window) cacheForOffline();
 }

@@ -6,20 +6,24 @@ const PATIENCE = 1_500;
 /** After how many silent seconds a worker that has work is stuck. */
 const SILENCE = 10;
 
-/** @type {Promise<WebAssembly.Module[]> | undefined} */
-let compiled;
+/** @type {Map<string, Promise<WebAssembly.Module>>} */
+const compiled = new Map();
 
-/** The page loads the WebAssembly once for all workers. In WebKit, their own requests can miss the offline cache. */
-function modules() {
+/** The page's own module and the engine. It loads them for all workers, whose requests can miss the offline cache in WebKit. */
+export function modules() {
   const compile = async (/** @type {string} */ name) => {
     const response = await fetch(name);
     if (!response.ok) throw new Error(`${name} has status ${response.status}`);
-    return WebAssembly.compile(await response.arrayBuffer());
+    const streams = response.headers.get('Content-Type') === 'application/wasm';
+    return streams ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
   };
-  return compiled ??= Promise.all(['paxos_program_bg.wasm', 'quickjs.wasm'].map(compile)).catch(error => {
-    compiled = undefined;
-    throw error;
-  });
+  const load = (/** @type {string} */ name) => {
+    const module = compiled.get(name) ?? compile(name);
+    compiled.set(name, module);
+    module.catch(() => compiled.delete(name));
+    return module;
+  };
+  return ['playground_code_bg.wasm', 'quickjs.wasm'].map(load);
 }
 
 export class Remote {
@@ -65,7 +69,7 @@ export class Remote {
         this.#start().postMessage(request);
       } else {
         this.#pending.delete(id);
-        reject(new Error(why));
+        reject(Object.assign(new Error(why), { isStopped: true }));
       }
     }
   }
@@ -85,7 +89,7 @@ export class Remote {
     const worker = this.#worker = new Worker('./code-worker.js');
     const fail = (/** @type {{ message: string }} */ { message }) =>
       worker === this.#worker && this.restart(Infinity, `the engine has failed (${message || 'it did not load'}). Press Check to try again`);
-    modules().then(modules => worker.postMessage({ modules }), fail);
+    Promise.all(modules()).then(modules => worker.postMessage({ modules }), fail);
     worker.addEventListener('error', fail);
     worker.addEventListener('message', ({ data: { id, progress, result, error, isBroken } }) => {
       this.#watch();

@@ -6,6 +6,9 @@ pub const MEMORY: usize = 32 << 20;
 /// How often the engine may poll for an interrupt during one request. It polls once per 10,000 calls and jumps.
 pub const INTERRUPTS: u32 = 500;
 
+/// Starts the error of an engine that its host has ended, and is followed by the cause.
+pub const STOPPED: &str = "stopped: ";
+
 /// An engine that has evaluated [`harness`].
 pub trait Engine {
     /// Calls the harness's function. If its reply is empty, this runs the engine's pending jobs, and returns the reply

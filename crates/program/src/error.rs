@@ -7,6 +7,9 @@ use paxos_sim::base::shorten;
 /// The error for a program that uses `servers` in a cluster of separate roles.
 pub const NEEDS_SERVERS: &str = "the program runs on servers, so each process must be a proposer, an acceptor and a learner, or else a client";
 
+/// The error for clients of a program that takes no commands.
+pub const NEEDS_REQUEST: &str = "the scenario has clients, but the program has no `request`";
+
 /// An error in a program, as opposed to a property that it violates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -24,13 +27,14 @@ pub struct ProgramError {
 }
 
 impl ProgramError {
-    /// Whether the program cannot run because its scenario has no servers.
+    /// Whether the program would run in its usual cluster, but not in this one.
     #[doc(hidden)]
-    pub fn needs_servers(&self) -> bool {
-        self.cause == NEEDS_SERVERS
+    pub fn needs_other_cluster(&self) -> bool {
+        [NEEDS_SERVERS, NEEDS_REQUEST].contains(&&*self.cause)
     }
 
-    pub(crate) fn new(file: &str, line: Option<u32>, cause: impl fmt::Display) -> Self {
+    #[doc(hidden)]
+    pub fn new(file: &str, line: Option<u32>, cause: impl fmt::Display) -> Self {
         Self {
             file: file.to_owned(),
             line,

@@ -1,11 +1,15 @@
 //! Exports a program's run.
 
+use paxos_scenario::history::Run;
+use paxos_sim::simulation::Names;
 use paxos_view::export::{
     ExportError, ExportFile, Film, Format, Transcript, figure_of_program, space_time_diagram, stem,
 };
 
 use crate::error::ProgramError;
+use crate::explain::explain;
 use crate::playback::Playback;
+use crate::protocol::{Programmed, find_rows};
 
 impl Playback {
     /// Exports the run so far, in a format that `paxos export --as` knows.
@@ -23,46 +27,64 @@ impl Playback {
         format: &str,
         url: Option<&str>,
     ) -> Result<ExportFile, ProgramError> {
-        let failed = |why: ExportError| ProgramError::new("", None, why);
-        let run = &self.run;
-        let events = run.recorded().to_vec();
-        let transcript = Transcript::new(run.title(), self.names(), run.cluster(), &events);
-        let mut note = None;
-        let (ending, media_type, text) = match Format::parse(format) {
-            _ if format == "html" => {
-                let figure = figure_of_program(run, &self.file.source, url);
-                (".html", "text/html", figure.map_err(failed)?)
-            }
-            Ok(Format::Svg) => (".svg", "image/svg+xml", space_time_diagram(run)),
-            Ok(Format::SvgAnimated) => (
-                "-animated.svg",
-                "image/svg+xml",
-                Film::of_run(run).map_err(failed)?.animated(),
-            ),
-            Ok(Format::Mermaid) => {
-                let text;
-                (text, note) = transcript.mermaid();
-                (".mmd", "text/vnd.mermaid", text)
-            }
-            Ok(Format::ShiViz) => (
-                ".log",
-                "text/plain",
-                transcript.shiviz(None).map_err(failed)?,
-            ),
-            Ok(Format::Scenario) => (".json", "application/json", self.file.to_json()),
-            Ok(Format::Itf | Format::Tla) => {
-                let why =
-                    format!("{format} needs the variables of Paxos, but this run uses a program");
-                return Err(ProgramError::new("", None, why));
-            }
-            Err(why) => return Err(failed(why)),
-        };
-        let name = stem(&run.scenario().id) + ending;
-        Ok(ExportFile {
-            name,
-            media_type,
-            text,
-            note,
-        })
+        find_rows(&self.program);
+        let mut run = self.run.clone();
+        let is_silent = run.scenario().notes.is_empty();
+        run.set_narration(
+            self.file
+                .narration
+                .clone()
+                .or_else(|| explain(&run, None).filter(|_| is_silent)),
+        );
+        export(&run, format, url, &|| Ok(self.file.to_json()))
     }
+}
+
+/// Exports what a run has recorded. `scenario` writes its scenario file.
+pub fn export(
+    run: &Run<Programmed>,
+    format: &str,
+    url: Option<&str>,
+    scenario: &dyn Fn() -> Result<String, ProgramError>,
+) -> Result<ExportFile, ProgramError> {
+    let failed = |why: ExportError| ProgramError::new("", None, why);
+    let (events, cluster) = (run.recorded().to_vec(), run.cluster());
+    let names = Names::of_protocol(&run.scenario().setup, cluster);
+    let transcript = Transcript::new(run.title(), names, cluster, &events);
+    let mut note = None;
+    let (ending, media_type, text) = match Format::parse(format) {
+        _ if format == "html" => {
+            let figure = figure_of_program(run, &cluster.config().program.source, url);
+            (".html", "text/html", figure.map_err(failed)?)
+        }
+        Ok(Format::Svg) => (".svg", "image/svg+xml", space_time_diagram(run)),
+        Ok(Format::SvgAnimated) => (
+            "-animated.svg",
+            "image/svg+xml",
+            Film::of_program(run).map_err(failed)?.animated(),
+        ),
+        Ok(Format::Mermaid) => {
+            let text;
+            (text, note) = transcript.mermaid();
+            (".mmd", "text/vnd.mermaid", text)
+        }
+        Ok(Format::ShiViz) => (
+            ".log",
+            "text/plain",
+            transcript.shiviz(None).map_err(failed)?,
+        ),
+        Ok(Format::Scenario) => (".json", "application/json", scenario()?),
+        Ok(Format::Itf | Format::Tla) => {
+            let why = format!("{format} needs the variables of Paxos, but this run uses a program");
+            return Err(ProgramError::new("", None, why));
+        }
+        Err(why) => return Err(failed(why)),
+    };
+    let name = stem(&run.scenario().id) + ending;
+    Ok(ExportFile {
+        name,
+        media_type,
+        text,
+        note,
+    })
 }

@@ -5,14 +5,14 @@ use std::rc::Rc;
 use paxos_scenario::scenario::fields::{Field, Read, quoted};
 use paxos_scenario::scenario::json::{self, Json, Node};
 use paxos_scenario::scenario::sniff::is_json;
-use paxos_scenario::scenario::{Scenario, ScenarioError, When, limits};
+use paxos_scenario::scenario::{Narration, Scenario, ScenarioError, When, limits};
 use paxos_sim::base::Roles;
 use paxos_sim::protocol::Kind;
 use paxos_sim::simulation::ProcessSpec;
 use serde_json::{Value, json};
 
 use crate::engine::Engine;
-use crate::error::{NEEDS_SERVERS, ProgramError};
+use crate::error::{NEEDS_REQUEST, NEEDS_SERVERS, ProgramError};
 use crate::program::Program;
 use crate::property::Property;
 use crate::protocol::kind_of;
@@ -22,8 +22,8 @@ use crate::source;
 /// The most processes that run a program.
 const PROCESSES: usize = 64;
 
-/// The fields of a scenario that describe Paxos's own rules, or that refer to its events.
-const BUILT_IN_ONLY: [&str; 8] = [
+/// The fields of a scenario that describe Paxos's own rules.
+pub const BUILT_IN_ONLY: [&str; 7] = [
     "protocol",
     "quorum",
     "rules",
@@ -31,7 +31,6 @@ const BUILT_IN_ONLY: [&str; 8] = [
     "heartbeat",
     "window",
     "lease",
-    "narration",
 ];
 
 /// The values of the proposers, in their order.
@@ -65,6 +64,7 @@ pub struct ProgramFile {
     /// The scenario, in which messages do not have their kinds yet.
     pub(crate) scenario: Scenario,
     pub(crate) expect: Expect,
+    pub(crate) narration: Option<Narration>,
     /// The scenario's JSON.
     pub(crate) text: String,
     /// Whether the user wrote the scenario too.
@@ -92,6 +92,18 @@ impl ProgramFile {
             return Self::read(&format!("{name} (program)"), text.into(), None).map_err(error);
         }
         Self::alone(name, &source::clean(text), Traits::default())
+    }
+
+    /// A source that is code, whatever it looks like.
+    pub(crate) fn of_source(source: &str) -> Result<Self, ProgramError> {
+        match source.len() > source::LIMIT {
+            true => Err(ProgramError::new(
+                "",
+                None,
+                format!("the code exceeds the limit of {} bytes", source::LIMIT),
+            )),
+            false => Self::alone("program", &source::clean(source), Traits::default()),
+        }
     }
 
     /// A program in the scenario that it gets by itself.
@@ -164,8 +176,20 @@ impl ProgramFile {
     /// # Errors
     /// If the program breaks the contract, or its top-level code fails.
     pub fn load(&self, engine: Box<dyn Engine>) -> Result<Rc<Program>, ProgramError> {
+        self.load_for(None, engine).map(Rc::new)
+    }
+
+    /// The same for other processes, if they are given.
+    pub(crate) fn load_for(
+        &self,
+        processes: Option<&[ProcessSpec]>,
+        engine: Box<dyn Engine>,
+    ) -> Result<Program, ProgramError> {
         let cluster = |traits: Traits| {
-            let processes = self.suited(traits)?.scenario.setup.processes;
+            let processes = match processes {
+                Some(processes) => processes.to_vec(),
+                None => self.suited(traits)?.scenario.setup.processes,
+            };
             let has_clients = processes.iter().any(|it| it.roles.client);
             let why = match traits {
                 Traits {
@@ -174,12 +198,15 @@ impl ProgramFile {
                 Traits {
                     takes_requests: false,
                     ..
-                } if has_clients => "the scenario has clients, but the program has no `request`",
+                } if has_clients => NEEDS_REQUEST,
+                _ if processes.len() > PROCESSES => {
+                    &format!("a program can have at most {PROCESSES} processes")
+                }
                 _ => return Ok(processes),
             };
             Err(ProgramError::new(&self.name, None, why))
         };
-        Program::load(&self.name, &self.source, engine, cluster).map(Rc::new)
+        Program::load(&self.name, &self.source, engine, cluster)
     }
 
     /// The scenario, with the messages in its script resolved to those of the loaded program.
@@ -227,7 +254,7 @@ impl ProgramFile {
                 let json = Json::Text("multi-paxos".into());
                 fields.push(("protocol".into(), Node { at: 0, json }));
             }
-            fields.retain(|(name, _)| name != "program" && name != "expect");
+            fields.retain(|(name, _)| !["program", "expect", "narration"].contains(&&**name));
             for (_, list) in fields.iter_mut() {
                 translate_kinds(list, &text, program)?;
             }
@@ -239,6 +266,7 @@ impl ProgramFile {
             source,
             scenario,
             expect,
+            narration: Narration::parse(&text)?,
             text,
             has_scenario: true,
         })
@@ -328,7 +356,8 @@ fn translate_kinds(node: &mut Node, text: &str, program: Option<&Program>) -> Re
     Ok(())
 }
 
-fn check_supported(scenario: &Scenario) -> Result<(), String> {
+/// Refuses what a scenario can have only with a built-in protocol.
+pub fn check_supported(scenario: &Scenario) -> Result<(), String> {
     use paxos_sim::simulation::Command;
     let setup = &scenario.setup;
     if setup.processes.len() > PROCESSES {

@@ -8,8 +8,10 @@
 mod bounds;
 mod check;
 mod counterexample;
+mod diff;
 mod engine;
 mod error;
+mod explain;
 mod export;
 mod file;
 mod history;
@@ -17,15 +19,23 @@ mod live;
 mod monitor;
 mod picture;
 mod playback;
+#[doc(hidden)]
+pub mod playground;
 mod program;
 mod property;
+#[allow(
+    missing_docs,
+    reason = "only the hidden module `playground` exposes it"
+)]
 mod protocol;
+mod remote;
 mod reply;
-mod sandbox;
 mod source;
 mod stored;
 mod stored_state;
+mod support;
 mod test;
+mod values;
 mod words;
 
 pub use bounds::Bounds;
@@ -41,8 +51,6 @@ pub use playback::{Playback, Record, Summary};
 pub use program::Program;
 pub use property::Property;
 pub use reply::Payload;
-#[doc(hidden)]
-pub use sandbox::{Sandbox, import};
 pub use stored::{Input, Outcome};
 pub use stored_state::State;
 #[doc(hidden)]

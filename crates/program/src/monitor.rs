@@ -11,6 +11,8 @@ use paxos_sim::protocol::multi::Request;
 use crate::program::Program;
 use crate::property::Property;
 use crate::reply::{Effects, Learned, Response};
+use crate::support::Support;
+use crate::values::Values;
 use crate::words;
 
 /// The first violation of a property.
@@ -71,6 +73,9 @@ pub struct Monitor {
     /// The time of the latest step.
     pub clock: u64,
     pub violations: Vec<Violation>,
+    /// The simulator keeps these two for its pictures.
+    pub values: Values,
+    pub support: Support,
 }
 
 impl Monitor {

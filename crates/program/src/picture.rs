@@ -1,53 +1,221 @@
 //! How a program's processes and messages are drawn.
 
-use paxos_sim::base::{Phrase, ProcessId, Token, phrase, shorten};
-use paxos_sim::simulation::{Names, Process, Setup};
-use paxos_view::view::description::{Described, Moment};
+use std::rc::Rc;
+
+use paxos_sim::base::{Ballot, Phrase, ProcessId, Roles, Token, Value, Vote, phrase, shorten};
+use paxos_sim::protocol::Protocol as _;
+use paxos_sim::simulation::{Cluster, Command, Envelope, Names, Nth, Process, Selector, Setup};
+use paxos_view::view::cards::ExtraRows;
+use paxos_view::view::description::{Described, Moment, Placement, power_switch};
 use paxos_view::view::face::Tint;
+use paxos_view::view::floor::Floor;
+use paxos_view::view::hues::Hues;
 use paxos_view::view::node::{Badge, Field, Node};
-use paxos_view::view::style::Style;
+use paxos_view::view::outlines::OutlineKind;
+use paxos_view::view::partial_quorums::{PartialQuorum, QuorumKind};
+use paxos_view::view::style::{Style, Weight};
 use paxos_view::view::table::Tone;
 
-use crate::protocol::{Message, Programmed};
+use crate::monitor::Monitor;
+use crate::program::Program;
+use crate::property::Property;
+use crate::protocol::{Message, Programmed, Step};
+use crate::reply::Variable;
 
 /// The most characters of a value, in full and in brief.
 const LONG: usize = 40;
 const BRIEF: usize = 10;
 
-fn field(name: &str, text: &str) -> Field {
-    let texts = vec![phrase![Token::Value(shorten(text, LONG))]];
-    Field {
-        name: shorten(name.rsplit('.').next().unwrap_or(name), LONG).into(),
-        ..Field::new("", Some((Tint::Own, texts)))
+/// The most variables on a card.
+const ROWS: usize = 5;
+
+/// A vote without a ballot has the hue of its value's number.
+fn vote(hue: usize) -> Vote {
+    Vote {
+        ballot: Ballot::NONE,
+        value: Value(hue as u32),
     }
 }
 
+fn value(text: &str) -> Phrase {
+    phrase![Token::Value(shorten(text, LONG))]
+}
+
+fn rows(program: &Program, roles: Roles) -> &[String] {
+    let mut all = program.rows.get().into_iter().flatten();
+    all.find(|it| it.0 == roles).map_or(&[], |it| &it.1)
+}
+
+/// The variables that a process uses, and still has: those of its role first.
+pub fn used_variables(cluster: &Cluster<Programmed>, id: ProcessId) -> Vec<&Variable> {
+    let (Some(process), rows) = (
+        cluster.process(id),
+        rows(&cluster.config().program, cluster.roles(id)),
+    ) else {
+        return Vec::new();
+    };
+    let all = process
+        .node
+        .variables
+        .iter()
+        .filter(|it| process.up || it.name.starts_with("disk."));
+    let others = all
+        .clone()
+        .filter(|it| !rows.contains(&it.name) && process.node.changed.contains(&it.name));
+    all.filter(|it| rows.contains(&it.name))
+        .chain(others)
+        .collect()
+}
+
+/// What holds for the whole cluster, in a few words, unless nothing is decided.
+pub fn outcome(monitor: &Monitor) -> Option<(String, Tone)> {
+    let first = monitor.first.as_ref().map(|(_, it)| shorten(&it.text, 24));
+    let answered = monitor
+        .commands
+        .values()
+        .filter(|it| it.answered.is_some())
+        .count();
+    Some(match (monitor.violations.first(), first, &monitor.second) {
+        (Some(_), Some(first), Some(second)) => (
+            format!(
+                "✗ Agreement is violated: {first} and {} are learned",
+                shorten(&second.text, 24)
+            ),
+            Tone::Violation,
+        ),
+        (Some(violation), ..) => {
+            let text = match (violation.property, violation.line) {
+                (Property::Exception, Some(line)) => format!("✗ Line {line} throws"),
+                (Property::Assertion, Some(line)) => {
+                    format!("✗ The assertion in line {line} fails")
+                }
+                (property, _) => format!("✗ Violated: {}", property.name()),
+            };
+            (text, Tone::Violation)
+        }
+        (None, Some(first), _) => (format!("◆ {first} is learned"), Tone::Chosen),
+        _ if answered > 0 => (
+            format!(
+                "◆ {answered} of {} commands are answered",
+                monitor.commands.len()
+            ),
+            Tone::Chosen,
+        ),
+        _ if !monitor.committed.is_empty() => (
+            format!("◆ Committed: {}", monitor.committed.len()),
+            Tone::Chosen,
+        ),
+        _ => return None,
+    })
+}
+
 impl Described for Programmed {
-    /// Every process has all of the file's variables, so a card shows those that its own handlers have changed last.
+    /// The slots of a card have the variables, then the proposal, and then the learned value.
     fn describe_node(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Node {
-        let (node, roles) = (&process.node, moment.cluster.roles(id));
-        let learned = node.learned.as_ref().map(|text| field("learned", text));
-        let room = usize::from(roles.proposer) + 2 * usize::from(roles.acceptor);
-        let latest = &node.changed[node.changed.len().saturating_sub(room)..];
-        let survives = |name: &str| process.up || name.starts_with("disk.");
-        let shown = node.variables.iter();
-        let shown = shown.filter(|it| latest.contains(&it.name) && survives(&it.name));
+        let (Moment { cluster, .. }, node) = (moment, &process.node);
+        let (roles, values) = (cluster.roles(id), &cluster.observer().values);
+        let tint = |text: &str| {
+            values
+                .hue(text)
+                .map_or(Tint::Nobody, |hue| Tint::Vote(vote(hue)))
+        };
+        let field = |it: &Variable| Field {
+            name: shorten(it.name.trim_start_matches("disk."), LONG).into(),
+            ..Field::new(
+                "",
+                Some((tint(&it.text), vec![value(&it.text), value(&it.brief)])),
+            )
+        };
+        let mut fields = Vec::from_iter(used_variables(cluster, id).into_iter().map(field));
+        let room = usize::from(moment.extra_rows.of(roles)) + 2 * usize::from(roles.acceptor);
+        let has_card = roles.acceptor || roles.proposer;
+        fields.resize(if has_card { room } else { 0 }, Field::new("", None));
+        if roles.proposer {
+            let proposed = node
+                .proposal
+                .as_ref()
+                .map(|it| &it.1)
+                .or(cluster.planned_value(id));
+            let tint = |text: &str| match tint(&serde_json::Value::from(text).to_string()) {
+                Tint::Nobody => Tint::Own,
+                tint => tint,
+            };
+            fields.push(Field::new(
+                "proposes",
+                proposed.map(|it| (tint(it), vec![value(it)])),
+            ));
+        }
+        if roles.learner {
+            let all = Vec::from_iter(
+                node.contradicted
+                    .iter()
+                    .chain(&node.learned)
+                    .map(|it| it.trim_matches('"')),
+            );
+            let learned = (!all.is_empty()).then(|| (Tint::Learned, vec![value(&all.join(", "))]));
+            fields.push(Field::new("learned", learned));
+        }
         Node {
-            badges: Vec::from_iter(learned.as_ref().map(|_| Badge::Learned)),
-            fields: learned
-                .into_iter()
-                .chain(shown.map(|it| field(&it.name, &it.brief)))
-                .collect(),
+            badges: Vec::from_iter(node.learned.as_ref().map(|_| Badge::Learned)),
+            fields,
             ..Node::default()
         }
     }
 
     fn lines(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Vec<Phrase> {
-        Self::describe_node(moment, id, process).lines(process.up)
+        let line = |name: &str, text| phrase![shorten(name, LONG), " "].and(value(text));
+        let variables = used_variables(moment.cluster, id)
+            .into_iter()
+            .take(4 * ROWS);
+        let down = (!process.up).then(|| phrase!["down"]);
+        let learned = process.node.learned.iter().map(|it| line("learned", it));
+        down.into_iter()
+            .chain(learned)
+            .chain(variables.map(|it| line(&it.name, &it.text)))
+            .collect()
     }
 
-    fn style(setup: &Setup, _: &Message, from: ProcessId, _: ProcessId) -> Style {
-        Style::of_sender(setup, from)
+    fn extra_rows(cluster: &Cluster<Self>) -> ExtraRows {
+        let most = |has: fn(Roles) -> bool| {
+            let all = cluster.config().program.rows.get().into_iter().flatten();
+            all.filter(|it| has(it.0))
+                .map(|it| it.1.len().min(ROWS) as u8)
+                .max()
+                .unwrap_or(0)
+        };
+        ExtraRows {
+            acceptor: most(|it| it.acceptor).saturating_sub(2),
+            proposer: most(|it| it.proposer && !it.acceptor),
+        }
+    }
+
+    /// A message has the color of its value, or else of the proposer at either end.
+    fn style(setup: &Setup, message: &Message, from: ProcessId, to: ProcessId) -> Style {
+        let style = Style::of_sender(setup, from);
+        let proposer = [from, to]
+            .into_iter()
+            .find(|it| setup.spec(*it).roles.proposer);
+        let hue = message.hue.or(proposer.map(|it| Hues(setup).of(it)));
+        Style {
+            hue: hue.unwrap_or(style.hue),
+            ..style
+        }
+    }
+
+    /// An unchanged counterexample shows only the messages that its script still needs.
+    fn is_drawn(cluster: &Cluster<Self>, envelope: &Envelope<Message>) -> bool {
+        let is_about = |command: &Command| {
+            [Selector::Id(envelope.id), Selector::Nth(Nth::of(envelope))]
+                .map(Some)
+                .contains(&command.message())
+        };
+        // Each action takes one unit of time.
+        let length = || cluster.now().0 as usize + cluster.planned().count();
+        cluster
+            .config()
+            .counterexample
+            .is_none_or(|it| it != length())
+            || cluster.planned().any(|(.., command)| is_about(command))
     }
 
     fn label(_: &Names<Self>, message: &Message, is_brief: bool) -> Phrase {
@@ -59,24 +227,67 @@ impl Described for Programmed {
         ]
     }
 
+    fn weight(step: &Rc<Step>) -> Weight {
+        match Self::summary(step).name {
+            "ignored" if step.outcome.logs.is_empty() && step.error.is_none() => Weight::Routine,
+            _ => Weight::Notable,
+        }
+    }
+
+    fn actions(
+        setup: &Setup,
+        cluster: &Cluster<Self>,
+        process: ProcessId,
+    ) -> Vec<(String, Command)> {
+        let has_timer = cluster.is_in_hand()
+            && cluster
+                .process(process)
+                .is_some_and(|it| it.node.due.is_some());
+        let label = if has_timer { "Fire timer" } else { "Retry now" };
+        let retry = (has_timer || cluster.roles(process).can_be_asked())
+            .then(|| (label.into(), Command::Timeout { process }));
+        [power_switch(setup, cluster, process)]
+            .into_iter()
+            .chain(retry)
+            .collect()
+    }
+
+    fn floor<'a>(moment: &Moment<Self>, placement: Placement<'a>) -> Floor<'a> {
+        let mut floor = Floor::without_quorums(moment.cluster, placement.frame, placement.figures);
+        let Monitor {
+            support, values, ..
+        } = moment.cluster.observer();
+        for decision in support
+            .decisions
+            .iter()
+            .filter(|_| !placement.frame.has_ring())
+        {
+            let count = decision.supporters.len() as u16;
+            let quorum = PartialQuorum {
+                ballot: Ballot::NONE,
+                value: Some(vote(values.hue(&decision.value.json).unwrap_or(0)).value),
+                kind: QuorumKind::Vote,
+                members: decision.supporters.clone(),
+                have: count,
+                need: count,
+                chosen: true,
+            };
+            let kind = if support.decisions.len() > 1 {
+                OutlineKind::Forming
+            } else {
+                OutlineKind::Chosen
+            };
+            floor.mark(
+                placement.frame,
+                quorum,
+                kind,
+                format!("decide {}", shorten(&decision.value.text, BRIEF)),
+            );
+        }
+        floor
+    }
+
     fn status(moment: &Moment<Self>) -> Option<(String, Tone)> {
-        let monitor = moment.cluster.observer();
-        let violation = monitor.violations.first();
-        let violation =
-            violation.map(|it| (format!("Violated: {}", it.property.name()), Tone::Violation));
-        let learned = monitor.first.as_ref();
-        let learned = learned.map(|(_, it)| format!("Learned: {}", shorten(&it.text, 24)));
-        let answered = monitor
-            .commands
-            .values()
-            .filter(|it| it.answered.is_some())
-            .count();
-        let answered = (answered > 0).then(|| {
-            format!(
-                "Answered: {answered} of {} commands",
-                monitor.commands.len()
-            )
-        });
-        violation.or(learned.or(answered).map(|text| (text, Tone::Chosen)))
+        outcome(moment.cluster.observer())
     }
 }

@@ -4,7 +4,6 @@ mod liveness;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use std::sync::Arc;
 
 use paxos_scenario::history::Run;
 use paxos_scenario::record::{event_name, loss_name};
@@ -18,7 +17,7 @@ use crate::file::ProgramFile;
 use crate::monitor::Command;
 use crate::program::Program;
 use crate::property::Property;
-use crate::protocol::{Message, Programmed, first_start, start_cluster};
+use crate::protocol::{Message, Programmed, first_start, start_run};
 use crate::reply::Learned;
 
 /// An event. Fields that do not apply are left out of its JSON.
@@ -174,11 +173,10 @@ impl Playback {
         max_events: u64,
     ) -> Result<Self, ProgramError> {
         let file = file.suited(program.traits)?;
-        let scenario = file.resolved(&program)?;
-        let cluster = start_cluster(&program, &scenario.setup)?;
+        let run = start_run(&program, file.resolved(&program)?)?;
         Ok(Self {
             file,
-            run: Run::with_cluster(Arc::new(scenario), cluster),
+            run,
             program,
             max_events,
             violations: Vec::new(),

@@ -8,12 +8,28 @@ use paxos_sim::base::{ProcessId, Roles, shorten};
 use paxos_sim::simulation::ProcessSpec;
 use serde_json::json;
 
-use crate::engine::Engine;
+use crate::engine::{Engine, STOPPED};
 use crate::error::ProgramError;
-use crate::history::{Entry, History};
+use crate::history::{Entry, History, Key, Stepped};
 use crate::live::{Call, Slot};
 use crate::reply::{Effects, Failure, Handler, Reply, Traits};
 use crate::stored_state::{Boots, State};
+
+/// A request whose reply the history keeps.
+#[derive(Clone)]
+pub(crate) struct Query {
+    pub process: ProcessId,
+    pub key: Key,
+    /// The line in which the step's code starts. A request for the disk has none.
+    pub line: Option<u32>,
+}
+
+/// Passes queries to an engine on another thread.
+pub(crate) trait Outbox {
+    fn post(&self, query: Query);
+    /// Whether a reply is missing.
+    fn is_waiting(&self) -> bool;
+}
 
 /// A program that is loaded for one cluster.
 pub struct Program {
@@ -24,7 +40,12 @@ pub struct Program {
     quoted_names: Vec<String>,
     /// `propose` or `request`, and then one for each kind of message. A client's request and its reply come last.
     pub(crate) handlers: Vec<Handler>,
-    history: RefCell<History>,
+    pub(crate) source: Rc<str>,
+    pub(crate) history: RefCell<History>,
+    /// For each set of roles, the variables that its cards show.
+    pub(crate) rows: OnceCell<Vec<(Roles, Vec<String>)>>,
+    /// Takes the steps that are not known yet, if the engine is on another thread.
+    pub(crate) outbox: Option<Box<dyn Outbox>>,
     pub(crate) boots: RefCell<Boots>,
     pub(crate) initial: OnceCell<Vec<State>>,
     engine: Box<dyn Engine>,
@@ -52,7 +73,10 @@ impl Program {
             processes: Vec::new(),
             quoted_names: Vec::new(),
             handlers: Vec::new(),
+            source: source.into(),
             history: RefCell::default(),
+            rows: OnceCell::new(),
+            outbox: None,
             boots: RefCell::default(),
             initial: OnceCell::new(),
             engine,
@@ -118,6 +142,30 @@ impl Program {
         ProgramError::new(&self.file, Some(line), cause)
     }
 
+    /// Its code.
+    #[doc(hidden)]
+    pub fn source(&self) -> &Rc<str> {
+        &self.source
+    }
+
+    /// Whether it has `request` in place of `propose`.
+    #[doc(hidden)]
+    pub fn takes_requests(&self) -> bool {
+        self.traits.takes_requests
+    }
+
+    /// Whether it sets timers, so that its runs may never end.
+    #[doc(hidden)]
+    pub fn uses_timers(&self) -> bool {
+        self.traits.uses_timers
+    }
+
+    /// Whether it needs processes that have every role.
+    #[doc(hidden)]
+    pub fn uses_servers(&self) -> bool {
+        self.traits.uses_servers
+    }
+
     /// The processes.
     pub fn ids(&self) -> impl Iterator<Item = ProcessId> + use<> {
         (0..self.processes.len() as u16).map(ProcessId)
@@ -161,12 +209,23 @@ impl Program {
         entry: Option<Entry>,
         clock: u64,
         call: Call,
-    ) -> Result<(Entry, Rc<Effects>), ProgramError> {
-        let request = Slot::of_simulation(process).request(clock, call, &self.quoted_names);
-        let ask = |request: &str, line| self.ask(request, line);
+    ) -> Stepped {
+        let key = (
+            entry,
+            Slot::of_simulation(process).request(clock, call, &self.quoted_names),
+        );
+        if let Some(known) = self.history.borrow().get(&key) {
+            return known;
+        }
+        self.run(&Query {
+            process,
+            key: key.clone(),
+            line: Some(self.line_of(call)),
+        });
         self.history
-            .borrow_mut()
-            .advance(&ask, process, entry, request, self.line_of(call))
+            .borrow()
+            .get(&key)
+            .unwrap_or_else(|| Err(self.unanswered()))
     }
 
     /// The encoded disk of a process at an entry of its history.
@@ -175,15 +234,75 @@ impl Program {
         process: ProcessId,
         entry: Entry,
     ) -> Result<Rc<str>, ProgramError> {
-        let ask = |request: &str, line| self.ask(request, line);
-        self.history.borrow_mut().disk_at(&ask, process, entry)
+        let known = || self.history.borrow().disks.get(&entry).cloned();
+        if known().is_none() {
+            let key = (Some(entry), Slot::of_simulation(process).disk_request());
+            self.run(&Query {
+                process,
+                key,
+                line: None,
+            });
+        }
+        known().unwrap_or_else(|| Err(self.unanswered()))
+    }
+
+    fn unanswered(&self) -> ProgramError {
+        ProgramError::new(&self.file, None, "the engine has not answered yet")
+    }
+
+    /// Records the reply to a query, unless another thread has to compute it.
+    fn run(&self, query: &Query) {
+        if let Some(outbox) = &self.outbox {
+            return outbox.post(query.clone());
+        }
+        let requests = self.requests(query);
+        self.record(
+            query,
+            requests
+                .iter()
+                .try_fold(String::new(), |_, it| self.engine.call(it)),
+        );
+    }
+
+    /// The requests of which the last one answers a query.
+    pub(crate) fn requests(&self, Query { process, key, .. }: &Query) -> Vec<String> {
+        let mut requests = self.history.borrow_mut().path(*process, key.0);
+        requests.push(key.1.clone());
+        requests
+    }
+
+    /// Records what the engine has replied to those requests.
+    pub(crate) fn record(
+        &self,
+        Query { process, key, line }: &Query,
+        reply: Result<String, String>,
+    ) {
+        let (reply, mut history) = (
+            self.read(reply, line.unwrap_or(1)),
+            self.history.borrow_mut(),
+        );
+        match (line, key.0) {
+            (Some(line), _) => {
+                drop(history.record(*process, key.clone(), reply.map(|it| it.effects(*line))))
+            }
+            (None, entry) => {
+                let disk = reply.map(|it| it.state.unwrap_or_default().into());
+                history.disks.extend(entry.zip(Some(disk)));
+            }
+        }
     }
 
     /// Sends a request. An error without a line of its own gets this one.
     pub(crate) fn ask(&self, request: &str, line: u32) -> Result<Reply, ProgramError> {
+        self.read(self.engine.call(request), line)
+    }
+
+    fn read(&self, reply: Result<String, String>, line: u32) -> Result<Reply, ProgramError> {
         let error = |line, cause: &str| ProgramError::new(&self.file, Some(line), cause);
-        let text = self.engine.call(request).map_err(|why| {
-            if why.contains("interrupted") {
+        let text = reply.map_err(|why| {
+            if let Some(cause) = why.strip_prefix(STOPPED) {
+                error(line, cause)
+            } else if why.contains("interrupted") {
                 error(line, "this code does not finish within its budget of steps. Look for recursion that branches, or a slow regular expression")
             } else if why.contains("stack") || why.contains("recursion") {
                 error(line, "the recursion is too deep. Give it a base case, or use a loop")

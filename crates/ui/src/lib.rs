@@ -1,17 +1,74 @@
 //! The Paxos Playground page.
 //!
-//! `state` runs natively too, so that `tests/page` can drive it without a browser.
+//! This source is compiled twice: as `paxos-ui` for the built-in protocols, and as `paxos-ui-programs`, with the feature
+//! `programs`, for users' JavaScript. The modules below name the simulator's types for the protocol of each build.
+//!
+//! `state` runs natively too, so that tests can drive it without a browser.
 
 #[cfg(target_arch = "wasm32")]
 pub mod app;
 pub mod state;
 
-use paxos_scenario::{compare, goals, history, prediction, scenario};
-use paxos_sim::{base, clients, protocol, simulation};
-use paxos_view::view;
 #[cfg(target_arch = "wasm32")]
-use {
-    paxos_checker::checker,
-    paxos_conform::conform,
-    paxos_scenario::{question, record},
-};
+use paxos_scenario::record;
+use paxos_scenario::{goals, prediction, scenario};
+#[cfg(not(feature = "programs"))]
+use paxos_sim::clients;
+use paxos_sim::{base, protocol};
+use paxos_view::view;
+#[cfg(all(target_arch = "wasm32", not(feature = "programs")))]
+use {paxos_checker::checker, paxos_conform::conform, paxos_scenario::question};
+
+/// The protocol of all runs on the page.
+#[cfg(not(feature = "programs"))]
+pub type Active = protocol::Any;
+/// The protocol of all runs on the page.
+#[cfg(feature = "programs")]
+pub type Active = paxos_program::playground::Programmed;
+
+/// Whether that is a user's program.
+const PROGRAMS: bool = cfg!(feature = "programs");
+
+mod simulation {
+    use paxos_sim::simulation as generic;
+    pub use paxos_sim::simulation::*;
+
+    use crate::Active;
+
+    pub type Cluster = generic::Cluster<Active>;
+    #[cfg(target_arch = "wasm32")]
+    pub type Envelope = generic::Envelope<<Active as crate::protocol::Protocol>::Message>;
+    pub type Event = generic::Event<Active>;
+    pub type Fact = generic::Fact<Active>;
+    pub type Names<'a> = generic::Names<'a, Active>;
+    #[cfg(target_arch = "wasm32")]
+    pub type Process = generic::Process<Active>;
+}
+
+mod history {
+    use paxos_scenario::history as generic;
+    pub use paxos_scenario::history::*;
+
+    use crate::Active;
+
+    pub type Run = generic::Run<Active>;
+    pub type Sent = generic::Sent<<Active as crate::protocol::Protocol>::Message>;
+    pub type Session = generic::Session<Active>;
+}
+
+mod compare {
+    use paxos_scenario::compare as generic;
+    pub use paxos_scenario::compare::*;
+
+    pub type Comparison = generic::Comparison<crate::Active>;
+    pub type Side = generic::Side<crate::Active>;
+}
+
+#[cfg(target_arch = "wasm32")]
+mod diagram {
+    use paxos_view::view::diagram as generic;
+    pub use paxos_view::view::diagram::*;
+
+    pub type Diagram = generic::Diagram<crate::Active>;
+    pub type Stroke = generic::Stroke<<crate::Active as crate::protocol::Protocol>::Message>;
+}

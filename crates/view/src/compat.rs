@@ -32,6 +32,7 @@ pub fn face(
 ) -> Face {
     card(
         cards,
+        Default::default(),
         spec,
         &single::node(names, quorums, spec.roles, process, planned),
     )
@@ -72,6 +73,7 @@ pub fn flights(
         names: *names,
         viewer: None,
         key_ballot: None,
+        extra_rows: Default::default(),
     };
     let placement = Placement {
         frame,

@@ -1,7 +1,9 @@
 //! Users' programs as a WebAssembly module of its own, so that nothing else downloads it. `www/program-jobs.js` drives it.
 
 #[cfg(target_arch = "wasm32")]
-mod bindings;
+mod runs;
+#[cfg(target_arch = "wasm32")]
+mod searches;
 
 fn main() {
     #[cfg(not(target_arch = "wasm32"))]

@@ -54,7 +54,7 @@ test("the oldest Firefox", async (t) => {
   await t.test("runs and checks a program in the code editor", async () => {
     await open("?code=one-acceptor");
     await press("Play it");
-    await until(browser, "document.querySelector('.cm-line.runs') && document.querySelector('.flight')");
+    await until(browser, "document.querySelector('.cm-line.runs') && document.querySelector('[data-flight]')");
     assert.equal(await style(".cm-scroller", "display"), "flex");
     assert.equal(await style(".result", "backgroundColor"), "rgb(60, 27, 27)");
   });

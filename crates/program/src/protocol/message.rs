@@ -10,6 +10,8 @@ use serde_json::json;
 use crate::live::command_id;
 use crate::program::Program;
 use crate::reply::{Payload, Response, Sent};
+use crate::support::Topic;
+use crate::values::Values;
 use crate::words::{SHOWN, command};
 
 /// The [`Kind`] that stands for a handler's messages, and whether it is that handler's alone. The simulator counts the
@@ -59,6 +61,8 @@ pub struct Message {
     /// The line of the `send`.
     pub line: Option<u32>,
     pub exchange: Option<Exchange>,
+    /// The hue of the proposed value that it carries.
+    pub hue: Option<usize>,
 }
 
 impl Message {
@@ -75,6 +79,7 @@ impl Message {
             brief: sent.brief.as_str().into(),
             line: sent.line,
             exchange: None,
+            hue: None,
         }
     }
 
@@ -100,6 +105,28 @@ impl Message {
             exchange: Some(exchange),
             ..Self::sent(program, &sent)
         }
+    }
+
+    /// With the hue of the value that it mentions.
+    pub(crate) fn colored(self, values: &Values) -> Self {
+        Self {
+            hue: values.hue(&self.args),
+            ..self
+        }
+    }
+
+    /// The kind that stands for its handler.
+    pub fn kind(&self) -> Kind {
+        self.kind
+    }
+
+    /// Its first argument, if that is a whole number, as a ballot usually is.
+    pub fn number(&self) -> Option<i64> {
+        self.args.split(',').next()?.parse().ok()
+    }
+
+    pub(crate) fn topic(&self) -> Topic {
+        (self.payload.handler, self.hue, self.number())
     }
 
     /// The message as it is written, with at most so many characters of its arguments.

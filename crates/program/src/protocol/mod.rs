@@ -5,11 +5,14 @@
 
 mod message;
 mod node;
+mod rows;
 mod step;
 
 use std::rc::Rc;
 use std::sync::Arc;
 
+use paxos_scenario::history::Run;
+use paxos_scenario::scenario::Scenario;
 use paxos_sim::base::{
     Amnesia, Durable, Phrase, ProcessId, Roles, Token, Value, Vocabulary, Vote, phrase,
 };
@@ -20,7 +23,7 @@ use paxos_sim::protocol::{
     Parameters, Protocol, Received, Seen, Sent, StepSummary, Tally, TimerName, Timing, Tried,
     Unfinished,
 };
-use paxos_sim::simulation::{Cluster, Setup};
+use paxos_sim::simulation::Cluster;
 
 use crate::error::ProgramError;
 use crate::history::Entry;
@@ -33,6 +36,7 @@ use crate::words::SHOWN;
 use message::Exchange;
 pub use message::{Message, kind_of, name_message};
 pub use node::{Config, Node, entry_args};
+pub use rows::find_rows;
 pub use step::{Cause, Step};
 
 /// The simulator's timer for the earliest one of a process.
@@ -58,19 +62,30 @@ pub fn first_start(
     }
 }
 
-/// A cluster at time 0 whose processes run a program.
-pub fn start_cluster(
+/// The property that a scenario was found to violate. Its id names it, because a link has no place for it.
+pub fn violated_by(scenario: &Scenario) -> Option<Property> {
+    let name = scenario.id.strip_prefix("violates-")?;
+    Property::ALL.iter().copied().find(|it| it.name() == name)
+}
+
+/// A run at time 0 whose processes run a program.
+pub fn start_run(
     program: &Rc<Program>,
-    setup: &Setup,
-) -> Result<Cluster<Programmed>, ProgramError> {
+    scenario: Scenario,
+) -> Result<Run<Programmed>, ProgramError> {
+    let setup = &scenario.setup;
     let starts = program.ids().map(|id| first_start(program, id, setup.seed));
     let config = Config {
         program: program.clone(),
         seed: setup.seed,
         starts: starts.collect::<Result<_, _>>()?,
+        counterexample: violated_by(&scenario)
+            .filter(|_| setup.network.hand)
+            .map(|_| scenario.script.len()),
     };
-    Cluster::with_config(setup, |_| config)
-        .map_err(|why| ProgramError::new(&program.file, None, why))
+    let cluster = Cluster::with_config(setup, |_| config)
+        .map_err(|why| ProgramError::new(&program.file, None, why))?;
+    Ok(Run::with_cluster(Arc::new(scenario), cluster))
 }
 
 fn set_timer(node: &Node, context: &mut Context<Message>) {
@@ -88,11 +103,35 @@ impl Protocol for Programmed {
     type Observer = Monitor;
 
     fn config(_: Parameters) -> Config {
-        unreachable!("`start_cluster` supplies the program through `Cluster::with_config`")
+        unreachable!("`start_run` supplies the program through `Cluster::with_config`")
     }
 
     fn node(config: &Config, id: ProcessId, _: Roles) -> Node {
         Node::new(config, id)
+    }
+
+    fn config_again(config: &Config, _: Parameters) -> Config {
+        config.clone()
+    }
+
+    fn is_waiting(config: &Config) -> Option<bool> {
+        Some(config.program.outbox.as_ref()?.is_waiting())
+    }
+
+    fn step_key(step: &Rc<Step>) -> Option<(String, Option<ProcessId>, String)> {
+        let sender = match step.cause {
+            Cause::Delivery(from, _) => Some(from),
+            _ => None,
+        };
+        let sends = step.messages.iter().map(|(_, it)| it.label(SHOWN));
+        let mut effects = step.effects();
+        effects.extend(sends);
+        effects.dedup();
+        Some((step.handler.as_ref()?.0.clone(), sender, effects.join("; ")))
+    }
+
+    fn takes_commands(config: &Config) -> bool {
+        config.program.traits.takes_requests
     }
 
     fn has_loopback() -> bool {
@@ -106,6 +145,7 @@ impl Protocol for Programmed {
 
     fn set_time(node: &mut Node, monitor: &Monitor, now: Option<u64>) {
         (node.clock, node.moves_clock) = (now.unwrap_or(monitor.clock), now.is_none());
+        node.values = monitor.values.clone();
     }
 
     fn has_timer(node: &Node) -> bool {
@@ -207,7 +247,7 @@ impl Protocol for Programmed {
     }
 
     fn crash(_: &Config, node: &mut Node, _: Amnesia) -> Option<(Durable, Durable)> {
-        (node.learned, node.due) = (None, None);
+        (node.learned, node.contradicted, node.due) = (None, None, None);
         if let Some((client, texts)) = &mut node.client {
             client.forget();
             texts.clear();
@@ -245,7 +285,19 @@ impl Protocol for Programmed {
                 ask(*command, text, Some(process))
             }
             Cause::Client(ClientStep::Told { .. }, _, Some(reply)) => monitor.answer(*reply),
-            Cause::Proposal(_, value) => monitor.propose(value),
+            Cause::Proposal(_, value) => {
+                monitor.propose(value);
+                monitor.values = monitor.values.with(&config.program, process, value);
+            }
+            Cause::Delivery(from, message) if config.program.traits.uses_learn => {
+                let sent = step.messages.iter().map(|(_, it)| it.topic());
+                monitor.support.see(
+                    process,
+                    (*from, message.topic()),
+                    sent,
+                    step.outcome.learns.last(),
+                );
+            }
             _ => {}
         }
         monitor.clock = step.clock;

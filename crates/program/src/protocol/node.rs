@@ -15,14 +15,17 @@ use crate::history::Entry;
 use crate::live::{Call, RETRY, command_args, command_id};
 use crate::program::Program;
 use crate::reply::{Effects, Response, Variable};
+use crate::values::Values;
 
 /// A program with the seed of a run.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    pub(super) program: Rc<Program>,
+    pub program: Rc<Program>,
     pub(super) seed: u64,
     /// The first start of each process, except for clients.
     pub(super) starts: Vec<Option<(Entry, Rc<Effects>)>>,
+    /// The length of the script, if that is a counterexample.
+    pub(crate) counterexample: Option<usize>,
 }
 
 /// A process.
@@ -37,8 +40,12 @@ pub struct Node {
     pub changed: Vec<String>,
     /// The text of the value that it has learned last.
     pub learned: Option<String>,
+    /// Another value that it had learned before.
+    pub(crate) contradicted: Option<String>,
+    /// The values that have been proposed so far.
+    pub(crate) values: Values,
     /// The value that a retry proposes, and when it was last proposed.
-    pub(super) proposal: Option<(Value, Arc<str>, u64)>,
+    pub(crate) proposal: Option<(Value, Arc<str>, u64)>,
     /// When its earliest timer is due.
     pub due: Option<u64>,
     pub(super) clock: u64,
@@ -60,6 +67,8 @@ impl Node {
                 .unwrap_or_default(),
             changed: Vec::new(),
             learned: None,
+            contradicted: None,
+            values: Values::default(),
             proposal: None,
             due: start.and_then(|(_, it)| it.due),
             clock: 0,
@@ -84,6 +93,9 @@ impl Node {
             self.clock = self.clock.max(before + RETRY);
         }
         self.proposal = Some((value, text.clone(), self.clock));
+        if !config.program.traits.takes_requests {
+            self.values = self.values.with(&config.program, self.id, &text);
+        }
         self.take_step(config, Cause::Proposal(value, text))
     }
 
@@ -120,7 +132,7 @@ impl Node {
             messages: outcome
                 .sends
                 .iter()
-                .map(|it| (it.to, Message::sent(program, it)))
+                .map(|it| (it.to, Message::sent(program, it).colored(&self.values)))
                 .collect(),
             outcome,
             error,
@@ -189,7 +201,11 @@ impl Node {
             self.changed.push(name.clone());
         }
         if let Some(learned) = outcome.learns.last() {
-            self.learned = Some(learned.text.clone());
+            let other = self
+                .learned
+                .replace(learned.text.clone())
+                .filter(|it| *it != learned.text);
+            self.contradicted = other.or(self.contradicted.take());
         }
         (self.variables, self.due) = (variables.clone(), outcome.due);
         changes

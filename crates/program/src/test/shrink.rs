@@ -3,9 +3,13 @@
 
 use std::ops::Range;
 
+use paxos_sim::base::ProcessId;
+
 use super::trial::Finding;
+use super::workload::value_of_rank;
 use super::world::{Action, Labeled};
 use crate::error::ProgramError;
+use crate::file::VALUES;
 use crate::program::Program;
 
 /// The most steps that shrinking runs.
@@ -48,6 +52,7 @@ impl Shrinker {
             self.cuts = cuts(length);
         }
         let Some(cut) = self.cuts.pop().filter(|_| self.cost < BUDGET) else {
+            self.try_usual_values(program);
             return Ok(true);
         };
         let steps = cut.apply(&self.best.steps);
@@ -69,6 +74,30 @@ impl Shrinker {
             }
         }
         Ok(false)
+    }
+
+    /// Proposes `x`, `y` and so on, unless the violation needs other values. A reader mistakes `"9"` for a ballot.
+    fn try_usual_values(&mut self, program: &Program) {
+        if program.traits.takes_requests {
+            return;
+        }
+        let (mut renamed, proposers) = (self.best.clone(), program.having(|it| it.proposer));
+        let usual = |id: &ProcessId| {
+            let rank = proposers.iter().position(|it| it == id);
+            value_of_rank(&VALUES, rank.unwrap_or(0))
+        };
+        for (_, action) in &mut renamed.steps {
+            if let Action::Propose(process, value) = action {
+                *value = usual(process);
+            }
+        }
+        if let Some(calm) = &mut renamed.calm {
+            calm.value = usual(&calm.asked[0]);
+        }
+        let recurs = renamed.retry(program, &renamed.steps).map(|it| it.1);
+        if recurs.is_ok_and(|it| it == Some(renamed.steps.len())) {
+            self.best = renamed;
+        }
     }
 }
 

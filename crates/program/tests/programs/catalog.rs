@@ -2,7 +2,6 @@
 
 use std::fs;
 
-use paxos_program::{QuickJs, Sandbox};
 use serde_json::{Value, json};
 
 use super::{check, test};
@@ -107,48 +106,6 @@ fn each_example_passes_its_check_and_its_broken_twin_does_not() {
             Some("agreement"),
             "{id}"
         );
-    }
-}
-
-#[test]
-fn each_example_has_a_narrated_run_that_skips_nothing() {
-    for Entry { id, source, fields } in entries("") {
-        let acceptors = &"ABCDEFG"[..fields["acceptors"].as_u64().unwrap_or(3) as usize];
-        let groups = [
-            ("PQ", "proposer"),
-            (acceptors, "acceptor"),
-            ("L", "learner"),
-        ];
-        let processes = groups.iter().flat_map(|(names, role)| {
-            names
-                .chars()
-                .map(move |id| json!({"id": id, "roles": [role]}))
-        });
-        let scenario =
-            json!({"version": 1, "program": source, "processes": Vec::from_iter(processes)});
-        let mut script = fields["script"].as_array().unwrap().clone();
-        let notes = script
-            .iter_mut()
-            .filter_map(|it| it.as_object_mut()?.remove("note"));
-        assert!(notes.count() >= 2, "{id}");
-        let run = Sandbox::open(&scenario.to_string(), QuickJs::start())
-            .unwrap()
-            .play(&script);
-        for step in run["steps"].as_array().unwrap() {
-            assert!(
-                step["isSkipped"] == false && step["violation"].is_null(),
-                "{id}: {step}"
-            );
-        }
-        let learned = if ["first-vote", "two-phase-commit"]
-            .iter()
-            .all(|it| *it != id)
-        {
-            json!("\"x\"")
-        } else {
-            Value::Null
-        };
-        assert_eq!(run["learned"], learned, "{id}");
     }
 }
 

@@ -8,7 +8,6 @@ mod cases;
 mod catalog;
 mod reduction;
 mod runs;
-mod sandbox;
 
 use paxos_program::{
     Bounds, Check, Playback, ProgramError, ProgramFile, QuickJs, Report, Test, TestReport,

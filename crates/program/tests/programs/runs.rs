@@ -261,7 +261,7 @@ fn a_step_that_throws_leaves_even_hidden_state_unchanged() {
 #[test]
 fn a_program_that_does_not_suit_its_processes_is_refused() {
     let error = |text: String| playback(&text).err().unwrap();
-    assert!(error(scenario(&sample("raft.js"), json!({}))).needs_servers());
+    assert!(error(scenario(&sample("raft.js"), json!({}))).needs_other_cluster());
     assert!(
         error(servers(&sample("await-paxos.js"), json!({})))
             .cause

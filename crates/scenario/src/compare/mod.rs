@@ -10,7 +10,7 @@ mod parting;
 mod rule;
 
 use crate::history::Run;
-use crate::protocol::{AnyMutation, Mutation};
+use crate::protocol::{Any, AnyMutation, Mutation, Protocol};
 use crate::scenario::limits;
 use crate::simulation::{Millis, SetupError};
 
@@ -22,9 +22,9 @@ pub use parting::Parting;
 
 /// One of the two.
 #[derive(Clone, Debug)]
-pub struct Side {
+pub struct Side<P: Protocol = Any> {
     /// The run, played to its end, or as far as its scenario goes.
-    pub run: Run,
+    pub run: Run<P>,
     /// What it is, in a few words.
     pub name: String,
     /// What to expect of it; may be empty.
@@ -32,18 +32,18 @@ pub struct Side {
     outcome: Outcome,
 }
 
-impl Side {
+impl<P: Protocol + 'static> Side<P> {
     /// A run under a name. What has not happened in it yet is let happen, so that its end can be seen.
-    pub fn new(run: Run, name: String, title: String) -> Self {
+    pub fn new(run: Run<P>, name: String, title: String) -> Self {
         // What a link may cost, so that nobody is kept waiting.
         Self::within(run, name, title, limits::LINK_EVENTS)
     }
 
     /// The same, if what is still to happen costs no more than this.
-    fn within(mut run: Run, name: String, title: String, most: u64) -> Self {
+    fn within(mut run: Run<P>, name: String, title: String, most: u64) -> Self {
         run.seek_event(usize::MAX);
         let until = run.scenario().until;
-        let most = run.work() + most;
+        let most = run.work() + run.affordable(most);
         while run.next_due().is_some_and(|due| due <= until) && run.work() < most && run.step() {}
         Self {
             outcome: Outcome::of(&run),
@@ -67,9 +67,9 @@ impl Side {
 
 /// Two runs beside each other.
 #[derive(Clone, Debug)]
-pub struct Comparison {
+pub struct Comparison<P: Protocol = Any> {
     /// The left one and the right one.
-    pub sides: [Side; 2],
+    pub sides: [Side<P>; 2],
     /// The rule that is kept on one side and broken on the other, if that is what is compared.
     pub rule: Option<Mutation>,
     /// The same for a rule of any protocol; `rule` has only those of single-decree Paxos.
@@ -80,9 +80,9 @@ pub struct Comparison {
     pub end: Millis,
 }
 
-impl Comparison {
+impl<P: Protocol + 'static> Comparison<P> {
     /// Compares two runs, or two lines of one.
-    pub fn new(sides: [Side; 2]) -> Self {
+    pub fn new(sides: [Side<P>; 2]) -> Self {
         let end = sides[0].end().max(sides[1].end());
         Self {
             parting: Parting::of(&sides[0].run, &sides[1].run),
@@ -93,6 +93,33 @@ impl Comparison {
         }
     }
 
+    /// Returns a moment of both in words: "120 ms", or "act 3" if the network is in hand.
+    pub fn moment(&self, at: Millis) -> String {
+        self.sides[0].run.cluster().moment(at)
+    }
+
+    /// Returns when the last thing happened before this time, in either; the beginning if nothing did.
+    pub fn moment_before(&self, time: Millis) -> Millis {
+        let last = |side: &Side<P>| {
+            let recorded = side.run.recorded();
+            let mut times = recorded.iter().rev().map(|event| event.at);
+            times.find(|&at| at < time)
+        };
+        let times = self.sides.iter().filter_map(last);
+        times.max().unwrap_or_default()
+    }
+
+    /// Returns the same with the sides swapped.
+    pub fn swapped(mut self) -> Self {
+        self.sides.swap(0, 1);
+        if let Some(parting) = &mut self.parting {
+            parting.says.swap(0, 1);
+        }
+        self
+    }
+}
+
+impl Comparison {
     /// Compares the shown line of a run as it goes with a rule, which is on the left, and without it.
     ///
     /// # Errors
@@ -149,31 +176,6 @@ impl Comparison {
         let telling = || setup.possible_rules().into_iter().rev().max_by_key(tells);
         let rule = setup.rules().first().copied().or_else(telling);
         rule.unwrap_or(Mutation::PromiseHidesVote.into())
-    }
-
-    /// Returns a moment of both in words: "120 ms", or "act 3" if the network is in hand.
-    pub fn moment(&self, at: Millis) -> String {
-        self.sides[0].run.cluster().moment(at)
-    }
-
-    /// Returns when the last thing happened before this time, in either; the beginning if nothing did.
-    pub fn moment_before(&self, time: Millis) -> Millis {
-        let last = |side: &Side| {
-            let recorded = side.run.recorded();
-            let mut times = recorded.iter().rev().map(|event| event.at);
-            times.find(|&at| at < time)
-        };
-        let times = self.sides.iter().filter_map(last);
-        times.max().unwrap_or_default()
-    }
-
-    /// Returns the same with the sides swapped.
-    pub fn swapped(mut self) -> Self {
-        self.sides.swap(0, 1);
-        if let Some(parting) = &mut self.parting {
-            parting.says.swap(0, 1);
-        }
-        self
     }
 }
 

@@ -1,7 +1,7 @@
 //! How a run stands after so many events, and how it ended, in a sentence.
 
 use crate::history::Run;
-use crate::protocol::Invariant;
+use crate::protocol::{Invariant, Protocol};
 use crate::simulation::{Fact, Names};
 
 /// How a run stands.
@@ -29,7 +29,7 @@ pub struct Outcome {
 
 impl Outcome {
     /// Of a run that has been played to its end.
-    pub fn of(run: &Run) -> Self {
+    pub fn of(run: &Run<impl Protocol + 'static>) -> Self {
         let names = Names::new(&run.scenario().setup, run.cluster()).knowing(run.values());
         let (mut choices, mut slots, mut broken) = (Vec::new(), Vec::new(), Vec::new());
         for (index, event) in run.recorded().iter().enumerate() {

@@ -2,7 +2,8 @@
 
 use crate::base::ProcessId;
 use crate::history::Run;
-use crate::simulation::{Event, Millis, Names};
+use crate::protocol::Protocol;
+use crate::simulation::{Event, Fact, Millis, Names};
 
 /// The first thing that is not the same in both.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,13 +20,13 @@ pub struct Parting {
 
 impl Parting {
     /// Of two runs; `None` if the same is recorded in both.
-    pub fn of(one: &Run, other: &Run) -> Option<Self> {
+    pub fn of<P: Protocol + 'static>(one: &Run<P>, other: &Run<P>) -> Option<Self> {
         let tells = [one, other].map(Teller::new);
         let (its, others) = (one.recorded(), other.recorded());
         // Numbers mean the same in both until something differs, if names and values do.
         let alike = tells[0].is_like(&tells[1]);
-        let same = |(a, b): (&Event, &Event)| {
-            a.at == b.at && (alike && a.fact == b.fact || tells[0].tell(a) == tells[1].tell(b))
+        let same = |(a, b): (&Event<P>, &Event<P>)| {
+            a.at == b.at && (alike && a.fact == b.fact || tells[0].key(a) == tells[1].key(b))
         };
         let parted = its.iter().zip(others.iter()).position(|pair| !same(pair));
         let event = match parted {
@@ -46,24 +47,35 @@ impl Parting {
 }
 
 /// Tells the events of a run, those that lie ahead included.
-struct Teller<'a> {
-    run: &'a Run,
-    names: Names<'a>,
+struct Teller<'a, P: Protocol> {
+    run: &'a Run<P>,
+    names: Names<'a, P>,
 }
 
-impl<'a> Teller<'a> {
-    fn new(run: &'a Run) -> Self {
+impl<'a, P: Protocol + 'static> Teller<'a, P> {
+    fn new(run: &'a Run<P>) -> Self {
         let names = Names::new(&run.scenario().setup, run.cluster()).knowing(run.values());
         Self { run, names }
     }
 
-    fn tell(&self, event: &Event) -> String {
+    /// What is compared of an event. A program's sentences have line numbers, which any edit may shift.
+    fn key(&self, event: &Event<P>) -> String {
+        match &event.fact {
+            Fact::Step { process, step } => P::step_key(step).map(|(handler, _, effects)| {
+                format!("{} {handler} {effects}", self.names.name(*process))
+            }),
+            _ => None,
+        }
+        .unwrap_or_else(|| self.tell(event))
+    }
+
+    fn tell(&self, event: &Event<P>) -> String {
         self.names.fact(&event.fact).to_string()
     }
 
     /// Whether processes have the same names in the same order, and values that both know the same texts.
     fn is_like(&self, other: &Self) -> bool {
-        let names = |run: &'a Run| run.scenario().setup.processes.iter().map(|spec| &spec.name);
+        let names = |run: &'a Run<P>| run.scenario().setup.processes.iter().map(|spec| &spec.name);
         let mut values = self.run.values().iter().zip(other.run.values());
         names(self.run).eq(names(other.run)) && values.all(|(a, b)| a == b)
     }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use crate::protocol::AnyMessage;
 use crate::simulation::Envelope;
 
 use super::branch::BranchId;
@@ -30,16 +31,16 @@ pub struct LineId {
 /// What a message is, whatever became of it. Its number does not say that: on another line another
 /// message may have it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sent {
+pub struct Sent<M = AnyMessage> {
     /// The message as it left.
-    pub(super) envelope: Envelope,
+    pub(super) envelope: Envelope<M>,
     /// The text of its value, if it has one.
     pub(super) value: Option<Arc<str>>,
 }
 
-impl Sent {
+impl<M> Sent<M> {
     /// Returns the message as it left.
-    pub fn envelope(&self) -> &Envelope {
+    pub fn envelope(&self) -> &Envelope<M> {
         &self.envelope
     }
 }

@@ -34,9 +34,12 @@ mod read;
 mod wire;
 mod write;
 
-use crate::scenario::ScenarioError;
+use crate::protocol::Protocol;
+use crate::scenario::{Narration, Scenario, ScenarioError};
+use crate::simulation::Command;
 
-use super::Run;
+use super::run::restore::{Choices, Playing, Wrong};
+use super::{Branch, Position, Run};
 use limits::Version;
 
 pub use limits::LINK_PROCESSES;
@@ -46,7 +49,7 @@ pub(super) use limits::LinkLimits;
 /// carries links on their way often do not.
 pub const LINK_LIMIT: usize = 8_000;
 
-impl Run {
+impl<P: Protocol> Run<P> {
     /// The run as a link: what follows the `#` of an address.
     ///
     /// It may be too long to be opened: [`Run::from_link`] knows.
@@ -63,7 +66,9 @@ impl Run {
         bytes::to_characters(&bytes, &mut link);
         link
     }
+}
 
+impl Run {
     /// The run of a link.
     ///
     /// # Errors
@@ -86,6 +91,64 @@ impl Run {
         link: &str,
         limits: &mut LinkLimits,
     ) -> Result<Self, ScenarioError> {
+        let Unplayed { choices, narration } = Unplayed::read(link, limits)?;
+        let run = Run::rebuild(choices, &mut limits.playing);
+        narrated(run, narration)
+    }
+}
+
+fn narrated<P: Protocol>(
+    run: Result<Run<P>, Wrong>,
+    narration: Option<Narration>,
+) -> Result<Run<P>, ScenarioError> {
+    let mut run = run.map_err(|Wrong { branch, why }| {
+        let which = branch.map_or(0, |index| index + 1);
+        ScenarioError(format!("the link's branch {which} {why}"))
+    })?;
+    run.set_narration(narration);
+    Ok(run)
+}
+
+/// What a link says, before it has been played with a protocol that the link does not name.
+#[doc(hidden)]
+#[derive(Clone)]
+pub struct Unplayed {
+    choices: Choices,
+    narration: Option<Narration>,
+}
+
+impl Unplayed {
+    /// Reads a link of any length.
+    pub fn of(link: &str) -> Result<Self, ScenarioError> {
+        Self::read(link, &LinkLimits::of_sessions(0))
+    }
+
+    /// The scenario.
+    pub fn scenario(&self) -> &Scenario {
+        &self.choices.scenario
+    }
+
+    /// The commands and the end of each branch.
+    pub fn lines(&self) -> Vec<(Vec<(Position, Command)>, Position)> {
+        let line = |branch: &Branch| {
+            let commands = branch.commands.range(0..branch.commands.len());
+            (
+                commands.map(|it| (it.at, it.command.clone())).collect(),
+                branch.end,
+            )
+        };
+        self.choices.branches.iter().map(line).collect()
+    }
+
+    /// Plays it from a new run of its scenario, if that costs no more than `work`.
+    pub fn play<P: Protocol>(self, start: &Run<P>, work: u64) -> Result<Run<P>, ScenarioError> {
+        narrated(
+            Run::rebuild_from(start, self.choices, &mut Playing::at_most(work)),
+            self.narration,
+        )
+    }
+
+    fn read(link: &str, limits: &LinkLimits) -> Result<Self, ScenarioError> {
         let wrong = |why: String| Err(ScenarioError(why));
         let mut versions = [Version::One, Version::Two].into_iter();
         let known = versions.find_map(|its| Some((its, link.strip_prefix(its.character())?)));
@@ -101,7 +164,11 @@ impl Run {
         match bytes.split_last_chunk() {
             // Mail programs cut long addresses. Without the sum half a link might open as another
             // run.
-            Some((said, sum)) if *sum == checksum(said) => read::run(version, said, limits),
+            Some((said, sum)) if *sum == checksum(said) => {
+                let (choices, narration) =
+                    read::choices(version, &mut bytes::Reader::new(said), limits)?;
+                Ok(Self { choices, narration })
+            }
             _ => wrong("the link is damaged: some of it is missing or was changed".into()),
         }
     }

@@ -84,6 +84,8 @@ mod undone;
 pub use branch::{BRANCH_NAME_LIMIT, Branch, BranchError, BranchId};
 pub use identity::{LineId, RunId, Sent};
 pub use keyframes::KeyframePolicy;
+#[doc(hidden)]
+pub use link::Unplayed;
 pub use link::{LINK_LIMIT, LINK_PROCESSES};
 pub use log::{Events, EventsIter};
 pub use position::Position;

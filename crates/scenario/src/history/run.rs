@@ -33,6 +33,9 @@ pub use join::JoinError;
 pub use key_events::is_fault;
 pub use repeat::GivenCommand;
 
+/// The most events of a forecast whose steps each take a round trip to another thread.
+const REMOTE_WORK: u64 = 1_500;
+
 /// One run: what it started from, every future that it has had, and the moment that is shown.
 ///
 /// The rules are in the documentation of [the module](super).
@@ -104,9 +107,25 @@ impl Run {
         self.stops = OnceLock::new();
         Ok(())
     }
+}
+
+impl<P: Protocol + 'static> Run<P> {
+    /// The same run, if it is of a built-in protocol.
+    #[doc(hidden)]
+    #[inline(always)]
+    pub fn built_in(&self) -> Option<&Run> {
+        (self as &dyn std::any::Any).downcast_ref()
+    }
+
+    /// The same, to be changed.
+    #[doc(hidden)]
+    #[inline(always)]
+    pub fn built_in_mut(&mut self) -> Option<&mut Run> {
+        (self as &mut dyn std::any::Any).downcast_mut()
+    }
 
     /// Returns the cluster at the cursor as one of its processes knows it; for a replicated log, from the last 10,000 events.
-    pub fn known_by(&self, id: ProcessId) -> Cluster {
+    pub fn known_by(&self, id: ProcessId) -> Cluster<P> {
         // Of a replicated log only the latest slots are shown, and its runs have no end.
         let most = if self.scenario.setup.protocol.has_log() {
             10_000
@@ -138,6 +157,38 @@ impl<P: Protocol> Run<P> {
     pub fn with_cluster(scenario: Arc<Scenario>, cluster: Cluster<P>) -> Self {
         let cluster = scenario.scripted(cluster);
         Self::of_scripted(scenario, cluster, KeyframePolicy::default())
+    }
+
+    /// A run of another scenario with the same processes.
+    fn sibling(&self, scenario: Scenario) -> Result<Self, SetupError> {
+        let cluster = self.cluster.started_again(&scenario.setup)?;
+        Ok(Self::with_cluster(Arc::new(scenario), cluster))
+    }
+
+    /// Lets the cluster take a step that is not recorded yet. If its protocol has to wait for it, nothing changes.
+    fn attempt(&mut self, step: impl FnOnce(&mut Cluster<P>) -> bool) -> bool {
+        let before = self.cluster.is_waiting().map(|_| self.cluster.clone());
+        let has_happened = step(&mut self.cluster);
+        match before.filter(|_| self.is_waiting()) {
+            Some(before) => {
+                self.cluster = before;
+                false
+            }
+            None => has_happened,
+        }
+    }
+
+    /// Whether the run cannot go on until another thread has computed a step.
+    #[doc(hidden)]
+    pub fn is_waiting(&self) -> bool {
+        self.cluster.is_waiting() == Some(true)
+    }
+
+    /// Limits the work of a forecast, if another thread computes the steps.
+    pub(crate) fn affordable(&self, work: u64) -> u64 {
+        self.cluster
+            .is_waiting()
+            .map_or(work, |_| work.min(REMOTE_WORK))
     }
 
     fn of_scripted(scenario: Arc<Scenario>, cluster: Cluster<P>, policy: KeyframePolicy) -> Self {
@@ -177,6 +228,12 @@ impl<P: Protocol> Run<P> {
     pub fn tidy(&mut self) {
         let scenario = Arc::make_mut(&mut self.scenario);
         scenario.places = tidy(&scenario.setup.processes);
+    }
+
+    /// Returns whether a process of this name is there at the cursor.
+    pub fn has(&self, name: &str) -> bool {
+        let id = self.scenario.setup.id_of(name);
+        id.is_some_and(|id| self.cluster.process(id).is_some())
     }
 
     /// Returns the cluster at the cursor.
@@ -261,11 +318,19 @@ impl<P: Protocol> Run<P> {
         if self.cursor.steps < self.end().steps {
             return self.line.time_of_next(self.cursor.steps);
         }
-        self.cluster.next_due()
+        self.cluster.next_due().filter(|_| !self.is_waiting())
     }
 
     /// Carries out a command now. In the past this opens a branch.
     pub fn apply(&mut self, command: Command) {
+        let mut events = Vec::new();
+        let apply = |cluster: &mut Cluster<P>| {
+            cluster.apply(command.clone(), &mut events);
+            true
+        };
+        if !self.attempt(apply) {
+            return;
+        }
         // Whoever acts has decided: there is nothing to redo on this way.
         self.undone.clear();
         self.on_events_changed();
@@ -274,8 +339,6 @@ impl<P: Protocol> Run<P> {
         // it.
         let inside = self.cut.is_none() && at.steps < self.branch().end.steps;
         let opened_from = inside.then(|| self.branch().id);
-        let mut events = Vec::new();
-        self.cluster.apply(command.clone(), &mut events);
         self.record(&mut events);
         let branch = self.branch_mut();
         // That time had passed here without the command is gone.
@@ -296,7 +359,7 @@ impl<P: Protocol> Run<P> {
             return true;
         }
         let mut events = Vec::new();
-        let happened = self.cluster.step(&mut events);
+        let happened = self.attempt(|cluster| cluster.step(&mut events));
         if happened {
             self.record(&mut events);
         }
@@ -320,7 +383,7 @@ impl<P: Protocol> Run<P> {
     pub fn run_until(&mut self, time: Millis) {
         while self.next_due().is_some_and(|due| due <= time) && self.step() {}
         // Time may have come here by a command that waited, or by a step of this very instant.
-        if self.cursor.time >= time {
+        if self.cursor.time >= time || self.is_waiting() {
             return;
         }
         wait(&mut self.cluster, time);

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::protocol::{Any, Protocol};
 use crate::scenario::Scenario;
 use crate::simulation::SetupError;
 
@@ -12,8 +13,8 @@ use super::{Run, RunId};
 /// Other acceptors, or quorums, are another configuration, for which single-decree Paxos has no rule:
 /// it begins another run, and the old one stays. Proposers and learners join a run ([`Run::join`]).
 #[derive(Clone, Debug)]
-pub struct Session {
-    runs: Vec<Run>,
+pub struct Session<P: Protocol = Any> {
+    runs: Vec<Run<P>>,
     current: usize,
 }
 
@@ -29,13 +30,24 @@ impl Session {
         })
     }
 
+    /// Begins a new run, after the old one or in its place.
+    ///
+    /// # Errors
+    /// If the scenario's setup is unsound; then nothing changes.
+    pub fn begin(&mut self, scenario: Arc<Scenario>, keep: bool) -> Result<(), SetupError> {
+        self.put(Run::new(scenario)?, keep);
+        Ok(())
+    }
+}
+
+impl<P: Protocol + 'static> Session<P> {
     /// A session with these runs, of which this one is shown; `None` if it is not there.
-    pub(super) fn of(runs: Vec<Run>, current: usize) -> Option<Self> {
+    pub(super) fn of(runs: Vec<Run<P>>, current: usize) -> Option<Self> {
         (current < runs.len()).then_some(Self { runs, current })
     }
 
     /// A session with this run.
-    pub fn from_run(run: Run) -> Self {
+    pub fn from_run(run: Run<P>) -> Self {
         Self {
             runs: vec![run],
             current: 0,
@@ -43,17 +55,17 @@ impl Session {
     }
 
     /// Returns the run that is shown.
-    pub fn run(&self) -> &Run {
+    pub fn run(&self) -> &Run<P> {
         &self.runs[self.current]
     }
 
     /// Returns the run that is shown, to be changed.
-    pub fn run_mut(&mut self) -> &mut Run {
+    pub fn run_mut(&mut self) -> &mut Run<P> {
         &mut self.runs[self.current]
     }
 
     /// Returns all runs, oldest first.
-    pub fn runs(&self) -> &[Run] {
+    pub fn runs(&self) -> &[Run<P>] {
         &self.runs
     }
 
@@ -74,7 +86,7 @@ impl Session {
     }
 
     /// Returns the run with this id, if it is still there.
-    pub fn get(&self, id: RunId) -> Option<&Run> {
+    pub fn get(&self, id: RunId) -> Option<&Run<P>> {
         self.index(id).map(|index| &self.runs[index])
     }
 
@@ -89,26 +101,19 @@ impl Session {
         index.is_some()
     }
 
-    /// Begins a new run, after the old one or in its place.
-    ///
-    /// # Errors
-    /// If the scenario's setup is unsound; then nothing changes.
-    pub fn begin(&mut self, scenario: Arc<Scenario>, keep: bool) -> Result<(), SetupError> {
-        let run = Run::new(scenario)?;
-        if keep {
-            self.runs.push(run);
-            self.current = self.runs.len() - 1;
-        } else {
-            // What was in its place is gone, and only the undo of the page can begin it again.
-            *self.run_mut() = run;
-        }
-        Ok(())
-    }
-
     /// Adds a run that comes from elsewhere, and shows it.
-    pub fn add(&mut self, run: Run) {
+    pub fn add(&mut self, run: Run<P>) {
         self.runs.push(run);
         self.current = self.runs.len() - 1;
+    }
+
+    /// Shows a new run, after the old one or in its place.
+    #[doc(hidden)]
+    pub fn put(&mut self, run: Run<P>, keep: bool) {
+        match keep {
+            true => self.add(run),
+            false => *self.run_mut() = run,
+        }
     }
 }
 

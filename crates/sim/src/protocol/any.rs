@@ -221,4 +221,8 @@ impl HasKind for AnyMessage {
     fn kind(&self) -> Kind {
         AnyMessage::kind(self)
     }
+
+    fn numbered_value(&self) -> Option<Value> {
+        self.value()
+    }
 }

@@ -63,6 +63,10 @@ impl Protocol for Any {
         node.multi().map_or(0, multi::Node::bytes)
     }
 
+    fn takes_commands(config: &AnyConfig) -> bool {
+        matches!(config, AnyConfig::Multi(_))
+    }
+
     fn config(parameters: Parameters) -> AnyConfig {
         crate::with_protocol!(parameters.protocol, P => P::config(parameters).into())
     }

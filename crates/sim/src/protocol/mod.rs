@@ -134,6 +134,30 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         true
     }
 
+    /// The configuration for another run of the same processes.
+    #[doc(hidden)]
+    fn config_again(_: &Self::Config, parameters: Parameters) -> Self::Config {
+        Self::config(parameters)
+    }
+
+    /// If steps are computed on another thread: whether a step is missing. A run records nothing until it has arrived.
+    #[doc(hidden)]
+    fn is_waiting(_: &Self::Config) -> Option<bool> {
+        None
+    }
+
+    /// What identifies a step in another version of the protocol's code: its handler, its sender and its effects.
+    #[doc(hidden)]
+    fn step_key(_: &Self::Step) -> Option<(String, Option<ProcessId>, String)> {
+        None
+    }
+
+    /// Whether a node takes commands for a key-value store, instead of values.
+    #[doc(hidden)]
+    fn takes_commands(_: &Self::Config) -> bool {
+        false
+    }
+
     /// What sentences call the messages of a kind.
     #[doc(hidden)]
     fn kind_name(_: &Self::Config, kind: Kind) -> &str {
@@ -336,6 +360,12 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
 pub trait HasKind {
     /// Its kind.
     fn kind(&self) -> Kind;
+
+    /// The value that it refers to by number, if any.
+    #[doc(hidden)]
+    fn numbered_value(&self) -> Option<Value> {
+        None
+    }
 }
 
 /// A step, or why it could not be made.

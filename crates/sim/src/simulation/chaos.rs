@@ -5,6 +5,7 @@
 //! at a time and repairs them soon, so the cluster makes progress in between.
 
 use crate::base::{Amnesia, ProcessId};
+use crate::protocol::Protocol;
 
 use super::rng::Rng;
 use super::{Cluster, Command, Link, Millis, Selector};
@@ -14,7 +15,7 @@ const DRAWS: usize = 32;
 /// What single-decree proposers are given.
 const VALUES: [&str; 3] = ["red", "green", "blue"];
 
-impl Cluster {
+impl<P: Protocol + 'static> Cluster<P> {
     /// Returns the next instant at which chaos acts, about one round trip after the previous one.
     pub fn next_fault_at(&self) -> Millis {
         let period = u64::from(self.fault_period());
@@ -70,9 +71,9 @@ impl Cluster {
             82..88 => Command::Timeout { process },
             88.. if self.setup.workload.is_none() || clients.is_empty() => {
                 let process = pick(rng, &clients).copied().unwrap_or(process);
-                let value = match self.process(process)?.node.multi() {
-                    Some(_) => self.numbered(&"add x 1".into()),
-                    None => (*pick(rng, &VALUES)?).into(),
+                let value = match P::takes_commands(self.config()) {
+                    true => self.numbered(&"add x 1".into()),
+                    false => (*pick(rng, &VALUES)?).into(),
                 };
                 Command::Propose { process, value }
             }

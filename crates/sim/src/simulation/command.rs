@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::base::{Amnesia, ProcessId};
-use crate::protocol::{Change, Kind};
+use crate::protocol::{Change, HasKind, Kind};
 
 use super::{DelayRange, Envelope, Link, MessageId, NetworkChange};
 
@@ -153,7 +153,7 @@ pub struct Nth {
 
 impl Nth {
     /// Returns the name of a message, which stays the same wherever its run is played again.
-    pub fn of(envelope: &Envelope) -> Self {
+    pub fn of(envelope: &Envelope<impl HasKind>) -> Self {
         Self {
             kind: envelope.message.kind(),
             from: envelope.from,

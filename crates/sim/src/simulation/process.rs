@@ -64,15 +64,11 @@ impl<P: Protocol> Process<P> {
     }
 }
 
-impl Process {
+impl<P: Protocol> Process<P> {
     /// Whether it makes sense to fire its retry timer now.
     #[doc(hidden)]
     pub fn may_retry(&self) -> bool {
-        let waits = self
-            .node
-            .proposer()
-            .is_some_and(|its| its.unfinished().is_some());
-        self.up && (self.node.multi().is_some() || waits)
+        self.up && (P::unfinished(&self.node).is_some() || P::has_timer(&self.node))
     }
 }
 

@@ -173,10 +173,13 @@ impl Cluster {
             2 * informed > servers
         })
     }
+}
 
+impl<P: Protocol + 'static> Cluster<P> {
     /// Whether a former member can be switched off.
     pub fn is_retired(&self, id: ProcessId) -> bool {
-        self.is_removed(id) && !self.is_still_needed(id)
+        self.built_in()
+            .is_some_and(|it| it.is_removed(id) && !it.is_still_needed(id))
     }
 }
 

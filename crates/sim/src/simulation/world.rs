@@ -85,17 +85,30 @@ impl Cluster {
     pub fn new(setup: &Setup) -> Result<Self, SetupError> {
         Self::of_protocol(setup)
     }
+}
+
+impl<P: Protocol + 'static> Cluster<P> {
+    /// The same cluster, if it runs a built-in protocol.
+    #[doc(hidden)]
+    #[inline(always)]
+    pub fn built_in(&self) -> Option<&Cluster> {
+        (self as &dyn std::any::Any).downcast_ref()
+    }
 
     /// How to ask a server for a command that reads like this. One that it has carried out is done, however often somebody
     /// asks: whoever wants it once more wants another one, which has a number.
     pub fn asked_anew(&self, process: ProcessId, text: &Arc<str>) -> Arc<str> {
         let known = self.values().iter().position(|known| known == text);
         let replica = self
-            .process(process)
+            .built_in()
+            .and_then(|cluster| cluster.process(process))
             .and_then(|process| process.node.multi()?.replica.as_ref());
-        let is_done = known
-            .zip(replica)
-            .is_some_and(|(place, replica)| replica.has_executed(Value(place as u32)));
+        // The simulator cannot see what a program has executed.
+        let is_opaque = self.built_in().is_none() && P::takes_commands(self.config());
+        let is_done = is_opaque
+            || known
+                .zip(replica)
+                .is_some_and(|(place, replica)| replica.has_executed(Value(place as u32)));
         match is_done {
             true => self.numbered(text),
             false => text.clone(),
@@ -188,6 +201,18 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
+    /// A cluster at time 0 with the same processes and protocol, and another setup.
+    #[doc(hidden)]
+    pub fn started_again(&self, setup: &Setup) -> Result<Self, SetupError> {
+        Self::with_config(setup, |it| P::config_again(self.config(), it))
+    }
+
+    /// See [`Protocol::is_waiting`].
+    #[doc(hidden)]
+    pub fn is_waiting(&self) -> Option<bool> {
+        P::is_waiting(self.config())
+    }
+
     /// What the protocol's observer has seen.
     #[doc(hidden)]
     pub fn observer(&self) -> &P::Observer {
@@ -211,7 +236,8 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// What the protocol knows of the whole cluster.
-    pub(crate) fn config(&self) -> &P::Config {
+    #[doc(hidden)]
+    pub fn config(&self) -> &P::Config {
         &self.setup.protocol
     }
 

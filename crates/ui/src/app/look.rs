@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::Active;
 use crate::base::{Ballot, ProcessId};
 use crate::history::Run;
-use crate::protocol::{Any, AnyMessage};
-use crate::simulation::{Cluster, Names, Phrase, Process, Setup, Token};
+use crate::simulation::{Cluster, Envelope, Names, Phrase, Process, Setup, Token};
 use crate::view::description::{Described as _, Moment};
 use crate::view::hues::{CLASSES, Hues};
 
@@ -55,8 +55,8 @@ impl<'a> Look<'a> {
     }
 
     /// The class of a message: that of its ballot, or of its value if the protocol has no ballots.
-    pub fn hue_of_message(&self, message: &AnyMessage) -> &'static str {
-        CLASSES[Hues(self.setup).of_message(message)]
+    pub fn hue_of_message(&self, envelope: &Envelope) -> &'static str {
+        CLASSES[Active::style_of(self.setup, envelope).hue]
     }
 
     /// A phrase, with its ballots and messages coloured.
@@ -90,7 +90,8 @@ impl<'a> Look<'a> {
             names: self.names,
             viewer: None,
             key_ballot: None,
+            extra_rows: Default::default(),
         };
-        Any::lines(&moment, id, process)
+        Active::lines(&moment, id, process)
     }
 }

@@ -14,6 +14,8 @@
 //! used dialogs (`www/export.js`, `www/author.js`) are plain JavaScript and load on demand. `www/rescue.js` needs no
 //! WebAssembly, so it can report a crash. `autosave` writes the session a second after each change.
 //!
+//! `specific` is `built_in` or `program`, which have the same items for the two builds.
+//!
 //! An embed (`embed`) takes commands only from the window and origin that first greets it.
 //!
 //! For tests, the root element has `data-ready`, `data-time`, `data-playing`, `data-pose`, `data-chosen`, `data-learned`,
@@ -21,19 +23,26 @@
 //! `data-state`, a drawn message has `data-flight`, and a listed one has `data-message`, `data-from` and `data-to`.
 
 mod browser;
+#[cfg(not(feature = "programs"))]
+mod built_in;
+#[cfg(not(feature = "programs"))]
 mod check;
 mod compare;
 mod embed;
 mod import;
 mod lessons;
+#[cfg(not(feature = "programs"))]
 mod log_table;
 mod look;
 mod narrate;
 mod notices;
+#[cfg(not(feature = "programs"))]
 mod own_log;
 mod panels;
 mod playback;
 mod present;
+#[cfg(feature = "programs")]
+mod program;
 mod sandbox;
 mod session;
 mod shell;
@@ -42,5 +51,13 @@ mod state;
 mod timeline;
 mod toolbar;
 mod widgets;
-pub use shell::root::{run, run_embed};
+#[cfg(not(feature = "programs"))]
+use built_in as specific;
+#[cfg(feature = "programs")]
+use program as specific;
+
+#[cfg(not(feature = "programs"))]
+pub use built_in::run_embed;
+pub use shell::root::run;
+#[cfg(not(feature = "programs"))]
 pub use stage::player::play;

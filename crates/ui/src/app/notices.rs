@@ -5,9 +5,7 @@ use yew::prelude::*;
 use crate::scenario::FIRST;
 
 use crate::app::browser::focus::focus_stage;
-use crate::app::own_log::reading;
-use crate::app::session::file::save;
-use crate::app::session::storage::{session_of_other_page, unreadable_session};
+use crate::app::specific::{reading, recovery_offer};
 use crate::app::state::{
     Action, Dispatch, HistoryAction, Notice, NoticeAction, Offer, OpenAction, Page,
 };
@@ -63,30 +61,7 @@ fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
         Offer::Notes(run) => {
             html! { <button type="button" onclick={edit_notes(dispatch, run)}>{ "Open my notes" }</button> }
         }
-        Offer::SaveUnreadable => {
-            let name = "paxos-session-put-aside.json";
-            let onclick = Callback::from(move |_: MouseEvent| {
-                if let Some(text) = unreadable_session() {
-                    save(name, "application/json", &text);
-                }
-            });
-            html! { <button type="button" {onclick}>{ "Save it as a file" }</button> }
-        }
-        Offer::OpenOther => {
-            let (dispatch, id) = (dispatch.clone(), notice.id);
-            let onclick = Callback::from(move |_: MouseEvent| {
-                focus_stage();
-                dispatch.dispatch(Action::Notice(NoticeAction::Dismiss(id)));
-                if let Some(text) = session_of_other_page() {
-                    let name = "The saved session".into();
-                    dispatch.dispatch(Action::Open(OpenAction::Files {
-                        files: vec![(name, Ok(text))],
-                        left: 0,
-                    }));
-                }
-            });
-            html! { <button type="button" {onclick}>{ "Open it here too" }</button> }
-        }
+        Offer::SaveUnreadable | Offer::OpenOther => recovery_offer(notice, dispatch),
     }
 }
 

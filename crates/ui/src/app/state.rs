@@ -13,6 +13,9 @@ impl Reducible for Page {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        Page::reduce(self, action)
+        let page = Page::reduce(self, action);
+        #[cfg(feature = "programs")]
+        super::program::send_batch(&page);
+        page
     }
 }

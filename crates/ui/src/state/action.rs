@@ -46,6 +46,9 @@ pub enum Action {
     Dialog(DialogAction),
     /// Of what the page says about itself.
     Notice(NoticeAction),
+    /// Of the code editor.
+    #[cfg(feature = "programs")]
+    Code(super::program::CodeAction),
 }
 
 /// What can be done to the screens.
@@ -432,8 +435,8 @@ impl Action {
                     | ClusterAction::SetRoles(..)
                     | ClusterAction::Rename(..)
                     | ClusterAction::SetChaos(_)
-            ) | Self::View(ViewAction::SetTool(_) | ViewAction::Draft(..))
-        )
+            ) | Self::View(ViewAction::SetTool(_))
+        ) || !crate::PROGRAMS && matches!(self, Self::View(ViewAction::Draft(..)))
     }
 
     /// Whether this touches something on the stage.

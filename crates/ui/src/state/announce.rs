@@ -1,7 +1,8 @@
 //! What happened, said to those who do not see it.
 
+use crate::Active;
 use crate::history::Position;
-use crate::protocol::Milestone;
+use crate::protocol::{Milestone, Protocol as _};
 use crate::simulation::{Event, Fact, Names};
 
 use super::{Mode, Page};
@@ -104,7 +105,9 @@ impl Page {
 /// Whether this is said even while it plays. In a live cluster, choosing a slot is routine.
 fn matters(fact: &Fact, is_live: bool) -> bool {
     match fact {
-        Fact::Step { step, .. } => !is_live && step.milestone() == Some(Milestone::Learned),
+        Fact::Step { step, .. } => {
+            !is_live && Active::summary(step).milestone == Some(Milestone::Learned)
+        }
         Fact::Chosen { .. } => !is_live,
         Fact::Violated { .. }
         | Fact::Crashed { .. }

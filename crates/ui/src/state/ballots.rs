@@ -7,7 +7,8 @@ use super::{Page, Screen};
 impl Page {
     /// Whether the shown run can have a ballot table. The two stages of a comparison have no room for one.
     pub fn offers_ballots(&self) -> bool {
-        self.scenario().setup.protocol.has_ballots()
+        !crate::PROGRAMS
+            && self.scenario().setup.protocol.has_ballots()
             && !self.profile().has_panel
             && self.screen != Screen::Compare
     }

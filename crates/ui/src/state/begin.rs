@@ -67,24 +67,6 @@ impl Page {
         scenario
     }
 
-    /// What is shown as a scenario, which plays all that was done again, and goes on from there as
-    /// long as it would have.
-    pub fn as_scenario(&self) -> Scenario {
-        let session = self.session.borrow();
-        let run = session.run();
-        let played = run.played().ok();
-        let played = played.filter(|_| run.is_touched());
-        let own = || Scenario::clone(run.scenario());
-        let mut shown = played.map_or_else(own, |played| Scenario {
-            until: run.scenario().until.max(run.end().time),
-            // What comes out is the reader's doing now.
-            expect: Default::default(),
-            ..played.scenario().clone()
-        });
-        shown.settle_unscripted(&|_| false);
-        shown
-    }
-
     /// Begin a run of this scenario, which may be a change of the cluster. Whether the run before is
     /// kept.
     pub(super) fn begin(&mut self, scenario: Scenario, change: Option<Change>) -> bool {
@@ -101,6 +83,10 @@ impl Page {
     ) -> bool {
         if let Some(change) = &change {
             scenario.forget_story();
+            // A program's counterexample is known by its id.
+            if crate::PROGRAMS {
+                scenario.id.clear();
+            }
             scenario.summary = change.summary.into();
         }
         let why = change.as_ref().map(|change| change.why.clone());
@@ -109,6 +95,14 @@ impl Page {
         let kept = self.begin_run(scenario, why, keep);
         if change.is_none() {
             self.switch_drafts(left);
+        }
+        // The notes of a program's counterexample are untrue of another run.
+        #[cfg(feature = "programs")]
+        if let Some(mut narration) = self.narration().filter(|_| change.is_some()) {
+            narration
+                .notes
+                .retain(|it| !paxos_program::playground::is_generated(it));
+            self.set_narration(Some(narration).filter(|it| *it != Default::default()));
         }
         if let Some(Change { why, because, .. }) = change.filter(|_| kept && self.embed.is_none()) {
             let new = self.session.borrow().runs().len();
@@ -138,7 +132,7 @@ impl Page {
         let stays_live = self.time.mode == Mode::Playing
             && (scenario.setup.workload.is_some()
                 || edit.is_some() && before.setup.workload.is_some());
-        let begun = self.session.borrow_mut().begin(Arc::new(scenario), keep);
+        let begun = self.put_run(Arc::new(scenario), keep);
         if let Err(error) = begun {
             self.notify(format!("Cannot do that: {error}."), true);
             return false;
@@ -167,6 +161,13 @@ impl Page {
             self.time.mode = Mode::Paused;
         }
         keep
+    }
+
+    /// Shows a new run of a scenario, after the old one or in its place.
+    pub(super) fn put_run(&mut self, scenario: Arc<Scenario>, keep: bool) -> Result<(), String> {
+        let run = self.start_run(scenario)?;
+        self.session.borrow_mut().put(run, keep);
+        Ok(())
     }
 
     /// The scenario of the run that is shown, and after its script all that the reader asked for,

@@ -42,6 +42,21 @@ impl Page {
         self.session.borrow().run().cluster().is_in_hand()
     }
 
+    /// Whether a script still decides which messages arrive.
+    fn is_scripted(&self) -> bool {
+        let session = self.session.borrow();
+        says_what_arrives(session.run()) && session.run().cluster().planned().next().is_some()
+    }
+
+    /// Whether the next actions are listed. Beside a program's code there is no room for them during a script, or in a
+    /// counterexample that the user has not changed.
+    pub fn lists_next_actions(&self) -> bool {
+        let session = self.session.borrow();
+        let is_counterexample =
+            session.run().scenario().id.starts_with("violates-") && !session.run().is_touched();
+        self.is_in_hand() && !(crate::PROGRAMS && (self.is_scripted() || is_counterexample))
+    }
+
     /// Which messages wait while all others arrive.
     pub fn held_back(&self) -> Option<HeldBack> {
         self.stage.held_back
@@ -91,7 +106,8 @@ impl Page {
             let session = self.session.borrow();
             let run = session.run();
             let done = run.commands().map(|(_, command)| command);
-            let wanted = run.cluster().planned().map(|(_, _, command)| command);
+            let scripted = run.scenario().script.iter().map(|(_, command)| command);
+            let wanted = scripted.filter(|wanted| run.commands().all(|(_, done)| done != *wanted));
             let proposals = done
                 .chain(wanted)
                 .filter(|command| matches!(command, Command::Propose { .. }));
@@ -134,7 +150,11 @@ impl Page {
                 let mut session = self.session.borrow_mut();
                 let run = session.run_mut();
                 // A script that says what arrives ends where it does; nothing more is done for the reader.
-                run.step() && (run.next_due().is_some() || !says_what_arrives(run))
+                // A program's run goes on, unless it shows a violation.
+                let goes_on = |run: &Run| {
+                    !says_what_arrives(run) || crate::PROGRAMS && Self::violation(run).is_none()
+                };
+                run.step() && (run.next_due().is_some() || goes_on(run))
             }
         };
         self.sync_clock();

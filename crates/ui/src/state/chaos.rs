@@ -1,21 +1,16 @@
 //! Chaos: while the run plays at its end, the page injects random faults as if the user had.
 
 use crate::history::Run;
-use crate::simulation::{Cluster, Millis};
+use crate::simulation::Millis;
 
 use super::edition::has_tools;
 use super::{Mode, NoticeAction, Page};
 
 /// Describes the first invariant that is violated, if any.
-pub(super) fn violation(cluster: &Cluster) -> Option<String> {
-    let mut invariants = cluster.invariants();
-    invariants.find_map(|(invariant, failure)| {
-        Some(format!(
-            "{} was violated at {}",
-            invariant.name(),
-            cluster.moment(failure?.at)
-        ))
-    })
+pub(super) fn violation(run: &Run) -> Option<String> {
+    let (name, at) = Page::violation(run)?;
+    let at = at.map(|at| format!(" at {}", run.cluster().moment(at)));
+    Some(format!("{name} was violated{}", at.unwrap_or_default()))
 }
 
 /// Lets time pass until a fault is due, and injects it.
@@ -53,12 +48,16 @@ impl Page {
     }
 
     pub(super) fn set_chaos(&mut self, on: bool) {
+        // A program's example is in manual delivery without the user having asked for that.
+        if on && crate::PROGRAMS {
+            self.reduce_hand(super::HandAction::GiveBack);
+        }
         let (id, is_violated, is_empty) = {
             let session = self.session.borrow();
             let cluster = session.run().cluster();
             (
                 session.run().id(),
-                violation(cluster).is_some(),
+                violation(session.run()).is_some(),
                 cluster.quorums().acceptors().is_empty(),
             )
         };
@@ -82,7 +81,7 @@ impl Page {
         let found = {
             let session = self.session.borrow();
             self.has_chaos(session.run())
-                .then(|| violation(session.run().cluster()))
+                .then(|| violation(session.run()))
         };
         if let Some(found) = found.flatten() {
             self.sandbox.chaos = None;

@@ -58,6 +58,9 @@ pub type LineRef = (RunId, BranchId);
 /// A dialog that covers the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
+    /// The solution of an exercise.
+    #[cfg(feature = "programs")]
+    Solution,
     /// The scenarios, and files.
     Scenarios,
     /// The goals.

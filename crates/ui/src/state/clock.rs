@@ -52,6 +52,7 @@ impl Page {
     /// `frame` is the real milliseconds since the previous frame, or `None` for the tick of a timer.
     pub fn tick(&self, frame: Option<f64>) -> Option<Action> {
         match (self.beside(), frame) {
+            _ if self.is_stalled() => None,
             (Some(beside), _) => self.tick_beside(beside, frame),
             (None, Some(passed)) => self.glide(passed),
             (None, None) => Some(self.jump()),

@@ -1,11 +1,18 @@
 //! Changes of the cluster on the stage.
 
+use crate::base::{Amnesia, ProcessId};
 use crate::history::Run;
 use crate::simulation::{Command, Refusal, Uneven, refusal};
 
 use super::edition::has_tools;
 use super::undo_step::Target;
 use super::{ClusterAction, Mode, NoticeAction, Page, Tool};
+
+/// A crash that keeps the disk.
+pub(super) fn crash(process: ProcessId) -> Command {
+    let amnesia = Amnesia::NONE;
+    Command::Crash { process, amnesia }
+}
 
 impl Page {
     pub(super) fn reduce_cluster(&mut self, action: ClusterAction) {
@@ -24,6 +31,9 @@ impl Page {
             ClusterAction::SetTiming(timing) => self.set_timing(timing),
             ClusterAction::Experiment(experiment) => self.run_experiment(experiment),
             ClusterAction::SetRoles(id, roles) => self.set_roles(id, roles),
+            ClusterAction::Rename(id, name) if crate::PROGRAMS => {
+                self.begin_renamed(id, name.trim())
+            }
             ClusterAction::Rename(id, name) => self.rename(id, name.trim()),
             ClusterAction::SetMutation(mutation, broken) => self.set_mutation(mutation, broken),
             ClusterAction::SetQuorums(phase1, phase2) => {

@@ -3,10 +3,9 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use crate::compare::{Comparison, Side, Standing, differing};
+use crate::compare::{Comparison, Side, Standing};
 use crate::history::{Branch, Run, Session};
-use crate::protocol::AnyMutation;
-use crate::scenario::{About, built_in};
+use crate::scenario::About;
 use crate::simulation::Millis;
 use crate::view::address::Controls;
 use crate::view::frame::View;
@@ -25,11 +24,7 @@ const CANDIDATES: usize = 4;
 impl Beside {
     /// How both stand at the instant.
     pub fn standings(&self) -> [Standing; 2] {
-        [0, 1].map(|side| {
-            let session = self.pages[side].session.borrow();
-            let events = session.run().events().len();
-            self.comparison.sides[side].standing(events)
-        })
+        [0, 1].map(|side| self.pages[side].standing_as(&self.comparison.sides[side]))
     }
 }
 
@@ -161,74 +156,7 @@ impl Page {
         }
     }
 
-    /// Shows the run with and without the rule that changes it most. If none does, it shows a lesson where one does.
-    fn compare_any_rule(&mut self) {
-        let telling = |run: &Run| Comparison::of_any_rule(run, Comparison::most_telling(run));
-        let own = telling(self.session.borrow().run());
-        match own {
-            Ok(same) if same.parting.is_none() => {
-                let example = built_in(self.profile().example)
-                    .and_then(|scenario| Run::new(scenario.into()).ok());
-                let Some(example) = example else { return };
-                if let Ok(comparison) = telling(&example) {
-                    let text = format!(
-                        "No broken rule changes your run, so this compares the lesson “{}”.",
-                        example.scenario().title
-                    );
-                    self.put_beside(comparison, None);
-                    self.notify(text, false);
-                }
-            }
-            Ok(comparison) => self.put_beside(comparison, None),
-            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
-        }
-    }
-
-    /// Returns the example's run while it is compared in place of the user's.
-    pub fn compared_example(&self) -> Option<&Run> {
-        let comparison = &self.beside()?.comparison;
-        let is_example = |run: &&Run| {
-            run.scenario().id == self.profile().example && run.scenario().setup.rules().is_empty()
-        };
-        let example = comparison
-            .sides
-            .iter()
-            .map(|side| &side.run)
-            .find(is_example);
-        example.filter(|_| {
-            comparison.any_rule.is_some() && self.scenario().id != self.profile().example
-        })
-    }
-
-    /// Shows the run as it goes with a rule beside how it goes without it.
-    pub(super) fn compare_rule(&mut self, rule: AnyMutation) {
-        let compared = Comparison::of_any_rule(
-            self.compared_example()
-                .unwrap_or(self.session.borrow().run()),
-            rule,
-        );
-        match compared {
-            Ok(comparison) => {
-                if self.embed.is_some() {
-                    self.take_in(&comparison);
-                }
-                self.put_beside(comparison, None);
-            }
-            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
-        }
-    }
-
-    /// An embedded page tells the one around it what happens in the run that its author gave: that has to
-    /// be there up to its end, as it is compared.
-    fn take_in(&mut self, comparison: &Comparison) {
-        let mut session = self.session.borrow_mut();
-        let own = session.run().id();
-        if let Some(side) = comparison.sides.iter().find(|side| side.run.id() == own) {
-            *session.run_mut() = side.run.clone();
-        }
-    }
-
-    fn compare_lines(&mut self, lines: [LineRef; 2]) {
+    pub(super) fn compare_lines(&mut self, lines: [LineRef; 2]) {
         let sides = {
             let session = self.session.borrow();
             lines.map(|line| side(&session, line))
@@ -239,46 +167,8 @@ impl Page {
         }
     }
 
-    /// Shows the runs of two links beside each other. `false` if one is wrong: that is said.
-    pub(super) fn compare_links(&mut self, one: &str, other: &str) -> bool {
-        let other = match Run::from_link(other) {
-            Ok(other) => other,
-            Err(error) => {
-                self.notify(format!("Cannot open this run: {error}."), true);
-                return false;
-            }
-        };
-        if !self.open_link(one) {
-            return false;
-        }
-        let lines = {
-            let mut session = self.session.borrow_mut();
-            let own = line_of(session.run());
-            // Two branches of one run are two links that differ in what is shown.
-            let is_branch = session.run().is_same_choice(&other);
-            let its = match is_branch {
-                true => (own.0, other.branch().id()),
-                false => line_of(&other),
-            };
-            if !is_branch {
-                session.add(other);
-                session.show(own.0);
-            }
-            [own, its]
-        };
-        self.compare_lines(lines);
-        true
-    }
-
-    /// What the page around an embedded one asked to be compared, in what it shows now.
-    pub(super) fn compare_as_asked(&mut self) {
-        if let Some(rule) = self.comparing.asked_rule {
-            self.compare_rule(rule);
-        }
-    }
-
     /// Shows a comparison, at this time or at its end, where both outcomes are seen.
-    fn put_beside(&mut self, comparison: Comparison, at: Option<f64>) {
+    pub(super) fn put_beside(&mut self, comparison: Comparison, at: Option<f64>) {
         let end = comparison.end.0 as f64;
         let from = match &self.comparing.shown {
             Some(before) if self.screen == Screen::Compare => before.from,
@@ -359,7 +249,8 @@ impl Page {
             }
             // While one is still to follow they would seem to differ.
             let is_level = !plays || next > instant;
-            let differs: Option<[Rc<[About]>; 2]> = is_level.then(|| differing(runs).map(Rc::from));
+            let differs: Option<[Rc<[About]>; 2]> =
+                is_level.then(|| Self::differing(runs).map(Rc::from));
             for (side, page) in pages.iter_mut().enumerate() {
                 let differs = differs.as_ref().map(|sides| sides[side].clone());
                 let differs = differs.filter(|now| page.comparing.differing.as_ref() != Some(now));
@@ -385,6 +276,7 @@ impl Page {
     }
 
     /// Lets both play from the beginning.
+    #[cfg(not(feature = "programs"))]
     pub(super) fn play_beside(&mut self) {
         self.reduce_time_beside(TimeAction::Play);
     }
@@ -474,7 +366,7 @@ impl Page {
     }
 
     /// Back to where the reader was.
-    fn leave_comparison(&mut self) {
+    pub(super) fn leave_comparison(&mut self) {
         // An embedded page shows what its author chose, and has nothing else.
         let Some(beside) = self.comparing.shown.clone() else {
             return;

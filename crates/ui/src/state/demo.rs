@@ -5,7 +5,7 @@ use crate::scenario::{Scenario, first};
 use crate::view::address::{Controls, Wanted};
 use crate::view::frame::Frame;
 
-use super::experiments::crash;
+use super::cluster::crash;
 use super::{Mode, Page, Screen};
 
 /// The stage of the front page in a place of this size. It is the `viewBox` of the still picture in `index.html`, so the

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::base::{Amnesia, Ballot, ProcessId};
+use crate::base::{Ballot, ProcessId};
 use crate::clients::{History, Linearizability};
 use crate::history::Run;
 use crate::protocol::{Invariant, Kind, LeaseTerms};
@@ -12,6 +12,7 @@ use crate::view::log_status::leader;
 use crate::view::server::{Role, Status};
 
 use super::begin::Change;
+use super::cluster::crash;
 use super::watch::{Plan, Watch};
 use super::{Experiment, Mode, NoticeAction, Page};
 
@@ -27,12 +28,6 @@ type Outcome = Result<Plan, &'static str>;
 
 const NO_LEADER: &str = "this cluster does not elect a leader";
 const NO_ELECTION: &str = "no new leader had been elected";
-
-/// A crash that keeps the disk.
-pub(super) fn crash(process: ProcessId) -> Command {
-    let amnesia = Amnesia::NONE;
-    Command::Crash { process, amnesia }
-}
 
 fn isolate(cluster: &Cluster, process: ProcessId) -> Command {
     let others = cluster.processes().map(|(id, _)| id);

@@ -108,6 +108,7 @@ pub struct SandboxState {
     /// The run in which chaos is on.
     pub(super) chaos: Option<RunId>,
     /// The run that was last left with the protocol switch, and the label of its sandbox.
+    #[cfg(not(feature = "programs"))]
     pub(super) left_by_switch: Option<(RunId, &'static str)>,
 }
 
@@ -145,6 +146,7 @@ pub struct Checks {
     /// A run that comes to where it was before, and from when to when its last round is.
     pub round: Option<(RunId, (Millis, Millis))>,
     /// The counterexample that was opened last, and the run that was checked.
+    #[cfg(not(feature = "programs"))]
     pub(super) checked: Option<(RunId, RunId)>,
     /// Counts how often the user has gone on to another lesson, link, file or cluster.
     pub visits: u32,
@@ -161,6 +163,7 @@ pub struct EditHistory {
     /// Whether the user has changed or written anything on this page, as opposed to only watching.
     pub has_work: bool,
     /// How many runs came from the saved session, behind those that the URL names.
+    #[cfg(not(feature = "programs"))]
     pub(super) included_runs: usize,
 }
 

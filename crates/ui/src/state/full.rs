@@ -4,6 +4,7 @@ use crate::history::{Run, Session};
 use crate::scenario::limits;
 
 use super::Page;
+use super::flood::{IN_FLIGHT, is_flooded};
 
 impl Page {
     /// Whether what would come next is new and there is no room for it; then that is said.
@@ -13,10 +14,15 @@ impl Page {
             is_full(session.run(), room(&session))
         };
         if full {
-            let text = format!(
-                "Paused: the session has {} events, the most that can be saved. Delete a branch or restart to continue.",
-                limits::KEPT_EVENTS
-            );
+            let text = match is_flooded(self.session.borrow().run()) {
+                true => format!(
+                    "Paused: the program has more than {IN_FLIGHT} messages in flight. Look for handlers that keep answering each other."
+                ),
+                false => format!(
+                    "Paused: the session has {} events, the most that can be saved. Delete a branch or restart to continue.",
+                    limits::KEPT_EVENTS
+                ),
+            };
             self.notify(text, true);
         }
         full
@@ -33,5 +39,5 @@ pub(super) fn room(session: &Session) -> u64 {
 /// Whether something new would be recorded beyond that.
 pub(super) fn is_full(run: &Run, room: u64) -> bool {
     // In the past nothing is recorded: what comes next is there already.
-    run.cursor().steps == run.end().steps && run.work() >= room
+    run.cursor().steps == run.end().steps && (run.work() >= room || is_flooded(run))
 }

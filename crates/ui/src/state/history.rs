@@ -16,6 +16,18 @@ use super::{HistoryAction, Page};
 pub(super) const OPEN: &str = "open another run";
 
 impl Page {
+    /// What Undo or Redo would change.
+    pub fn undo_label(&self, action: &HistoryAction) -> Option<String> {
+        #[cfg(feature = "programs")]
+        if self.changes_code(action) {
+            return Some("edit the code".into());
+        }
+        match action {
+            HistoryAction::Undo => self.undoable(),
+            _ => self.redoable(),
+        }
+    }
+
     pub(super) fn reduce_history(&mut self, action: HistoryAction) {
         match action {
             HistoryAction::Undo => self.undo(),
@@ -247,14 +259,14 @@ impl Page {
             }
             // What has happened since is kept.
             Target::Replaced(old) if !self.session.borrow().run().is_fresh() => {
-                self.session.borrow_mut().begin(old.scenario, true).ok()?;
+                self.put_run(old.scenario, true).ok()?;
                 self.set_narration(narration);
                 self.substitute_run(old.was);
                 Target::Run(old.by)
             }
             Target::Replaced(old) => {
                 let scenario = self.session.borrow().run().scenario().clone();
-                self.session.borrow_mut().begin(old.scenario, false).ok()?;
+                self.put_run(old.scenario, false).ok()?;
                 self.set_narration(narration);
                 Target::Replaced(Replaced {
                     was: old.by,
@@ -309,7 +321,7 @@ impl Page {
             .name
             .clone();
         let taken = run.scenario().setup.id_of(name);
-        let renamed = run.rename(id, name);
+        let renamed = run.built_in_mut()?.rename(id, name);
         drop(session);
         match renamed {
             Ok(()) if *old == *name => None,

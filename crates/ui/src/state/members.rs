@@ -145,7 +145,8 @@ impl Page {
             .iter()
             .any(|spec| spec.roles.client);
         let alters_past = has_clients && roles.proposer && !roles.acceptor;
-        if !alters_past && (!fresh && !roles.acceptor || self.changes_through_log()) {
+        let may_join = !alters_past && !crate::PROGRAMS;
+        if may_join && (!fresh && !roles.acceptor || self.changes_through_log()) {
             return self.join(roles, place, None);
         }
         let because = if alters_past {
@@ -194,9 +195,10 @@ impl Page {
         let was_at_rest = self.is_at_rest();
         let places = self.places();
         let mut run = self.run_to_command();
-        let joined = match roles.acceptor {
-            true => run.add_server(roles, place, replaces),
-            false => run.join(roles, place),
+        let joined = match run.built_in_mut() {
+            Some(run) if roles.acceptor => run.add_server(roles, place, replaces),
+            Some(run) => run.join(roles, place),
+            None => return,
         };
         if joined.is_ok() {
             for (id, place) in (0..).map(ProcessId).zip(places) {
@@ -254,6 +256,18 @@ impl Page {
         scenario.set_roles(id, roles);
         self.begin_own(scenario, format!("{name} changes roles."), because);
         self.stage.selected = Some(Thing::Process(id));
+    }
+
+    /// A program reads the names of its processes, so another name begins another run.
+    pub(super) fn begin_renamed(&mut self, id: ProcessId, name: &str) {
+        let Some(old) = self.name_of(id).filter(|old| old != name) else {
+            return;
+        };
+        let mut scenario = self.own();
+        match scenario.rename(id, name) {
+            Ok(()) => self.begin_own(scenario, format!("{old} is renamed."), self.why_fixed()),
+            Err(error) => self.notify(format!("Invalid name: {error}."), true),
+        }
     }
 
     fn name_of(&self, id: ProcessId) -> Option<String> {

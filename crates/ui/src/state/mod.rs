@@ -6,7 +6,8 @@
 //! `features` groups the state of a `Page`. Every change increments `Page::revision`, which is all that components compare.
 //! Time stands still behind a dialog, so a shared link holds the moment that the user saw. In a lesson, playback stops at
 //! each note (`story`), and in quiz mode before each prediction (`asking`). Compare (`compare`) makes a `Page` for each
-//! side, and allows only actions that do not change a cluster.
+//! side, and allows only actions that do not change a cluster. What differs between the two builds is in `built_in` and
+//! `program`, which implement the same methods.
 
 mod action;
 mod announce;
@@ -14,6 +15,8 @@ mod asking;
 mod ballots;
 mod begin;
 mod bookmark;
+#[cfg(not(feature = "programs"))]
+mod built_in;
 mod by_hand;
 mod chaos;
 mod choices;
@@ -21,10 +24,14 @@ mod clicker;
 mod clock;
 mod cluster;
 mod compare;
+#[cfg(not(feature = "programs"))]
+mod compare_rules;
 mod demo;
 mod edition;
+#[cfg(not(feature = "programs"))]
 mod experiments;
 mod features;
+mod flood;
 mod full;
 mod history;
 mod judged;
@@ -33,11 +40,14 @@ mod narrating;
 mod next_move;
 mod notices;
 mod onward;
+#[cfg(not(feature = "programs"))]
 mod open;
 mod outlook;
 mod own_log;
 mod page;
 mod presenting;
+#[cfg(feature = "programs")]
+pub mod program;
 mod reduce;
 mod resume;
 mod sandbox;
@@ -47,6 +57,10 @@ mod story;
 mod teaching;
 mod time;
 mod undo_step;
+#[cfg_attr(
+    feature = "programs",
+    allow(dead_code, reason = "programs have no experiments")
+)]
 mod watch;
 
 pub use crate::view::profile::Timing;

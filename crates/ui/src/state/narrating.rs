@@ -1,10 +1,7 @@
 //! Writing notes on a run, and preparing a run to be told by them.
 
-use std::sync::Arc;
-
 use crate::history::Run;
 use crate::scenario::{Narration, limits};
-use crate::view::address::Controls;
 
 use super::undo_step::Target;
 use super::{Mode, NarrateAction, Page};
@@ -183,32 +180,5 @@ impl Page {
     pub fn is_changed_by_reader(&self, run: &Run) -> bool {
         let extent = |run: &Run| (run.branches().len(), run.commands().count());
         run.is_touched() && self.authored.as_deref().map(extent) != Some(extent(run))
-    }
-
-    /// Prepares the run that an embed has just opened.
-    pub(super) fn narrate_embed(&mut self) {
-        let scenario = self.scenario();
-        let is_live = scenario.setup.workload.is_some() && scenario.commands().next().is_none();
-        self.authored = None;
-        if self.embed.is_none() || !self.is_narrated() {
-            if self.embed == Some(Controls::Minimal) && !is_live {
-                self.narrate_itself();
-            }
-            let session = self.session.borrow();
-            let is_kept = self.embed.is_some_and(|it| it != Controls::Full);
-            self.authored =
-                (is_kept && session.run().is_touched()).then(|| session.run().clone().into());
-            return;
-        }
-        // The author's commands become part of the scenario, so that Replay repeats them.
-        let mut scenario = self.as_scenario();
-        if let Some(end) = self.session.borrow().run().stops().end {
-            scenario.until = end.time;
-        }
-        if let Ok(mut run) = Run::new(Arc::new(scenario)) {
-            run.set_narration(self.narration());
-            *self.session.borrow_mut().run_mut() = run;
-        }
-        self.go_to_start();
     }
 }

@@ -103,10 +103,20 @@ impl Page {
         if is_told || self.goal.is_some() {
             return advice;
         }
+        // The simulator cannot see why a program is stuck.
+        if crate::PROGRAMS {
+            if self.is_at_rest() && !self.prepared().is_empty() {
+                advice.why = "Press Play to propose.".into();
+            } else if self.is_at_rest() && cluster.values().is_empty() {
+                advice.why = self.profile().input.prompt.into();
+            }
+            restarts(&mut advice);
+            return advice;
+        }
         if cluster.chosen().is_some() || setup.workload.is_some() {
             // A sequence of commands is never finished.
             if self.profile().input.is_sequence {
-                if let Some(id) = stranded(cluster) {
+                if let Some(id) = cluster.built_in().and_then(stranded) {
                     let add = Command::change_server(Some(id), None);
                     advice.offer(cluster, format!("Add {}", name(id)), add);
                 }

@@ -4,8 +4,8 @@ use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use crate::Active;
 use crate::history::{BranchId, Position, Run, RunId};
-use crate::protocol::Any;
 use crate::scenario::Story;
 use crate::simulation::{Command, Fact, LossReason, Millis, Names};
 use crate::view::description::{Described as _, Moment};
@@ -66,6 +66,11 @@ pub(super) struct OutlookCache(Cell<Option<Cached>>);
 type Cached = (Key, Arc<Story>, Rc<Outlook>);
 
 impl OutlookCache {
+    #[cfg(feature = "programs")]
+    pub(super) fn clear(&self) {
+        self.0.take();
+    }
+
     pub(super) fn of(&self, run: &Run) -> Rc<Outlook> {
         let last = run.commands().enumerate().last();
         let last = last.map(|(index, (at, command))| (index, at, command.clone()));
@@ -86,7 +91,8 @@ impl Outlook {
         let mut ahead = run.clone();
         let scenario = run.scenario();
         let is_endless = scenario.setup.workload.is_some() && scenario.script.is_empty();
-        if !is_endless && !run.cluster().is_in_hand() {
+        // A program's script is often for manual delivery.
+        if !is_endless && (crate::PROGRAMS || !run.cluster().is_in_hand()) {
             ahead.seek_to(run.end());
             for _ in 0..STEPS_AHEAD {
                 if ahead.next_due().is_none_or(|due| due > scenario.until) {
@@ -118,7 +124,7 @@ impl Outlook {
         }
         let last_mark = marks.iter().map(|(_, at)| *at).max().unwrap_or_default();
         let mut end = ahead.end().time.max(last_mark);
-        let comes_to_rest = ahead.next_due().is_none();
+        let comes_to_rest = ahead.cluster().next_due().is_none();
         if !comes_to_rest {
             let commands = run.commands().map(|(at, _)| at.time);
             let last = commands
@@ -128,7 +134,7 @@ impl Outlook {
                 STALL.max(scenario.setup.retry.timeout.0.saturating_mul(4)),
             )));
         }
-        let needs_table = Any::tabulator(&scenario.setup).and_then(|mut tabulator| {
+        let needs_table = Active::tabulator(&scenario.setup).and_then(|mut tabulator| {
             ahead.recorded().iter().position(|event| {
                 tabulator.record(event);
                 tabulator.is_needed()
@@ -150,7 +156,7 @@ impl Outlook {
 
 /// The status line of a run, if it reports a violation.
 pub fn violation(run: &Run) -> Option<String> {
-    let (text, tone) = Any::status(&Moment::new(
+    let (text, tone) = Active::status(&Moment::new(
         &run.scenario().setup,
         run.cluster(),
         Frame::UNMEASURED,

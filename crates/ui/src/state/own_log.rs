@@ -44,7 +44,13 @@ impl Page {
         self.stage.selected = None;
         self.begin_and_keep(scenario, None, true);
         self.reduce_time(TimeAction::RunTo(until));
-        let wrong = wrong_line(self.session.borrow().run()).map(|wrong| wrong.mark.event);
+        let wrong = self
+            .session
+            .borrow()
+            .run()
+            .built_in()
+            .and_then(wrong_line)
+            .map(|wrong| wrong.mark.event);
         if let Some(event) = wrong {
             self.reduce_time(TimeAction::SeekEvent(event));
         }

@@ -10,7 +10,6 @@ use crate::base::ProcessId;
 use crate::compare::Comparison;
 use crate::goals::StartedGoal;
 use crate::history::{Run, Session};
-use crate::protocol::AnyMutation;
 use crate::scenario::{About, Scenario};
 use crate::view::address::{Controls, Wanted};
 use crate::view::pace::pace;
@@ -69,6 +68,9 @@ pub struct Page {
     pub imports: Imports,
     /// What the page tells the user.
     pub feedback: Feedback,
+    /// The program and its checks.
+    #[cfg(feature = "programs")]
+    pub editor: super::program::Editor,
 }
 
 /// The state of Compare.
@@ -79,7 +81,8 @@ pub struct Comparing {
     /// On a page beside another one: what is not the same there.
     pub(super) differing: Option<Rc<[About]>>,
     /// The rule with and without which an embedded page shows what it is given.
-    pub(super) asked_rule: Option<AnyMutation>,
+    #[cfg(not(feature = "programs"))]
+    pub(super) asked_rule: Option<crate::protocol::AnyMutation>,
 }
 
 /// Two runs beside each other, as the page shows them.
@@ -131,8 +134,7 @@ impl PartialEq for Page {
 impl Page {
     /// The page with the scenario of its address, at rest.
     pub(super) fn new(wanted: &Wanted, reduced_motion: fn() -> bool) -> Self {
-        let scenario = Arc::new(wanted.scenario.clone());
-        let session = Session::new(scenario).expect("a scenario is checked when it is read");
+        let session = Session::from_run(Self::first_run(wanted));
         let mut page = Self {
             session: Rc::new(RefCell::new(session)),
             revision: 0,
@@ -142,6 +144,7 @@ impl Page {
             dialog: None,
             time: Time::new(wanted.speed, reduced_motion),
             comparing: Comparing {
+                #[cfg(not(feature = "programs"))]
                 asked_rule: wanted.compare_any.filter(|_| wanted.embed.is_some()),
                 ..Comparing::default()
             },
@@ -159,6 +162,8 @@ impl Page {
             history: EditHistory::default(),
             imports: Imports::default(),
             feedback: Feedback::default(),
+            #[cfg(feature = "programs")]
+            editor: Default::default(),
             embed: wanted.embed,
             authored: None,
             unavailable: None,
@@ -255,7 +260,8 @@ impl Page {
 
     /// The whole of the shown branch, for the scrubber.
     pub fn outlook(&self) -> Rc<Outlook> {
-        self.time.outlook.of(self.session.borrow().run())
+        let outlook = || self.time.outlook.of(self.session.borrow().run());
+        self.without_waiting(outlook).0
     }
 
     /// The process whose card is open.

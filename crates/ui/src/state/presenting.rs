@@ -48,14 +48,14 @@ impl Page {
             let room = room(&session);
             let run = session.run_mut();
             let was = run.cursor();
-            while run.cluster().chosen().is_some() && run.step_back() {}
+            while Self::is_decided(run) && run.step_back() {}
             let until = run.scenario().until;
-            while run.cluster().chosen().is_none()
+            while !Self::is_decided(run)
                 && run.next_due().is_some_and(|due| due <= until)
                 && !is_full(run, room)
                 && run.step()
             {}
-            let found = run.cluster().chosen().is_some();
+            let found = Self::is_decided(run);
             if !found {
                 run.seek_to(was);
             }

@@ -14,8 +14,8 @@ use super::{
 };
 
 impl Page {
-    /// What an action makes of the page.
-    pub fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+    /// What an action makes of the page, if every step that it needs can be computed at once.
+    pub(super) fn reduce_now(self: Rc<Self>, action: Action) -> Rc<Self> {
         match action {
             action if self.beside().is_some() => self.reduce_beside(action),
             // Dialogs may be opened anywhere, since nothing in the session changes by that.
@@ -141,6 +141,8 @@ impl Page {
             Action::View(action) => self.reduce_view(action),
             Action::Dialog(action) => self.reduce_dialog(action),
             Action::Notice(action) => self.reduce_notice(action),
+            #[cfg(feature = "programs")]
+            Action::Code(action) => self.reduce_code(action),
         }
     }
 

@@ -4,20 +4,16 @@ use std::sync::Arc;
 
 use crate::base::ProcessId;
 use crate::history::RunId;
-use crate::protocol::ProtocolName;
 use crate::scenario::{Place, Scenario, first, limits};
 use crate::simulation::{Backoff, Command, Refusal, Setup, refusal};
 use crate::view::address::Controls;
 use crate::view::frame::Frame;
-use crate::view::profile::Profile;
-use crate::view::registry::profile;
 use crate::view::scene::{Extent, Layout};
 use crate::view::seats::places;
 
 use super::edition::has_tools;
 use super::features::Drafts;
-use super::history::OPEN;
-use super::{OpenAction, Page, Screen, Tab, Thing};
+use super::{Page, Screen, Tab, Thing};
 
 /// An upright stage below this height spans only its processes, in pixels.
 const LOW: f64 = 400.0;
@@ -31,11 +27,6 @@ impl Page {
                 Some(controls) => controls == Controls::Full && self.screen != Screen::Compare,
                 None => self.screen == Screen::Build && !self.teaching.presents,
             }
-    }
-
-    /// What the protocol of the shown run offers.
-    pub fn profile(&self) -> &'static Profile {
-        profile(self.scenario().setup.protocol)
     }
 
     /// Whether the selection has a card of its own. The list of messages, if open, has their actions instead.
@@ -81,47 +72,6 @@ impl Page {
         if !blank {
             self.set_draft(ProcessId(0), "Hello".into());
         }
-    }
-
-    /// Switches to a protocol: to the run that the user left there, or else to its starting cluster.
-    pub(super) fn switch_protocol(&mut self, protocol: ProtocolName) {
-        let profile = profile(protocol);
-        if self.returns_to_sandbox(profile.sandbox) {
-            return;
-        }
-        let (old, is_edited) = (
-            self.session.borrow().number(),
-            self.is_own() && !self.history.undo_stack.is_empty(),
-        );
-        match profile.starter {
-            Some(id) => self.reduce_open(OpenAction::BuiltIn(id)),
-            None => self.open_sandbox(false),
-        }
-        if is_edited && self.embed.is_none() {
-            self.notify(
-                format!("Each protocol has its own cluster. Run {old} is saved."),
-                false,
-            );
-        }
-    }
-
-    /// Shows the run that the user left by switching protocols, and returns whether there is one.
-    fn returns_to_sandbox(&mut self, wanted: &str) -> bool {
-        let shown = (self.session.borrow().run().id(), self.profile().sandbox);
-        let left = std::mem::replace(
-            &mut self.sandbox.left_by_switch,
-            Some(shown).filter(|it| it.1 != wanted),
-        );
-        let left = left.filter(|(_, sandbox)| *sandbox == wanted && shown.1 != wanted);
-        let returns =
-            left.is_some_and(|(run, _)| self.switch_run(OPEN, |session| session.show(run)));
-        if returns {
-            self.goal = None;
-            if self.scenario().setup.workload.is_some() {
-                self.perform();
-            }
-        }
-        returns
     }
 
     /// Returns what is typed on this process.

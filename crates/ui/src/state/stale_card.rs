@@ -1,7 +1,7 @@
 //! What the open card is about, so that it never becomes the card of something else.
 
+use crate::Active;
 use crate::history::{LineId, Sent};
-use crate::protocol::Any;
 use crate::simulation::MessageId;
 use crate::view::description::Described as _;
 
@@ -53,6 +53,6 @@ impl Page {
     pub fn has(&self, id: crate::base::ProcessId) -> bool {
         let session = self.session.borrow();
         let cluster = session.run().cluster();
-        cluster.process(id).is_some() && !Any::has_left(cluster, id)
+        cluster.process(id).is_some() && !Active::has_left(cluster, id)
     }
 }

@@ -287,7 +287,12 @@ impl Page {
                     .narration()
                     .is_some_and(|it| !it.notes_only && it.end.is_none());
             let continues = note + 1 < beats.len()
-                || is_narrated && run.next_due().is_some() && self.outlook().comes_to_rest;
+                || is_narrated && run.next_due().is_some() && self.outlook().comes_to_rest
+                || is_narrated
+                    && crate::PROGRAMS
+                    && self.is_in_hand()
+                    && !self.is_at_rest()
+                    && Self::violation(run).is_none();
             beats
                 .get(note)
                 .filter(|_| continues)

@@ -63,7 +63,7 @@ pub enum Progress {
 impl Teaching {
     /// Whether questions are asked: in a class they are, unless somebody has said otherwise.
     pub fn asks(&self) -> bool {
-        self.asks.unwrap_or(self.presents)
+        self.asks.unwrap_or(self.presents) && !crate::PROGRAMS
     }
 
     /// Whether what comes next is not to be seen yet.

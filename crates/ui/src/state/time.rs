@@ -56,7 +56,9 @@ impl Page {
         match action {
             // Starting the proposals was the step.
             TimeAction::Step if starts => self.pause(),
-            TimeAction::Play if self.tells() => self.perform(),
+            TimeAction::Play if self.tells() || crate::PROGRAMS && self.has_story() => {
+                self.perform()
+            }
             TimeAction::Play => self.time.mode = Mode::Playing,
             TimeAction::PlayThrough => self.time.mode = Mode::Playing,
             TimeAction::Pause => self.pause(),
@@ -146,7 +148,7 @@ impl Page {
                 Some(at) => inject(run, at),
                 None => drop(run.step()),
             }
-            let is_found = self.has_chaos(run) && violation(run.cluster()).is_some();
+            let is_found = self.has_chaos(run) && violation(run).is_some();
             let has_result = result == Some(run.cursor().steps);
             if arrived(run) || asks(run) || length(run) > before || is_found || has_result {
                 self.time.mode = Mode::Paused;

@@ -1,19 +1,20 @@
 //! What somebody who has the network in hand may do next, and what would come of it.
 
+use super::description::Described;
 use crate::base::{ProcessId, phrase};
 use crate::history::Run;
-use crate::protocol::{Any, Kind, Protocol as _, Unfinished};
+use crate::protocol::{AnyMessage, HasKind, Kind, Unfinished};
 use crate::simulation::{Cluster, Command, Envelope, Event, Fact, Names, Phrase, Selector};
 
 use super::events::has_row;
 
 /// One thing that may happen next.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Act {
+pub struct Act<M = AnyMessage> {
     /// What does it.
     pub command: Command,
     /// The message that would arrive, if one would.
-    pub envelope: Option<Envelope>,
+    pub envelope: Option<Envelope<M>>,
     /// What it is, in a few words.
     pub says: Phrase,
     /// Whether a value would be chosen by it.
@@ -24,17 +25,17 @@ pub struct Act {
 const TRIED: usize = 40;
 
 /// All that may happen next in a run whose network is in hand.
-pub fn acts(run: &Run) -> Vec<Act> {
+pub fn acts<P: Described + 'static>(run: &Run<P>) -> Vec<Act<P::Message>> {
     let cluster = run.cluster();
     let names = Names::new(&run.scenario().setup, cluster);
     let all = cluster.possible();
-    let tries = all.len() <= TRIED;
+    let tries = all.len() <= TRIED && cluster.built_in().is_some();
     let act = |command: Command| {
         let envelope = arrives(cluster, &command).cloned();
         Act {
             says: match (&envelope, &command) {
                 (Some(its), _) => phrase![
-                    its.message.kind().title(),
+                    names.kind_title(its.message.kind()),
                     " ",
                     names.process(its.from),
                     " → ",
@@ -57,14 +58,17 @@ pub fn acts(run: &Run) -> Vec<Act> {
 }
 
 /// Whether a process leads, and others wait to hear from it.
-fn sends_heartbeats(cluster: &Cluster, id: ProcessId) -> bool {
+fn sends_heartbeats<P: Described + 'static>(cluster: &Cluster<P>, id: ProcessId) -> bool {
     let process = cluster.process(id);
-    let unfinished = process.and_then(|process| Any::unfinished(&process.node));
+    let unfinished = process.and_then(|process| P::unfinished(&process.node));
     unfinished == Some(Unfinished::Heartbeat)
 }
 
 /// The message that a command lets arrive.
-fn arrives<'a>(cluster: &'a Cluster, command: &Command) -> Option<&'a Envelope> {
+fn arrives<'a, P: Described + 'static>(
+    cluster: &'a Cluster<P>,
+    command: &Command,
+) -> Option<&'a Envelope<P::Message>> {
     let Command::Deliver {
         message: Selector::Id(id),
     } = *command
@@ -74,25 +78,29 @@ fn arrives<'a>(cluster: &'a Cluster, command: &Command) -> Option<&'a Envelope> 
     cluster.under_way().find(|envelope| envelope.id == id)
 }
 
-fn chooses(events: &[Event]) -> bool {
+fn chooses<P: Described + 'static>(events: &[Event<P>]) -> bool {
     events
         .iter()
         .any(|event| matches!(event.fact, Fact::Chosen { .. }))
 }
 
 /// What would come of a command if it were given now, in sentences.
-pub fn foreseen(run: &Run, command: &Command) -> String {
+pub fn foreseen<P: Described + 'static>(run: &Run<P>, command: &Command) -> String {
     let (after, events) = run.cluster().foresee(command.clone());
     told(run, &after, events.iter())
 }
 
 /// What came of the last act, in sentences.
-pub fn just_done(run: &Run) -> String {
+pub fn just_done<P: Described + 'static>(run: &Run<P>) -> String {
     let last = run.events().iter().skip(run.last_step());
     told(run, run.cluster(), last)
 }
 
-fn told<'a>(run: &Run, cluster: &Cluster, events: impl Iterator<Item = &'a Event>) -> String {
+fn told<'a, P: Described + 'static>(
+    run: &Run<P>,
+    cluster: &Cluster<P>,
+    events: impl Iterator<Item = &'a Event<P>>,
+) -> String {
     let names = Names::new(&run.scenario().setup, cluster);
     let sentences = events.filter(|event| has_row(&event.fact));
     let sentences: Vec<String> = sentences
@@ -114,17 +122,17 @@ pub struct HeldBack {
 
 impl HeldBack {
     /// Whether this message waits.
-    pub fn holds(&self, envelope: &Envelope) -> bool {
+    pub fn holds(&self, envelope: &Envelope<impl HasKind>) -> bool {
         self.from == envelope.from
             && self.kind.is_none_or(|kind| kind == envelope.message.kind())
             && self.to.is_none_or(|to| to == envelope.to)
     }
 
     /// Which messages these are, in words.
-    pub fn says(&self, names: &Names) -> Phrase {
+    pub fn says<P: Described + 'static>(&self, names: &Names<P>) -> Phrase {
         let from = names.process(self.from);
         match (self.kind, self.to) {
-            (Some(kind), _) => phrase![format!("every {} of ", kind.title()), from],
+            (Some(kind), _) => phrase![format!("every {} of ", names.kind_title(kind)), from],
             (_, Some(to)) => phrase!["all from ", from, " to ", names.process(to)],
             _ => phrase!["all from ", from],
         }
@@ -133,7 +141,10 @@ impl HeldBack {
 
 /// What happens next if nobody chooses: the oldest message arrives that is not held back, or else the script gets what
 /// it wants. Nobody loses patience by themselves.
-pub fn next_act(cluster: &Cluster, held_back: Option<HeldBack>) -> Option<Command> {
+pub fn next_act<P: Described + 'static>(
+    cluster: &Cluster<P>,
+    held_back: Option<HeldBack>,
+) -> Option<Command> {
     let mut all = cluster.possible().into_iter();
     all.find(|command| match command {
         Command::Timeout { .. } => false,
@@ -143,7 +154,7 @@ pub fn next_act(cluster: &Cluster, held_back: Option<HeldBack>) -> Option<Comman
 }
 
 /// Whether nothing is left to happen in a run unless somebody asks for it.
-pub fn is_at_rest(run: &Run, held_back: Option<HeldBack>) -> bool {
+pub fn is_at_rest<P: Described + 'static>(run: &Run<P>, held_back: Option<HeldBack>) -> bool {
     let cluster = run.cluster();
     let acts = cluster.is_in_hand() && next_act(cluster, held_back).is_some();
     run.next_due().is_none() && !acts

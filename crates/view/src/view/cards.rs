@@ -35,6 +35,30 @@ pub struct Cards {
     pub scale: f64,
 }
 
+/// How many more fields than in Paxos the cards of acceptors and of proposers have.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ExtraRows {
+    pub acceptor: u8,
+    pub proposer: u8,
+}
+
+impl ExtraRows {
+    pub const NONE: Self = Self {
+        acceptor: 0,
+        proposer: 0,
+    };
+
+    /// Those of a card with these roles.
+    pub fn of(self, roles: Roles) -> u8 {
+        if roles.acceptor {
+            self.acceptor
+        } else {
+            self.proposer
+        }
+    }
+}
+
 /// With more processes than this there are no cards.
 pub const MOST: usize = 16;
 /// Room between a node and the edge of the stage.
@@ -77,6 +101,11 @@ impl Form {
         }
     }
 
+    /// The height of each further row.
+    pub(crate) fn row(self) -> f64 {
+        self.acceptor().2
+    }
+
     /// Width and height of a proposer.
     fn proposer(self) -> (f64, f64) {
         match self {
@@ -107,20 +136,30 @@ impl Form {
 impl Cards {
     /// Half of the width and of the height of a card for these roles, before it is magnified.
     pub fn natural(&self, roles: Roles) -> (f64, f64) {
+        self.natural_with(roles, ExtraRows::NONE)
+    }
+
+    pub(crate) fn natural_with(&self, roles: Roles, extra: ExtraRows) -> (f64, f64) {
         // What is on a card is laid out in its own pixels, and all of it magnified at once.
         let shape = Self {
             scale: 1.0,
             ..*self
         }
-        .shape(roles);
+        .shape_with(roles, extra);
         (shape.half_width(), shape.half_height())
     }
 
     /// The outline of a process with these roles.
     pub fn shape(&self, roles: Roles) -> Shape {
+        self.shape_with(roles, ExtraRows::NONE)
+    }
+
+    pub(crate) fn shape_with(&self, roles: Roles, extra: ExtraRows) -> Shape {
         let Self { form, scale } = *self;
         let (wide, high, row) = form.acceptor();
-        let more = |roles: Roles| f64::from(u8::from(roles.proposer) + u8::from(roles.learner));
+        let more = |roles: Roles| {
+            f64::from(u8::from(roles.proposer) + u8::from(roles.learner) + extra.of(roles))
+        };
         let (w, h) = if roles.acceptor {
             (wide, high + row * more(roles))
         } else if roles.proposer {
@@ -158,8 +197,8 @@ impl Cards {
 
     /// All that a node needs for itself, around its centre: its rectangle, and how much further
     /// what is written reaches down.
-    fn extent(&self, roles: Roles) -> (f64, f64, f64) {
-        let shape = self.shape(roles);
+    fn extent(&self, roles: Roles, extra: ExtraRows) -> (f64, f64, f64) {
+        let shape = self.shape_with(roles, extra);
         let (w, h) = (shape.half_width(), shape.half_height());
         match self.caption((Point { x: 0.0, y: 0.0 }, shape)) {
             Some(caption) => (w.max(caption.w), h, h + 2.0 * caption.h),
@@ -180,13 +219,24 @@ pub type Edge = [f64; 4];
 /// The cards for processes with these roles at these parts of the stage, from 0 to 1, and the room
 /// that they need at the edges; nothing if there are too many.
 pub fn cards(size: (f64, f64), nodes: &[(Roles, Point)]) -> Option<(Cards, Edge)> {
-    roomiest(size, nodes, scale(size, NATURAL), &|cards| {
-        Some(edge(cards, size, nodes))
+    cards_with(size, nodes, ExtraRows::NONE)
+}
+
+pub(super) fn cards_with(
+    size: (f64, f64),
+    nodes: &[(Roles, Point)],
+    extra: ExtraRows,
+) -> Option<(Cards, Edge)> {
+    roomiest(size, (nodes, extra), scale(size, NATURAL), &|cards| {
+        Some(edge(cards, size, (nodes, extra)))
     })
 }
 
+/// The roles and the position of each process, and the extra rows of their cards.
+type Nodes<'a> = (&'a [(Roles, Point)], ExtraRows);
+
 /// The same for the sandbox, whose edges depend only on its size. Adding a node therefore moves no other.
-pub(super) fn on_canvas(size: (f64, f64), nodes: &[(Roles, Point)]) -> (Option<Cards>, Edge) {
+pub(super) fn on_canvas(size: (f64, f64), (nodes, extra): Nodes) -> (Option<Cards>, Edge) {
     let (width, height) = size;
     let scale = scale(size, NATURAL_CANVAS);
     // Tidy nodes stand at least this share of the plane away from its border, so they need that much less margin.
@@ -208,7 +258,7 @@ pub(super) fn on_canvas(size: (f64, f64), nodes: &[(Roles, Point)]) -> (Option<C
     let edge = [down, across, down, across];
     let allowed = |cards: Cards| {
         let is_inside = |&(roles, at): &(Roles, Point)| {
-            let (w, h, _) = cards.extent(roles);
+            let (w, h, _) = cards.extent(roles, extra);
             let at = inside(edge, size, at);
             Area { at, w, h }.is_inside(size)
         };
@@ -216,7 +266,7 @@ pub(super) fn on_canvas(size: (f64, f64), nodes: &[(Roles, Point)]) -> (Option<C
         (is_allowed && nodes.iter().all(is_inside)).then_some(edge)
     };
     (
-        roomiest(size, nodes, scale, &allowed).map(|(cards, _)| cards),
+        roomiest(size, (nodes, extra), scale, &allowed).map(|(cards, _)| cards),
         edge,
     )
 }
@@ -233,7 +283,7 @@ fn scale((width, height): (f64, f64), natural: (f64, f64)) -> f64 {
 /// The most detailed cards among those that leave the widest lane for messages.
 fn roomiest(
     size: (f64, f64),
-    nodes: &[(Roles, Point)],
+    nodes: Nodes,
     scale: f64,
     edge_of: &dyn Fn(Cards) -> Option<Edge>,
 ) -> Option<(Cards, Edge)> {
@@ -262,10 +312,10 @@ fn roomiest(
 }
 
 /// How much room at each edge keeps all nodes inside.
-fn edge(cards: Cards, (width, height): (f64, f64), nodes: &[(Roles, Point)]) -> Edge {
+fn edge(cards: Cards, (width, height): (f64, f64), (nodes, extra): Nodes) -> Edge {
     let mut edge: Edge = [0.0; 4];
     for &(roles, at) in nodes {
-        let (side, up, down) = cards.extent(roles);
+        let (side, up, down) = cards.extent(roles, extra);
         // Whoever stands away from the edge needs less of it.
         let inner = (width - 2.0 * side, height - up - down);
         let learns = !roles.acceptor && !roles.proposer;
@@ -299,11 +349,11 @@ pub fn inside([top, right, bottom, left]: Edge, (width, height): (f64, f64), at:
 }
 
 /// Whether no node covers another one, and messages have this share of their lane between them.
-fn fits(cards: Cards, edge: Edge, size: (f64, f64), nodes: &[(Roles, Point)], share: f64) -> bool {
+fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share: f64) -> bool {
     let upright = is_upright(size);
     let areas = nodes.iter().map(|&(roles, at)| {
         let at = inside(edge, size, at);
-        let (w, up, down) = cards.extent(roles);
+        let (w, up, down) = cards.extent(roles, extra);
         let area = Area {
             at: Point {
                 // What is written below makes the rectangle reach further down than up.

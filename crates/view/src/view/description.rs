@@ -6,6 +6,7 @@ use crate::scenario::About;
 use crate::simulation::{Cluster, Command, Envelope, Event, Fact, Names, Process, Setup};
 
 use super::area::Area;
+use super::cards::ExtraRows;
 use super::floor::Floor;
 use super::frame::Frame;
 use super::geometry::{Point, Shape};
@@ -27,6 +28,8 @@ pub struct Moment<'a, P: Protocol> {
     pub viewer: Option<ProcessId>,
     /// The ballot of the latest key event, whose quorum is outlined.
     pub key_ballot: Option<Ballot>,
+    /// How many more fields than in Paxos the cards have room for.
+    pub extra_rows: ExtraRows,
 }
 
 impl<'a, P: Described> Moment<'a, P> {
@@ -38,6 +41,7 @@ impl<'a, P: Described> Moment<'a, P> {
             names: P::names(setup, cluster).shortened(frame.shown()),
             viewer: None,
             key_ballot: None,
+            extra_rows: frame.extra_rows(),
         }
     }
 
@@ -69,7 +73,7 @@ impl Placement<'_> {
 }
 
 /// The button that crashes a process or restarts it.
-pub(crate) fn power_switch<P: Protocol>(
+pub fn power_switch<P: Protocol>(
     setup: &Setup,
     cluster: &Cluster<P>,
     process: ProcessId,
@@ -143,6 +147,16 @@ pub trait Described: Protocol {
     /// What the user can do to a process, each with its label.
     fn actions(setup: &Setup, cluster: &Cluster<Self>, id: ProcessId) -> Vec<(String, Command)> {
         vec![power_switch(setup, cluster, id)]
+    }
+
+    /// How many more fields than in Paxos its cards have, if there is room.
+    fn extra_rows(_: &Cluster<Self>) -> ExtraRows {
+        ExtraRows::NONE
+    }
+
+    /// Whether a message in flight is drawn.
+    fn is_drawn(_: &Cluster<Self>, _: &Envelope<Self::Message>) -> bool {
+        true
     }
 
     /// Whether a process has left for good, and is no longer drawn.

@@ -2,17 +2,16 @@
 
 use crate::base::{Phrase, phrase};
 use crate::history::Run;
-use crate::protocol::Any;
 use crate::simulation::{Command, Event, Fact, LossReason, MessageId, Millis, Names, Selector};
 
-use super::description::Described as _;
+use super::description::Described;
 use super::style::Weight;
 
 /// Whether an event has a row: that a message left or came is told by what it led to, a heartbeat by who hears it, and
 /// that a command of the script waits for its message by what it does to it.
-pub fn has_row(fact: &Fact) -> bool {
+pub fn has_row<P: Described + 'static>(fact: &Fact<P>) -> bool {
     match fact {
-        Fact::Step { step, .. } => Any::weight(step) != Weight::Hidden,
+        Fact::Step { step, .. } => P::weight(step) != Weight::Hidden,
         _ => !matches!(
             fact,
             Fact::Sent(_) | Fact::Delivered(_) | Fact::Waits { .. }
@@ -22,7 +21,11 @@ pub fn has_row(fact: &Fact) -> bool {
 
 /// The sentence of an event for whoever plays: what the reader did is not said as if the script had
 /// done it.
-pub fn sentence(names: &Names, run: &Run, event: &Event) -> Phrase {
+pub fn sentence<P: Described + 'static>(
+    names: &Names<P>,
+    run: &Run<P>,
+    event: &Event<P>,
+) -> Phrase {
     match &event.fact {
         Fact::Lost {
             envelope,
@@ -34,7 +37,7 @@ pub fn sentence(names: &Names, run: &Run, event: &Event) -> Phrase {
     }
 }
 
-fn reader_dropped(run: &Run, event: &Event, id: MessageId) -> bool {
+fn reader_dropped<P: Described + 'static>(run: &Run<P>, event: &Event<P>, id: MessageId) -> bool {
     let message = Selector::Id(id);
     // With the network in hand an act takes time, and has been done when that is over.
     let takes = Millis(u64::from(run.cluster().is_in_hand()));
@@ -46,8 +49,8 @@ fn reader_dropped(run: &Run, event: &Event, id: MessageId) -> bool {
 
 /// Whether a message arrived and nothing came of it: what it says was known, or came too late. The log
 /// folds these.
-pub fn changed_nothing(fact: &Fact) -> bool {
-    matches!(fact, Fact::Step { step, .. } if Any::weight(step) == Weight::Routine)
+pub fn changed_nothing<P: Described + 'static>(fact: &Fact<P>) -> bool {
+    matches!(fact, Fact::Step { step, .. } if P::weight(step) == Weight::Routine)
 }
 
 #[cfg(test)]

@@ -53,7 +53,8 @@ impl<'a> Floor<'a> {
     }
 
     /// The floor of a protocol that has no quorums to show.
-    pub(crate) fn without_quorums<P: Protocol>(
+    #[doc(hidden)]
+    pub fn without_quorums<P: Protocol>(
         cluster: &Cluster<P>,
         frame: Frame,
         figures: &'a [(Point, Shape)],
@@ -96,14 +97,31 @@ impl<'a> Floor<'a> {
                 }
                 true => OutlineKind::Rival,
             };
-            let (outline, tag) =
-                outlines::outline(names, (0, &quorum, kind), figures, frame, &floor.taken());
+            let (outline, tag) = outlines::outline(
+                Tag::new(names, &quorum, 0),
+                (&quorum, kind),
+                figures,
+                frame,
+                &floor.taken(),
+            );
             floor.written.extend(tag.as_ref().map(|tag| tag.area));
             floor.outlines.extend(outline);
             floor.tags.extend(tag);
             floor.partial_quorums.push(quorum);
         }
         floor
+    }
+
+    /// Adds a labeled outline around the processes behind a decision.
+    #[doc(hidden)]
+    pub fn mark(&mut self, frame: Frame, quorum: PartialQuorum, kind: OutlineKind, label: String) {
+        let tag = Tag::saying(label, self.partial_quorums.len());
+        let (outline, tag) =
+            outlines::outline(tag, (&quorum, kind), self.figures, frame, &self.taken());
+        self.written.extend(tag.as_ref().map(|tag| tag.area));
+        self.outlines.extend(outline);
+        self.tags.extend(tag);
+        self.partial_quorums.push(quorum);
     }
 
     /// The areas of the processes and of all text.

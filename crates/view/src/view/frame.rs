@@ -5,7 +5,9 @@ use crate::simulation::{ProcessSpec, Roles};
 
 use super::area::Area;
 use super::arrange::{BOW, in_bow};
-use super::cards::{Cards, Edge, MOST, NARROW, cards, inside, is_upright, on_canvas, parts};
+use super::cards::{
+    Cards, Edge, ExtraRows, MOST, NARROW, cards_with, inside, is_upright, on_canvas, parts,
+};
 use super::geometry::{Point, Shape, within};
 use super::ring::{self, Ring, in_ring};
 
@@ -96,6 +98,7 @@ pub struct Frame {
     edge: Edge,
     /// What the processes are drawn as, unless they are a crowd.
     cards: Option<Cards>,
+    extra_rows: ExtraRows,
     /// The sizes of servers and clients, if the stage shows Multi-Paxos.
     ring: Option<Ring>,
 }
@@ -149,6 +152,7 @@ impl Frame {
             area: PLANE,
             edge: if width < NARROW { SMALL_EDGE } else { EDGE },
             cards: None,
+            extra_rows: ExtraRows::NONE,
             ring: None,
         }
     }
@@ -192,7 +196,7 @@ impl Frame {
             (spec.roles, parts(place, (start, end), self.upright()))
         };
         let nodes: Vec<(Roles, Point)> = processes.iter().zip(&tidy).map(part).collect();
-        match cards((self.width, self.height), &nodes) {
+        match cards_with((self.width, self.height), &nodes, self.extra_rows) {
             Some((cards, edge)) => Self {
                 area: (start, end),
                 edge,
@@ -217,7 +221,7 @@ impl Frame {
             (spec.roles, parts(place, PLANE, self.upright()))
         };
         let nodes: Vec<(Roles, Point)> = few.iter().zip(in_bow(few)).map(part).collect();
-        let (cards, edge) = on_canvas((self.width, self.height), &nodes);
+        let (cards, edge) = on_canvas((self.width, self.height), (&nodes, self.extra_rows));
         Self {
             edge,
             cards: cards.filter(|_| processes.len() <= MOST),
@@ -333,6 +337,17 @@ impl Frame {
         })
     }
 
+    /// The same stage for cards with more fields. This comes before [`Frame::of`] or [`Frame::canvas`].
+    pub(crate) fn with_rows(self, extra_rows: ExtraRows) -> Self {
+        Self { extra_rows, ..self }
+    }
+
+    /// How many more fields than usual its cards have.
+    #[doc(hidden)]
+    pub fn extra_rows(&self) -> ExtraRows {
+        self.extra_rows
+    }
+
     /// How much larger than usual the letters on messages are.
     pub fn letters(&self) -> f64 {
         self.cards.map_or(1.0, |cards| cards.scale)
@@ -440,7 +455,7 @@ impl Frame {
     /// The outline of a process with these roles.
     pub fn shape(&self, roles: Roles) -> Shape {
         if let Some(cards) = self.cards() {
-            return cards.shape(roles);
+            return cards.shape_with(roles, self.extra_rows);
         }
         let size = self.size();
         if let Some(ring) = self.ring {

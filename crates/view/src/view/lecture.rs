@@ -2,7 +2,8 @@
 
 use crate::base::Ballot;
 
-use super::diagram::{Diagram, Sign, bands};
+use super::description::Described;
+use super::diagram::{Diagram, Sign, phases};
 use super::geometry::within;
 
 /// The window for which the stage is laid out: a larger one shows the same, magnified. In `style.css` it is
@@ -31,11 +32,11 @@ pub struct Phase {
 
 /// What has happened, in a strip that is as long as 1: the phases, and where a value was chosen first. `now` and
 /// `end` are times in milliseconds.
-pub fn strip(diagram: &Diagram, now: f64, end: f64) -> (Vec<Phase>, Option<f64>) {
+pub fn strip<P: Described>(diagram: &Diagram<P>, now: f64, end: f64) -> (Vec<Phase>, Option<f64>) {
     let part = |time: f64| within(time / end.max(1.0), 0.0, 1.0);
     let begun = diagram.strokes().iter();
     let begun = begun.filter(|stroke| stroke.start as f64 <= now);
-    let phases = bands(begun, usize::MAX)
+    let phases = phases::<P>(&mut { begun }, usize::MAX)
         .unwrap_or_default()
         .into_iter()
         .map(|band| Phase {

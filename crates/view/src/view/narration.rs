@@ -1,5 +1,6 @@
 //! What a lesson says once the user has changed its run: what they did, and what has followed from it.
 
+use super::description::Described;
 use crate::history::Run;
 use crate::simulation::{Command, Event, Fact, Names};
 
@@ -13,7 +14,7 @@ const RECENT: usize = 400;
 pub const PRESS_PLAY: &str = "Press Play to continue.";
 
 /// Returns the user's last change, the first loss after it, and the outcome or else the latest event.
-pub fn narrate(run: &Run) -> String {
+pub fn narrate<P: Described + 'static>(run: &Run<P>) -> String {
     let names = Names::new(&run.scenario().setup, run.cluster());
     let done = run
         .commands()
@@ -29,10 +30,10 @@ pub fn narrate(run: &Run) -> String {
         event.at > since || event.at == since && !is_action
     });
     // The latest comes first.
-    let told: Vec<&Event> = recent
+    let told: Vec<&Event<P>> = recent
         .filter(|event| has_row(&event.fact) && !changed_nothing(&event.fact))
         .collect();
-    let latest = |is: fn(&Fact) -> bool| told.iter().find(|event| is(&event.fact));
+    let latest = |is: fn(&Fact<P>) -> bool| told.iter().find(|event| is(&event.fact));
     let loss = told
         .iter()
         .rfind(|event| matches!(event.fact, Fact::Lost { .. }));
@@ -55,7 +56,7 @@ pub fn narrate(run: &Run) -> String {
     text.trim_end().into()
 }
 
-fn action(names: &Names, command: &Command) -> String {
+fn action<P: Described + 'static>(names: &Names<P>, command: &Command) -> String {
     let who = command
         .process()
         .map(|id| names.name(id).to_string())

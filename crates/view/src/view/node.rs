@@ -54,6 +54,11 @@ pub struct Field {
 }
 
 impl Field {
+    /// Whether its name comes from a user's code.
+    pub(crate) fn is_variable(&self) -> bool {
+        matches!(self.name, Cow::Owned(_))
+    }
+
     /// A field that holds something in this color, or else is empty.
     pub fn new(name: &'static str, content: Option<(Tint, Vec<Phrase>)>) -> Self {
         let (tint, texts) = content.unwrap_or((Tint::Nobody, Vec::new()));

@@ -77,7 +77,13 @@ pub fn outlines(
             true => OutlineKind::Chosen,
             false => OutlineKind::Forming,
         };
-        let (outline, tag) = outline(names, (index, quorum, kind), figures, frame, &taken);
+        let (outline, tag) = outline(
+            Tag::new(names, quorum, index),
+            (quorum, kind),
+            figures,
+            frame,
+            &taken,
+        );
         taken.extend(tag.as_ref().map(|tag| tag.area));
         drawn.extend(outline);
         tags.extend(tag);
@@ -87,13 +93,12 @@ pub fn outlines(
 
 /// The outline of one quorum, and its label if that has room. The path's parts overlap, and their union is one shape.
 pub(super) fn outline(
-    names: &Names,
-    (index, quorum, kind): (usize, &PartialQuorum, OutlineKind),
+    tag: Tag,
+    (quorum, kind): (&PartialQuorum, OutlineKind),
     figures: &[(Point, Shape)],
     frame: Frame,
     taken: &[Area],
 ) -> (Option<Outline>, Option<Tag>) {
-    let tag = Tag::new(names, quorum, index);
     if !(1..=MANY).contains(&quorum.members.len()) {
         // No outline could be followed around so many: its proposer carries the count.
         let has_count = !quorum.chosen && !quorum.members.is_empty();
@@ -109,7 +114,7 @@ pub(super) fn outline(
         .map(|next| band(&islands[..next].concat(), &islands[next], &others, frame));
     let outline = Outline {
         path: pockets.chain(bands).collect(),
-        quorum: index,
+        quorum: tag.quorum,
         kind,
     };
     let mut tried = places(&members, tag.area.w, frame).map(|at| tag.clone().at(at));
@@ -159,11 +164,15 @@ fn band(one: &[(Point, Shape)], other: &[(Point, Shape)], others: &[Area], frame
 
 impl Tag {
     /// What is written at this quorum, in the corner of the stage.
-    fn new(names: &Names, quorum: &PartialQuorum, index: usize) -> Self {
+    pub(super) fn new(names: &Names, quorum: &PartialQuorum, index: usize) -> Self {
         let text = match quorum.value.filter(|_| quorum.chosen) {
             Some(value) => format!("{} is chosen", names.value_text(value)),
             None => words(names, quorum),
         };
+        Self::saying(text, index)
+    }
+
+    pub(super) fn saying(text: String, index: usize) -> Self {
         let area = Area {
             at: Point { x: 0.0, y: 0.0 },
             w: width(&text, LETTERS) / 2.0 + 7.0,

@@ -1,6 +1,7 @@
 //! How fast time passes in a run that plays: so that each message can be followed, and nobody waits
 //! where nothing flies.
 
+use super::description::Described;
 use crate::history::Run;
 use crate::protocol::Protocol;
 use crate::simulation::Millis;
@@ -24,7 +25,7 @@ const LONGEST_WAIT: f64 = 800.0;
 ///
 /// The quickest message in the air decides. What it passes at does not fall with its delay, so a
 /// slower one never flies for less than it would alone.
-pub fn pace(run: &Run) -> f64 {
+pub fn pace<P: Described + 'static>(run: &Run<P>) -> f64 {
     pace_until(run, &|| run.next_beat().or(run.next_due()))
 }
 

@@ -114,7 +114,13 @@ impl Rails {
 
     /// Returns the two ends of a message in one of the runs, of whose events so many are the same in both.
     /// `known` is the lane of its sender in the trunk, in lanes.
-    pub fn ends(&self, side: usize, stroke: &Stroke, same: usize, known: f64) -> (Point, Point) {
+    pub fn ends<M>(
+        &self,
+        side: usize,
+        stroke: &Stroke<M>,
+        same: usize,
+        known: f64,
+    ) -> (Point, Point) {
         let (time, down) = end_of(stroke);
         let Some(futures) = &self.futures else {
             return (
@@ -153,7 +159,7 @@ impl Rails {
 }
 
 /// Whether a message ended before the runs part, so that it is the same in both.
-pub fn ends_in_trunk(stroke: &Stroke, same: usize) -> bool {
+pub fn ends_in_trunk<M>(stroke: &Stroke<M>, same: usize) -> bool {
     matches!(stroke.fate, Fate::Arrived | Fate::Lost) && stroke.event < same
 }
 

@@ -1,5 +1,6 @@
 //! What names a run: the title of the document, its branch, and its changed rules.
 
+use super::description::Described;
 use crate::history::{Branch, Session};
 use crate::simulation::Setup;
 
@@ -10,7 +11,7 @@ pub fn of_branch(branch: &Branch) -> String {
 }
 
 /// Says which scenario is shown, and which run of several.
-pub fn title(session: &Session) -> String {
+pub fn title<P: Described + 'static>(session: &Session<P>) -> String {
     let name = match session.run().scenario().title.as_str() {
         "" => "Your own cluster",
         title => title,

@@ -1,4 +1,4 @@
-//! The code editor. Its simulator, checker and exercises are tested natively, in crates/program.
+//! The sandbox with a program. Its logic is tested natively, in crates/ui-programs.
 
 use std::time::Duration;
 
@@ -40,21 +40,59 @@ async fn click(page: &Page, selector: &str) {
     .await;
 }
 
-/// Replaces a text in the editor, or all of the code, and returns the verdict directly afterward.
-pub async fn edit(page: &Page, old: Option<&str>, new: &str) -> String {
+/// Replaces a text in the editor, or all of the code.
+pub async fn edit(page: &Page, old: Option<&str>, new: &str) {
     let script = "const [old, insert] = arguments, { view } = document.querySelector('.cm-content').cmTile.root;
         const code = String(view.state.doc), from = old === null ? 0 : code.indexOf(old);
         view.dispatch({ changes: { from, to: from + (old ?? code).length, insert } });
-        return document.querySelector('.result').dataset.verdict";
+        return null";
     page.ask_with(script, vec![json!(old), new.into()]).await
 }
 
-pub async fn seek(page: &Page, step: u32) {
-    let script = "const slider = document.querySelector('.transport input');
-        slider.value = arguments[0];
-        slider.dispatchEvent(new Event('input'));
+/// Moves the slider to this share of the run.
+pub async fn seek(page: &Page, share: f64) {
+    let script = "const slider = document.querySelector('.controls input[type=range]');
+        slider.value = slider.max * arguments[0];
+        slider.dispatchEvent(new Event('input', { bubbles: true }));
         return null";
-    page.ask_with::<()>(script, vec![step.into()]).await;
+    page.ask_with::<()>(script, vec![share.into()]).await;
+}
+
+/// Opens a program from the menu.
+pub async fn choose(page: &Page, title: &str) {
+    click(page, ".opens-scenarios").await;
+    let script = "const found = [...document.querySelectorAll('.shelf strong')].find(it => it.textContent === arguments[0]);
+        found?.click();
+        return Boolean(found)";
+    page.wait_until(title, async |page| {
+        page.ask_with(script, vec![title.into()]).await
+    })
+    .await;
+    shows(page, ".opens-scenarios", title).await;
+}
+
+/// Shows the end of the counterexample.
+async fn play_counterexample(page: &Page) {
+    page.press("Play it").await;
+    shows(page, ".story", "Counterexample").await;
+    seek(page, 1.0).await;
+    shows(page, ".story", "The violation").await;
+}
+
+/// Presses a key with Ctrl in the code, as every browser's driver can.
+async fn shortcut(page: &Page, key: &str) {
+    let script =
+        "const init = { key: arguments[0], ctrlKey: true, bubbles: true, cancelable: true };
+        document.querySelector('.cm-content').dispatchEvent(new KeyboardEvent('keydown', init));
+        return null";
+    page.ask_with::<()>(script, vec![key.into()]).await;
+}
+
+async fn lacks(page: &Page, code: &str) {
+    page.wait_until(code, async |page| {
+        !text(page, ".cm-content").await.contains(code)
+    })
+    .await;
 }
 
 async fn drop_file(page: &Page, name: &str, content: &str) {
@@ -70,44 +108,54 @@ async fn drop_file(page: &Page, name: &str, content: &str) {
 fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
     story(async |page| {
         let page = open(page, "one-acceptor").await;
-        page.press("Play it").await;
-        shows(&page, ".transport select", "counterexample").await;
-        let script = "return document.activeElement.matches('.transport .toggle')";
-        assert!(page.ask::<bool>(script).await);
-        seek(&page, 99).await;
-        shows(&page, ".narrative", "and now L learns").await;
+        play_counterexample(&page).await;
+        assert!(
+            page.ask::<bool>("return document.activeElement.matches('.controls .primary')")
+                .await
+        );
+        shows(&page, ".status", "Agreement is violated").await;
         assert_eq!(text(&page, ".cm-line.calls").await, "  learn(value);");
         assert!(text(&page, ".cm-line.caused").await.contains("\"Vote\""));
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
 
-        edit(&page, Some("learn(value)"), "learn(disk.first ??= value)").await;
-        shows(&page, ".result", "and now M learns").await;
-        shows(&page, ".result", "added a second learner, M").await;
-        edit(&page, Some("disk.first ??= value"), "value").await;
-        shows(&page, ".result", "and now L learns").await;
-
-        assert_eq!(
-            edit(&page, Some("vote = value"), "vote ??= value").await,
-            "none"
-        );
-        shows(&page, ".narrative", "no longer violates agreement").await;
+        edit(&page, Some("vote = value"), "vote ??= value").await;
+        shows(&page, ".story", "no longer violates agreement").await;
         shows(
             &page,
             ".result",
             "Next: what if A crashes? Then it can get stuck",
         )
         .await;
-        shows(
-            &page,
-            ".result",
-            "more than 3 proposals, more acceptors, or a restart",
-        )
-        .await;
         page.press("Next exercise").await;
         shows(&page, ".brief", "Exercise 2 of").await;
         page.open("?code=one-acceptor").await;
         shows(&page, ".cm-content", "vote ??= value").await;
-        shows(&page, ".bar select", "One acceptor ✓").await;
+        click(&page, ".opens-scenarios").await;
+        shows(&page, ".shelf .seen", "One acceptor✓ Passed").await;
+    });
+}
+
+#[test]
+fn the_suggested_edit_is_compared_with_the_code_that_passed() {
+    story(async |page| {
+        let page = open(page, "paxos").await;
+        edit(&page, Some("promised = n;\n    accepted"), "accepted").await;
+        play_counterexample(&page).await;
+        shows(&page, ".cm-line.changed", "accepted = {").await;
+        page.press("Compare").await;
+        shows(&page, ".parted", "promised = 3").await;
+        assert_eq!(page.accessibility_complaints().await, [""; 0]);
+        page.press("Close").await;
+        shows(&page, ".cm-line.changed", "accepted = {").await;
+        page.press("Share").await;
+        let figure =
+            "return document.querySelector('.paxos-figure')?.shadowRoot?.textContent ?? ''";
+        page.wait_until("the figure names the violation", async |page| {
+            page.ask::<String>(figure)
+                .await
+                .contains("Agreement is violated")
+        })
+        .await;
     });
 }
 
@@ -117,12 +165,8 @@ fn a_program_with_timers_is_tested_and_its_counterexample_plays() {
         let page = open(page, "first-vote").await;
         let source = include_str!("../../../programs/samples/await-paxos.js");
         edit(&page, None, &source.replace("b.n - a.n", "a.n - b.n")).await;
-        shows(&page, "[data-process=A]", "A").await;
         shows(&page, ".result", "Two different values").await;
-        page.press("Play it").await;
-        shows(&page, ".transport select", "counterexample").await;
-        seek(&page, 99).await;
-        shows(&page, ".narrative", "and now").await;
+        play_counterexample(&page).await;
         edit(&page, Some("a.n - b.n"), "b.n - a.n").await;
         shows(
             &page,
@@ -134,100 +178,57 @@ fn a_program_with_timers_is_tested_and_its_counterexample_plays() {
 }
 
 #[test]
-fn nothing_is_green_while_the_stage_violates_a_property() {
-    story(async |page| {
-        let page = open(page, "promises").await;
-        page.press("Solution").await;
-        page.press("Use this code").await;
-        shows(
-            &page,
-            ".result[data-verdict=passed]",
-            "Then two different values",
-        )
-        .await;
-        page.press("Play it").await;
-        shows(
-            &page,
-            ".result[data-verdict=contradicted]",
-            "stage violates agreement",
-        )
-        .await;
-        assert_eq!(text(&page, ".stages .ok").await, "");
-        assert!(page.has_button("Next exercise").await);
-    });
-}
-
-#[test]
-fn a_violation_names_the_restart_before_it() {
-    story(async |page| {
-        let page = open(page, "disk").await;
-        shows(&page, ".result", "restarts and keeps only what is on disk").await;
-        page.press("Play it").await;
-        shows(&page, ".transport select", "counterexample").await;
-        seek(&page, 99).await;
-        shows(&page, ".narrative", "restarts in step").await;
-        click(&page, ".narrative p:has(> code) > .link").await;
-        shows(&page, ".narrative", "restarts and runs the file again").await;
-    });
-}
-
-#[test]
 fn an_error_leaves_the_last_run_and_undo_brings_the_code_back() {
     story(async |page| {
         let page = open(page, "first-vote").await;
-        click(&page, "[aria-label='Step']").await;
+        seek(&page, 1.0).await;
         page.field("Code").await.click().await.unwrap();
-        page.strike(")").await;
-        page.strike(key::ENTER).await;
         edit(&page, Some("let vote = null"), "let vote = = null").await;
-        shows(&page, ".banner", "last run that worked").await;
+        shows(&page, ".rules-off", "last run that worked").await;
         assert!(!text(&page, ".problem").await.is_empty());
-        assert_eq!(text(&page, "[data-process=C] .head").await, "C down");
+        assert!(!page.is_up("C").await);
         page.strike(key::TAB).await;
         assert_ne!(page.focused_name().await, "Code");
-        page.choose("Program", 0).await;
+        choose(&page, "Paxos").await;
         shows(&page, ".cm-content", "Prepare").await;
         page.ask::<()>("history.back(); return null").await;
         shows(&page, ".cm-content", "= = null").await;
         page.reload().await;
         shows(&page, ".cm-content", "= = null").await;
-        while text(&page, ".cm-content").await.contains("= = null") {
-            page.press_in("More", "Undo code edit").await;
-        }
-        assert!(text(&page, ".cm-content").await.contains("let vote = null"));
+        shortcut(&page, "z").await;
+        shows(&page, ".cm-content", "let vote = null").await;
     });
 }
 
 #[test]
-fn the_sandbox_drops_crashes_partitions_and_branches() {
+fn undo_in_the_code_takes_back_a_later_crash_first() {
     story(async |page| {
         let page = open(page, "paxos-on-disk").await;
-        seek(&page, 1).await;
-        click(&page, "[aria-label='Prepare 2 from P to A']").await;
-        shows(&page, ".cm-line.caused", "\"Prepare\"").await;
-        page.press("Drop").await;
-        shows(&page, ".narrative", "Prepare(2) from P to A is lost.").await;
-        click(&page, "[data-process=B]").await;
-        page.press("Partition").await;
-        shows(
-            &page,
-            ".events",
-            "from P to B is lost, because the link is cut",
-        )
-        .await;
-        click(&page, "[data-process=P]").await;
-        page.press("Crash").await;
-        shows(&page, "[data-process=P] .wiped", "ballot lost").await;
-        assert_eq!(text(&page, "[data-process=P] .disk .row").await, "round 1");
-        assert_eq!(
-            page.options("Branch").await,
-            ["1: first run", "2: drop in step 2"]
-        );
+        edit(&page, Some(""), "/* mine */ ").await;
+        page.press("Step").await;
+        shows(&page, ".cm-line.runs", "function propose").await;
+        page.select_process("P").await;
+        page.press("Crash P").await;
+        shows(&page, ".inspector", "keeps only what is on disk").await;
+        assert_eq!(text(&page, ".inspector .variables").await, "disk.round = 1");
+        shortcut(&page, "z").await;
+        page.wait_until("P is up", async |page| page.is_up("P").await)
+            .await;
+        assert!(text(&page, ".cm-content").await.contains("mine"));
+        shortcut(&page, "z").await;
+        lacks(&page, "mine").await;
+    });
+}
+
+#[test]
+fn an_added_acceptor_survives_a_reload() {
+    story(async |page| {
+        let page = open(page, "paxos").await;
+        let has_d = async |page: &Page| page.processes().await.contains(&"D".into());
         page.press("Add acceptor").await;
-        shows(&page, "[data-process=D]", "promised").await;
-        shows(&page, ".events", "splits into {P, Q, A, C, L, D} and {B}").await;
+        page.wait_until("D is on the stage", has_d).await;
         page.reload().await;
-        shows(&page, "[data-process=D]", "promised").await;
+        page.wait_until("D is on the stage", has_d).await;
     });
 }
 
@@ -246,7 +247,7 @@ fn a_link_carries_the_code_and_overwrites_nothing() {
             .await
             .unwrap()
             .unwrap();
-        page.press("Close").await;
+        page.press("Close share").await;
         edit(&page, None, LEARNS_AT_ONCE).await;
         let own: String = page.ask("return location.search").await;
 
@@ -270,7 +271,7 @@ fn a_link_carries_the_code_and_overwrites_nothing() {
         page.open(&own).await;
         assert_eq!(text(&page, ".cm-content").await, LEARNS_AT_ONCE);
         page.visit(&link[..link.len() - 20]).await;
-        shows(&page, ".alert", "damaged or cut off").await;
+        shows(&page, "[role=alert]", "damaged or cut off").await;
     });
 }
 
@@ -282,22 +283,12 @@ fn a_file_dropped_on_the_playground_opens_in_the_editor() {
         drop_file(&page, "mine.js", LEARNS_AT_ONCE).await;
         shows(&page, ".result", "Two different values").await;
         drop_file(&page, "wrong.json", "{\"version\": 1}").await;
-        shows(&page, ".alert", "Cannot open wrong.json").await;
+        shows(&page, "[role=alert]", "Cannot open wrong.json").await;
         drop_file(&page, "figure.html", "<p>function propose()</p>").await;
-        shows(&page, ".alert", "neither a program nor a scenario").await;
+        shows(&page, "[role=alert]", "neither a program nor a scenario").await;
         assert_eq!(text(&page, ".cm-content").await, LEARNS_AT_ONCE);
         page.open("?code=paxos").await;
-        shows(&page, "header select", "mine.js").await;
-    });
-}
-
-#[test]
-fn a_cluster_without_a_learner_is_named_as_the_cause() {
-    story(async |page| {
-        let page = open(page, "first-vote").await;
-        click(&page, "[data-process=L]").await;
-        page.press("Remove").await;
-        shows(&page, ".result", "The cluster has no learners").await;
+        choose(&page, "mine.js").await;
     });
 }
 
@@ -306,12 +297,11 @@ fn redo_works_after_undoing_everything_and_reloading() {
     story(async |page| {
         let page = open(page, "first-vote").await;
         edit(&page, Some("let vote"), "/* mine */ let vote").await;
-        page.press_in("More", "Undo code edit").await;
+        shortcut(&page, "z").await;
+        lacks(&page, "mine").await;
         page.reload().await;
         assert!(!text(&page, ".cm-content").await.contains("mine"));
-        let redo = "document.querySelector('.cm-content').dispatchEvent(new KeyboardEvent('keydown', { key: 'y', ctrlKey: true }));
-            return null";
-        page.ask::<()>(redo).await;
+        shortcut(&page, "y").await;
         shows(&page, ".cm-content", "/* mine */").await;
     });
 }
@@ -325,62 +315,25 @@ fn one_undo_takes_back_a_solution_that_was_used_twice() {
             page.press("Solution").await;
             page.press("Use this code").await;
         }
-        assert!(!text(&page, ".cm-content").await.contains("mine"));
-        page.press_in("More", "Undo code edit").await;
+        lacks(&page, "mine").await;
+        page.press("Undo").await;
         shows(&page, ".cm-content", "/* mine */").await;
     });
 }
 
 #[test]
-fn an_exercise_says_that_its_check_ignores_a_removed_process() {
-    story(async |page| {
-        let page = open(page, "one-acceptor").await;
-        click(&page, "[data-process=Q]").await;
-        page.press("Remove").await;
-        shows(&page, ".studio", "checked with its original processes").await;
-    });
-}
-
-#[test]
-fn one_cut_link_is_not_a_partition() {
+fn a_step_that_never_ends_does_not_block_the_page() {
     story(async |page| {
         let page = open(page, "first-vote").await;
-        click(&page, "[data-link='0 2']").await;
-        page.press("Cut").await;
-        shows(&page, ".narrative", "between P and A is cut").await;
-        click(&page, "[data-process=B]").await;
-        shows(&page, ".inspection", "Heal all").await;
-        page.press("Partition instead").await;
-        shows(&page, ".events", "{P, Q, A, C, L} and {B}. This heals P–A.").await;
-    });
-}
-
-#[test]
-fn a_link_can_be_cut_by_keyboard() {
-    story(async |page| {
-        let page = open(page, "first-vote").await;
-        page.ask::<()>("document.querySelector('[data-process=P]').focus(); return null")
-            .await;
-        page.strike(key::ENTER).await;
-        for name in ["Link to B", "Cut"] {
-            page.tab_to(name).await;
-            page.strike(key::ENTER).await;
-        }
-        shows(&page, ".narrative", "between P and B is cut").await;
-    });
-}
-
-#[test]
-fn a_resize_keeps_a_typed_value() {
-    story(async |page| {
-        let page = open(page, "first-vote").await;
-        click(&page, "[data-process=Q]").await;
-        page.type_into("Value", "pear").await;
-        let script = "const done = arguments[0], link = () => document.querySelector('.links > *'), before = link();
-            document.querySelector('.cluster').style.marginBottom = '40px';
-            const poll = () => link() === before ? requestAnimationFrame(poll) : done(document.querySelector('.inspection input').value);
-            poll()";
-        assert_eq!(page.ask_later::<String>(script).await, "pear");
+        edit(
+            &page,
+            None,
+            "function propose() { /(a+)+b/.test('a'.repeat(99)); }",
+        )
+        .await;
+        page.press("Run").await;
+        choose(&page, "Paxos").await;
+        shows(&page, "svg.stage", "promised").await;
     });
 }
 
@@ -434,7 +387,7 @@ fn it_is_cached_only_once_opened_and_then_works_offline() {
             "code.css",
             "code-worker.js",
             "quickjs.wasm",
-            "paxos_program_bg.wasm",
+            "playground_code_bg.wasm",
         ] {
             page.wait_until(name, async |page| has(page, name).await)
                 .await;
@@ -446,77 +399,20 @@ fn it_is_cached_only_once_opened_and_then_works_offline() {
 }
 
 #[test]
-fn a_phone_has_two_tabs_and_shows_the_handler_under_the_stage() {
+fn a_phone_reaches_the_editor_from_its_first_screen_and_has_two_tabs() {
     story(async |page| {
         page.use_screen(390, 844).await;
+        page.arrive().await;
+        let door = "return document.querySelector('.doors a').getBoundingClientRect().bottom <= innerHeight";
+        assert!(page.ask::<bool>(door).await);
         let page = open(page, "one-acceptor").await;
         assert!(!page.has_button("Step").await);
-        page.press("Play it").await;
-        shows(&page, ".transport select", "counterexample").await;
-        seek(&page, 1).await;
-        shows(&page, ".excerpt", "function propose").await;
-        assert!(page.has_button("Step").await && !page.has_button("Check").await);
+        play_counterexample(&page).await;
+        assert!(page.has_button("Step back").await && !page.has_button("Check").await);
         assert!(
             page.ask::<bool>("return document.documentElement.scrollWidth <= innerWidth")
                 .await
         );
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
-    });
-}
-
-#[test]
-fn on_a_phone_the_event_list_replaces_a_selection() {
-    story(async |page| {
-        page.use_screen(390, 844).await;
-        let page = open(page, "first-vote").await;
-        page.press("Stage").await;
-        let is_listed = "return document.querySelector('.events').offsetHeight > 0";
-        // The second time, the list is already open behind the selection.
-        for _ in 0..2 {
-            click(&page, "[data-process=P]").await;
-            shows(&page, ".inspection:not([hidden])", "P, proposer").await;
-            page.press("Events").await;
-            assert!(page.ask::<bool>(is_listed).await);
-        }
-        page.press("Events").await;
-        assert!(!page.ask::<bool>(is_listed).await);
-    });
-}
-
-#[test]
-fn a_note_survives_a_second_play_a_removed_process_and_an_edit() {
-    story(async |page| {
-        let page = open(page, "one-acceptor").await;
-        page.press("Play it").await;
-        page.press("Pause").await;
-        seek(&page, 2).await;
-        page.press_in("More", "Add note").await;
-        let field = page.field("Note on step 2").await;
-        field.send_keys("Look here").await.unwrap();
-        page.press("Save").await;
-        page.press("Play it").await;
-        page.press("Pause").await;
-        seek(&page, 2).await;
-        shows(&page, ".told", "Look here").await;
-        assert_eq!(page.options("Branch").await.len(), 2);
-
-        click(&page, "[data-process=Q]").await;
-        page.press("Remove").await;
-        shows(&page, ".transport select", "3: without Q").await;
-        page.choose("Branch", 1).await;
-        shows(&page, "[data-process=Q]", "Q").await;
-        seek(&page, 2).await;
-        shows(&page, ".told", "Look here").await;
-
-        edit(&page, Some("\"Ask\", value"), "\"Ask\", value, 1").await;
-        shows(&page, ".narrative details", "Look here").await;
-        page.press("Share").await;
-        shows(&page, ".omitted", "Step 2: Look here").await;
-        page.press("Keep the note on step 2").await;
-        shows(&page, ".told", "Look here").await;
-        page.press("Close").await;
-        let counts = "let calls = 0; function propose(value) { calls++;";
-        edit(&page, Some("function propose(value) {"), counts).await;
-        shows(&page, ".narrative details", "Look here").await;
     });
 }

@@ -1,9 +1,10 @@
-//! The code editor loses nothing that was typed, and opens what its release stored.
+//! The code editor loses nothing that was typed, and finds what its release stored. crates/ui-programs tests the runs and
+//! notes of that release.
 
 use serde_json::Value;
 use site_tests::{Page, key, story};
 
-use crate::code_editor::{edit, open, seek, shows, text};
+use crate::code_editor::{choose, edit, open, shows, text};
 
 const LINKS: &str = include_str!("../../../compat/03d36b2c/page-links.json");
 const STORAGE: &str = include_str!("../../../compat/03d36b2c/page-storage.json");
@@ -16,10 +17,11 @@ const ASKS_BEFORE_LEAVING: &str = "const event = new Event('beforeunload', { can
     dispatchEvent(event);
     return event.defaultPrevented";
 
-async fn choose(page: &Page, label: &str, option: &str) {
-    let options = page.options(label).await;
-    let position = options.iter().position(|known| known == option);
-    page.choose(label, position.expect(option)).await;
+async fn start_new_program(page: &Page) {
+    page.ask::<()>("document.querySelector('.opens-scenarios').click(); return null")
+        .await;
+    page.press("New program").await;
+    shows(page, ".opens-scenarios", "My program").await;
 }
 
 #[test]
@@ -28,7 +30,7 @@ fn full_storage_loses_no_program_while_the_tab_is_open() {
         let page = open(page, "first-vote").await;
         page.ask::<()>(FILL).await;
         edit(&page, None, "// first").await;
-        page.press_in("More", "New program").await;
+        start_new_program(&page).await;
         edit(&page, None, "// second").await;
         shows(&page, ".unsaved", ", edited”, “My program”").await;
         assert!(page.ask::<bool>(ASKS_BEFORE_LEAVING).await);
@@ -40,54 +42,35 @@ fn full_storage_loses_no_program_while_the_tab_is_open() {
         assert_eq!(text(&page, ".unsaved").await, "");
         assert!(!page.ask::<bool>(ASKS_BEFORE_LEAVING).await);
         page.open("?code=paxos").await;
-        choose(&page, "Program", "My program").await;
+        choose(&page, "My program").await;
         shows(&page, ".cm-content", "// second").await;
     });
 }
 
 #[test]
-fn escape_keeps_a_note_and_a_second_tab_keeps_a_new_title() {
+fn a_second_tab_keeps_a_new_title() {
     story(async |page| {
         let page = open(page, "first-vote").await;
-        page.press_in("More", "New program").await;
-        shows(&page, ".transport .count", "/4").await;
-        seek(&page, 1).await;
-        page.press_in("More", "Add note").await;
-        let field = page.field("Note on step 1").await;
-        field.send_keys("Look here").await.unwrap();
-        page.strike(key::ESCAPE).await;
-        shows(&page, ".told", "Look here").await;
-
+        start_new_program(&page).await;
         let own: String = page.ask("return location.search").await;
         page.open_tab().await;
         page.open(&own).await;
-        page.press_in("More", "Rename").await;
+        page.press("Programs: My program").await;
         page.type_into("Title", "Renamed").await;
-        page.press("Save").await;
+        page.strike(key::TAB).await;
         page.go_to_tab(0).await;
-        shows(&page, ".bar option:checked", "Renamed").await;
+        shows(&page, ".opens-scenarios", "Renamed").await;
         edit(&page, Some(""), "// edited\n").await;
         page.reload().await;
-        shows(&page, ".bar option:checked", "Renamed").await;
+        shows(&page, ".opens-scenarios", "Renamed").await;
+        shows(&page, ".cm-content", "// edited").await;
     });
 }
 
-/// Compares the run on the stage with a recorded one.
-async fn assert_run(page: &Page, expected: &Value) {
-    let count = format!("/{}", expected["steps"]);
-    shows(page, ".transport .count", &count).await;
-    for (step, note) in expected["notes"].as_object().unwrap() {
-        seek(page, step.parse().unwrap()).await;
-        shows(page, ".told", note.as_str().unwrap()).await;
-    }
-}
-
 async fn assert_editor(page: &Page, expected: &Value) {
-    assert_run(page, expected).await;
     let shown = "return {
-        title: document.title.replace(' · Paxos Playground', ''),
+        title: document.title.replace(' – Paxos Playground', ''),
         code: String(document.querySelector('.cm-content').cmTile.root.view.state.doc),
-        branches: [...document.querySelectorAll('.transport option')].map(it => it.textContent),
     }";
     for (field, value) in page.ask::<Value>(shown).await.as_object().unwrap() {
         assert_eq!(*value, expected[field], "{field}");
@@ -129,11 +112,12 @@ fn released_storage_opens_whole() {
             .await;
         page.open(case["query"].as_str().unwrap()).await;
         assert_editor(&page, &case["editor"]).await;
+        page.ask::<()>("document.querySelector('.opens-scenarios').click(); return null")
+            .await;
         for entry in case["menu"].as_array().unwrap() {
-            shows(&page, ".bar select", entry.as_str().unwrap()).await;
+            let entry = entry.as_str().unwrap().replace(" ✓", "✓");
+            shows(&page, ".shelf li", &entry).await;
         }
-        page.choose("Branch", 0).await;
-        assert_run(&page, &case["firstBranch"]).await;
         page.open(case["exercise"]["query"].as_str().unwrap()).await;
         assert_editor(&page, &case["exercise"]).await;
     });

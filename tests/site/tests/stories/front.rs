@@ -26,7 +26,7 @@ async fn go_back(page: &Page) {
 }
 
 #[test]
-fn the_first_screen_has_a_sentence_a_play_three_doors_and_the_article() {
+fn the_first_screen_has_a_sentence_a_play_four_doors_and_the_article() {
     story(async |page| {
         page.arrive().await;
         assert!(is_first(&page).await);
@@ -42,7 +42,7 @@ fn the_first_screen_has_a_sentence_a_play_three_doors_and_the_article() {
             .await;
         assert_eq!(article, "./paxos-explained.html");
         let editor: String = page
-            .ask("return document.querySelector('#front .own-trace a').getAttribute('href')")
+            .ask("return document.querySelector('#front .doors a').getAttribute('href')")
             .await;
         assert_eq!(editor, "./?code=paxos");
         assert_eq!(page.accessibility_complaints().await, [""; 0]);

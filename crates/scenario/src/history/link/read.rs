@@ -5,8 +5,8 @@ use std::sync::Arc;
 use crate::base::ProcessId;
 use crate::history::branch::{Branch, Recorded};
 use crate::history::log::Log;
-use crate::history::run::restore::{Choices, Wrong};
-use crate::history::{BranchId, Position, Run};
+use crate::history::run::restore::Choices;
+use crate::history::{BranchId, Position};
 use crate::protocol::{ExtensionRule, LeaseTerms};
 use crate::scenario::limits::LATEST;
 use crate::scenario::{
@@ -26,19 +26,8 @@ use super::wire::{
     BACKOFFS, INVARIANTS, OCCASIONS, OTHER_SCRIPTS, PROTOCOLS, RENAMED_VALUES, next_name,
 };
 
-pub fn run(version: Version, bytes: &[u8], limits: &mut LinkLimits) -> Result<Run, ScenarioError> {
-    // That its commands can happen like that is found out by playing them.
-    let (choices, narration) = choices(version, &mut Reader::new(bytes), limits)?;
-    let mut run = Run::rebuild(choices, &mut limits.playing).map_err(|Wrong { branch, why }| {
-        let which = branch.map_or(0, |index| index + 1);
-        ScenarioError(format!("the link's branch {which} {why}"))
-    })?;
-    run.set_narration(narration);
-    Ok(run)
-}
-
 /// What a link says, once it is well formed and what it says may stand in a scenario file.
-fn choices(
+pub fn choices(
     version: Version,
     from: &mut Reader,
     limits: &LinkLimits,

@@ -6,6 +6,7 @@ use crate::base::ProcessId;
 use crate::history::branch::{Branch, Recorded};
 use crate::history::{BranchId, Position, Run};
 use crate::protocol::Extensions;
+use crate::protocol::Protocol;
 use crate::scenario::{Asked, Expect, Expected, Place, Scenario, When, built_in};
 use crate::simulation::{Command, PrepareTo, ProcessSpec, Roles, Setup, Uneven};
 
@@ -15,7 +16,7 @@ use super::narration;
 use super::read::usual_places;
 use super::wire::{BACKOFFS, INVARIANTS, OCCASIONS, PROTOCOLS, is_version_one, next_name};
 
-pub fn run(run: &Run) -> Vec<u8> {
+pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     let scenario = &**run.scenario();
     // What the library says too is not written. Its notes have the names that processes have here.
     let mut library = built_in(&scenario.id);

@@ -1,11 +1,12 @@
 //! Which run this is, which of its lines is shown, and what its messages were.
 
+use crate::protocol::{HasKind as _, Protocol};
 use crate::simulation::{Fact, MessageId};
 
 use super::super::identity::{LineId, RunId, Sent};
 use super::Run;
 
-impl Run {
+impl<P: Protocol + 'static> Run<P> {
     /// Returns which run this is.
     pub fn id(&self) -> RunId {
         self.id
@@ -20,7 +21,7 @@ impl Run {
     }
 
     /// Returns the message of this number that was sent before the cursor, if there was one.
-    pub fn sent(&self, id: MessageId) -> Option<Sent> {
+    pub fn sent(&self, id: MessageId) -> Option<Sent<P::Message>> {
         let events = self.events();
         let messages = events.iter().rev().filter_map(|event| match &event.fact {
             Fact::Sent(envelope) | Fact::Duplicated { envelope, .. } => Some(envelope),
@@ -31,7 +32,7 @@ impl Run {
         let envelope = messages.find(|envelope| envelope.id == id)?;
         let value = envelope
             .message
-            .value()
+            .numbered_value()
             .map(|value| self.cluster.text(value).clone());
         let envelope = envelope.clone();
         Some(Sent { envelope, value })

@@ -1,7 +1,6 @@
 //! A run with its network taken in hand: the same happened, one act after the other.
 
-use std::sync::Arc;
-
+use crate::protocol::Protocol;
 use crate::scenario::Scenario;
 use crate::simulation::{
     Cluster, Command, Event, Fact, LossReason, MessageId, Millis, Network, Nth, Selector,
@@ -11,7 +10,7 @@ use crate::simulation::{
 use super::super::line::wait;
 use super::{Position, Run};
 
-impl Run {
+impl<P: Protocol + 'static> Run<P> {
     /// Returns the run as it is at the cursor, but with the network in hand from the start: what arrived, was lost or
     /// timed out by itself is an act there, and what the script still wants waits for its turn. Notes are left out, for
     /// their moments are times.
@@ -21,7 +20,7 @@ impl Run {
     ///
     /// # Errors
     /// If the run has leases, which need running clocks.
-    pub fn in_hand(&self) -> Result<Run, SetupError> {
+    pub fn in_hand(&self) -> Result<Self, SetupError> {
         let mut scenario = Scenario::clone(self.scenario());
         scenario.setup.network = Network::in_hand();
         let plans = self.cluster().planned();
@@ -33,7 +32,7 @@ impl Run {
         scenario.notes.clear();
         scenario.expect = Default::default();
         let mut hand = Hand {
-            run: Run::new(Arc::new(scenario))?,
+            run: self.sibling(scenario)?,
             copies: Vec::new(),
         };
         self.walk(self.cursor(), |command, cluster, events| {
@@ -45,7 +44,8 @@ impl Run {
 
     /// Returns a run whose network is in hand as a scenario that plays it again: its script has each act at its time,
     /// and nothing else.
-    pub(in super::super) fn acts_as_script(&self) -> Scenario {
+    #[doc(hidden)]
+    pub fn acts_as_script(&self) -> Scenario {
         let mut scenario = Scenario::clone(self.scenario());
         scenario.asked.clear();
         scenario.script = self.acts(self.end());
@@ -71,10 +71,8 @@ impl Run {
 
     /// Plays the shown line again up to a place. After each step `each` sees the command that it was, if it was one, the
     /// cluster, and what happened.
-    fn walk(&self, to: Position, mut each: impl FnMut(Option<&Command>, &Cluster, &[Event])) {
-        let Ok(mut cluster) = self.scenario().cluster() else {
-            return;
-        };
+    fn walk(&self, to: Position, mut each: impl FnMut(Option<&Command>, &Cluster<P>, &[Event<P>])) {
+        let mut cluster = self.line.keyframes.before(0).cluster.clone();
         let mut given = self.commands().peekable();
         let mut events = Vec::new();
         for steps in 0..to.steps {
@@ -97,13 +95,12 @@ impl Run {
 }
 
 /// Returns the command that a client has sent of its own accord in this step, if it has.
-fn workload(cluster: &Cluster, events: &[Event]) -> Option<Command> {
+fn workload<P: Protocol>(cluster: &Cluster<P>, events: &[Event<P>]) -> Option<Command> {
     // A retry begins with a timeout, and a queued command with a delivery.
     let Fact::Step { process, step } = &events.first()?.fact else {
         return None;
     };
-    let value = step
-        .summary()
+    let value = P::summary(step)
         .value
         .filter(|_| cluster.roles(*process).client)?;
     Some(Command::Propose {
@@ -138,21 +135,21 @@ fn is_of_processes(command: &Command) -> bool {
 }
 
 /// The run whose network is in hand, while it follows the other one.
-struct Hand {
-    run: Run,
+struct Hand<P: Protocol> {
+    run: Run<P>,
     /// What the second ones of messages are called there and here, in ascending order.
     copies: Vec<(MessageId, MessageId)>,
 }
 
-impl Hand {
+impl<P: Protocol + 'static> Hand<P> {
     /// Does what one step of the other run did.
-    fn follow(&mut self, command: Option<&Command>, events: &[Event]) {
+    fn follow(&mut self, command: Option<&Command>, events: &[Event<P>]) {
         if let Some(command) = command.filter(|its| is_of_processes(its)) {
             self.act(command.clone());
         }
         for event in events {
             match &event.fact {
-                Fact::Delivered(envelope) if !envelope.is_own() => {
+                Fact::Delivered(envelope) if !(envelope.is_own() && P::has_loopback()) => {
                     let message = self.message(envelope.id, Nth::of(envelope));
                     self.act(Command::Deliver { message });
                 }
@@ -184,9 +181,10 @@ impl Hand {
                     by_hand: false,
                     ..
                 } => self.act(Command::Timeout { process: *process }),
-                // A leader's time was over, and it had nothing to give up.
+                // A leader's or a program's timer has fired, and there was nothing to give up.
                 Fact::Step { process, step }
-                    if command.is_none() && step.summary().name == "heartbeat-sent" =>
+                    if command.is_none()
+                        && matches!(P::summary(step).name, "heartbeat-sent" | "fired") =>
                 {
                     self.act(Command::Timeout { process: *process });
                 }

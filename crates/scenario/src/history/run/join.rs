@@ -94,12 +94,6 @@ impl Run {
         Ok(process)
     }
 
-    /// Returns whether a process of this name is there at the cursor.
-    pub fn has(&self, name: &str) -> bool {
-        let id = self.scenario.setup.id_of(name);
-        id.is_some_and(|id| self.cluster.process(id).is_some())
-    }
-
     /// Makes the run one in which one more process may join.
     fn add_late(&mut self, roles: Roles, place: Place) -> Result<ProcessId, JoinError> {
         let mut scenario = Scenario::clone(&self.scenario);

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, OnceLock};
 
-use crate::protocol::Protocol;
+use crate::protocol::{HasKind as _, Protocol};
 use crate::scenario::{About, Anchor, BUILT_IN, EventNote, LeftOut, Narration, Subject, limits};
 use crate::simulation::{Envelope, Fact, Names};
 
@@ -43,14 +43,18 @@ impl<P: Protocol> Run<P> {
     }
 }
 
-impl Run {
+impl<P: Protocol + 'static> Run<P> {
     /// The stops of the shown branch. The first call after a change may play the run ahead.
     #[doc(hidden)]
     pub fn stops(&self) -> &Stops {
         self.stops.get_or_init(|| {
             Arc::new(match self.narration() {
                 Some(narration) => self.stops_of(narration),
-                None => Stops::timed(&self.scenario),
+                // Only a built-in protocol has timed notes.
+                None => self
+                    .built_in()
+                    .map(|_| Stops::timed(&self.scenario))
+                    .unwrap_or_default(),
             })
         })
     }
@@ -109,7 +113,7 @@ impl Run {
     pub fn note_here(&self) -> EventNote {
         let (events, names) = (self.events(), self.names());
         // That a message left or arrived matters less than what came of it.
-        let rank = |fact: &Fact| {
+        let rank = |fact: &Fact<P>| {
             let is_transit = matches!(fact, Fact::Sent(_) | Fact::Delivered(_));
             (importance(fact), !is_transit)
         };
@@ -131,7 +135,7 @@ impl Run {
 
     /// How a note refers to a message.
     #[doc(hidden)]
-    pub fn subject_of(&self, envelope: &Envelope) -> Subject {
+    pub fn subject_of(&self, envelope: &Envelope<P::Message>) -> Subject {
         let names = self.names();
         Subject::Message {
             kind: envelope.message.kind(),
@@ -146,7 +150,10 @@ impl Run {
     pub fn played_ahead(&self, work: u64) -> Self {
         let mut ahead = self.clone();
         ahead.seek_to(self.end());
-        let (until, most) = (self.scenario.until, ahead.cluster.work() + work);
+        let (until, most) = (
+            self.scenario.until,
+            ahead.cluster.work() + self.affordable(work),
+        );
         while ahead.cluster.work() < most && ahead.next_due().is_some_and(|due| due <= until) {
             ahead.step();
         }
@@ -177,7 +184,7 @@ impl Run {
         run
     }
 
-    fn names(&self) -> Names<'_> {
+    fn names(&self) -> Names<'_, P> {
         Names::new(&self.scenario.setup, &self.cluster).knowing(&self.values)
     }
 

@@ -1,6 +1,7 @@
 //! What was done in one run, done again in another.
 
 use crate::base::ProcessId;
+use crate::protocol::Protocol;
 use crate::simulation::{Command, Fact, Millis, Nth, Refusal, Selector};
 
 use super::Run;
@@ -18,7 +19,7 @@ pub struct GivenCommand {
     pub command: Command,
 }
 
-impl Run {
+impl<P: Protocol + 'static> Run<P> {
     /// Returns what was done up to the cursor, by the script and by the user, in its order.
     pub fn given_commands(&self) -> Vec<GivenCommand> {
         if self.cluster().is_in_hand() {
@@ -82,7 +83,8 @@ impl Run {
     }
 
     /// Returns the same command, with its message named by its count.
-    pub(super) fn by_count(&self, mut command: Command) -> Command {
+    #[doc(hidden)]
+    pub fn by_count(&self, mut command: Command) -> Command {
         if let Some(Selector::Id(id)) = command.message()
             && let Some(sent) = self.sent(id)
         {
@@ -95,7 +97,7 @@ impl Run {
     /// Does again here what was done in another run, and lets pass as much time as had passed
     /// there. Returns what could not be done, with the reason; without one, this run had become too
     /// long by then.
-    pub fn repeat(&mut self, other: &Run) -> Vec<(GivenCommand, Option<Refusal>)> {
+    pub fn repeat(&mut self, other: &Self) -> Vec<(GivenCommand, Option<Refusal>)> {
         let mut undone = Vec::new();
         let mut steps = STEPS;
         // There each act takes its own time, and one that is left out leaves no gap.

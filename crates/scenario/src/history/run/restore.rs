@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::protocol::Protocol;
 use crate::scenario::Scenario;
 
 use super::super::branch::{BRANCH_COST, Branch, BranchId};
@@ -11,6 +12,7 @@ use super::Run;
 /// What was chosen in a run, from which all else follows.
 ///
 /// It may come from anywhere: [`Run::rebuild`] believes none of it before it was played.
+#[derive(Clone)]
 pub(in super::super) struct Choices {
     pub(in super::super) scenario: Arc<Scenario>,
     pub(in super::super) branches: Vec<Branch>,
@@ -29,19 +31,54 @@ pub(in super::super) struct Wrong {
 }
 
 impl Run {
-    /// Plays again what was chosen, as long as what is left of the budget does for its steps and
-    /// events. A place that is on no line becomes the nearest one before.
+    /// Like [`Run::rebuild_from`], for the built-in protocol that the scenario names.
     pub(in super::super) fn rebuild(
         choices: Choices,
         playing: &mut Playing,
     ) -> Result<Self, Wrong> {
-        let mut branches: Vec<Branch> = Vec::new();
-        let mut found = None;
         let start = playing.begin(&choices.scenario);
         let start = start.map_err(|why| Wrong {
             branch: Some(0),
             why,
         })?;
+        Self::rebuild_from(&start, choices, playing)
+    }
+}
+
+impl<P: Protocol> Run<P> {
+    /// This run with another protocol. `lines` has, for each branch, a run from `start` that has followed it.
+    #[doc(hidden)]
+    pub fn carried_over(&self, start: &Self, lines: &[Self]) -> Option<Self> {
+        let branch = |(old, new): (&Branch, &Self)| Branch {
+            commands: new.branch().commands.clone(),
+            end: new.end(),
+            ..old.clone()
+        };
+        let choices = Choices {
+            scenario: start.scenario.clone(),
+            branches: self.branches.iter().zip(lines).map(branch).collect(),
+            shown: self.branch().id,
+            cut: None,
+            cursor: self.cursor,
+        };
+        let mut run = Self::rebuild_from(start, choices, &mut Playing::at_most(u64::MAX)).ok()?;
+        if run.cursor != self.cursor {
+            run.seek(self.cursor.time);
+        }
+        (run.id, run.next_branch) = (self.id, self.next_branch);
+        run.narration.clone_from(&self.narration);
+        Some(run)
+    }
+
+    /// Plays again what was chosen, as long as what is left of the budget does for its steps and
+    /// events. A place that is on no line becomes the nearest one before.
+    pub(in super::super) fn rebuild_from(
+        start: &Self,
+        choices: Choices,
+        playing: &mut Playing,
+    ) -> Result<Self, Wrong> {
+        let mut branches: Vec<Branch> = Vec::new();
+        let mut found = None;
         for (index, mut branch) in choices.branches.into_iter().enumerate() {
             let wrong = |why: String| Wrong {
                 branch: Some(index),
@@ -58,7 +95,7 @@ impl Run {
             }
             // Each from the start, also what it has in common with others: a text may say anything of
             // its branches, and only what was played is known to be possible.
-            let run = playing.play(&start, &branch).map_err(wrong)?;
+            let run = playing.play(start, &branch).map_err(wrong)?;
             branch.fork = run.nearest(branch.fork);
             branch.left_at = run.nearest(branch.left_at);
             branch.work = run.branch().work;
@@ -86,7 +123,7 @@ impl Run {
 
     /// Returns whether the same was chosen in both: they differ at most in how far they were
     /// played, in what is shown and in names.
-    pub fn is_same_choice(&self, other: &Run) -> bool {
+    pub fn is_same_choice(&self, other: &Self) -> bool {
         let same = |(one, other): (&Branch, &Branch)| {
             one.id == other.id && one.has_only(&other.commands, other.commands.len())
         };
@@ -121,7 +158,7 @@ impl Playing {
     }
 
     /// A run that has only this branch, played to its end.
-    fn play(&mut self, start: &Run, branch: &Branch) -> Result<Run, String> {
+    fn play<P: Protocol>(&mut self, start: &Run<P>, branch: &Branch) -> Result<Run<P>, String> {
         let size = start.scenario.setup.processes.len() as u64;
         // Also a branch in which nothing happens costs something: a text may have a million of
         // them.
@@ -144,7 +181,7 @@ impl Playing {
     }
 
     /// Plays on to a place that was seen before.
-    fn drive(&mut self, run: &mut Run, to: Position) -> Result<(), String> {
+    fn drive<P: Protocol>(&mut self, run: &mut Run<P>, to: Position) -> Result<(), String> {
         while run.cursor.steps < to.steps {
             let before = run.cluster.work();
             if !run.step() {

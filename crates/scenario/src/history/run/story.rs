@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use crate::protocol::Protocol;
 use crate::scenario::{Beat, Story};
 use crate::simulation::Millis;
 
@@ -16,7 +17,7 @@ fn moment(beat: &Beat) -> Position {
     }
 }
 
-impl Run {
+impl<P: Protocol + 'static> Run<P> {
     /// The beats of the run's narration or else of its scenario, and the notes that are left out.
     ///
     /// The first time, this plays the scenario as far as its last note.

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use crate::protocol::Mutations;
+use crate::protocol::{Mutations, Protocol};
 use crate::scenario::{Scenario, limits};
-use crate::simulation::{Refusal, Setup, SetupError};
+use crate::simulation::{Command, Refusal, Setup, SetupError};
 
-use super::Run;
+use super::{Position, Run};
 
 impl Run {
     /// Returns the shown line of this run as it goes under other rules: the same cluster with the same
@@ -33,77 +33,36 @@ impl Run {
         let mut whole = self.clone();
         whole.seek_event(usize::MAX);
         for (at, command) in whole.commands() {
-            // Until the two part this is the very place; after that, the same time.
-            let is_before = |run: &Run| {
-                run.next_due().is_some_and(|due| {
-                    due < at.time || due == at.time && run.cursor().steps < at.steps
-                })
-            };
-            while is_before(&run) && run.work() < limits::LINK_EVENTS && run.step() {}
-            if run.next_due().is_none_or(|due| due > at.time) {
-                run.run_until(at.time);
-            }
-            let command = whole.by_count(command.clone());
-            match run.cluster().check(&command) {
-                Ok(()) | Err(Refusal::MessageNotSent) => run.apply(command),
-                Err(_) => {}
-            }
+            run.follow(at, whole.by_count(command.clone()), limits::LINK_EVENTS);
         }
         Ok(run)
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::protocol::Mutation;
-    use crate::scenario::built_in;
-    use crate::simulation::{Command, Millis, Selector};
-
-    fn started(id: &str) -> Run {
-        Run::new(Arc::new(built_in(id).unwrap())).unwrap()
-    }
-
-    #[test]
-    fn under_the_same_rules_a_run_is_the_same_event_by_event() {
-        let mut run = started("late-proposer");
-        run.run_until(Millis(30));
-        let first = run.cluster().in_flight().next().unwrap().id;
-        let message = Some(Selector::Id(first));
-        run.apply(Command::Hold { message });
-        run.run_until(Millis(100));
-        run.apply(Command::Release { message });
-        run.run_until(Millis(1_000));
-        // What was done is done also if it lies ahead of what is shown.
-        run.seek(Millis(10));
-        let mut same = run.under(run.cluster().mutations()).unwrap();
-        same.run_until(Millis(1_000));
-        assert_eq!(same.recorded().to_vec(), run.recorded().to_vec());
-        assert_ne!(same.id(), run.id());
-    }
-
-    #[test]
-    fn a_broken_rule_lets_the_same_run_end_in_another_way() {
-        let mut run = started("accept-ignores-promise");
-        run.run_until(Millis(800));
-        let two = |run: &Run| {
-            let mut failures = run.cluster().invariants();
-            failures.any(|(_, failure)| failure.is_some())
+impl<P: Protocol> Run<P> {
+    /// Plays on to a moment of a similar run, unless that makes this one cost more than `most`. Until the two runs
+    /// differ this is the same position, and after that the same time.
+    #[doc(hidden)]
+    pub fn reach(&mut self, at: Position, most: u64) {
+        let is_before = |run: &Self| {
+            run.next_due()
+                .is_some_and(|due| due < at.time || due == at.time && run.cursor().steps < at.steps)
         };
-        assert!(two(&run));
-        let mut kept = run.under(Mutations::NONE).unwrap();
-        kept.run_until(Millis(800));
-        assert!(!two(&kept));
-        let mut broken = kept
-            .under(Mutations::of([Mutation::AcceptIgnoresPromise]))
-            .unwrap();
-        broken.run_until(Millis(800));
-        assert_eq!(broken.recorded().to_vec(), run.recorded().to_vec());
+        while is_before(self) && self.work() < most && self.step() {}
+        if self.next_due().is_none_or(|due| due > at.time) {
+            self.run_until(at.time);
+        }
     }
 
-    #[test]
-    fn a_protocol_without_that_rule_cannot_break_it() {
-        let run = started("first-vote-wins");
-        assert!(run.under(Mutations::of([Mutation::AnyVote])).is_err());
+    /// Gives a command of a similar run at its moment, if it can be followed here.
+    #[doc(hidden)]
+    pub fn follow(&mut self, at: Position, command: Command, most: u64) {
+        self.reach(at, most);
+        if matches!(
+            self.cluster().check(&command),
+            Ok(()) | Err(Refusal::MessageNotSent)
+        ) {
+            self.apply(command);
+        }
     }
 }

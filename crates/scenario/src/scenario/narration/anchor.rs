@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::base::ProcessId;
-use crate::protocol::Milestone;
-use crate::record::event_kind;
+use crate::protocol::{HasKind as _, Milestone, Protocol};
+use crate::record::event_name;
 use crate::simulation::{Fact, Names};
 
 /// Only this many characters of a value are compared, to keep links short.
@@ -25,7 +25,11 @@ impl Anchor {
         ["event", "process", "kind", "from", "to", "ballot", "value"];
 
     /// The first event like this one. `values` has the text of each value.
-    pub(crate) fn first(fact: &Fact, names: &Names, values: &[Arc<str>]) -> Self {
+    pub(crate) fn first<P: Protocol>(
+        fact: &Fact<P>,
+        names: &Names<P>,
+        values: &[Arc<str>],
+    ) -> Self {
         let (envelope, ballot, value) = match fact {
             Fact::Sent(envelope)
             | Fact::Delivered(envelope)
@@ -37,7 +41,7 @@ impl Anchor {
             // Choosing or learning a value is the same event in any ballot.
             Fact::Chosen { vote, .. } => (None, None, Some(vote.value)),
             Fact::Step { step, .. } => {
-                let step = step.summary();
+                let step = P::summary(step);
                 let is_learned = step.milestone == Some(Milestone::Learned);
                 let ballot = step.ballot.filter(|it| !is_learned && !it.is_none());
                 (None, ballot, step.value)
@@ -46,15 +50,23 @@ impl Anchor {
         };
         let name = |id: ProcessId| names.name(id).to_string();
         let value = value.and_then(|value| values.get(value.0 as usize));
-        let fields = [
-            Some(event_kind(fact).to_owned()),
+        let mut fields = [
+            Some(event_name(fact).to_owned()),
             fact.actor().filter(|_| envelope.is_none()).map(name),
-            envelope.map(|it| it.message.kind().name().to_owned()),
+            envelope.map(|it| names.kind(it.message.kind()).to_owned()),
             envelope.map(|it| name(it.from)),
             envelope.map(|it| name(it.to)),
             ballot.map(|ballot| names.whole_ballot(ballot)),
             value.map(|text| text.chars().take(VALUE).collect()),
         ];
+        if let Fact::Step { step, .. } = fact
+            && let Some((handler, sender, effects)) = P::step_key(step)
+        {
+            let [_, _, kind, from, .., value] = &mut fields;
+            let [handler, effects] =
+                [handler, effects].map(|text| Some(text.chars().take(VALUE).collect()));
+            (*kind, *from, *value) = (handler, sender.map(name), effects);
+        }
         Self {
             fields: fields.map(Option::unwrap_or_default),
             nth: 1,
@@ -62,8 +74,13 @@ impl Anchor {
     }
 
     /// Whether an event counts toward `nth`.
-    pub(crate) fn is_like(&self, fact: &Fact, names: &Names, values: &[Arc<str>]) -> bool {
-        self.fields[0] == event_kind(fact) && self.fields == Self::first(fact, names, values).fields
+    pub(crate) fn is_like<P: Protocol>(
+        &self,
+        fact: &Fact<P>,
+        names: &Names<P>,
+        values: &[Arc<str>],
+    ) -> bool {
+        self.fields[0] == event_name(fact) && self.fields == Self::first(fact, names, values).fields
     }
 
     pub(super) fn rename(&mut self, old: &str, new: &str) {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::base::{
     Ballot, Phrase, ProcessId, ProcessSet, Token, Value, Vocabulary, phrase, shorten, shorten_name,
 };
-use crate::protocol::{Any, Protocol};
+use crate::protocol::{Any, Kind, Protocol};
 use crate::simulation::{Cluster, Envelope, Millis, Setup};
 
 /// How many characters of a value are shown.
@@ -94,11 +94,11 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
     }
 }
 
-impl<'a> Names<'a> {
+impl<'a, P: Protocol + 'static> Names<'a, P> {
     /// The names of a cluster that was made of this setup.
-    pub fn new(setup: &'a Setup, cluster: &'a Cluster) -> Self {
+    pub fn new(setup: &'a Setup, cluster: &'a Cluster<P>) -> Self {
         Self {
-            built_in: Some(cluster),
+            built_in: cluster.built_in(),
             ..Self::of_protocol(setup, cluster)
         }
     }
@@ -184,6 +184,19 @@ impl<'a, P: Protocol> Names<'a, P> {
     /// A message as the papers write it.
     pub fn message(&self, message: &P::Message) -> Token {
         P::describe_message(self, message)
+    }
+
+    /// What the messages of a kind are called.
+    #[doc(hidden)]
+    pub fn kind(&self, kind: Kind) -> &'a str {
+        P::kind_name(self.cluster.config(), kind)
+    }
+
+    /// The same as it is written on a message, such as `Prepare`.
+    #[doc(hidden)]
+    pub fn kind_title(&self, kind: Kind) -> String {
+        self.built_in
+            .map_or_else(|| self.kind(kind).into(), |_| kind.title())
     }
 
     /// What a process joins as.

@@ -147,3 +147,21 @@ pub fn reveal(element: &web_sys::Element) {
 pub fn fragment() -> Option<String> {
     crate::view::address::link(&web_sys::window()?.location().hash().ok()?)
 }
+
+/// The parameters of the address.
+pub fn parameters() -> Vec<(String, String)> {
+    let search = web_sys::window().and_then(|window| window.location().search().ok());
+    let parameters = web_sys::UrlSearchParams::new_with_str(&search.unwrap_or_default());
+    let pairs = parameters.ok().map(|parameters| {
+        let pairs = js_sys::try_iter(&parameters).ok().flatten();
+        pairs
+            .into_iter()
+            .flatten()
+            .filter_map(|pair| {
+                let pair: js_sys::Array = pair.ok()?.unchecked_into();
+                Some((pair.get(0).as_string()?, pair.get(1).as_string()?))
+            })
+            .collect::<Vec<_>>()
+    });
+    pairs.unwrap_or_default()
+}

@@ -8,5 +8,7 @@ pub mod keyed;
 pub mod layout_effect;
 pub mod size;
 pub mod steady;
+pub mod storage;
 pub mod wheel;
+#[cfg(not(feature = "programs"))]
 pub mod worker;

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::app::session::share::share;
+use crate::app::specific::brand;
 use crate::app::state::{
-    Action, Beside, CompareAction, Dispatch, LineRef, Page, Screen, ScreenAction, line_name,
-    line_of,
+    Action, Beside, CompareAction, Dispatch, LineRef, Page, line_name, line_of,
 };
 use crate::app::widgets::buttons::button;
 use crate::app::widgets::choice::Choice;
@@ -27,7 +27,7 @@ pub fn header(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Html {
     let swap = Action::Compare(CompareAction::Swap);
     html! {
         <header class="top lesson">
-            <h1><button type="button" title="Go to the front page" onclick={to(Action::Screen(ScreenAction::Enter(Screen::Front)))}>{ "Paxos Playground" }</button></h1>
+            { brand(dispatch) }
             <p class="crumb"><b>{ "Compare" }</b><span>{ about }</span></p>
             <Menu label="More" sign="⋯">
                 { button(dispatch, swap, None, "Swap sides".into(), None) }
@@ -68,6 +68,10 @@ fn other(session: &Session, beside: &Beside, dispatch: &Dispatch) -> Html {
         .sides
         .each_ref()
         .map(|side| line_of(&side.run));
+    // Two versions of a program's code share one line.
+    if crate::PROGRAMS && left == right {
+        return Html::default();
+    }
     let lines = session.runs().iter().flat_map(|run| {
         let branches = run.branches().iter();
         branches.map(move |branch| ((run.id(), branch.id()), line_name(session, run, branch)))

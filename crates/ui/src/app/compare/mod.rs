@@ -12,11 +12,10 @@ use yew::prelude::*;
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::size::use_size;
 use crate::app::embed::open_in_playground;
-use crate::app::log_table::log_stage::stage_of;
 use crate::app::notices::notices;
 use crate::app::playback::clock::use_clock;
-use crate::app::session::compared_address::address;
-use crate::app::state::{Action, Beside, CompareAction, Dispatch, Page};
+use crate::app::specific::{own_page, stage_of};
+use crate::app::state::{Action, Beside, CompareAction, Dispatch, Page, line_of};
 use crate::compare::{Comparison, Parting};
 use crate::view::address::Controls;
 
@@ -97,7 +96,7 @@ pub fn Compare(props: &CompareProps) -> Html {
                 if shown {
                     { scrubber.draw(&rails, &drawing) }
                     { parted(&beside.comparison) }
-                    if embed.is_some() { { open_in_playground(&format!("./{}", address(page))) } }
+                    if embed.is_some() { { open_in_playground(&own_page(page)) } }
                 }
             </main>
         </>
@@ -108,6 +107,13 @@ pub fn Compare(props: &CompareProps) -> Html {
 fn halves(props: &CompareProps, needle: &Needle, stages: &[NodeRef; 2]) -> Vec<Html> {
     let (beside, dispatch) = (&props.beside.0, &props.dispatch);
     let standings = beside.standings();
+    // Two versions of a program's code share one line, so there is no run to choose.
+    let [left, right] = beside
+        .comparison
+        .sides
+        .each_ref()
+        .map(|it| line_of(&it.run));
+    let is_about_code = crate::PROGRAMS && left == right;
     let half = |(index, standing): (usize, &crate::compare::Standing)| {
         let side = &beside.comparison.sides[index];
         let keep = {
@@ -121,7 +127,7 @@ fn halves(props: &CompareProps, needle: &Needle, stages: &[NodeRef; 2]) -> Vec<H
             <section key={index} class={classes!("half", standing.wrong.then_some("wrong"))} aria-label={side.name.clone()}>
                 <header role="none">
                     <h2><b>{ &side.name }</b>if !side.title.is_empty() { <span>{ ": " }{ &side.title }</span> }</h2>
-                    if props.page.embed.is_none() {
+                    if props.page.embed.is_none() && !is_about_code {
                         <button type="button" onclick={keep} aria-label={format!("Keep this one: {}", side.name)}
                             title="Continue with only this run">{ "Keep this one" }</button>
                     }

@@ -4,13 +4,13 @@ use std::ops::Range;
 
 use yew::prelude::*;
 
+use crate::Active;
 use crate::app::widgets::drawing::markup;
 use crate::base::ProcessId;
 use crate::compare::{Comparison, Side};
-use crate::protocol::Any;
+use crate::diagram::strip::{self, Labels, Strip, lane_name, lane_path};
+use crate::diagram::{Diagram, Stroke, lane};
 use crate::simulation::Names;
-use crate::view::diagram::strip::{self, Labels, Strip, lane_name, lane_path};
-use crate::view::diagram::{Diagram, Stroke, lane};
 use crate::view::element::Element;
 use crate::view::geometry::{Point, Way, px};
 use crate::view::letters::width;
@@ -183,7 +183,7 @@ impl Part<'_> {
         let (labels, outcomes) = strip.labels(labels);
         let outcomes = outcomes.into_iter().map(|(_, it)| it);
         Element::default().with_all([
-            Element::new("g", &["strokes"]).with(strip::strokes::<Any>(setup, &mut lines)),
+            Element::new("g", &["strokes"]).with(strip::strokes::<Active>(setup, &mut lines)),
             Element::default().with_all(labels).with_all(outcomes),
             strip.crosses(),
             strip.marks(),

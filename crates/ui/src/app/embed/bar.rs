@@ -5,10 +5,10 @@ use yew::prelude::*;
 use crate::app::lessons::note::Ring;
 use crate::app::playback::painter::Painter;
 use crate::app::playback::scrubber::scrubber;
+use crate::app::specific::own_page;
 use crate::app::state::{Action, Dispatch, Page, StoryAction, TimeAction};
 use crate::app::widgets::buttons::{press, shape_icon};
 use crate::history::Run;
-use crate::scenario::{Narration, built_in};
 use crate::view::acts::is_at_rest;
 
 const BACK: &str = "M15 4L7 10l8 6zM4 4v12";
@@ -144,7 +144,7 @@ fn progress(at: Option<usize>, count: usize) -> Html {
 
 /// The link to the playground, with what is shown here if there is something.
 pub(super) fn open(page: Option<&Page>) -> Html {
-    open_in_playground(&page.map_or("./".into(), address))
+    open_in_playground(&page.map_or("./".into(), own_page))
 }
 
 /// The link to this address of the playground.
@@ -152,20 +152,5 @@ pub fn open_in_playground(address: &str) -> Html {
     html! {
         <a class="leave" href={address.to_owned()} target="_blank" rel="noopener"
             aria-label="Open in the playground, in a new tab">{ "Open ↗" }</a>
-    }
-}
-
-/// The address at which the playground shows what is shown here.
-fn address(page: &Page) -> String {
-    let session = page.session.borrow();
-    let run = session.run();
-    let id = &run.scenario().id;
-    // What the library has needs no link, and its address says what it is.
-    match run.is_fresh()
-        && run.narration().is_none_or(|it| *it == Narration::default())
-        && built_in(id).is_some_and(|known| known == **run.scenario())
-    {
-        true => format!("./?scenario={id}"),
-        false => format!("./#{}", run.to_link()),
     }
 }

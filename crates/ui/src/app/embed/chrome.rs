@@ -11,7 +11,7 @@ use crate::app::playback::controls::controls;
 use crate::app::playback::painter::Painter;
 use crate::app::sandbox::legend::legend;
 use crate::app::sandbox::partition::partition_bar;
-use crate::app::sandbox::status::{rules_off, status};
+use crate::app::specific::{banner, status};
 use crate::app::state::{Action, Dispatch, Page, ViewAction, violation};
 use crate::app::toolbar::tools::build_tools;
 use crate::app::widgets::buttons::press;
@@ -54,9 +54,9 @@ pub fn embedded(
             <h1 class="unseen">{ title }</h1>
             if full { { build_tools(page, dispatch, svg) } }
             if !hidden { { notices(page, dispatch) } }
-            if !hidden { { rules_off(page) } }
+            if !hidden { { banner(page) } }
             { stage.clone() }
-            if !hidden { { legend(&page.scenario().setup) } }
+            if !hidden { { legend(page) } }
             { note_aloud(page) }
             <div class={if hidden { "unseen" } else { "below" }}>
                 { telling(page, dispatch, full) }

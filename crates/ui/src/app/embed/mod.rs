@@ -7,10 +7,9 @@ mod bar;
 mod chrome;
 mod dialog;
 mod document;
-mod events;
 mod post;
 
 pub use bar::open_in_playground;
 pub use chrome::embedded;
 pub use dialog::author;
-pub use post::Around;
+pub use post::{Around, element_event};

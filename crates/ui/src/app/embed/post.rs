@@ -24,6 +24,7 @@
 //! After a crash, `www/rescue.js` sends the parent that greeted it an `error` event, with the message also in `crashed`.
 
 use std::cell::{Cell, RefCell};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use js_sys::Array;
@@ -33,22 +34,27 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::{find, get, number, object, on_window, root, text};
 use crate::app::browser::focus::focus_stage;
-use crate::app::import::files;
-use crate::app::session::save_session::watch_other_tabs;
+use crate::app::specific::{answer_author, element, open_files};
 use crate::app::state::{
-    Action, ClusterAction, Dispatch, Mode, NoticeAction, OpenAction, Page, Thing, TimeAction,
+    Action, Dispatch, Mode, NoticeAction, OpenAction, Page, Thing, TimeAction, has_tools,
 };
 use crate::base::hundredths;
 use crate::history::RunId;
-use crate::scenario::{Narration, Scenario, built_in};
-use crate::simulation::{Millis, shorten};
+use crate::simulation::shorten;
 use crate::view::address::{FASTEST, SLOWEST, THEMES, Wanted};
-use crate::view::title::title;
 
 use super::dialog;
 use super::document::{fit_paper, know_paper, show_title};
-use super::events::{error, happened, ready, standing};
-use crate::app::state::has_tools;
+
+/// An event of the element, as its name and its detail.
+pub fn element_event(name: &str, detail: JsValue) -> JsValue {
+    Array::of2(&name.into(), &detail).into()
+}
+
+/// That something went wrong.
+fn error(message: &str) -> JsValue {
+    element_event("error", object([("message", message.into())]))
+}
 
 /// The page around this one.
 struct Host {
@@ -58,6 +64,8 @@ struct Host {
     /// The page as of the last rendering.
     page: RefCell<Page>,
     dispatch: Dispatch,
+    /// Commands that have not been carried out yet.
+    commands: RefCell<VecDeque<(String, JsValue)>>,
     /// Commands that are not answered yet; for each, whether it ends with a step.
     pending_replies: RefCell<Vec<(JsValue, bool)>>,
     /// Whether it was said that the page is there, or why it is not.
@@ -108,12 +116,12 @@ pub fn Around(props: &AroundProps) -> Html {
         if let Some(brought) = page.imports.unread.take()
             && has_tools()
         {
-            files::open(brought, &host.dispatch);
+            open_files(brought, &page, &host.dispatch);
         }
         // The name of a scenario often says how it ends.
         let title = match page.teaching.asks() {
             true => "Paxos Playground".into(),
-            false => title(&page.session.borrow()),
+            false => page.title(),
         };
         if host.title.replace(title.clone()) != title {
             show_title(&title);
@@ -149,6 +157,7 @@ impl Host {
             origin: RefCell::new(None),
             page: RefCell::new(page.clone()),
             dispatch,
+            commands: RefCell::default(),
             pending_replies: RefCell::default(),
             introduced: Cell::new(false),
             reported: Cell::new((0, None)),
@@ -166,9 +175,8 @@ impl Host {
         let host = self.clone();
         if has_tools() && wanted.embed.is_none() {
             know_paper();
-            watch_other_tabs(host.dispatch.clone());
             return on_window(dialog::ASKS, move |event| {
-                dialog::answer(&host.page.borrow(), event.unchecked_ref());
+                answer_author(&host.page.borrow(), event.unchecked_ref());
             });
         }
         // Here the page around decides, and not what the reader has chosen for the playground.
@@ -204,7 +212,10 @@ impl Host {
 
     fn reply(&self, id: JsValue, answer: Result<(), String>) {
         let reply = match answer {
-            Ok(()) => ("value", standing(&self.page.borrow(), self.resumes.get())),
+            Ok(()) => (
+                "value",
+                element::standing(&self.page.borrow(), self.resumes.get()),
+            ),
             Err(why) => ("error", why.into()),
         };
         self.send("reply", id, reply);
@@ -213,19 +224,30 @@ impl Host {
     /// Reports what is new since the last rendering.
     fn report(&self, complaints: &[String]) {
         // Before that, nobody is known to whom it could be told.
-        if self.origin.borrow().is_none() {
+        if self.origin.borrow().is_none() || self.page.borrow().is_stalled() {
             return;
         }
         let events = Array::new();
         {
             let page = self.page.borrow();
-            let absent = page.unavailable.as_deref();
+            let absent = page
+                .unavailable
+                .as_deref()
+                .or((!page.is_loaded()).then_some(""));
             if !self.introduced.get() && absent != Some("") {
                 self.introduced.set(true);
                 for complaint in complaints.iter().filter(|_| absent.is_none()) {
                     events.push(&error(complaint));
                 }
-                events.push(&absent.map_or_else(|| ready(&page), error));
+                events.push(&absent.map_or_else(
+                    || {
+                        element_event(
+                            "ready",
+                            element::standing(&page, self.resumes.get() && crate::PROGRAMS),
+                        )
+                    },
+                    error,
+                ));
             }
             let session = page.session.borrow();
             let run = session.run();
@@ -235,9 +257,7 @@ impl Host {
             // Where the picture went back, what comes again is told again.
             let from = if of == this { told.min(seen.len()) } else { 0 };
             if absent.is_none() {
-                for event in seen.range(from..seen.len()).iter() {
-                    happened(run, event, &events);
-                }
+                element::report_events(run, from, &events);
                 self.reported.set((seen.len(), this));
             }
         }
@@ -253,6 +273,7 @@ impl Host {
             self.reply(id, Ok(()));
         }
         self.send_height();
+        self.obey_commands();
     }
 
     /// Says how high the page has to be: all but the stage as it is, and the stage at its lowest.
@@ -310,8 +331,25 @@ impl Host {
         if verb == "visible" {
             return self.set_visible(&data);
         }
-        let id = get(&data, "id");
-        match self.action_for(&verb, &data) {
+        self.commands.borrow_mut().push_back((verb, data));
+        self.obey_commands();
+    }
+
+    /// A program's command may wait for the worker, and the next one depends on its result.
+    fn obey_commands(&self) {
+        while !(crate::PROGRAMS
+            && (self.page.borrow().is_stalled() || !self.pending_replies.borrow().is_empty()))
+        {
+            let Some((verb, data)) = self.commands.borrow_mut().pop_front() else {
+                return;
+            };
+            self.obey(&verb, &data);
+        }
+    }
+
+    fn obey(&self, verb: &str, data: &JsValue) {
+        let id = get(data, "id");
+        match self.action_for(verb, data) {
             Ok(Some(action)) => {
                 let steps = matches!(action, Action::Time(TimeAction::Step));
                 // The rendering that follows the action answers it, so it must be known by then.
@@ -352,12 +390,12 @@ impl Host {
     /// What a command asks for; nothing, if it is done already.
     fn action_for(&self, verb: &str, data: &JsValue) -> Result<Option<Action>, String> {
         if verb == "load" {
-            let (scenario, narration) = read(&text(data, "scenario").unwrap_or_default())?;
+            let action = element::load(
+                &self.page.borrow(),
+                &text(data, "scenario").unwrap_or_default(),
+            )?;
             self.resumes.set(false);
-            return Ok(Some(Action::Open(OpenAction::Sent(
-                Rc::new(scenario),
-                narration.map(Box::new),
-            ))));
+            return Ok(Some(action));
         }
         if let Some(why) = self.page.borrow().unavailable.as_deref() {
             return Err(match why {
@@ -377,32 +415,17 @@ impl Host {
                 Action::Time(TimeAction::Pause)
             }
             // Unseen there are no frames that would draw the way to the next event.
-            "step" if hidden => Action::Time(TimeAction::FinishStep),
-            "step" => Action::Time(TimeAction::Step),
-            "stepBack" => Action::Time(TimeAction::StepBack),
-            "seek" => match number(data, "time") {
-                Some(time) if (0.0..=1e12).contains(&time) => {
-                    Action::Time(TimeAction::RunTo(Millis(time as u64)))
-                }
-                _ => {
-                    return Err(
-                        "seek: the time must be a number of milliseconds, 0 or more.".into(),
-                    );
-                }
-            },
+            "step" if hidden => element::step(&self.page.borrow(), TimeAction::FinishStep),
+            "step" => element::step(&self.page.borrow(), TimeAction::Step),
+            "stepBack" => element::step(&self.page.borrow(), TimeAction::StepBack),
+            "seek" => element::seek(number(data, "time").filter(|it| (0.0..=1e12).contains(it)))?,
             "command" if self.page.borrow().beside().is_some() => {
                 return Err("do: a comparison of two runs is read-only.".into());
             }
             "command" => {
-                let [name, needs] = ["name", "needs"].map(|field| text(data, field));
-                let page = self.page.borrow();
-                let session = page.session.borrow();
-                let scenario = session.run().scenario();
-                let command =
-                    scenario.command(&name.unwrap_or_default(), &needs.unwrap_or_default());
-                Action::Cluster(ClusterAction::Apply(
-                    command.map_err(|error| error.to_string())?,
-                ))
+                let [name, needs] =
+                    ["name", "needs"].map(|field| text(data, field).unwrap_or_default());
+                element::command(&self.page.borrow(), &name, &needs)?
             }
             "speed" => match text(data, "speed").and_then(|text| crate::base::decimal(&text)) {
                 Some(speed) if (SLOWEST..=FASTEST).contains(&speed) => {
@@ -424,14 +447,4 @@ impl Host {
             _ => return Err(format!("There is no command “{}”.", shorten(verb, 40))),
         }))
     }
-}
-
-/// A scenario as JSON, or a built-in one by its name.
-fn read(text: &str) -> Result<(Scenario, Option<Narration>), String> {
-    if text.trim_start().starts_with('{') {
-        let read = Scenario::parse(text).and_then(|it| Ok((it, Narration::parse(text)?)));
-        return read.map_err(|error| error.to_string());
-    }
-    let found = built_in(text).map(|scenario| (scenario, None));
-    found.ok_or_else(|| format!("There is no scenario “{}”.", shorten(text, 40)))
 }

@@ -1,10 +1,10 @@
-//! Hands a program over to the code editor, which is another page.
+//! Hands a program over to the build of the page that runs programs.
 
 use crate::app::browser::dom::is_framed;
 use crate::scenario::limits;
 use crate::scenario::sniff::is_program;
 
-/// The entry of the session storage that `www/code/library.js` reads.
+/// The entry of the session storage that `app::program::navigation` reads.
 const HANDOVER: &str = "paxos-code-file";
 
 /// If a file is a program or a scenario with one, goes to the editor and returns `true`.

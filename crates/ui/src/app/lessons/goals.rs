@@ -6,7 +6,7 @@ use crate::goals::{Attempt, GOALS, Goal, Standing, StartedGoal};
 use crate::simulation::{Command, Event};
 
 use super::story::next_lesson;
-use crate::app::session::storage::{read, write};
+use crate::app::browser::storage::{read, write};
 use crate::app::state::{Action, Dialog, DialogAction, Dispatch, GoalAction, Onward, Page};
 use crate::app::widgets::buttons::button;
 use crate::app::widgets::dialog::dialog;

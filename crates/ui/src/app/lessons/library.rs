@@ -9,10 +9,11 @@ use crate::scenario::{BUILT_IN, COURSE, GROUPS, Narration, Scenario, built_in};
 
 use super::path::Path;
 use crate::app::browser::dom::{find, on_typed};
+use crate::app::browser::storage;
+use crate::app::built_in::{of_run, to_json};
 use crate::app::import::file_picker::OpenFiles;
-use crate::app::session::file::to_json;
-use crate::app::session::file::{of_run, save};
-use crate::app::session::storage;
+use crate::app::session::file::save;
+use crate::app::session::storage::sessions_put_aside;
 use crate::app::state::{Action, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page};
 use crate::app::widgets::buttons::{edit_notes, press};
 use crate::app::widgets::dialog::{self, dialog};
@@ -272,7 +273,7 @@ fn Editor(props: &LibraryProps) -> Html {
 /// What was put aside in this browser, if anything: to be had as files, and to be deleted.
 #[component]
 fn PutAside() -> Html {
-    let names = use_state(storage::sessions_put_aside);
+    let names = use_state(sessions_put_aside);
     let entry = |name: &String| {
         let (saved, gone, names) = (name.clone(), name.clone(), names.setter());
         let onsave = Callback::from(move |_: MouseEvent| {
@@ -282,7 +283,7 @@ fn PutAside() -> Html {
         });
         let ondelete = Callback::from(move |_: MouseEvent| {
             storage::delete(&gone);
-            names.set(storage::sessions_put_aside());
+            names.set(sessions_put_aside());
             // The button goes with it.
             if let Some(own) = find::<HtmlElement>(".own button") {
                 let _ = own.focus();

@@ -9,7 +9,7 @@ use crate::app::widgets::buttons::press;
 use crate::app::widgets::choice::Choice;
 use crate::history::Run;
 use crate::scenario::{EventNote, Subject};
-use crate::simulation::shorten;
+use crate::simulation::{Names, shorten};
 
 /// A note can point at this many of the messages in flight.
 const MESSAGES: usize = 50;
@@ -92,12 +92,13 @@ fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_he
         .collect();
     let current = note.about.first();
     subjects.extend(current.filter(|it| !subjects.contains(it)).cloned());
+    let names = Names::new(&run.scenario().setup, run.cluster());
     let label = |subject: &Subject| match subject {
         Subject::Process(name) => shorten(name, 40),
         Subject::Message { kind, from, to, .. } => {
             format!(
                 "{} {} → {}",
-                kind.name(),
+                names.kind(*kind),
                 shorten(from, 18),
                 shorten(to, 18)
             )

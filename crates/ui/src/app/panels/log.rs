@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
 use crate::history::{Run, RunId};
-use crate::record::event_kind;
+use crate::record::event_name;
 use crate::simulation::Event as Happening;
 use crate::view::events::{changed_nothing, has_row, sentence};
 use crate::view::wrong_line::{WrongLine, wrong_line};
@@ -88,7 +88,7 @@ fn Drawn(props: &LogProps) -> Html {
     };
     let drawn = Rows {
         look,
-        wrong: wrong_line(run),
+        wrong: run.built_in().and_then(wrong_line),
         run,
         dispatch: &props.dispatch,
         seen,
@@ -245,7 +245,7 @@ impl Rows<'_> {
     }
 
     fn row(&self, &(index, event): &Entry, hidden: bool) -> Html {
-        let kind = event_kind(&event.fact);
+        let kind = event_name(&event.fact);
         let is_last = Some(index) == self.last;
         let ahead = index >= self.seen;
         let wrong = self.wrong.as_ref();

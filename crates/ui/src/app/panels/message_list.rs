@@ -38,7 +38,7 @@ pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
                     html! {
                         // Its buttons may have the focus, which must not pass to another message of that number.
                         <li key={format!("{} {}", envelope.id.0, called(&look, envelope))}
-                            data-message={message.kind().name()}
+                            data-message={look.names.kind(message.kind()).to_owned()}
                             data-from={name(envelope.from)}
                             data-to={name(envelope.to)}>
                             <span class="route">{ format!("{} → {}", setup.spec(envelope.from).shown(), setup.spec(envelope.to).shown()) }</span>
@@ -77,7 +77,7 @@ pub fn sync(run: &Run, list: &Element, entries: &Entries) {
             &*setup.spec(envelope.to).name,
         );
         let entry = document.create_element("li").ok()?;
-        let kind = envelope.message.kind().name();
+        let kind = look.names.kind(envelope.message.kind());
         set_all(
             &entry,
             &[("data-message", kind), ("data-from", from), ("data-to", to)],

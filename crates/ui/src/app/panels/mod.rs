@@ -7,6 +7,7 @@ pub mod network;
 pub mod panel;
 pub mod process_states;
 pub mod quorums;
+#[cfg(not(feature = "programs"))]
 pub mod rules;
 pub mod settings;
 pub mod spoken_messages;

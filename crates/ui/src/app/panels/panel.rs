@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::tabs::TABS;
 use crate::app::browser::dom::{closest, find, reveal};
 use crate::app::browser::focus::focus_stage;
-use crate::app::session::storage::{read, write};
+use crate::app::browser::storage::{read, write};
 use crate::app::state::Page;
 use crate::app::widgets::menu::opener;
 
@@ -19,6 +19,7 @@ fn was_open(word: &str) -> bool {
 }
 
 /// Opens the details and the diagram if the user left them open.
+#[cfg(not(feature = "programs"))]
 pub fn restore_panels(page: &mut Page) {
     if let Some(&(tab, _)) = TABS.iter().find(|(_, name)| was_open(name)) {
         (page.panels.tab, page.panels.details) = (tab, true);
@@ -62,7 +63,9 @@ pub struct OpenPanel {
 pub fn use_panel(page: &Page) -> OpenPanel {
     let is_own = page.is_sandbox() && page.embed.is_none();
     let panel = OpenPanel {
-        panel: use_state_eq(|| (is_own && was_open("Check")).then_some(Panel::Check)),
+        panel: use_state_eq(|| {
+            (is_own && !crate::PROGRAMS && was_open("Check")).then_some(Panel::Check)
+        }),
         opener: use_mut_ref(|| None),
     };
     let tab = TABS
@@ -75,7 +78,7 @@ pub fn use_panel(page: &Page) -> OpenPanel {
     ];
     let is_first = use_mut_ref(|| true);
     use_effect_with(words, move |words| {
-        if !is_first.replace(false) && is_own {
+        if !is_first.replace(false) && is_own && !crate::PROGRAMS {
             write(SAVED, &words.map(Option::unwrap_or_default).join(" "));
         }
     });

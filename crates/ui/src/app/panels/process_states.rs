@@ -51,6 +51,20 @@ pub fn process_states(page: &Page) -> Html {
             </tr>
         }
     };
+    html! {
+        <section class="holdings" aria-label="State" tabindex="0">
+            <table>
+                <caption class="unseen">{ "The state of every process" }</caption>
+                <thead class="unseen"><tr><th scope="col">{ "Process" }</th><th scope="col">{ "State" }</th></tr></thead>
+                <tbody>{ for cluster.processes().map(row) }</tbody>
+            </table>
+            { run.built_in().map(statistics) }
+        </section>
+    }
+}
+
+fn statistics(run: &paxos_scenario::history::Run) -> Html {
+    let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let counts = Counts::of(cluster, run.events().iter());
     let chain = |chain: Option<u32>| chain.map_or("–".to_owned(), |chain| chain.to_string());
     let count = |name: String, number: String| html! { <><dt>{ name }</dt><dd>{ number }</dd></> };
@@ -61,12 +75,7 @@ pub fn process_states(page: &Page) -> Html {
         )
     });
     html! {
-        <section class="holdings" aria-label="State" tabindex="0">
-            <table>
-                <caption class="unseen">{ "The state of every process" }</caption>
-                <thead class="unseen"><tr><th scope="col">{ "Process" }</th><th scope="col">{ "State" }</th></tr></thead>
-                <tbody>{ for cluster.processes().map(row) }</tbody>
-            </table>
+        <>
             <h3>{ "Statistics" }</h3>
             <dl class="counts">
                 { for kinds }
@@ -78,6 +87,6 @@ pub fn process_states(page: &Page) -> Html {
                 { count("message delays until learned".into(), chain(counts.to_knowledge)) }
             </dl>
             <p class="roles">{ "Message delays count the longest chain of messages in which each one caused the next. A message counts as 1 byte for its kind, 10 per ballot, and 4 plus the text per value." }</p>
-        </section>
+        </>
     }
 }

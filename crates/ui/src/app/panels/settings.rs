@@ -24,7 +24,11 @@ pub fn settings(page: &Page, dispatch: &Dispatch, onclose: &Callback<()>) -> Htm
             <div class="choices">
                 { for (page.profile().settings)(setup).into_iter().map(|setting| choice(setting, setup, dispatch)) }
             </div>
-            { quorums(run.cluster(), setup, dispatch) }
+            if crate::PROGRAMS {
+                <p class="nothing">{ "Quorums and timeouts are up to your code." }</p>
+            } else {
+                { quorums(run.cluster(), setup, dispatch) }
+            }
             <h3>{ "Network" }</h3>
             { network(page, run.cluster(), dispatch) }
         </section>

@@ -28,7 +28,10 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let start = start.then_some("this is the beginning");
     let over = over.then_some("nothing is left to happen; propose a value, or restart");
     let playing = page.time.mode.is_playing();
-    let (undo, redo) = (page.undoable(), page.redoable());
+    let (undo, redo) = (
+        page.undo_label(&HistoryAction::Undo),
+        page.undo_label(&HistoryAction::Redo),
+    );
     let history = classes!(
         "history",
         (undo.is_none() && redo.is_none()).then_some("empty")

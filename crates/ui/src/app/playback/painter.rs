@@ -295,6 +295,7 @@ impl Painter {
     }
 
     /// Highlights a message on the stage and in the diagram.
+    #[cfg(not(feature = "programs"))]
     pub fn highlight(&self, message: Option<MessageId>) {
         self.light(message);
         self.onpoint.borrow().emit(message);

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::app::lessons::note::note_aloud;
 use crate::app::lessons::story::story;
 use crate::app::notices::notices;
-use crate::app::sandbox::status::rules_off;
+use crate::app::specific::banner;
 use crate::app::state::{Action, Dispatch, Page, TeachAction};
 use crate::app::widgets::buttons::press;
 
@@ -30,7 +30,7 @@ pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
             <div class="theatre">
                 { notices(page, dispatch) }
                 { note_aloud(page) }
-                { rules_off(page) }
+                { banner(page) }
                 { stage.clone() }
             </div>
             // At this magnification the window is narrow, so the caption is below the stage.

@@ -2,8 +2,9 @@
 
 use yew::prelude::*;
 
+use crate::Active;
 use crate::base::{Amnesia, ProcessId};
-use crate::protocol::{Any, Kind};
+use crate::protocol::Kind;
 use crate::simulation::{
     Cluster, Command, Envelope, Link, MessageId, Names, Phrase, Refusal, Selector, Setup,
     shorten_name,
@@ -34,7 +35,7 @@ pub fn process_actions(
     process: ProcessId,
 ) -> Html {
     let button = |(label, command): (String, _)| command_button(cluster, dispatch, command, label);
-    let actions = Any::actions(setup, cluster, process);
+    let actions = Active::actions(setup, cluster, process);
     actions.into_iter().map(button).collect()
 }
 
@@ -175,7 +176,9 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
         html! {
             <>
                 <p>{ look.phrase(&way) }</p>
-                <p class="nothing">{ meaning(message.kind()) }</p>
+                if !crate::PROGRAMS {
+                    <p class="nothing">{ meaning(message.kind()) }</p>
+                }
                 { message_actions(cluster, dispatch, envelope) }
                 if cluster.is_in_hand() { { holds_only(&look.names, dispatch, envelope) } }
             </>

@@ -4,17 +4,17 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::base::ProcessId;
-use crate::simulation::{Cluster, Command, NAME_LIMIT, Process, Roles, Setup, refusal, shorten};
+use crate::simulation::{Cluster, Command, NAME_LIMIT, Roles, Setup, refusal, shorten};
 
 use super::cards::{amnesia_actions, card_name, link_actions, process_actions};
 use super::propose::propose_form;
 use super::see_as::see_as_button;
-use crate::app::look::Look;
+use crate::PROGRAMS;
+use crate::app::specific::condition;
 use crate::app::state::has_tools;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 use crate::app::widgets::buttons::{button, command_button, press};
 use crate::view::barriers::talk;
-use crate::view::server::{Status, lease_lines};
 
 /// No more links than this are listed.
 const PEERS: usize = 24;
@@ -41,11 +41,11 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
                 <button type="button" class="icon" aria-label={format!("Close the card of {name}")} onclick={close}>{ "×" }</button>
             </header>
             // What a client was told is in its timeline.
-            if !spec.roles.client { { condition(&Look::new(setup, cluster), cluster, id, process) } }
-            if spec.roles.can_be_asked() && (page.is_sandbox() || page.profile().input.is_sequence && page.embed.is_none()) { { propose_form(page, dispatch, id) } }
+            if !spec.roles.client { { condition(setup, cluster, id, process) } }
+            if spec.roles.can_be_asked() && (page.is_sandbox() || PROGRAMS || page.profile().input.is_sequence && page.embed.is_none()) { { propose_form(page, dispatch, id) } }
             <div class="actions">
                 { process_actions(setup, cluster, dispatch, id) }
-                if page.embed.is_none() { { see_as_button(page, run, dispatch, id) } }
+                if page.embed.is_none() && !PROGRAMS { { see_as_button(page, run, dispatch, id) } }
                 if is_full && is_server { { membership_actions(cluster, dispatch, id, name) } }
                 else if is_full { { button(dispatch, remove, None, format!("Remove {name}").into(), None) } }
             </div>
@@ -55,7 +55,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
             if is_full {
                 // A client is not a server, and cannot become one.
                 if !spec.roles.client { { roles(dispatch, id, spec.roles) } }
-                if spec.roles.acceptor {
+                if spec.roles.acceptor && !PROGRAMS {
                     <details>
                         <summary>{ "Crash with amnesia" }</summary>
                         <p class="nothing">{ "It loses its stored state." }</p>
@@ -95,22 +95,6 @@ fn membership_actions(cluster: &Cluster, dispatch: &Dispatch, id: ProcessId, nam
             { change(None, Some(id), "Remove") }
         </>
     }
-}
-
-/// What a process holds, in a list.
-fn condition(look: &Look, cluster: &Cluster, id: ProcessId, process: &Process) -> Html {
-    let (mut lines, status) = (look.condition(id, process), Status::of(cluster, id, None));
-    lines.extend(lease_lines(cluster, &look.names, id));
-    lines.splice(
-        ..0,
-        status
-            .filter(|_| process.up)
-            .map(|status| status.title(&look.names)),
-    );
-    if lines.is_empty() {
-        return html! { <p class="nothing">{ "It has done nothing yet." }</p> };
-    }
-    html! { <ul>{ for lines.iter().map(|line| html! { <li>{ look.phrase(line) }</li> }) }</ul> }
 }
 
 /// Whom a process talks with, the first of them.

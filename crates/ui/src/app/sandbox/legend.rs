@@ -2,14 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::simulation::Setup;
+use crate::app::state::Page;
 use crate::view::profile::Symbol;
-use crate::view::registry::profile;
 use crate::view::style::Outline;
 
 /// The legend of this cluster, if its protocol has one.
-pub fn legend(setup: &Setup) -> Html {
-    let entries = (profile(setup.protocol).legend)(setup);
+pub fn legend(page: &Page) -> Html {
+    let entries = (page.profile().legend)(&page.scenario().setup);
     let entry = |&(symbol, means): &(Symbol, &'static str)| {
         html! { <li><svg viewBox="0 0 18 14" aria-hidden="true">{ draw(symbol) }</svg>{ means }</li> }
     };

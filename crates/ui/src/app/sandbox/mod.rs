@@ -1,6 +1,7 @@
 //! The cards and fields on and around the stage.
 
 pub mod cards;
+#[cfg(not(feature = "programs"))]
 pub mod experiments;
 pub mod inspector;
 pub mod legend;
@@ -10,4 +11,6 @@ pub mod popover;
 pub mod process_keys;
 pub mod propose;
 pub mod see_as;
+#[cfg(not(feature = "programs"))]
 pub mod status;
+pub mod suggestions;

@@ -64,7 +64,9 @@ pub fn NextActs(props: &NextActsProps) -> Html {
     let run = session.run();
     let look = Look::new(&run.scenario().setup, run.cluster());
     // Each is tried to know whether it chooses: not again for every thing that is only looked at.
-    let all = use_memo(page.clone(), |page| acts(page.session.borrow().run()));
+    let all = use_memo(page.clone(), |page| {
+        page.without_waiting(|| acts(page.session.borrow().run())).0
+    });
     let looks = |command: Option<Command>| {
         let (looked_at, painter) = (looked_at.clone(), painter.0.clone());
         Callback::from(move |()| {
@@ -72,7 +74,7 @@ pub fn NextActs(props: &NextActsProps) -> Html {
             looked_at.set(command.clone());
         })
     };
-    let chip = |(index, act): (usize, &Act)| {
+    let chip = |(index, act): (usize, &Act<_>)| {
         let does = |command: Command| {
             let (dispatch, place) = (dispatch.clone(), place.clone());
             move |by_keys: bool| {
@@ -103,17 +105,14 @@ pub fn NextActs(props: &NextActsProps) -> Html {
             ""
         };
         let name = whole.map(|whole| format!("Deliver {whole}{chooses}"));
-        let hue = act
-            .envelope
-            .as_ref()
-            .map(|its| look.hue_of_message(&its.message));
+        let hue = act.envelope.as_ref().map(|its| look.hue_of_message(its));
         html! {
             <li key={format!("{:?}", act.command)}>
                 <button type="button" class={classes!(hue, act.envelope.is_none().then_some("other"))} aria-label={name}
                     onclick={Callback::from(move |event: MouseEvent| done(event.detail() == 0))} {onkeydown}
                     onpointerenter={on.reform(|_: PointerEvent| ())} onpointerleave={off.reform(|_: PointerEvent| ())}
                     onfocus={on.reform(|_: FocusEvent| ())} onblur={off.reform(|_: FocusEvent| ())}>
-                    { act.envelope.as_ref().map(|its| sign(its.message.kind())) }
+                    { act.envelope.as_ref().filter(|_| !crate::PROGRAMS).map(|its| sign(its.message.kind())) }
                     <span>{ act.says.to_string() }</span>
                     if act.chooses { <b class="choice" title="Chooses a value">{ "◆" }</b> }
                 </button>
@@ -124,7 +123,10 @@ pub fn NextActs(props: &NextActsProps) -> Html {
         .clone()
         .filter(|its| run.cluster().check(its).is_ok());
     let (when, says) = match future {
-        Some(command) => ("If you pick this: ", foreseen(run, &command)),
+        Some(command) => match page.without_waiting(|| foreseen(run, &command)) {
+            (says, true) => ("If you pick this: ", says),
+            _ => ("", "Pick it to see what your code does.".into()),
+        },
         None if run.events().is_empty() => ("", HINT.into()),
         None => ("Just now: ", just_done(run)),
     };

@@ -9,10 +9,10 @@ use crate::simulation::{Cluster, Obstacle, Phrase, Token};
 use crate::view::log_status::{chosen_slots, leadership, minorities, upcoming_change};
 use crate::view::title::changed_rules;
 
-use crate::app::browser::focus::focus_soon;
+use super::suggestions::suggestions;
 use crate::app::look::Look;
-use crate::app::state::{Action, Advice, ClusterAction, Dispatch, Mode, Page, Screen, ViewAction};
-use crate::app::widgets::buttons::{button, press};
+use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, ViewAction};
+use crate::app::widgets::buttons::button;
 
 /// The line has room for more of a value than a card has.
 const SHOWN: usize = 60;
@@ -140,24 +140,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     };
     // In a lesson the notes say it, and are read aloud.
     let role = (page.screen != Screen::Lesson).then_some("status");
-    let offer = |(label, action): (String, Action)| {
-        let does = press(dispatch, action, None);
-        let onclick = Callback::from(move |event: MouseEvent| {
-            // The button is about to go, and Space should then play and pause.
-            focus_soon(".controls .primary, .bar .primary, .walk .next");
-            does.emit(event);
-        });
-        html! { <button type="button" {onclick}>{ label }</button> }
-    };
-    // Where its switch is in the menu, nothing else shows that chaos is on.
-    let stop = (page.has_chaos(run) && !page.has_chaos_switch_in_view()).then(|| {
-        (
-            "Stop chaos".into(),
-            Action::Cluster(ClusterAction::SetChaos(false)),
-        )
-    });
-    let moves = moves.into_iter().chain(stop).map(offer);
-    html! { <div class="status" {role}>{ line }{ for broken }{ for obstacle }{ for moves }</div> }
+    html! { <div class="status" {role}>{ line }{ for broken }{ for obstacle }{ suggestions(page, dispatch, moves) }</div> }
 }
 
 /// Says which rules are broken or varied, for as long as they are.

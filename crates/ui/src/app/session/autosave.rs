@@ -6,7 +6,7 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::save_session::save_session;
+use super::save_session::{save_session, watch_other_tabs};
 use super::tab_session;
 use crate::app::browser::dom::{fragment, is_framed, on_window, root};
 use crate::app::state::Page;
@@ -31,6 +31,7 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
     latest.replace(Page::clone(page));
     let waiting: Rc<RefCell<Option<Timeout>>> = use_mut_ref(|| None);
     let dispatch = page.dispatcher();
+    let watcher = page.embed.is_none().then(|| dispatch.clone());
     let save: Rc<dyn Fn()> = {
         let (latest, waiting) = (latest.clone(), waiting.clone());
         Rc::new(move || {
@@ -62,6 +63,7 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
         });
     }
     use_effect_with((), move |()| {
+        watcher.map(watch_other_tabs);
         if let Some(root) = root() {
             let _ = root.set_attribute("data-keeps", if on { "true" } else { "false" });
         }

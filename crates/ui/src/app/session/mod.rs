@@ -1,12 +1,19 @@
 //! Saving, opening and sharing runs.
 
+#[cfg(not(feature = "programs"))]
 pub mod autosave;
+#[cfg(not(feature = "programs"))]
 pub mod compared_address;
 pub mod file;
+#[cfg(not(feature = "programs"))]
 pub mod progress;
+#[cfg(not(feature = "programs"))]
 pub mod save_session;
 pub mod share;
 pub mod shortcuts;
+#[cfg(not(feature = "programs"))]
 pub mod storage;
+#[cfg(not(feature = "programs"))]
 pub mod tab_session;
+#[cfg(not(feature = "programs"))]
 pub mod way_back;

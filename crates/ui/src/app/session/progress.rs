@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::scenario::{BUILT_IN, COURSE};
 
-use super::storage::{read, write};
+use crate::app::browser::storage::{read, write};
 use crate::app::state::Page;
 
 /// Where their ids are kept.

@@ -8,11 +8,10 @@ use wasm_bindgen::prelude::*;
 use web_sys::{HtmlInputElement, Url, Window};
 use yew::prelude::*;
 
-use crate::history::Run;
 use crate::simulation::Millis;
 
-use super::compared_address::address as compared;
-use super::file::{address, of_run};
+use super::file::address;
+use crate::app::specific::share_link;
 use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::buttons::button;
 use crate::app::widgets::dialog::{coming, dialog, open};
@@ -42,39 +41,25 @@ enum Shared {
 impl Shared {
     /// The moment that the picture shows.
     fn of(page: &Page) -> Self {
-        if page.beside().is_some() {
-            return Self::Address(format!("{}{}", here(), compared(page)));
-        }
         let mut run = page.session.borrow().run().clone();
         let instant = Millis(page.time.instant.get() as u64);
-        // The session stands at its last event, and the picture may be further: the copy follows
-        // it.
-        if run.next_due().is_some_and(|due| due > instant) {
-            run.run_until(instant);
-        }
-        // A link has no text fields, so values that are only typed go into it as proposals.
-        for command in page.prepared().into_iter().flat_map(|id| page.proposal(id)) {
-            run.apply(command);
-        }
-        let link = run.to_link();
-        // Opened once here, since nobody should be given an address that does not open.
-        match Run::from_link(&link) {
-            Ok(_) => {
-                // Whoever opens it sees how the goal stands.
-                let goal = page
-                    .goal
-                    .as_ref()
-                    .map(|goal| format!("?goal={}", goal.goal.id));
-                Self::Address(format!("{}{}#{link}", here(), goal.unwrap_or_default()))
+        page.without_waiting(|| {
+            // The session stands at its last event, and the picture may be further: the copy follows it.
+            if run.next_due().is_some_and(|due| due > instant) {
+                run.run_until(instant);
             }
-            Err(why) => {
-                let (name, text) = of_run("paxos-scenario", run.alone(), run);
-                Self::File {
-                    why: why.to_string(),
-                    name,
-                    url: address("application/json", &text),
-                }
+            // A link has no text fields, so values that are only typed go into it as proposals.
+            for command in page.prepared().into_iter().flat_map(|id| page.proposal(id)) {
+                run.apply(command);
             }
+        });
+        match share_link(page, run) {
+            Ok(link) => Self::Address(here() + &link),
+            Err((why, name, text)) => Self::File {
+                why,
+                name,
+                url: address("application/json", &text),
+            },
         }
     }
 }
@@ -147,7 +132,7 @@ pub fn Share(props: &ShareProps) -> Html {
             move || revoke(&shared)
         });
     }
-    let compares = props.page.beside().is_some();
+    let compares = props.page.beside().is_some() && !crate::PROGRAMS;
     let moment = match &*shared {
         Shared::Address(address) => {
             let length = address.len();
@@ -162,6 +147,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 <>
                     <p>{ match compares {
                         true => "Anyone who opens this link sees these two runs side by side.",
+                        false if crate::PROGRAMS => "Anyone who opens this link gets the code and this run, with its notes.",
                         false => "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there.",
                     } }</p>
                     <p class="address">

@@ -1,6 +1,6 @@
 //! Whether single-key shortcuts are on. Speech input and stray key presses can trigger them, so Help has a switch.
 
-use super::storage::{read, write};
+use crate::app::browser::storage::{read, write};
 
 const KEY: &str = "paxos-keys";
 

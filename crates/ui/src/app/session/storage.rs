@@ -5,12 +5,10 @@
 
 use std::cell::RefCell;
 
-use web_sys::Storage;
-
 use crate::history::Session;
 use crate::scenario::limits::{KEPT, KEPT_EVENTS};
 
-use crate::app::browser::dom::is_framed;
+use crate::app::browser::storage::{delete, keys, read, storage, write};
 
 /// Where the session is.
 pub const SESSION: &str = "paxos-session";
@@ -26,33 +24,6 @@ thread_local! {
     static UNREADABLE: RefCell<String> = const { RefCell::new(String::new()) };
     /// Where this page last moved another page's session.
     static DISPLACED: RefCell<String> = const { RefCell::new(String::new()) };
-}
-
-/// The storage, if the browser has one and lets the page use it. In a frame the page is a part of
-/// somebody else's: what the reader has saved is not shown there, and nothing is saved.
-fn storage() -> Option<Storage> {
-    if is_framed() {
-        return None;
-    }
-    // Where the reader has forbidden storage, a browser throws as soon as it is asked for.
-    web_sys::window()?.local_storage().ok().flatten()
-}
-
-/// What is saved under this name.
-pub fn read(name: &str) -> Option<String> {
-    storage()?.get_item(name).ok().flatten()
-}
-
-/// Saves a text under a name; `false` if the browser does not.
-pub fn write(name: &str, text: &str) -> bool {
-    storage().is_some_and(|storage| storage.set_item(name, text).is_ok())
-}
-
-/// Deletes what is under this name.
-pub fn delete(name: &str) {
-    if let Some(storage) = storage() {
-        let _ = storage.remove_item(name);
-    }
 }
 
 /// Adds the runs of the sessions that tabs have replaced to the saved one. A session that cannot be read, or does not
@@ -154,16 +125,8 @@ fn sessions_of_other_tabs() -> Vec<String> {
 
 /// The names of all sessions that gave way to others, whenever that was.
 pub fn sessions_put_aside() -> Vec<String> {
-    let Some(storage) = storage() else {
-        return Vec::new();
-    };
-    let count = storage.length().unwrap_or_default();
-    let names = (0..count).filter_map(|index| storage.key(index).ok().flatten());
-    // A browser has them in no particular order.
-    let mut names: Vec<_> = names
-        .filter(|name| name.starts_with(QUARANTINE) || name.starts_with(OTHER))
-        .collect();
-    names.sort_unstable();
+    let mut names = storage().map_or_else(Vec::new, |it| keys(&it));
+    names.retain(|name| name.starts_with(QUARANTINE) || name.starts_with(OTHER));
     names
 }
 

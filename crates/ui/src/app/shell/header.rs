@@ -2,26 +2,22 @@
 
 use yew::prelude::*;
 
-use crate::scenario::{COURSE, Scenario};
-
 use super::help::help;
 use super::theme::Theme;
+use crate::PROGRAMS;
 use crate::app::browser::focus::focus_stage;
 use crate::app::embed::author;
 use crate::app::lessons::asking::ask_first;
-use crate::app::lessons::goals::goals;
-use crate::app::lessons::library::{lessons_button, library, shown_title};
 use crate::app::panels::panel::{OpenPanel, Panel};
-use crate::app::panels::rules::badge;
 use crate::app::panels::tabs::reveal_tabs;
 use crate::app::playback::controls::speed;
 use crate::app::present::presents;
 use crate::app::session::share::share;
-use crate::app::state::{Action, Dialog, Dispatch, Page, Screen, ScreenAction, Tab, ViewAction};
+use crate::app::specific::{badge, brand, library, more_tools, protocols};
+use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
 use crate::app::timeline::any_rule;
-use crate::app::toolbar::tools::{build_tools, chaos, protocols, take_or_give_back, view_tools};
+use crate::app::toolbar::tools::{build_tools, chaos, take_or_give_back, view_tools};
 use crate::app::widgets::buttons::press;
-use crate::app::widgets::dialog::open;
 use crate::app::widgets::menu::Menu;
 
 #[derive(Properties)]
@@ -72,26 +68,9 @@ fn Header(props: &HeaderProps) -> Html {
     let theme = props.theme;
     let session = page.session.borrow();
     let scenario = session.run().scenario();
-    let to = |screen: Screen| {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| {
-            dispatch.dispatch(Action::Screen(ScreenAction::Enter(screen)));
-        })
-    };
     let opens = |what: Panel, name: &'static str| {
         let open = panel.is(what).to_string();
         html! { <button type="button" aria-expanded={open} onclick={panel.toggle(what)}>{ name }</button> }
-    };
-    let leave = {
-        let to_tools = to(Screen::Build);
-        Callback::from(move |event: MouseEvent| {
-            // The button goes with the lesson.
-            focus_stage();
-            to_tools.emit(event);
-        })
-    };
-    let brand = html! {
-        <h1><button type="button" title="Go to the front page" onclick={to(Screen::Front)}>{ "Paxos Playground" }</button></h1>
     };
     let shows = |name: &'static str, open: bool, action: ViewAction| {
         html! { <button type="button" aria-expanded={open.to_string()} onclick={press(dispatch, Action::View(action), None)}>{ name }</button> }
@@ -105,33 +84,10 @@ fn Header(props: &HeaderProps) -> Html {
         let is_shown = page.shows_ballots();
         shows("Ballot table", is_shown, ViewAction::ShowBallots(!is_shown))
     });
-    if page.screen != Screen::Build {
-        let leave = html! { <button type="button" class="leave" onclick={leave}>{ "Open in sandbox" }</button> };
-        return html! {
-            <header class="top lesson">
-                { brand }
-                <p class="crumb">{ for place(scenario) }<span>{ shown_title(page, session.run()) }</span></p>
-                { lessons_button(page, dispatch) }
-                { leave.clone() }
-                <Menu label="More" sign="⋯" class="popup">
-                    // A phone has no room for it in the header.
-                    { leave }
-                    { diagram }
-                    { ballots }
-                    { opens(Panel::Log, "Events") }
-                    { opens(Panel::Check, "Check") }
-                    { any_rule(dispatch) }
-                    { ask_first(page, dispatch) }
-                    { speed(page, dispatch) }
-                    { share(page, dispatch) }
-                    { author(page, dispatch, false) }
-                    { presents(dispatch) }
-                    { goals(page, dispatch) }
-                    <Theme wanted={theme} />
-                    { help(page, dispatch) }
-                </Menu>
-            </header>
-        };
+    #[cfg(not(feature = "programs"))]
+    if page.screen != crate::app::state::Screen::Build {
+        let views = html! { <>{ diagram }{ ballots }{ opens(Panel::Log, "Events") }{ opens(Panel::Check, "Check") }</> };
+        return super::lesson_header::header(page, dispatch, views, theme);
     }
     let tab = |name: &'static str, tab: Tab| match page.panels.details
         && page.panels.tab == tab
@@ -154,15 +110,17 @@ fn Header(props: &HeaderProps) -> Html {
         <div class="panels">
             { tab("Rules", Tab::Mutations) }
             { opens(Panel::Settings, "Settings") }
+            if !PROGRAMS {
             <button type="button" aria-label="Check every schedule" title="Check every schedule with the model checker"
                 aria-expanded={panel.is(Panel::Check).to_string()} onclick={panel.toggle(Panel::Check)}>{ "Check" }</button>
+            }
         </div>
     };
     let skip = Callback::from(|_: MouseEvent| focus_stage());
     html! {
         <header class="top toolbar">
             <button type="button" class="skip" onclick={skip}>{ "Skip to the cluster" }</button>
-            { brand }
+            { brand(dispatch) }
             { library(page, dispatch) }
             { build_tools(page, dispatch, svg) }
             <p class="summary"><span>{ &scenario.summary }</span></p>
@@ -180,23 +138,15 @@ fn Header(props: &HeaderProps) -> Html {
                 <button type="button" aria-pressed={page.is_in_hand().to_string()} onclick={press(dispatch, take_or_give_back(page), None)}
                     title="Be the network: no message arrives until you deliver it (H)">{ "Manual delivery" }</button>
                 { any_rule(dispatch) }
-                if page.has_story() { { ask_first(page, dispatch) } }
+                if page.has_story() && !PROGRAMS { { ask_first(page, dispatch) } }
                 { speed(page, dispatch) }
                 { presents(dispatch) }
                 { view_tools(page, dispatch) }
-                { goals(page, dispatch) }
-                <button type="button" onclick={press(dispatch, open(Dialog::Log), None)}>{ "Check your implementation" }</button>
+                { more_tools(page, dispatch) }
                 { author(page, dispatch, true) }
                 <Theme wanted={theme} />
                 { help(page, dispatch) }
             </Menu>
         </header>
     }
-}
-
-/// Which lesson it is, if it is one.
-fn place(scenario: &Scenario) -> Option<Html> {
-    let index = COURSE.iter().position(|lesson| lesson.id == scenario.id)?;
-    let (place, count) = (index + 1, COURSE.len());
-    Some(html! { <b>{ format!("Lesson {place} of {count}") }</b> })
 }

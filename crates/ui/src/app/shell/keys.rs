@@ -7,7 +7,6 @@ use yew::prelude::*;
 use crate::history::Run;
 use crate::simulation::{Command, Roles};
 
-use super::first_screen;
 use crate::app::browser::dom::root;
 use crate::app::browser::focus::{focus_soon, focus_stage};
 use crate::app::playback::controls::SPEEDS;
@@ -76,7 +75,7 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
             // With Alt, browsers and systems have commands of their own; in a field a letter is a
             // letter.
             if event.alt_key()
-                || inside("input:not([type=checkbox], .position, .steps *), textarea, dialog")
+                || inside("input:not([type=checkbox], .position, .steps *), textarea, dialog, .cm-editor")
                 // A closed list has no use for Escape, and an open one does not pass it on.
                 || inside("select") && event.key() != "Escape"
             {
@@ -116,10 +115,11 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
                 return;
             }
             // What the other keys would do is not seen there.
+            #[cfg(not(feature = "programs"))]
             if page.screen == Screen::Front && key != "?" {
                 if key == " " {
                     event.prevent_default();
-                    first_screen::enter(&dispatch, "play");
+                    super::first_screen::enter(&dispatch, "play");
                 }
                 return;
             }
@@ -204,10 +204,10 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         "ArrowRight" if page.has_story() => Action::Story(StoryAction::Next),
         "ArrowLeft" if page.has_story() => Action::Story(StoryAction::Back),
         "u" => page
-            .undoable()
+            .undo_label(&HistoryAction::Undo)
             .map(|_| Action::History(HistoryAction::Undo))?,
         "r" => page
-            .redoable()
+            .undo_label(&HistoryAction::Redo)
             .map(|_| Action::History(HistoryAction::Redo))?,
         "o" => add(Roles::PROPOSER),
         "a" => add(Roles::ACCEPTOR),

@@ -1,10 +1,16 @@
 //! The root component and what surrounds every screen.
 
+#[cfg(not(feature = "programs"))]
 mod demo;
+#[cfg(not(feature = "programs"))]
 pub mod first_screen;
 pub mod header;
 pub mod help;
 pub mod keys;
-mod protocol_help;
+pub mod launch;
+#[cfg(not(feature = "programs"))]
+mod lesson_header;
+#[cfg(not(feature = "programs"))]
+pub mod protocol_help;
 pub mod root;
 pub mod theme;

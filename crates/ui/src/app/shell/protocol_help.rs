@@ -7,7 +7,7 @@ use crate::protocol::ProtocolName;
 use crate::simulation::Roles;
 
 /// The roles and the messages of a protocol.
-pub(super) fn explanation(protocol: ProtocolName) -> Html {
+pub fn explanation(protocol: ProtocolName) -> Html {
     match protocol {
         ProtocolName::Paxos => single_decree(),
         ProtocolName::FirstVote => first_vote(),
@@ -93,6 +93,20 @@ fn multi_paxos() -> Html {
                 { term("Request, Reply", "A client’s command, and its result.") }
                 { term("Ask, Tell", "A server fetches the slots that it missed.") }
             </dl>
+        </>
+    }
+}
+
+/// How to break rules, and to check traces and schedules.
+pub fn checks_help() -> Html {
+    html! {
+        <>
+            <p>{ "A dotted outline is a quorum that is still forming; a gold outline is one that has chosen a value. Rules breaks a rule; Settings has quorums, timers and the network." }</p>
+            <h3>{ "Check your implementation" }</h3>
+            <p>{ "Drop or paste a trace of your implementation to see whether any step violates Paxos, and why. The sandbox’s ⋯ menu has a sample. Scenario files open the same way." }</p>
+            <h3>{ "Check every schedule" }</h3>
+            <p>{ "Play shows one schedule: one order in which messages arrive. The model checker tries every schedule, with every delay, loss and duplicate, up to the number of ballots you choose. Either the property holds, or you see the shortest counterexample. If only one value is proposed, the checker adds a proposer with a second value. If a check proves nothing, for example because a broken rule needs more ballots to cause a violation, the result says so." }</p>
+            <p>{ "You can also ask your own questions. “Find a run in which …” plays the shortest run that reaches a state you describe. “Does it always terminate?” checks liveness, and plays the livelock if there is one." }</p>
         </>
     }
 }

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::app::browser::dom::root;
-use crate::app::session::storage::{read, write};
+use crate::app::browser::storage::{read, write};
 use crate::view::address::THEMES;
 
 /// Where the choice is kept.

@@ -8,12 +8,12 @@ use gloo_events::{EventListener, EventListenerOptions};
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::Active;
 use crate::app::browser::dom::closest;
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, Thing, ViewAction};
 use crate::base::ProcessId;
 use crate::history::{RunId, Session};
-use crate::protocol::Any;
 use crate::scenario::Place;
 use crate::simulation::Process;
 use crate::view::description::Described as _;
@@ -311,7 +311,7 @@ impl Standing {
     pub(super) fn is(&self, id: ProcessId, so: fn(&Process) -> bool) -> bool {
         let session = self.session.borrow();
         let cluster = session.run().cluster();
-        cluster.process(id).is_some_and(so) && !Any::has_left(cluster, id)
+        cluster.process(id).is_some_and(so) && !Active::has_left(cluster, id)
     }
 }
 

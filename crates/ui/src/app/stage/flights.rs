@@ -5,13 +5,13 @@ use std::rc::Rc;
 use web_sys::{Document, Element};
 use yew::prelude::*;
 
+use crate::Active;
 use crate::app::browser::dom::closest;
 use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::keyed::Templates;
 use crate::app::playback::painter::{Flight, Painter};
 use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
 use crate::app::widgets::drawing::append;
-use crate::protocol::Any;
 use crate::scenario::About;
 use crate::simulation::{Envelope, MessageId, Names, Phrase};
 use crate::view::address::Controls;
@@ -27,7 +27,11 @@ use super::ground::message;
 pub const MOST: usize = 2_000;
 
 /// Adds what the page knows to the messages of a scene, which are in the order of their numbers.
-pub fn on_page(page: &Page, moment: &Moment<Any>, all: Vec<flights::Flight<Style>>) -> Vec<Flight> {
+pub fn on_page(
+    page: &Page,
+    moment: &Moment<Active>,
+    all: Vec<flights::Flight<Style>>,
+) -> Vec<Flight> {
     let session = page.session.borrow();
     let about = page.spotlight(session.run());
     let crowded = all.len() > CROWD;

@@ -7,6 +7,7 @@ mod ground;
 mod leaving;
 mod overlays;
 pub(crate) mod plans;
+#[cfg(not(feature = "programs"))]
 pub(super) mod player;
 
 use std::cell::RefCell;

@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
+use crate::Active;
 use crate::app::sandbox::propose::ValueField;
 use crate::app::state::{Dispatch, Page};
 use crate::base::ProcessId;
 use crate::history::Run;
-use crate::protocol::Any;
 use crate::simulation::{Cluster, Process};
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement};
@@ -21,7 +21,7 @@ const TIMER: (f64, f64) = (54.0, 8.0);
 pub(super) fn fields(
     page: &Page,
     run: &Run,
-    moment: &Moment<Any>,
+    moment: &Moment<Active>,
     Placement { frame, figures, .. }: Placement,
     dispatch: &Dispatch,
 ) -> Html {
@@ -31,7 +31,13 @@ pub(super) fn fields(
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let field = |(id, process): (ProcessId, &Process)| {
         let spec = Some(setup.spec(id)).filter(|spec| spec.roles.proposer && process.up)?;
-        let slots = card(&cards, spec, &Any::describe_node(moment, id, process)).slots;
+        let slots = card(
+            &cards,
+            frame.extra_rows(),
+            spec,
+            &Active::describe_node(moment, id, process),
+        )
+        .slots;
         // Only a learner's slot comes after it.
         let slot = slots.iter().nth_back(usize::from(spec.roles.learner))?;
         let center = figures[usize::from(id.0)].0;

@@ -3,6 +3,8 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use paxos_scenario::history::Run;
+use paxos_sim::simulation::Fact;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -13,8 +15,8 @@ use crate::app::playback::clock::Frames;
 use crate::app::playback::painter::{Flight, Painter};
 use crate::app::widgets::drawing::markup;
 use crate::base::ProcessId;
-use crate::history::{Position, Run};
-use crate::simulation::{Command, Fact, Millis};
+use crate::history::Position;
+use crate::simulation::{Command, Millis};
 use crate::view::description::{Described, Moment};
 use crate::view::flights::CROWD;
 use crate::view::frame::View;

@@ -123,7 +123,10 @@ pub fn compare(session: &Session, dispatch: &Dispatch) -> Html {
 
 /// The button that shows the same run with and without a rule.
 pub fn any_rule(dispatch: &Dispatch) -> Html {
-    let name = "Compare: the same run with and without a rule";
+    let name = match crate::PROGRAMS {
+        true => "Compare: the same run with the code that last passed",
+        false => "Compare: the same run with and without a rule",
+    };
     labelled(
         dispatch,
         Action::Compare(CompareAction::AnyRule),

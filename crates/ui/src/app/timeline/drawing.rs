@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::Active;
 use crate::app::widgets::drawing::shared;
 use crate::base::ProcessId;
+use crate::diagram::strip::{self, strokes, unscaled};
+use crate::diagram::{Diagram, Filter, Stroke, past, path, tick};
 use crate::history::Run;
-use crate::protocol::Any;
 use crate::simulation::{Event, Fact, MessageId, Setup};
-use crate::view::diagram::strip::{self, strokes, unscaled};
-use crate::view::diagram::{Diagram, Filter, Stroke, past, path, tick};
 use crate::view::element::Element;
 use crate::view::geometry::px;
 use crate::view::time_scale::TimeScale;
@@ -41,7 +41,7 @@ impl Chunks {
             open += usize::from(!is_settled);
             (open <= OPEN).then_some(())?;
             let mut lines = diagram.chunk(index, filter).map(|it| (it, unscaled(it)));
-            let drawing = Rc::new(strokes::<Any>(setup, &mut lines));
+            let drawing = Rc::new(strokes::<Active>(setup, &mut lines));
             *settled = is_settled.then(|| drawing.clone());
             Some(shared(index, &drawing))
         };
@@ -78,7 +78,7 @@ pub fn highlighted(run: &Run, diagram: &Diagram, lit: Option<&Stroke>, why: bool
         <>
             if let Some(d) = thread { <path class="past" {d} /> }
             if let Some(stroke) = lit {
-                <path class={classes!("lit", strip::classes::<Any>(&run.scenario().setup, stroke)[0])} d={path(std::iter::once(stroke))} />
+                <path class={classes!("lit", strip::classes::<Active>(&run.scenario().setup, stroke)[0])} d={path(std::iter::once(stroke))} />
             }
         </>
     }

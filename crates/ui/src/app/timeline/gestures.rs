@@ -10,8 +10,8 @@ use crate::app::browser::wheel::factor;
 use crate::app::playback::painter::Painter;
 use crate::app::stage::on_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Thing, TimeAction, ViewAction};
+use crate::diagram::{Fate, Filter, Stroke, lane, nearest};
 use crate::simulation::{Command, MessageId, Millis, Selector};
-use crate::view::diagram::{Fate, Filter, Stroke, lane, nearest};
 use crate::view::geometry::{Point, length, within};
 use crate::view::time_scale::TimeScale;
 

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::ProcessId;
+use crate::diagram::Filter;
+use crate::diagram::strip::{lane_name, lanes};
 use crate::simulation::{Setup, shorten_name};
-use crate::view::diagram::Filter;
-use crate::view::diagram::strip::{lane_name, lanes};
 use crate::view::element::Element;
 use crate::view::profile::Bound;
 use crate::view::registry::profile;

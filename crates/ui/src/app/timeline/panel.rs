@@ -13,10 +13,10 @@ use crate::app::playback::painter::Painter;
 use crate::app::state::{Dispatch, Playback};
 use crate::app::widgets::choice::Choice;
 use crate::app::widgets::drawing::{markup, shared};
+use crate::diagram::strip::{HEADER, Labels, Strip, sentence};
+use crate::diagram::{Filter, Stroke};
 use crate::history::Run;
 use crate::simulation::{MessageId, Millis, Names};
-use crate::view::diagram::strip::{HEADER, Labels, Strip, sentence};
-use crate::view::diagram::{Filter, Stroke};
 use crate::view::frame::Frame;
 use crate::view::geometry::{px, within};
 use crate::view::time_scale::TimeScale;
@@ -274,7 +274,7 @@ fn picture(
     let diagram = &window.diagram;
     let names = Names::new(setup, run.cluster()).knowing(run.values());
     let marks = diagram.all_marks().iter().copied();
-    let marks = marks.chain(wrong_line(run).map(|wrong| wrong.mark));
+    let marks = marks.chain(run.built_in().and_then(wrong_line).map(|wrong| wrong.mark));
     let strip = Strip::new(
         names,
         scale,

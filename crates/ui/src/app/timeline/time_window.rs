@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
+use crate::diagram::{Diagram, Filter};
 use crate::history::{LineId, Run, RunId};
 use crate::simulation::Setup;
-use crate::view::diagram::{Diagram, Filter};
 use crate::view::geometry::within;
 
 use super::drawing::Chunks;

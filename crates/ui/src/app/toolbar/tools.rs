@@ -4,12 +4,9 @@ use yew::prelude::*;
 
 use super::palette::Palette;
 use crate::app::browser::focus::focus_soon;
-use crate::app::state::{
-    Action, ClusterAction, Dispatch, HandAction, OpenAction, Page, Tool, ViewAction,
-};
+use crate::app::state::{Action, ClusterAction, Dispatch, HandAction, Page, Tool, ViewAction};
 use crate::app::widgets::buttons::{button, press};
 use crate::view::geometry::Point;
-use crate::view::registry::{SANDBOXES, profile};
 
 /// How much closer one press brings the stage.
 pub const NEARER: f64 = 1.4;
@@ -64,20 +61,6 @@ pub fn chaos(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
         <button type="button" class="chaos" aria-pressed={on.to_string()} {onclick}
             title="Inject random faults until an invariant is violated">{ "Chaos" }</button>
-    }
-}
-
-/// The switch between the starting clusters of the two protocols.
-pub fn protocols(page: &Page, dispatch: &Dispatch) -> Html {
-    let choice = |protocol| {
-        let name = profile(protocol).sandbox;
-        let is = page.profile().sandbox == name;
-        let onclick =
-            (!is).then(|| press(dispatch, Action::Open(OpenAction::Starter(protocol)), None));
-        html! { <button type="button" aria-pressed={is.to_string()} {onclick}>{ name }</button> }
-    };
-    html! {
-        <div class="protocols" role="group" aria-label="Protocol">{ for SANDBOXES.map(choice) }</div>
     }
 }
 

@@ -12,6 +12,9 @@ impl Dialog {
     /// What it is called, on its button unless that says more.
     fn name(self) -> &'static str {
         match self {
+            Self::Scenarios if crate::PROGRAMS => "Programs",
+            #[cfg(feature = "programs")]
+            Self::Solution => "Solution",
             Self::Scenarios => "Scenarios",
             Self::Goals => "Challenges",
             Self::Share => "Share",
@@ -24,6 +27,10 @@ impl Dialog {
     /// What stands above it.
     fn title(self) -> &'static str {
         match self {
+            Self::Scenarios if crate::PROGRAMS => "Examples, the course and your programs",
+            Self::Help if crate::PROGRAMS => "How programs work",
+            #[cfg(feature = "programs")]
+            Self::Solution => "A solution",
             Self::Scenarios => "Lessons and scenarios",
             Self::Goals => "Challenges",
             Self::Share => "Share this moment",
@@ -104,6 +111,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
     let name = dialog.name().to_ascii_lowercase();
     let class = match dialog {
         Dialog::Goals => "goals".into(),
+        Dialog::Scenarios => "scenarios".into(),
         _ => name.replace(' ', "-"),
     };
     let full = props

@@ -63,7 +63,7 @@ pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, E
 ///
 /// # Errors
 /// If the run is too long.
-pub fn figure_of_program<P: Described>(
+pub fn figure_of_program<P: Described + 'static>(
     run: &Run<P>,
     source: &str,
     url: Option<&str>,
@@ -75,7 +75,7 @@ pub fn figure_of_program<P: Described>(
         )
     });
     let file = html(
-        &Script::of_run("html", run)?,
+        &Script::of_program("html", run)?,
         run.title(),
         &link.unwrap_or_default(),
     );

@@ -98,6 +98,13 @@ impl Film {
         Ok(Self::of_script(&script, run.title(), DESCRIPTION.into()))
     }
 
+    /// The same for a program, whose run may have an author's notes.
+    #[doc(hidden)]
+    pub fn of_program<P: Described + 'static>(run: &Run<P>) -> Result<Self, ExportError> {
+        let script = Script::of_program("svg-animated", run)?;
+        Ok(Self::of_script(&script, run.title(), DESCRIPTION.into()))
+    }
+
     fn of_script<P: Described>(script: &Script<P>, title: &str, description: String) -> Self {
         let opening = match title.trim() {
             "" => [String::new(), BEGINS.into()],

@@ -42,6 +42,13 @@ impl Script {
         while run.events().len() < events && run.step() {}
         run.set_narration(played.narration().cloned());
         run.narrate_itself();
+        Self::narrated(format, run)
+    }
+}
+
+impl<P: Described + 'static> Script<P> {
+    /// A run with the stops of its notes, less what its author has trimmed.
+    pub fn narrated(format: &'static str, mut run: Run<P>) -> Result<Self, ExportError> {
         let mut stops = run.stops().clone();
         if run.ends_with_suggestion() {
             Arc::make_mut(&mut stops.story).beats.pop();
@@ -51,6 +58,14 @@ impl Script {
         run.seek_to(stops.end.unwrap_or(run.end()));
         check_length(format, run.events().len() - skipped)?;
         Ok(Self { run, stops })
+    }
+
+    /// All of a program's run, with the stops of its narration if it has one.
+    pub fn of_program(format: &'static str, run: &Run<P>) -> Result<Self, ExportError> {
+        match run.narration() {
+            Some(_) => Self::narrated(format, run.clone()),
+            None => Self::of_run(format, run),
+        }
     }
 }
 

@@ -26,7 +26,7 @@ pub fn bands<'a>(mut strokes: impl Iterator<Item = &'a Stroke>, most: usize) -> 
 }
 
 /// The same for any protocol.
-pub(super) fn phases<'a, P: Described<Message: 'a>>(
+pub(crate) fn phases<'a, P: Described<Message: 'a>>(
     strokes: &mut dyn Iterator<Item = &'a Stroke<P::Message>>,
     most: usize,
 ) -> Option<Vec<Band>> {

@@ -7,13 +7,13 @@ use super::Stroke;
 use super::strip::{is_in, segment};
 
 /// Returns the message whose line is nearest to this point, and no further away than `reach`, in pixels.
-pub fn nearest<'a>(
-    strokes: impl Iterator<Item = &'a Stroke>,
+pub fn nearest<'a, M>(
+    strokes: impl Iterator<Item = &'a Stroke<M>>,
     scale: &TimeScale,
     at: Point,
     reach: f64,
-) -> Option<&'a Stroke> {
-    let away = |stroke: &Stroke| {
+) -> Option<&'a Stroke<M>> {
+    let away = |stroke: &Stroke<M>| {
         let Way {
             start: from,
             end: to,

@@ -20,6 +20,7 @@ use crate::view::description::Described;
 
 #[allow(deprecated)]
 pub use crate::compat::{Line, brief, lines};
+pub(crate) use bands::phases;
 pub use bands::{Band, bands};
 pub use lines::nearest;
 pub use past::past;
@@ -144,12 +145,15 @@ pub enum Filter {
 
 impl Filter {
     /// Whether a message is shown.
-    pub fn shows(self, stroke: &Stroke) -> bool {
+    pub fn shows<M: 'static>(self, stroke: &Stroke<M>) -> bool {
         match self {
             Filter::All => true,
             Filter::Ballots(proposer) => stroke.proposer == proposer,
             Filter::Process(id) => stroke.from == id || stroke.to == id,
-            Filter::Slot(slot) => stroke.message.slot() == Some(slot),
+            Filter::Slot(slot) => {
+                let message: &dyn std::any::Any = &stroke.message;
+                message.downcast_ref().and_then(AnyMessage::slot) == Some(slot)
+            }
         }
     }
 }
@@ -169,7 +173,7 @@ pub struct Diagram<P: Protocol = Any> {
     events: usize,
 }
 
-impl Default for Diagram {
+impl<P: Described> Default for Diagram<P> {
     fn default() -> Self {
         Self::of_events([])
     }
@@ -326,14 +330,14 @@ impl<P: Described> Diagram<P> {
     }
 }
 
-impl Diagram {
+impl<P: Protocol + 'static> Diagram<P> {
     /// How many chunks of paths there are.
     pub fn chunks(&self) -> usize {
         self.strokes.len().div_ceil(CHUNK)
     }
 
     /// The messages of one chunk that are shown.
-    pub fn chunk(&self, index: usize, filter: Filter) -> impl Iterator<Item = &Stroke> {
+    pub fn chunk(&self, index: usize, filter: Filter) -> impl Iterator<Item = &Stroke<P::Message>> {
         let chunk = self.strokes.chunks(CHUNK).nth(index);
         let strokes = chunk.unwrap_or_default().iter();
         strokes.filter(move |stroke| filter.shows(stroke))
@@ -342,7 +346,7 @@ impl Diagram {
     /// Whether a chunk stays as it is: it is full, and all its messages have ended.
     pub fn is_settled(&self, index: usize) -> bool {
         let chunk = self.strokes.chunks(CHUNK).nth(index).unwrap_or_default();
-        let ended = |stroke: &Stroke| matches!(stroke.fate, Fate::Arrived | Fate::Lost);
+        let ended = |stroke: &Stroke<_>| matches!(stroke.fate, Fate::Arrived | Fate::Lost);
         // The page keeps the path of such a chunk and never asks for it again.
         chunk.len() == CHUNK && chunk.iter().all(ended)
     }
@@ -377,7 +381,7 @@ pub fn lane(id: ProcessId) -> f64 {
 }
 
 /// The path of some messages, in milliseconds and lanes; each ends at [`end_of`].
-pub fn path<'a>(strokes: impl Iterator<Item = &'a Stroke>) -> String {
+pub fn path<'a, M: 'a>(strokes: impl Iterator<Item = &'a Stroke<M>>) -> String {
     let mut d = String::new();
     for stroke in strokes {
         // A message to oneself takes no time: it has no length.

@@ -8,11 +8,11 @@ use super::{Fate, Stroke};
 /// Returns the messages that led to this event of a process: those that it had got, those that their senders
 /// had got before they sent them, and so on. It is Lamport's relation "happened before" (Time, Clocks, and the
 /// Ordering of Events in a Distributed System, 1978), of messages alone.
-pub fn past(strokes: &[Stroke], process: ProcessId, event: usize) -> Vec<&Stroke> {
+pub fn past<M>(strokes: &[Stroke<M>], process: ProcessId, event: usize) -> Vec<&Stroke<M>> {
     // Up to which event each process matters.
     let mut until = vec![None; PROCESS_LIMIT];
     until[usize::from(process.0)] = Some(event);
-    let mut arrived: Vec<&Stroke> = strokes
+    let mut arrived: Vec<&Stroke<M>> = strokes
         .iter()
         .filter(|its| its.fate == Fate::Arrived)
         .collect();

@@ -3,7 +3,7 @@
 use crate::base::{Phrase, Roles, Token, phrase, shorten, shorten_name};
 use crate::simulation::ProcessSpec;
 use crate::view::area::Area;
-use crate::view::cards::{Cards, Form};
+use crate::view::cards::{Cards, ExtraRows, Form};
 use crate::view::geometry::Point;
 use crate::view::letters::{bold_width, fitting, phrase_width, width};
 use crate::view::node::{Field, Node};
@@ -79,22 +79,27 @@ struct Writer {
 }
 
 /// Lays out the card of an acceptor or a proposer.
-pub fn card(cards: &Cards, spec: &ProcessSpec, node: &Node) -> Face {
+pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) -> Face {
     let plan = cards.form.plan();
     let mut writer = Writer {
         form: cards.form,
         letters: plan.letters,
         face: Face::default(),
     };
-    let (w, h) = cards.natural(spec.roles);
+    let (w, h) = cards.natural_with(spec.roles, extra);
+    let more = rows(spec.roles) + usize::from(extra.of(spec.roles));
     let corner = Point { x: -w, y: -h };
     let slots = match spec.roles.acceptor {
-        true => writer.emblem(&plan, corner, spec, node),
-        false => writer.heading(corner, spec, node),
+        true => writer.emblem(&plan, corner, spec, node, more),
+        false => writer.heading(corner, spec, node, more),
     };
     for (index, (field, area)) in node.fields.iter().zip(slots).enumerate() {
-        // The two fields of an acceptor look alike, so their values give way to their names.
-        writer.field(area, field, spec.roles.acceptor && index < 2);
+        // The two fields of an acceptor look alike, as do a program's, so their values give way to their names.
+        writer.field(
+            area,
+            field,
+            spec.roles.acceptor && index < 2 || field.is_variable(),
+        );
     }
     // The last slot of an acceptor's card ends close to its lower edge.
     let (thick, edge) = if spec.roles.acceptor {
@@ -198,7 +203,14 @@ impl Writer {
     }
 
     /// Writes the name inside its ring, and returns the slots.
-    fn emblem(&mut self, plan: &Plan, corner: Point, spec: &ProcessSpec, node: &Node) -> Vec<Area> {
+    fn emblem(
+        &mut self,
+        plan: &Plan,
+        corner: Point,
+        spec: &ProcessSpec,
+        node: &Node,
+        more: usize,
+    ) -> Vec<Area> {
         let (x, y, radius) = plan.badge;
         let at = Point {
             x: corner.x + x,
@@ -233,7 +245,7 @@ impl Writer {
             w: wide / 2.0,
             h: high / 2.0,
         };
-        let (first, more) = (slot(0.0, 0.0, wide), rows(spec.roles));
+        let first = slot(0.0, 0.0, wide);
         match plan.next {
             (0.0, step) => column(first, 2 + more, step).collect(),
             // The first two slots share a line, and each further one has its own.
@@ -245,7 +257,13 @@ impl Writer {
     }
 
     /// Writes the name and the activity in one line, and returns the slots below it.
-    fn heading(&mut self, corner: Point, spec: &ProcessSpec, node: &Node) -> Vec<Area> {
+    fn heading(
+        &mut self,
+        corner: Point,
+        spec: &ProcessSpec,
+        node: &Node,
+        more: usize,
+    ) -> Vec<Area> {
         let (top, size, slot, high) = match self.form {
             Form::Wide => (28.0, 18.0, 42.0, 27.0),
             Form::Compact | Form::Flat => (25.0, 17.0, 36.0, 26.0),
@@ -282,7 +300,7 @@ impl Writer {
             w: w - if w < 60.0 { 5.0 } else { 10.0 },
             h: high / 2.0,
         };
-        column(first, rows(spec.roles), 31.0_f64.min(high + 4.0)).collect()
+        column(first, more, (high + 4.0).min(self.form.row())).collect()
     }
 
     /// Writes a field into a slot. Its name is left out if it has no room, unless it is required.
@@ -370,7 +388,8 @@ impl Writer {
     /// The first text of a field that fits, or else the beginning of the last.
     fn value(&self, field: &Field, room: f64) -> Phrase {
         let Some(shortest) = field.texts.last() else {
-            return phrase!["–"];
+            // A program may have fewer variables than its card has rows.
+            return phrase![if field.name.is_empty() { "" } else { "–" }];
         };
         let mut texts = field.texts.iter();
         let fits = texts.find(|text| phrase_width(text, self.letters) <= room);

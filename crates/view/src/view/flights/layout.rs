@@ -107,6 +107,7 @@ pub(crate) fn lay_out<P: Described>(
     let figure = |id: ProcessId| figures[usize::from(id.0)];
     let mut envelopes = cluster.by_number(most);
     envelopes.retain(|its| placement.is_on_stage(its.from) && placement.is_on_stage(its.to));
+    envelopes.retain(|its| P::is_drawn(cluster, its));
     let crowded = envelopes.len() > CROWD;
     // What is said, and by whom or to whom: a question goes to many, and answers come to one.
     let mut known: Vec<(ProcessId, &P::Message, Rc<Phrase>)> = Vec::new();

@@ -3,6 +3,7 @@
 use crate::base::ProcessId;
 use crate::scenario::{About, Place, Scenario};
 use crate::simulation::Cluster;
+use crate::view::cards::{Cards, ExtraRows, Form};
 use crate::view::description::{Described, NOWHERE, Placement};
 use crate::view::enclosure::extent;
 use crate::view::frame::{Frame, View};
@@ -42,17 +43,33 @@ impl Layout {
         let frame = match (profile(scenario.setup.protocol).arrangement, extent) {
             (Arrangement::Ring, _) => ring_frame(size, scenario, cluster),
             (Arrangement::Columns, _) => {
-                let frame = |is_canvas| match is_canvas {
-                    true => size.canvas(processes),
-                    false => size.of(processes, &places),
+                let frame = |extra, is_canvas| match is_canvas {
+                    true => size.with_rows(extra).canvas(processes),
+                    false => size.with_rows(extra).of(processes, &places),
                 };
-                // On a low stage, cards may fit only with the other extent.
-                let wanted = frame(extent == Extent::Plane);
-                let other = wanted
-                    .cards()
-                    .is_none()
-                    .then(|| frame(extent != Extent::Plane));
-                other.filter(|it| it.cards().is_some()).unwrap_or(wanted)
+                // On a low stage, cards may fit only with the other extent, or with fewer rows.
+                let is_canvas = extent == Extent::Plane;
+                let fewer = |extra: &ExtraRows| {
+                    (*extra != ExtraRows::NONE).then(|| ExtraRows {
+                        acceptor: extra.acceptor.saturating_sub(1),
+                        proposer: extra.proposer.saturating_sub(1),
+                    })
+                };
+                let mut frames = std::iter::successors(Some(P::extra_rows(cluster)), fewer)
+                    .flat_map(|extra| {
+                        [is_canvas, !is_canvas]
+                            .into_iter()
+                            .map(move |it| frame(extra, it))
+                    });
+                let fits = |it: &Frame| {
+                    let is_cramped = |cards: Cards| cards.form == Form::Tall && !it.upright();
+                    it.cards().is_some_and(|cards| {
+                        it.extra_rows() == ExtraRows::NONE || !is_cramped(cards)
+                    })
+                };
+                frames
+                    .find(fits)
+                    .unwrap_or_else(|| frame(ExtraRows::NONE, is_canvas))
             }
         };
         let frame = frame.showing(view, &places);

@@ -130,7 +130,7 @@ fn down_label(cards: Cards, at: Point, shape: Shape) -> Element {
 fn card_face(figure: &Figure, cards: Cards) -> Face {
     match figure.frame.caption((figure.marks.at, figure.marks.shape)) {
         Some(line) => diamond(&cards, figure.spec, &figure.node, line.w),
-        None => card(&cards, figure.spec, &figure.node),
+        None => card(&cards, figure.frame.extra_rows(), figure.spec, &figure.node),
     }
 }
 

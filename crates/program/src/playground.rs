@@ -1,0 +1,224 @@
+//! What the page needs to run a program as one more protocol.
+
+use std::rc::Rc;
+
+use paxos_scenario::history::Run;
+use paxos_scenario::scenario::{About, Asked, Scenario};
+use paxos_sim::base::ProcessId;
+use paxos_sim::protocol::Kind;
+use paxos_sim::simulation::{Cluster, Command, Envelope, Nth, ProcessSpec, Selector, Setup};
+use serde_json::{Value, json};
+
+use crate::engine::Engine;
+use crate::error::ProgramError;
+use crate::file::{BUILT_IN_ONLY, ProgramFile, write};
+use crate::program::Program;
+use crate::protocol::kind_of;
+
+pub use crate::diff::hunks;
+pub use crate::engine::STOPPED;
+pub use crate::explain::{explain, headline, is_generated};
+pub use crate::export::export;
+pub use crate::file::check_supported;
+pub use crate::picture::{outcome, used_variables};
+pub use crate::protocol::{Cause, Message, Programmed, Step, start_run, violated_by};
+pub use crate::remote::{Batch, Remote, Request};
+
+/// An engine that accepts any program and is never asked for a step.
+struct Idle;
+
+impl Engine for Idle {
+    fn call(&self, _: &str) -> Result<String, String> {
+        Ok("[[],null,0,null]".into())
+    }
+}
+
+/// A run without processes or code, for a page that has not loaded a program yet.
+pub fn empty_run() -> Run<Programmed> {
+    let program = Program::load("", "", Box::new(Idle), |_| Ok(Vec::new()));
+    let run =
+        program.and_then(|it| start_run(&it.into(), Scenario::new(Setup::default(), Vec::new())));
+    run.expect("there is no code that could fail")
+}
+
+impl ProgramFile {
+    /// The program's code.
+    #[doc(hidden)]
+    pub fn source(&self) -> &str {
+        &self.source
+    }
+
+    /// Whether the scenario is a counterexample.
+    #[doc(hidden)]
+    pub fn expects_violation(&self) -> bool {
+        self.expect.violation.is_some()
+    }
+
+    /// The scenario, if the file has one. Its messages do not have their kinds yet.
+    #[doc(hidden)]
+    pub fn written_scenario(&self) -> Option<&Scenario> {
+        self.has_scenario.then_some(&self.scenario)
+    }
+
+    /// The file's run with a program, which may be another version of its own. Entries of the script that name a message
+    /// which that program does not have are left out.
+    #[doc(hidden)]
+    pub fn start(&self, program: &Rc<Program>) -> Result<Run<Programmed>, ProgramError> {
+        let mut file = self.suited(program.traits)?;
+        let mut root: Value =
+            serde_json::from_str(file.text.trim_start_matches('\u{feff}')).unwrap_or_default();
+        let is_known = |entry: &Value| {
+            entry["message"]["kind"]
+                .as_str()
+                .is_none_or(|it| program.receiver(it).is_some())
+        };
+        if let Some(script) = root.get_mut("script").and_then(Value::as_array_mut) {
+            script.retain(is_known);
+            file.text = root.to_string();
+        }
+        let mut scenario = file.resolved(program)?;
+        if let Some(property) = file.expect.violation {
+            scenario.id = format!("violates-{}", property.name());
+        }
+        let mut run = start_run(program, scenario)?;
+        run.set_narration(file.narration);
+        Ok(run)
+    }
+}
+
+/// A file with these processes and no script, for a check.
+pub fn cluster_file(source: &str, processes: &[ProcessSpec]) -> String {
+    write(processes, source, &[])
+}
+
+/// Makes a command for one version of a program name the same message in another. Returns `false` if that has none.
+pub fn translate(command: &mut Command, old: &Program, new: &Program) -> bool {
+    let Some(Selector::Nth(nth)) = command.message() else {
+        return true;
+    };
+    let handler = message_name(old, nth.kind).and_then(|it| new.receiver(it));
+    let kind = handler.map(|it| kind_of(new, it).0);
+    kind.inspect(|&kind| command.set_message(Selector::Nth(Nth { kind, ..nth })))
+        .is_some()
+}
+
+/// Reads a command as a script has it, for a run of a program. `fields` is a JSON object.
+pub fn command(run: &Run<Programmed>, name: &str, fields: &str) -> Result<Command, String> {
+    let (mut fields, program): (Value, _) = (
+        serde_json::from_str(fields).unwrap_or_default(),
+        &run.cluster().config().program,
+    );
+    if let Some(kind) = fields.pointer_mut("/message/kind") {
+        let handler = kind.as_str().and_then(|it| program.receiver(it));
+        let handler = handler.ok_or_else(|| format!("the program has no message {kind}"))?;
+        *kind = kind_of(program, handler).0.name().into();
+    }
+    let mut scenario = Scenario::new(run.scenario().setup.clone(), Vec::new());
+    let command = scenario
+        .command(name, &fields.to_string())
+        .map_err(|why| why.to_string())?;
+    scenario.script.push((Default::default(), command.clone()));
+    check_supported(&scenario).map(|()| command)
+}
+
+fn message_name(program: &Program, kind: Kind) -> Option<&str> {
+    program.handlers.get(kind as usize + 1)?.message()
+}
+
+/// The shown branch of a run as a scenario file, with its program and its notes.
+pub fn scenario_file(run: &Run<Programmed>) -> Result<String, ProgramError> {
+    let mut whole = run.clone();
+    let mut scenario = Scenario::clone(run.scenario());
+    let mut asked = Vec::new();
+    for (at, command) in run.commands() {
+        whole.seek_to(at);
+        asked.push(Asked {
+            at: at.time,
+            after: whole.events().len() as u64,
+            command: command.clone(),
+        });
+    }
+    whole.seek_to(run.end());
+    if run.cluster().is_in_hand() && run.is_touched() {
+        scenario = whole.acts_as_script();
+    } else {
+        scenario.asked.splice(..0, asked);
+        scenario.asked.sort_by_cached_key(|it| (it.at, it.after));
+    }
+    let text = run
+        .narration()
+        .map_or_else(|| scenario.to_json(), |it| it.to_json(&scenario));
+    let (mut fields, program): (serde_json::Map<_, _>, _) = (
+        serde_json::from_str(&text).unwrap_or_default(),
+        &run.cluster().config().program,
+    );
+    fields.retain(|name, _| {
+        !BUILT_IN_ONLY.contains(&&**name) && !["version", "$schema", "expect"].contains(&&**name)
+    });
+    let entries = fields
+        .iter_mut()
+        .filter(|(name, _)| ["script", "asked"].contains(&&***name));
+    for entry in entries
+        .filter_map(|(_, list)| list.as_array_mut())
+        .flatten()
+    {
+        if let Some(kind) = entry.pointer_mut("/message/kind") {
+            *kind = json!(
+                kind.as_str()
+                    .and_then(Kind::named)
+                    .and_then(|it| message_name(program, it))
+            );
+        }
+    }
+    let found = whole
+        .cluster()
+        .observer()
+        .violations
+        .first()
+        .map(|it| it.property);
+    let stall = violated_by(&scenario).filter(|it| it.is_liveness() && !run.is_touched());
+    fields.extend(
+        found
+            .or(stall)
+            .map(|it| ("expect".into(), json!({"violation": it}))),
+    );
+    let fields = Vec::from_iter(fields.iter().map(|(name, it)| (&**name, it.clone())));
+    let text = write(&[], &program.source, &fields);
+    // A file that cannot be opened is no copy.
+    ProgramFile::parse("the scenario", &text)?.resolved(program)?;
+    Ok(text)
+}
+
+/// The processes and the messages of each run that are not the same in the other.
+pub fn differing([one, other]: [&Run<Programmed>; 2]) -> [Vec<About>; 2] {
+    let differing = |here: &Cluster<Programmed>, there: &Cluster<Programmed>| {
+        let state = |cluster: &Cluster<Programmed>, id: ProcessId| {
+            let variables = used_variables(cluster, id).into_iter().cloned();
+            cluster
+                .process(id)
+                .map(|it| (it.up, it.node.learned.clone(), Vec::from_iter(variables)))
+        };
+        let ids = here.processes().map(|(id, _)| id);
+        let text = |it: &Envelope<Message>| (it.from, it.to, it.message.label(usize::MAX));
+        let others = Vec::from_iter(there.under_way().map(text));
+        let messages = here.under_way().filter(|it| !others.contains(&text(it)));
+        let processes = ids.filter(|id| state(here, *id) != state(there, *id));
+        processes
+            .map(About::Process)
+            .chain(messages.map(|it| About::Message(it.id)))
+            .collect()
+    };
+    [
+        differing(one.cluster(), other.cluster()),
+        differing(other.cluster(), one.cluster()),
+    ]
+}
+
+/// Checks a client's command as the user has typed it.
+///
+/// # Errors
+/// A sentence that says what is wrong with it.
+pub fn check_command(text: &str) -> Result<(), String> {
+    let request = paxos_sim::protocol::multi::Request::parse(text);
+    request.map(drop).map_err(|why| format!("This {why}."))
+}

@@ -1,0 +1,77 @@
+//! Finds the processes behind a learned value: those whose matching messages the learner has received.
+
+use std::collections::VecDeque;
+
+use paxos_sim::base::ProcessId;
+
+use crate::reply::Learned;
+
+/// How many of the latest deliveries are remembered.
+const RECENT: usize = 256;
+
+/// What matching messages share: their handler, the hue of their value, and the number that they start with.
+pub type Topic = (usize, Option<usize>, Option<i64>);
+
+/// A value that is learned, and the processes that have led to that.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Decision {
+    pub value: Learned,
+    pub supporters: Vec<ProcessId>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Support {
+    /// The receiver, the sender and the topic of each delivery.
+    received: VecDeque<(ProcessId, ProcessId, Topic)>,
+    /// The messages that were sent in answer to several matching ones, with the senders of those.
+    relayed: VecDeque<((ProcessId, Topic), Vec<ProcessId>)>,
+    /// The first two different values that a message has made a process learn.
+    pub decisions: Vec<Decision>,
+}
+
+fn remember<T>(list: &mut VecDeque<T>, item: T) {
+    if list.len() == RECENT {
+        list.pop_front();
+    }
+    list.push_back(item);
+}
+
+impl Support {
+    /// Notes that a process has handled a message, and what it has sent and learned as a result.
+    pub fn see(
+        &mut self,
+        process: ProcessId,
+        message: (ProcessId, Topic),
+        mut sent: impl Iterator<Item = Topic>,
+        learned: Option<&Learned>,
+    ) {
+        remember(&mut self.received, (process, message.0, message.1));
+        let matching = self
+            .received
+            .iter()
+            .filter(|it| (it.0, it.2) == (process, message.1));
+        let mut senders = Vec::from_iter(matching.map(|it| it.1));
+        senders.sort_unstable();
+        senders.dedup();
+        let is_new = |it: &&Learned| {
+            self.decisions
+                .iter()
+                .all(|known| known.value.json != it.json)
+        };
+        if let Some(value) = learned.filter(is_new).filter(|_| self.decisions.len() < 2) {
+            // A proposer may count the votes itself, and then tell the learners.
+            let relayed = self
+                .relayed
+                .iter()
+                .rfind(|it| it.0 == message && senders.len() == 1);
+            let supporters = relayed.map_or(&senders, |it| &it.1).clone();
+            self.decisions.push(Decision {
+                value: value.clone(),
+                supporters,
+            });
+        }
+        if let Some(topic) = sent.next().filter(|_| senders.len() > 1) {
+            remember(&mut self.relayed, ((process, topic), senders));
+        }
+    }
+}

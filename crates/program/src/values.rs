@@ -1,0 +1,45 @@
+//! The colors of a run's proposed values.
+
+use std::rc::Rc;
+
+use paxos_sim::base::ProcessId;
+use paxos_view::view::hues::HUES;
+
+use crate::program::Program;
+
+/// The first proposed values, as JSON, each with a hue of its own.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Values(Rc<[(String, usize)]>);
+
+impl Values {
+    /// With one more proposal. A value has the hue of its proposer, unless that is taken.
+    pub fn with(&self, program: &Program, proposer: ProcessId, value: &str) -> Self {
+        let (json, proposers) = (
+            serde_json::Value::from(value).to_string(),
+            program.having(|it| it.proposer),
+        );
+        let own = proposers.iter().position(|it| *it == proposer);
+        let mut hues = own
+            .into_iter()
+            .chain(proposers.len()..proposers.len() + HUES)
+            .map(|it| it % HUES);
+        let free = hues.find(|hue| self.0.iter().all(|it| it.1 != *hue));
+        let new = free.filter(|_| self.0.iter().all(|it| it.0 != json));
+        Self(
+            self.0
+                .iter()
+                .cloned()
+                .chain(new.map(|hue| (json, hue)))
+                .collect(),
+        )
+    }
+
+    /// The hue of the first value that a text mentions.
+    pub fn hue(&self, text: &str) -> Option<usize> {
+        let found = self
+            .0
+            .iter()
+            .filter_map(|(json, hue)| Some((text.find(json)?, *hue)));
+        Some(found.min()?.1)
+    }
+}

@@ -1,0 +1,198 @@
+//! What a counterexample explains, and what of that a link and a figure keep.
+
+use paxos_ui::Active;
+use paxos_ui::state::program::{CodeAction, Document};
+use paxos_ui::state::{Action, CompareAction, NarrateAction};
+use paxos_view::view::description::Described as _;
+
+use crate::protocol::{example, paxos, with_code, with_document};
+use crate::user::User;
+
+/// The edit that the example suggests, with its counterexample on the stage.
+fn suggested_bug() -> User {
+    let mut user = paxos();
+    user.retype("promised = n;\n    accepted", "accepted");
+    user.open_counterexample();
+    user
+}
+
+#[track_caller]
+fn caption(user: &User, heading: &str) -> String {
+    let found = user
+        .captions()
+        .into_iter()
+        .find(|it| it.starts_with(heading));
+    found.unwrap_or_else(|| panic!("no {heading} in {:#?}", user.captions()))
+}
+
+#[test]
+fn the_suggested_edit_is_traced_to_the_promise_that_is_not_raised() {
+    let mut user = suggested_bug();
+    let difference = caption(&user, "The edit first matters here");
+    assert!(
+        difference.contains("promised = n") && difference.contains("has promised = 2"),
+        "{difference}"
+    );
+    assert!(caption(&user, "The violation").contains('x'));
+    user.finish();
+    assert_eq!(user.violation(), Some("agreement"));
+    let decisions = user.run().cluster().observer().support.decisions.clone();
+    assert_eq!(
+        Vec::from_iter(decisions.iter().map(|it| it.supporters.len())),
+        [2, 2]
+    );
+    let run = user.run();
+    assert!(
+        run.cluster()
+            .under_way()
+            .all(|it| !Active::is_drawn(run.cluster(), it))
+    );
+}
+
+#[test]
+fn compare_shows_the_code_that_passed_beside_the_edit() {
+    let mut user = suggested_bug();
+    user.act(Action::Compare(CompareAction::AnyRule));
+    let comparison = user.page.beside().unwrap().comparison.clone();
+    assert_eq!(
+        comparison
+            .sides
+            .each_ref()
+            .map(|it| it.standing(usize::MAX).wrong),
+        [false, true]
+    );
+    let says = comparison
+        .parting
+        .as_ref()
+        .unwrap()
+        .says
+        .clone()
+        .map(Option::unwrap);
+    assert_eq!(says.map(|it| it.contains("promised")), [true, false]);
+}
+
+#[test]
+fn a_link_opens_at_the_first_note_with_the_changed_line() {
+    let author = suggested_bug();
+    let link = author.page.document_with(&author.run()).to_link().unwrap();
+    let mut reader = with_document(Document::from_link(&link, false).unwrap());
+    assert_eq!(
+        (reader.note(), reader.page.editor.is_shown),
+        (Some(0), false)
+    );
+    assert_eq!(reader.captions(), author.captions());
+    assert_eq!(reader.page.editor.changed_lines(), [39]);
+    assert_eq!(reader.check().0, "violated");
+}
+
+#[test]
+fn a_figure_and_a_video_end_by_naming_the_violation() {
+    let user = suggested_bug();
+    let film = user.page.film(true).unwrap();
+    let figure = user
+        .page
+        .export("html", Some("https://example.org/?code=my-1"))
+        .unwrap();
+    for text in [&film.still(film.duration()), &figure.text] {
+        assert!(
+            text.contains("Agreement is violated") && text.contains("promised"),
+            "{text}"
+        );
+    }
+    assert!(figure.text.contains("https://example.org/?code=link#js.2"));
+}
+
+#[test]
+fn the_fix_survives_the_same_schedule() {
+    let mut user = suggested_bug();
+    user.finish();
+    user.retype("accepted = {", "promised = n;\n    accepted = {");
+    user.finish();
+    assert_eq!(user.violation(), None);
+    caption(&user, "A former counterexample");
+}
+
+#[test]
+fn a_counterexample_names_its_crash_and_its_duplicate() {
+    for (id, heading) in [("disk", "A crash"), ("duplicates", "A duplicate")] {
+        let mut user = example(id);
+        user.open_counterexample();
+        caption(&user, heading);
+    }
+}
+
+#[test]
+fn a_program_with_promises_and_timers_has_a_counterexample_that_plays() {
+    let source = include_str!("../../../../tests/programs/samples/await-paxos.js");
+    let mut user = with_code(&source.replace("b.n - a.n", "a.n - b.n"));
+    user.open_counterexample();
+    user.finish();
+    assert_eq!(user.violation(), Some("agreement"));
+}
+
+#[test]
+fn nothing_is_green_while_the_stage_violates_a_property() {
+    let mut user = example("one-acceptor");
+    user.retype("vote = value", "vote ??= value");
+    let (kind, words) = user.check();
+    assert!(
+        kind == "passed" && words.contains("Next: what if A crashes? Then it can get stuck"),
+        "{words}"
+    );
+    let mut user = paxos();
+    user.finish();
+    ["A", "B", "C"]
+        .into_iter()
+        .for_each(|name| user.crash(name));
+    for process in ["A", "B", "C"].map(|name| user.id(name)) {
+        user.edit(paxos_ui::state::ClusterAction::Do(
+            paxos_sim::simulation::Command::Restart { process },
+        ));
+    }
+    user.propose("Q", "z");
+    user.play();
+    assert_eq!(user.check().0, "contradicted");
+    assert!(
+        user.page
+            .verdict()
+            .stages
+            .iter()
+            .all(|it| it.0 != "passed ok")
+    );
+}
+
+#[test]
+fn a_verdict_names_what_the_cluster_lacks() {
+    let mut user = example("one-acceptor");
+    user.retype("learn(value)", "learn(disk.first ??= value)");
+    let (_, words) = user.check();
+    assert!(words.contains("added a second learner, M"), "{words}");
+    let mut user = example("first-vote");
+    user.remove("L");
+    let (_, words) = user.check();
+    assert!(words.contains("The cluster has no learners"), "{words}");
+}
+
+#[test]
+fn playing_a_counterexample_again_keeps_the_authors_note() {
+    let mut user = example("one-acceptor");
+    user.open_counterexample();
+    user.code(CodeAction::Seek(2));
+    user.act(Action::Narrate(NarrateAction::Add));
+    let mut notes = user.run().narration().unwrap().notes.clone().into_iter();
+    let index = notes.position(|it| it.title.is_empty()).unwrap();
+    user.act(Action::Narrate(NarrateAction::SetText(
+        index,
+        "Look here.".into(),
+    )));
+    user.open_counterexample();
+    caption(&user, ": Look here.");
+}
+
+#[test]
+fn another_cluster_is_not_called_a_counterexample() {
+    let mut user = example("one-acceptor");
+    user.open_counterexample();
+    user.add(paxos_sim::simulation::Roles::ACCEPTOR);
+    assert_eq!(user.captions(), [""; 0]);
+}

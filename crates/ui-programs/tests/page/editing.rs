@@ -1,0 +1,177 @@
+//! What edits and faults do to a run, and programs that misbehave.
+
+use paxos_sim::simulation::{Command, Millis};
+use paxos_ui::state::program::{CodeAction, Request, Rewind};
+use paxos_ui::state::{Action, ClusterAction, NarrateAction, TimeAction};
+
+use crate::protocol::{catalog, example, paxos, with_code};
+use crate::user::User;
+
+fn is_up(user: &User, name: &str) -> bool {
+    user.run().cluster().process(user.id(name)).unwrap().up
+}
+
+#[test]
+fn each_example_plays_its_whole_script_with_its_notes() {
+    for entry in catalog().examples {
+        let mut user = example(&entry.id);
+        assert!(
+            user.captions().len() >= 2 && user.run().story().left_out.is_empty(),
+            "{}",
+            entry.id
+        );
+        user.finish();
+        let is_stuck = ["first-vote", "two-phase-commit"].contains(&&*entry.id);
+        assert_eq!(
+            (user.violation(), user.learned()),
+            (None, (!is_stuck).then(|| "x".into())),
+            "{}",
+            entry.id
+        );
+        assert_eq!(user.run().cluster().planned().count(), 0, "{}", entry.id);
+    }
+}
+
+#[test]
+fn a_step_marks_its_handler_its_cause_and_its_calls() {
+    let mut user = paxos();
+    user.code(CodeAction::Seek(2));
+    let marks = user.page.marks();
+    assert_eq!(
+        (marks.handler, marks.cause, marks.calls),
+        (Some(30), Some(14), vec![33])
+    );
+    assert!(user.sees("A runs receivePrepare(2)"), "{:?}", user.events());
+}
+
+#[test]
+fn a_fault_keeps_the_later_proposal_and_an_edit_keeps_the_fault() {
+    for mut user in [paxos(), example("promises")] {
+        user.code(CodeAction::Seek(3));
+        user.crash("A");
+        user.retype("function propose", "// Edited.\nfunction propose");
+        assert!(user.page.is_current());
+        user.act(Action::Time(TimeAction::PlayThrough));
+        user.settle();
+        assert!(
+            !is_up(&user, "A") && user.sees("Q runs propose(\"y\")"),
+            "{:#?}",
+            user.events()
+        );
+    }
+}
+
+#[test]
+fn undo_takes_back_what_was_done_last() {
+    let mut user = paxos();
+    let original = user.source();
+    user.retype("let round", "/* mine */ let round");
+    user.crash("A");
+    user.undo();
+    assert!(is_up(&user, "A") && user.page.editor.request.is_none());
+    user.undo();
+    assert_eq!(user.page.editor.request, Some((0, Request::Undo)));
+    user.code(CodeAction::Edited(original.into(), Some(Rewind::Undo)));
+    user.redo();
+    assert_eq!(user.page.editor.request, Some((1, Request::Redo)));
+}
+
+#[test]
+fn a_syntax_error_leaves_the_last_run() {
+    let mut user = paxos();
+    user.finish();
+    let events = user.events();
+    user.retype("let round =", "let round = =");
+    assert!(user.page.problem().unwrap().line.is_some() && !user.page.is_current());
+    assert_eq!(
+        (user.page.verdict().kind, user.events()),
+        ("error", events.clone())
+    );
+    assert!(user.page.export("html", None).is_err());
+    user.retype("= =", "= 0 +");
+    assert_eq!((user.page.problem(), user.events()), (None, events));
+}
+
+#[test]
+fn a_note_follows_its_event_through_an_edit() {
+    let mut user = example("promises");
+    user.code(CodeAction::Seek(3));
+    user.act(Action::Narrate(NarrateAction::Add));
+    user.act(Action::Narrate(NarrateAction::SetText(
+        0,
+        "Look here.".into(),
+    )));
+    assert!(user.page.editor.is_written);
+    user.retype(
+        "function propose",
+        "function receiveFirst() {}\nfunction propose",
+    );
+    assert_eq!(user.captions(), [": Look here."]);
+    assert_eq!(user.run().beats()[0].steps, 3);
+}
+
+#[test]
+fn a_program_that_never_ends_is_stopped() {
+    let echo = |body| {
+        with_code(&format!(
+            "function propose() {{ send('A', 'Go'); }}\nfunction receiveGo() {{ {body} }}"
+        ))
+    };
+    let mut user = echo("for (;;);");
+    user.play();
+    assert_eq!(user.page.stopped().unwrap().line, Some(2));
+    let mut user = echo("send(acceptors, 'Go');");
+    user.act(Action::Time(TimeAction::RunTo(Millis(100_000))));
+    assert!((1_001..1_010).contains(&user.run().cluster().count_under_way()));
+    assert!(
+        user.page.feedback.notices[0]
+            .text
+            .contains("messages in flight")
+    );
+}
+
+#[test]
+fn a_crash_keeps_only_the_disk() {
+    let mut user = with_code("let a = 0; function propose() { a = 1; disk.b = 2; }");
+    user.code(CodeAction::Seek(1));
+    user.crash("P");
+    let process = user.id("P");
+    user.edit(ClusterAction::Do(Command::Restart { process }));
+    let run = user.run();
+    let variables = run
+        .cluster()
+        .process(process)
+        .unwrap()
+        .node
+        .variables
+        .iter();
+    assert_eq!(
+        Vec::from_iter(variables.map(|it| format!("{} = {}", it.name, it.text))),
+        ["a = 0", "disk.b = 2"]
+    );
+}
+
+#[test]
+fn a_branch_draws_the_same_random_numbers() {
+    let source = "const draw = (all => () => (all.push(Math.random()), all.join()))([]); let drawn;
+        function propose() { drawn = draw(); setTimeout(() => { drawn = `${draw()} at ${Date.now()}`; }, 70); }";
+    let (mut straight, mut branching) = (with_code(source), with_code(source));
+    branching.code(CodeAction::Seek(1));
+    branching.propose("P", "z");
+    branching.play();
+    branching.undo();
+    for user in [&mut straight, &mut branching] {
+        user.act(Action::Time(TimeAction::RunTo(Millis(100))));
+    }
+    assert!(straight.sees(" at 70"));
+    assert_eq!(branching.events(), straight.events());
+}
+
+#[test]
+fn code_for_servers_gets_a_cluster_of_its_own() {
+    let mut user = paxos();
+    user.retype(&user.source(), "function propose(value) { send(servers, 'Go', value); } function receiveGo(value) { learn(value); }");
+    assert_eq!(user.processes(), ["A", "B", "C"]);
+    user.play();
+    assert!(user.learned().is_some());
+}

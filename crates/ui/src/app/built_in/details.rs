@@ -1,0 +1,56 @@
+//! The contents of an inspector and of a notice.
+
+use yew::prelude::*;
+
+use crate::app::browser::focus::focus_stage;
+use crate::app::look::Look;
+use crate::app::session::file::save;
+use crate::app::session::storage::{session_of_other_page, unreadable_session};
+use crate::app::state::{Action, Dispatch, Notice, NoticeAction, Offer, OpenAction};
+use crate::base::ProcessId;
+use crate::simulation::{Cluster, Process, Setup};
+use crate::view::server::{Status, lease_lines};
+
+/// What a process holds, in a list.
+pub fn condition(setup: &Setup, cluster: &Cluster, id: ProcessId, process: &Process) -> Html {
+    let look = Look::new(setup, cluster);
+    let mut lines = look.condition(id, process);
+    lines.extend(lease_lines(cluster, &look.names, id));
+    let status = Status::of(cluster, id, None).filter(|_| process.up);
+    lines.splice(..0, status.map(|it| it.title(&look.names)));
+    if lines.is_empty() {
+        return html! { <p class="nothing">{ "It has done nothing yet." }</p> };
+    }
+    html! { <ul>{ for lines.iter().map(|line| html! { <li>{ look.phrase(line) }</li> }) }</ul> }
+}
+
+/// The button of a notice about a session that was put aside.
+pub fn recovery_offer(notice: &Notice, dispatch: &Dispatch) -> Html {
+    match notice.offers {
+        Offer::SaveUnreadable => {
+            let name = "paxos-session-put-aside.json";
+            let onclick = Callback::from(move |_: MouseEvent| {
+                if let Some(text) = unreadable_session() {
+                    save(name, "application/json", &text);
+                }
+            });
+            html! { <button type="button" {onclick}>{ "Save it as a file" }</button> }
+        }
+        Offer::OpenOther => {
+            let (dispatch, id) = (dispatch.clone(), notice.id);
+            let onclick = Callback::from(move |_: MouseEvent| {
+                focus_stage();
+                dispatch.dispatch(Action::Notice(NoticeAction::Dismiss(id)));
+                if let Some(text) = session_of_other_page() {
+                    let name = "The saved session".into();
+                    dispatch.dispatch(Action::Open(OpenAction::Files {
+                        files: vec![(name, Ok(text))],
+                        left: 0,
+                    }));
+                }
+            });
+            html! { <button type="button" {onclick}>{ "Open it here too" }</button> }
+        }
+        _ => Html::default(),
+    }
+}

@@ -1,0 +1,184 @@
+//! What the page around an embedded one is told: what happened, and how things stand.
+
+use js_sys::{Array, Reflect};
+use serde::Serialize;
+use serde_wasm_bindgen::Serializer;
+use wasm_bindgen::prelude::*;
+
+use crate::history::Run;
+use crate::protocol::Milestone;
+use crate::record::{ProcessState, Record, Snapshot};
+use crate::scenario::{Narration, Scenario, built_in};
+use crate::simulation::{Event, Fact, Millis, shorten};
+
+use crate::app::browser::dom::{get, object};
+use crate::app::embed::element_event;
+use crate::app::state::{Action, ClusterAction, OpenAction, Page, TimeAction};
+
+/// Serializes a record or a state as the JavaScript module does.
+fn to_js(value: &impl Serialize) -> JsValue {
+    let plain = Serializer::json_compatible();
+    // A crafted link can have a time beyond the integers of a JavaScript number.
+    let wide = Serializer::json_compatible().serialize_large_number_types_as_bigints(true);
+    let shown = value.serialize(&plain).or_else(|_| value.serialize(&wide));
+    shown.expect("numbers are the only values that can be refused")
+}
+
+/// Adds fields to an object.
+fn with(target: JsValue, fields: &[(&str, JsValue)]) -> JsValue {
+    for (name, value) in fields {
+        let _ = Reflect::set(&target, &(*name).into(), value);
+    }
+    target
+}
+
+fn or_null(text: Option<&str>) -> JsValue {
+    text.map_or(JsValue::NULL, JsValue::from)
+}
+
+/// Adds the element's events for those of a run from this index on.
+pub fn report_events(run: &Run, from: usize, into: &Array) {
+    let events = run.events();
+    events
+        .range(from..events.len())
+        .iter()
+        .for_each(|it| happened(run, it, into));
+}
+
+/// What the element tells of one thing that happened: the module's record of it, and, as long as
+/// pages rely on them, the names of before: `time`, `kind`, and `process` also where the record has none.
+fn happened(run: &Run, event: &Event, into: &Array) {
+    let record = Record::of(&run.scenario().setup, run.cluster(), event);
+    // Each has an object of its own.
+    let shape = || with(to_js(&record), &[("time", (event.at.0 as f64).into())]);
+    let message = record.message.as_ref();
+    let process = match event.fact {
+        Fact::Sent(_) => message.map(|its| &its.from),
+        Fact::Delivered(_) => message.map(|its| &its.to),
+        _ => record.process.as_ref(),
+    };
+    let process = or_null(process.map(String::as_str));
+    let kind = old_kind(&event.fact, record.event);
+    let all = with(shape(), &[("kind", kind.into()), ("process", process)]);
+    into.push(&element_event("event", all));
+    match &event.fact {
+        // That a later ballot chooses the same value again is no news.
+        Fact::Chosen { vote, before, .. } if before.is_none_or(|it| it.value != vote.value) => {
+            into.push(&element_event("chosen", shape()));
+        }
+        Fact::Step { step, .. } if step.milestone() == Some(Milestone::Learned) => {
+            into.push(&element_event("learned", shape()));
+        }
+        Fact::Violated { invariant } => {
+            let all = with(shape(), &[("meaning", invariant.meaning().into())]);
+            into.push(&element_event("violation", all));
+        }
+        _ => {}
+    }
+}
+
+/// The kind as it was called before there was one list of kinds, which is [`Record::event`]: all that a
+/// role did was one kind, and so was all that was done to the network.
+fn old_kind(fact: &Fact, event: &'static str) -> &'static str {
+    match fact {
+        Fact::Step { step, .. } => step.role(),
+        Fact::Cut { .. }
+        | Fact::Healed { .. }
+        | Fact::Partitioned { .. }
+        | Fact::AllHeld
+        | Fact::AllReleased
+        | Fact::NetworkChanged { .. }
+        | Fact::LinkChanged { .. } => "network",
+        _ => event,
+    }
+}
+
+/// How things stand: the module's state of a cluster, and what is shown of it. `resumes`: it plays as
+/// soon as it is seen. As long as pages rely on them, the names of before are there too: `learned`,
+/// `violation`, and of a process `id`, `promised`, `voted` and `learned`.
+pub fn standing(page: &Page, resumes: bool) -> JsValue {
+    let session = page.session.borrow();
+    let run = session.run();
+    let (scenario, cluster) = (run.scenario(), run.cluster());
+    let now = Millis(page.time.instant.get() as u64);
+    let events = run.events();
+    // Where nothing is chosen, nobody has to look for it.
+    let seen = if cluster.chosen().is_some() {
+        events.len()
+    } else {
+        0
+    };
+    let state = Snapshot::at(now, scenario, cluster, events.range(0..seen).iter());
+    let learned_by = |process: &ProcessState| process.learner.as_ref()?.learned.clone();
+    let learned = state.processes.iter().find_map(learned_by);
+    let shown = to_js(&state);
+    for (process, shown) in state
+        .processes
+        .iter()
+        .zip(Array::from(&get(&shown, "processes")))
+    {
+        let acceptor = process.acceptor.as_ref();
+        let voted = acceptor.and_then(|its| its.vote.as_ref());
+        let promised = acceptor.and_then(|its| its.promised.as_deref());
+        let learned = learned_by(process);
+        let deprecated = [
+            ("id", (&*process.name).into()),
+            ("promised", or_null(promised)),
+            ("voted", or_null(voted.map(|its| &*its.value))),
+            ("learned", or_null(learned.as_ref().map(|its| &*its.value))),
+        ];
+        with(shown, &deprecated);
+    }
+    let of = object([
+        ("id", (&*scenario.id).into()),
+        ("title", (&*scenario.title).into()),
+    ]);
+    let violation = state.violations.first().map(|its| its.invariant);
+    let more = [
+        ("playing", (page.time.mode.is_playing() || resumes).into()),
+        ("over", state.next_due.is_none().into()),
+        ("scenario", of),
+        ("learned", or_null(learned.as_ref().map(|its| &*its.value))),
+        ("violation", or_null(violation)),
+    ];
+    with(shown, &more)
+}
+
+/// The action for the element's `load`.
+pub fn load(_: &Page, text: &str) -> Result<Action, String> {
+    let (scenario, narration) = read(text)?;
+    Ok(Action::Open(OpenAction::Sent(
+        scenario.into(),
+        narration.map(Box::new),
+    )))
+}
+
+/// The action for the element's `seek`.
+pub fn seek(time: Option<f64>) -> Result<Action, String> {
+    let time = time.ok_or("seek: the time must be a number of milliseconds, 0 or more.")?;
+    Ok(Action::Time(TimeAction::RunTo(Millis(time as u64))))
+}
+
+/// The action for the element's `step` or `stepBack`.
+pub fn step(_: &Page, action: TimeAction) -> Action {
+    Action::Time(action)
+}
+
+/// The action for the element's `do`.
+pub fn command(page: &Page, name: &str, fields: &str) -> Result<Action, String> {
+    let command = page
+        .scenario()
+        .command(name, fields)
+        .map_err(|why| why.to_string())?;
+    Ok(Action::Cluster(ClusterAction::Apply(command)))
+}
+
+/// A scenario as JSON, or a built-in one by its name.
+fn read(text: &str) -> Result<(Scenario, Option<Narration>), String> {
+    if text.trim_start().starts_with('{') {
+        let read = Scenario::parse(text).and_then(|it| Ok((it, Narration::parse(text)?)));
+        return read.map_err(|error| error.to_string());
+    }
+    let found = built_in(text).map(|scenario| (scenario, None));
+    found.ok_or_else(|| format!("There is no scenario “{}”.", shorten(text, 40)))
+}

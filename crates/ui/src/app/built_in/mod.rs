@@ -1,0 +1,22 @@
+//! What the page shows differently for the built-in protocols than for programs.
+
+mod details;
+pub mod element;
+mod navigation;
+mod sharing;
+mod start;
+mod tools;
+
+pub use super::import::open::open_files;
+pub use super::lessons::library::library;
+pub use super::log_table::log_stage::stage_of;
+pub use super::own_log::reading;
+pub use super::panels::rules::{badge, rules};
+pub use super::sandbox::experiments::experiments;
+pub use super::sandbox::status::{rules_off as banner, status};
+pub use super::shell::protocol_help::{checks_help, explanation};
+pub use details::{condition, recovery_offer};
+pub use navigation::{brand, protocols};
+pub use sharing::{answer_author, of_run, own_page, share_link, to_json};
+pub use start::{open, run_embed, use_session};
+pub use tools::{cards, checker, more_tools};

@@ -1,0 +1,31 @@
+//! The ways from the sandbox to the front page and to another protocol.
+
+use yew::prelude::*;
+
+use crate::app::state::{Action, Dispatch, OpenAction, Page, Screen, ScreenAction};
+use crate::app::widgets::buttons::press;
+use crate::view::registry::{SANDBOXES, profile};
+
+/// The name of the site, which leads to its front page.
+pub fn brand(dispatch: &Dispatch) -> Html {
+    let onclick = press(
+        dispatch,
+        Action::Screen(ScreenAction::Enter(Screen::Front)),
+        None,
+    );
+    html! { <h1><button type="button" title="Go to the front page" {onclick}>{ "Paxos Playground" }</button></h1> }
+}
+
+/// The switch between the starting clusters of the two protocols.
+pub fn protocols(page: &Page, dispatch: &Dispatch) -> Html {
+    let choice = |protocol| {
+        let name = profile(protocol).sandbox;
+        let is = page.profile().sandbox == name;
+        let onclick =
+            (!is).then(|| press(dispatch, Action::Open(OpenAction::Starter(protocol)), None));
+        html! { <button type="button" aria-pressed={is.to_string()} {onclick}>{ name }</button> }
+    };
+    html! {
+        <div class="protocols" role="group" aria-label="Protocol">{ for SANDBOXES.map(choice) }<a href="./?code=paxos">{ "Your code" }</a></div>
+    }
+}

@@ -1,0 +1,136 @@
+//! What the page opens, and how it saves its session and follows its URL.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::app::browser::dom::{fragment, on_window, prefers_reduced_motion};
+use crate::app::embed::{Around, embedded};
+use crate::app::log_table::log_stage::stage_of;
+use crate::app::own_log::bring;
+use crate::app::panels::panel::restore_panels;
+use crate::app::session::autosave::use_autosave;
+use crate::app::session::progress::seen;
+use crate::app::session::storage::{load_in_background, load_session};
+use crate::app::session::tab_session;
+use crate::app::session::way_back::{stop_before, use_way_back};
+use crate::app::shell::first_screen::{is_open, show_front, use_front};
+use crate::app::shell::launch::{AppProps, Extras, start, use_playback};
+use crate::app::state::{Action, OpenAction, Page, Screen, has_tools};
+use crate::history::{Run, Session};
+use crate::view::address::{self, Wanted};
+
+/// Like [`run`](super::super::run), but only for an embed without `controls="full"` or a comparison. It links far less code.
+pub fn run_embed() {
+    start::<Figure>();
+}
+
+/// The root of an embed without tools.
+#[component]
+fn Figure(props: &AppProps) -> Html {
+    let wanted = props.wanted.clone();
+    let page = use_reducer_eq(|| Page::open(&wanted, None, prefers_reduced_motion));
+    let painter = use_playback(&page);
+    use_links(&page);
+    use_effect_with((), |()| show_front(false));
+    let svg = use_node_ref();
+    let (dispatch, page) = (page.dispatcher(), Page::clone(&page));
+    let stage = stage_of(&page, &painter, &dispatch, &svg);
+    html! {
+        <>
+            { embedded(&page, &dispatch, &painter.0, &svg, &stage, &Html::default()) }
+            <Around {page} {dispatch} {wanted} />
+        </>
+    }
+}
+
+/// Saves the session, and follows the URL and the first screen.
+#[hook]
+pub fn use_session(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) -> Extras {
+    let dispatch = page.dispatcher();
+    use_autosave(page, wanted);
+    use_links(page);
+    let demo = use_front(page.screen == Screen::Front, &dispatch);
+    use_way_back(page, page.embed.is_none() && !wanted.framed);
+    let trace_dialog = (!page.teaching.presents).then(|| bring(page, &dispatch));
+    Extras {
+        after: html! { <>{ demo }{ trace_dialog }{ seen(page) }</> },
+        ..Extras::default()
+    }
+}
+
+/// Opens what the address links to when that changes.
+#[hook]
+fn use_links(page: &UseReducerHandle<Page>) {
+    let dispatch = page.dispatcher();
+    use_effect_with((), move |()| {
+        on_window("hashchange", move |_| {
+            if let Some(link) = fragment() {
+                // Only the whole playground can compare two runs, and a reload selects it.
+                if !has_tools() && link.contains(address::BETWEEN) {
+                    return drop(web_sys::window().map(|window| window.location().reload()));
+                }
+                dispatch.dispatch(Action::Open(OpenAction::Link(link)));
+            }
+        });
+    });
+}
+
+/// Adds the run that this tab showed before a link was opened, so that Undo returns to it.
+fn with_last_seen(
+    saved: Option<Result<Session, String>>,
+    previous: Session,
+) -> Result<Session, String> {
+    let Some(mut session) = saved.transpose()? else {
+        return Ok(previous);
+    };
+    let same = session
+        .runs()
+        .iter()
+        .find(|run| run.is_same_choice(previous.run()));
+    match same.map(Run::id) {
+        Some(same) => drop(session.show(same)),
+        None => session.add(previous.run().clone()),
+    }
+    Ok(session)
+}
+
+/// The page as its address wants it, on the screen that it was left on if it is loaded again.
+pub fn open(wanted: &Wanted) -> Page {
+    let stop = stop_before();
+    // Without a link, a page that saves its session reopens the one that any tab saved last.
+    let previous = tab_session::take().filter(|_| !wanted.keeps || wanted.link.is_some());
+    let mut page = match previous {
+        Some(session) if tab_session::is_reload() => {
+            Page::reloaded(wanted, session, stop.as_ref(), prefers_reduced_motion)
+        }
+        previous => {
+            let saved = wanted.keeps.then(load_session).flatten();
+            let drafts = previous.as_ref().map(tab_session::previous_drafts);
+            let saved = match previous.filter(|_| wanted.keeps) {
+                Some(previous) => Some(with_last_seen(saved, previous)),
+                None => saved,
+            };
+            let mut page = Page::open(wanted, saved, prefers_reduced_motion);
+            page.set_left_drafts(drafts.unwrap_or_default());
+            // Not for an address that asks for something: whoever follows it is led there.
+            if let Some(stop) = stop.filter(|_| wanted.keeps) {
+                page.restore_stop(&stop);
+            }
+            if !wanted.keeps
+                && wanted.embed.is_none()
+                && let Some(saved) = load_in_background()
+            {
+                page.include_saved(saved);
+            }
+            page
+        }
+    };
+    restore_panels(&mut page);
+    tab_session::restore_drafts(&mut page);
+    // The script in `index.html` has decided that, before the core was there.
+    if is_open() {
+        page.screen = Screen::Front;
+    }
+    page
+}

@@ -1,0 +1,26 @@
+//! Challenges, trace validation and the model checker, which only the built-in protocols have.
+
+use yew::prelude::*;
+
+use crate::app::check::Check;
+use crate::app::lessons::goals::{goal_card, goals};
+use crate::app::own_log::log_card;
+use crate::app::state::{Dialog, Dispatch, Page};
+use crate::app::widgets::buttons::press;
+use crate::app::widgets::dialog;
+
+/// The menu's entries for challenges and traces.
+pub fn more_tools(page: &Page, dispatch: &Dispatch) -> Html {
+    let onclick = press(dispatch, dialog::open(Dialog::Log), None);
+    html! { <>{ goals(page, dispatch) }<button type="button" {onclick}>{ "Check your implementation" }</button></> }
+}
+
+/// The cards of a challenge and of a trace.
+pub fn cards(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent>) -> Html {
+    html! { <>{ goal_card(page, dispatch, oncheck) }{ log_card(page, dispatch) }</> }
+}
+
+/// The model checker's panel.
+pub fn checker(page: &Page, dispatch: &Dispatch, begins: bool, onclose: Callback<()>) -> Html {
+    html! { <Check page={page.clone()} dispatch={dispatch.clone()} {begins} {onclose} /> }
+}

@@ -1,0 +1,164 @@
+//! What the element's methods do to a program, and what it is told. Its time counts steps.
+
+use std::cell::Cell;
+
+use js_sys::{Array, JSON};
+use paxos_program::playground::{self, Cause};
+use serde_json::{Map, Value, json};
+use wasm_bindgen::JsValue;
+
+use super::storage;
+use crate::app::embed::element_event;
+use crate::app::state::program::{CodeAction, Document};
+use crate::app::state::{Action, ClusterAction, Page, TimeAction};
+use crate::base::shorten;
+use crate::history::Run;
+use crate::simulation::{Fact, Names, refusal};
+
+fn to_js(value: &Value) -> JsValue {
+    JSON::parse(&value.to_string()).unwrap_or_default()
+}
+
+/// The element's `ProgramState`. `resumes` says whether it plays as soon as it is seen.
+pub fn standing(page: &Page, resumes: bool) -> JsValue {
+    let (session, editor) = (page.session.borrow(), &page.editor);
+    let run = session.run();
+    let processes = run.cluster().processes().map(|(id, it)| {
+        let variables = Map::from_iter(it.node.variables.iter().map(|it| (it.name.clone(), json!(it.text))));
+        json!({"name": &*run.scenario().setup.spec(id).name, "up": it.up, "learned": it.node.learned, "variables": variables})
+    });
+    to_js(&json!({
+        "now": run.cursor().steps,
+        "playing": page.time.mode.is_playing() || resumes,
+        "over": page.is_at_rest(),
+        "scenario": {"id": editor.origin.id, "title": editor.origin.title},
+        "source": &*editor.document.source,
+        "processes": Vec::from_iter(processes),
+    }))
+}
+
+/// Adds the element's events for those of a run from this index on. They are named after a script's actions.
+pub fn report_events(run: &Run, from: usize, into: &Array) {
+    thread_local! {
+        static VIOLATIONS: Cell<usize> = const { Cell::new(0) };
+    }
+    let (setup, cluster, events) = (&run.scenario().setup, run.cluster(), run.events());
+    let names = Names::new(setup, cluster);
+    let tell = |name: &str, detail: Value| into.push(&element_event(name, to_js(&detail)));
+    for event in events.range(from..events.len()).iter() {
+        let (name, process, learned) = match &event.fact {
+            Fact::Step { process, step, .. } => {
+                let name = match step.cause {
+                    Cause::Proposal(..) | Cause::Client(..) => "propose",
+                    Cause::Delivery(..) => "deliver",
+                    Cause::Timer => "timeout",
+                    Cause::Restart => "restart",
+                };
+                (name, Some(*process), step.outcome.learns.last())
+            }
+            Fact::Crashed { process, .. } => ("crash", Some(*process), None),
+            Fact::Lost { .. } => ("drop", None, None),
+            Fact::Duplicated { .. } => ("duplicate", None, None),
+            Fact::Cut { .. } => ("cut", None, None),
+            Fact::Healed { .. } => ("heal", None, None),
+            Fact::Partitioned { .. } => ("partition", None, None),
+            _ => continue,
+        };
+        let at = if cluster.is_in_hand() {
+            event.at.0
+        } else {
+            run.cursor().steps
+        };
+        let process = process.map(|id| &*setup.spec(id).name);
+        tell(
+            "event",
+            json!({"at": at, "event": name, "text": format!("{}.", names.fact(&event.fact)), "process": process}),
+        );
+        learned.map(|it| {
+            tell(
+                "learned",
+                json!({"at": at, "process": process, "value": it.text}),
+            )
+        });
+    }
+    let violations = &cluster.observer().violations;
+    for it in violations.iter().skip(VIOLATIONS.replace(violations.len())) {
+        tell(
+            "violation",
+            json!({"at": run.cursor().steps, "invariant": it.property.name(), "meaning": it.text}),
+        );
+    }
+}
+
+/// Removes the indentation that a listing has inside a page's HTML.
+fn dedent(text: &str) -> String {
+    let lines = Vec::from_iter(
+        text.trim_end()
+            .lines()
+            .skip_while(|it| it.trim().is_empty()),
+    );
+    let indent = |line: &&str| line.bytes().take_while(|it| b" \t".contains(it)).count();
+    let least = lines
+        .iter()
+        .filter(|it| !it.trim().is_empty())
+        .map(indent)
+        .min()
+        .unwrap_or(0);
+    lines
+        .iter()
+        .flat_map(|it| [it.get(least..).unwrap_or_default(), "\n"])
+        .collect()
+}
+
+/// The action for the element's `load`, which takes an example's id, code, or a scenario file.
+pub fn load(page: &Page, text: &str) -> Result<Action, String> {
+    let catalog = &page.editor.catalog;
+    let document = match catalog
+        .get(text)
+        .and_then(|_| storage::find(catalog, text, true))
+    {
+        Some(document) => document,
+        None if text
+            .bytes()
+            .all(|it| it.is_ascii_alphanumeric() || b"_-".contains(&it)) =>
+        {
+            return Err(format!("load: there is no program “{}”", shorten(text, 60)));
+        }
+        None => Document::of_file("Program", &dedent(text), true)?,
+    };
+    Ok(Action::Code(CodeAction::Open(document.into(), false)))
+}
+
+/// The action for the element's `seek`.
+pub fn seek(steps: Option<f64>) -> Result<Action, String> {
+    let steps = steps.ok_or("seek: the step must be a number that is not negative")?;
+    Ok(Action::Code(CodeAction::Seek(steps as u64)))
+}
+
+/// The action for the element's `step` or `stepBack`.
+pub fn step(page: &Page, action: TimeAction) -> Action {
+    let steps = page.session.borrow().run().cursor().steps;
+    Action::Code(CodeAction::Seek(
+        if matches!(action, TimeAction::StepBack) {
+            steps.saturating_sub(1)
+        } else {
+            steps + 1
+        },
+    ))
+}
+
+/// The action for the element's `do`.
+pub fn command(page: &Page, name: &str, fields: &str) -> Result<Action, String> {
+    if !page.editor.has_run {
+        return Err("do: the code has an error".into());
+    }
+    let session = page.session.borrow();
+    let command =
+        playground::command(session.run(), name, fields).map_err(|why| format!("do: {why}"))?;
+    session
+        .run()
+        .cluster()
+        .check(&command)
+        .map_err(|why| format!("do: {}", refusal(why)))?;
+    Ok(Action::Cluster(ClusterAction::Apply(command)))
+}

@@ -1,0 +1,45 @@
+//! The stage, and the links to the rest of the site.
+
+use yew::prelude::*;
+
+use crate::app::browser::identity::ByAddress;
+use crate::app::playback::painter::Painter;
+use crate::app::stage::Stage;
+use crate::app::state::{Dispatch, Page};
+use crate::view::registry::{SANDBOXES, profile};
+
+/// The stage. A program has no table of ballots or slots.
+pub fn stage_of(
+    page: &Page,
+    painter: &ByAddress<Painter>,
+    dispatch: &Dispatch,
+    svg: &NodeRef,
+) -> Html {
+    html! {
+        <div class="bare-stage">
+            <div class="canvas"><Stage page={page.clone()} painter={painter.clone()} dispatch={dispatch.clone()} {svg} /></div>
+        </div>
+    }
+}
+
+/// The name of the site, which leads to its front page.
+pub fn brand(_: &Dispatch) -> Html {
+    html! { <h1><a href="./" title="Go to the front page">{ "Paxos" }<span>{ " Playground" }</span></a></h1> }
+}
+
+/// Links to the sandboxes of the built-in protocols.
+pub fn protocols(_: &Page, _: &Dispatch) -> Html {
+    let link = |protocol| {
+        let profile = profile(protocol);
+        let href = profile
+            .starter
+            .map_or("./?sandbox".into(), |id| format!("./?scenario={id}"));
+        html! { <a {href}>{ profile.sandbox }</a> }
+    };
+    html! {
+        <div class="protocols" role="group" aria-label="Protocol">
+            { for SANDBOXES.map(link) }
+            <button type="button" aria-pressed="true">{ "Your code" }</button>
+        </div>
+    }
+}

@@ -1,0 +1,105 @@
+//! The code editor and the workers, which `www/code/main.js` provides.
+
+use std::cell::RefCell;
+
+use wasm_bindgen::prelude::*;
+use yew::prelude::*;
+
+use crate::app::browser::dom::{number, text};
+use crate::state::program::{CodeAction, Problem};
+use crate::state::{Action, Page};
+
+#[wasm_bindgen(js_namespace = paxosCode)]
+extern "C" {
+    /// The examples and the course, as JSON.
+    pub fn catalog() -> String;
+    /// The name, the signature and the meaning of all that a program can use, as JSON.
+    pub fn contract() -> String;
+    fn step(is_first: bool, requests: Vec<String>, done: JsValue);
+    fn search(job: &str, on_progress: JsValue, done: JsValue);
+    #[wasm_bindgen(js_name = stopSearch)]
+    fn stop_search();
+    pub fn editor() -> Editor;
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// The class in `www/code/editor.js`.
+    pub type Editor;
+    #[wasm_bindgen(method)]
+    pub fn listen(this: &Editor, on_change: JsValue, on_key: JsValue);
+    #[wasm_bindgen(method)]
+    pub fn mount(this: &Editor, parent: &web_sys::Element);
+    #[wasm_bindgen(method)]
+    pub fn open(this: &Editor, id: &str, source: &str);
+    #[wasm_bindgen(method)]
+    pub fn rename(this: &Editor, id: &str);
+    #[wasm_bindgen(method)]
+    pub fn replace(this: &Editor, source: &str);
+    #[wasm_bindgen(method)]
+    pub fn undo(this: &Editor);
+    #[wasm_bindgen(method)]
+    pub fn redo(this: &Editor);
+    #[wasm_bindgen(method)]
+    pub fn reveal(this: &Editor, line: u32);
+    #[wasm_bindgen(method)]
+    pub fn mark(this: &Editor, marks: &str);
+    #[wasm_bindgen(method, js_name = markChanged)]
+    pub fn mark_changed(this: &Editor, lines: &str);
+    #[wasm_bindgen(method, js_name = showProblem)]
+    pub fn show_problem(this: &Editor, line: Option<u32>, message: &str);
+}
+
+thread_local! {
+    static DISPATCH: RefCell<Option<UseReducerDispatcher<Page>>> = const { RefCell::new(None) };
+}
+
+fn report(action: CodeAction) {
+    if let Some(dispatch) = DISPATCH.with_borrow(Clone::clone) {
+        dispatch.dispatch(Action::Code(action));
+    }
+}
+
+/// A callback for a worker's result, which is a text or else an error.
+fn on_result(action: impl FnOnce(Result<String, Problem>) -> CodeAction + 'static) -> JsValue {
+    Closure::once_into_js(move |result: JsValue| {
+        let problem = || Problem {
+            message: text(&result, "message").unwrap_or_default(),
+            line: number(&result, "line").map(|it| it as u32),
+        };
+        report(action(result.as_string().ok_or_else(problem)));
+    })
+}
+
+/// Has the worker compute the steps that the page is waiting for. That need not change the page, so no rendering may follow.
+pub fn send_batch(page: &Page) {
+    if let Some(batch) = page.take_batch() {
+        let done = on_result(|reply| CodeAction::Answered(reply.map_err(|it| it.message)));
+        step(batch.is_first, batch.requests, done);
+    }
+}
+
+/// Keeps a worker on the check that is running.
+#[hook]
+pub fn use_workers(page: &Page, dispatch: &UseReducerDispatcher<Page>) {
+    use_memo((), |()| DISPATCH.set(Some(dispatch.clone())));
+    let job = page
+        .editor
+        .checks
+        .as_ref()
+        .and_then(|it| it.running.clone());
+    use_effect_with(job, |job| {
+        if let Some((_, job)) = job {
+            let number = job.number;
+            let on_progress = Closure::<dyn Fn(String)>::new(move |json| {
+                report(CodeAction::Progress(number, json))
+            });
+            search(
+                &job.json,
+                on_progress.into_js_value(),
+                on_result(move |it| CodeAction::Finished(number, it)),
+            );
+        }
+        stop_search
+    });
+}

@@ -1,0 +1,196 @@
+//! The dialog with the examples, the course and the user's programs.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::markup::prose;
+use super::navigation::{create, visit};
+use super::storage;
+use crate::app::import::file_picker::OpenFiles;
+use crate::app::session::file::save;
+use crate::app::state::program::{CodeAction, Document, Entry, Kind, Request};
+use crate::app::state::{Action, Dialog, DialogAction, Dispatch, HistoryAction, Page};
+use crate::app::widgets::buttons::press;
+use crate::app::widgets::dialog::dialog;
+use crate::base::shorten;
+use crate::scenario::limits;
+
+/// The button, which says what is open, and its dialog.
+pub fn library(page: &Page, dispatch: &Dispatch) -> Html {
+    let title = page.editor.document.title.clone();
+    dialog(
+        Dialog::Scenarios,
+        Some(title.into()),
+        page,
+        dispatch,
+        || content(page, dispatch),
+    )
+}
+
+/// Saves a document's code as a file.
+pub fn download(document: &Document) {
+    save(
+        &format!("{}.js", document.file_stem()),
+        "text/javascript",
+        &document.source,
+    );
+}
+
+fn content(page: &Page, dispatch: &Dispatch) -> Html {
+    let (catalog, is_embedded) = (&page.editor.catalog, page.embed.is_some());
+    let item = |id: &str, title: String, details: Html| {
+        let is_open = id == page.editor.document.id;
+        let (catalog, id, dispatch) = (catalog.clone(), id.to_owned(), dispatch.clone());
+        let class = storage::has_passed(&id).then_some("seen");
+        let onclick = move |_| visit(&catalog, &id, is_embedded, &dispatch);
+        html! { <li><button type="button" {class} aria-current={is_open.then_some("true")} {onclick}><strong>{ title }</strong>{ details }</button></li> }
+    };
+    let example = |it: &Entry| {
+        let summary = it.summary.split_inclusive(". ").next().unwrap_or_default();
+        item(
+            &it.id,
+            it.title.clone(),
+            html! { <span>{ prose(summary) }</span> },
+        )
+    };
+    let exercise = |(index, it): (usize, &Entry)| {
+        let state = html! { if storage::has_passed(&it.id) { <span class="state"><b>{ "✓ Passed" }</b></span> } };
+        item(&it.id, format!("{}. {}", index + 1, it.title), state)
+    };
+    let (own, creates) = (storage::own(), dispatch.clone());
+    html! {
+        <>
+            { current(page, dispatch) }
+            <div class="shelf">
+                <h3>{ "Your programs" }</h3>
+                <div class="actions">
+                    <button type="button" onclick={move |_| create(Document::blank(is_embedded), &creates)}>{ "New program" }</button>
+                    if !is_embedded { <OpenFiles label="Open a file" dispatch={dispatch.clone()} /> }
+                </div>
+                <ol aria-label="Your programs">{ for own.iter().rev().map(|it| item(&it.id, it.title.clone(), Html::default())) }</ol>
+                <h3>{ "Build Paxos yourself" }</h3>
+                <ol aria-label="Course">{ for catalog.course.iter().enumerate().map(exercise) }</ol>
+                <h3>{ "Examples" }</h3>
+                <ol aria-label="Examples">{ for catalog.examples.iter().map(example) }</ol>
+            </div>
+        </>
+    }
+}
+
+fn confirm(question: &str) -> bool {
+    web_sys::window()
+        .and_then(|it| it.confirm_with_message(question).ok())
+        .unwrap_or_default()
+}
+
+/// What can be done with the open document.
+fn current(page: &Page, dispatch: &Dispatch) -> Html {
+    let (document, session) = (page.editor.document.clone(), page.session.borrow());
+    let closing = |label: &'static str, action: Action| {
+        let dispatch = dispatch.clone();
+        let onclick = move |_| {
+            dispatch.dispatch(Action::Dialog(DialogAction::Close(Dialog::Scenarios)));
+            dispatch.dispatch(action.clone());
+        };
+        html! { <button type="button" {onclick}>{ label }</button> }
+    };
+    let start_over = page.editor.exercise().map(|it| {
+        closing(
+            "Start over",
+            Action::Code(CodeAction::Request(Request::Replace(
+                it.source.as_str().into(),
+            ))),
+        )
+    });
+    let others = session
+        .runs()
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| it.id() != session.run().id());
+    let runs = Vec::from_iter(others.map(|(index, run)| {
+        let acceptors = run
+            .scenario()
+            .setup
+            .processes
+            .iter()
+            .filter(|it| it.roles.acceptor)
+            .count();
+        let violated = paxos_program::playground::violated_by(run.scenario());
+        let what = violated.map_or(format!("{acceptors} acceptors"), |it| {
+            format!("counterexample to {}", it.name())
+        });
+        let onclick = press(
+            dispatch,
+            Action::History(HistoryAction::ShowRun(run.id())),
+            None,
+        );
+        html! { <button type="button" {onclick}>{ format!("Run {}: {what}", index + 1) }</button> }
+    }));
+    let (downloaded, is_own) = (document.clone(), document.kind == Kind::Own);
+    html! {
+        <section class="own" aria-label="This program">
+            <h3>{ "This program" }</h3>
+            <div class="actions">
+                if is_own { { rename(&document, dispatch) }{ delete(page, dispatch) } }
+                <button type="button" onclick={move |_| download(&downloaded)}>{ "Download code" }</button>
+                { start_over }
+                if page.embed.is_none() { { closing("Start a new run", Action::Code(CodeAction::NewRun)) }{ runs } }
+            </div>
+        </section>
+    }
+}
+
+fn rename(document: &Document, dispatch: &Dispatch) -> Html {
+    let (id, dispatch) = (document.id.clone(), dispatch.clone());
+    let onchange = move |event: Event| {
+        let title = shorten(
+            event
+                .target_unchecked_into::<HtmlInputElement>()
+                .value()
+                .trim(),
+            limits::TITLE,
+        );
+        if !title.is_empty() {
+            dispatch.dispatch(Action::Code(CodeAction::Name(id.clone(), title)));
+        }
+    };
+    html! { <Title title={document.title.clone()} onchange={Callback::from(onchange)} /> }
+}
+
+#[derive(Properties)]
+struct TitleProps {
+    title: String,
+    onchange: Callback<Event>,
+}
+
+// A check's progress renders the page again, which must not reset what is being typed.
+impl PartialEq for TitleProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.title == other.title
+    }
+}
+
+#[component]
+fn Title(props: &TitleProps) -> Html {
+    html! { <input type="text" aria-label="Title" title="Rename this program" dir="auto" autocomplete="off" value={props.title.clone()} onchange={&props.onchange} /> }
+}
+
+fn delete(page: &Page, dispatch: &Dispatch) -> Html {
+    let (editor, is_embedded, dispatch) =
+        (page.editor.clone(), page.embed.is_some(), dispatch.clone());
+    let onclick = move |_| {
+        if confirm(&format!(
+            "Delete “{}” from this browser?",
+            editor.document.title
+        )) {
+            storage::remove(&editor.document.id);
+            visit(
+                &editor.catalog,
+                &editor.catalog.examples[0].id,
+                is_embedded,
+                &dispatch,
+            );
+        }
+    };
+    html! { <button type="button" {onclick}>{ "Delete" }</button> }
+}

@@ -1,0 +1,21 @@
+//! Helpers for the markup of the editor's pane.
+
+use yew::prelude::*;
+
+use crate::app::state::program::CodeAction;
+use crate::app::state::{Action, Dispatch};
+use crate::app::widgets::buttons::press;
+
+/// A click handler that dispatches an action.
+pub fn on_code(dispatch: &Dispatch, action: CodeAction) -> Callback<MouseEvent> {
+    press(dispatch, Action::Code(action), None)
+}
+
+/// A text in which backticks surround code.
+pub fn prose(text: &str) -> Html {
+    let part = |(index, part): (usize, &str)| match index % 2 {
+        0 => html! { { part.to_owned() } },
+        _ => html! { <code>{ part.to_owned() }</code> },
+    };
+    text.split('`').enumerate().map(part).collect()
+}

@@ -1,0 +1,31 @@
+//! What the page shows differently for programs than for the built-in protocols, and the editor's pane.
+
+mod absent;
+mod brief;
+mod desk;
+pub mod element;
+mod frame;
+mod glue;
+mod help;
+mod library;
+mod markup;
+mod navigation;
+mod saving;
+mod session;
+mod sharing;
+mod state_views;
+mod storage;
+mod verdict;
+
+pub use absent::{
+    cards, checker, nothing as badge, nothing as experiments, nothing as more_tools,
+    nothing as reading, recovery_offer,
+};
+pub use frame::{brand, protocols, stage_of};
+pub use glue::send_batch;
+pub use help::{checks_help, explanation, rules};
+pub use library::library;
+pub use navigation::{open, open_files};
+pub use session::use_session;
+pub use sharing::{answer_author, own_page, share_link};
+pub use state_views::{banner, condition, status};

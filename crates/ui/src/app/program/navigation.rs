@@ -1,0 +1,191 @@
+//! Which document is open: the URL's `code` parameter, the browser's history, and the files that the user brings.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsValue;
+use web_sys::History;
+use yew::prelude::*;
+
+use super::{glue, storage};
+use crate::app::browser::dom::{
+    fragment, is_framed, object, on_window, parameters, prefers_reduced_motion, text,
+};
+use crate::app::import::files::read_text;
+use crate::app::state::program::{Catalog, CodeAction, Document, Kind};
+use crate::app::state::{Action, Brought, Dispatch, NoticeAction, Page, Unread};
+use crate::base::shorten;
+use crate::scenario::{limits, sniff};
+use crate::view::address::Wanted;
+
+/// `app::import::program` puts a file here: its name on the first line, and then its text.
+const HANDOVER: &str = "paxos-code-file";
+
+/// The page, before it has a document.
+pub fn open(wanted: &Wanted) -> Page {
+    let catalog =
+        serde_json::from_str(&glue::catalog()).expect("the build has checked the examples");
+    Page::open(wanted, catalog, prefers_reduced_motion)
+}
+
+/// An embed leaves the history of the page around it alone.
+fn history() -> Option<History> {
+    web_sys::window().filter(|_| !is_framed())?.history().ok()
+}
+
+/// Makes the URL name a document, in a new entry of the history or in the current one.
+pub fn set_url(id: &str, is_new: bool) {
+    let kept = parameters()
+        .into_iter()
+        .filter(|(name, _)| ["theme", "speed", "embed", "controls"].contains(&&**name));
+    let kept =
+        kept.map(|(name, value)| format!("&{name}={}", js_sys::encode_uri_component(&value)));
+    let url = format!("?code={id}{}", String::from_iter(kept));
+    let write = if is_new {
+        History::push_state_with_url
+    } else {
+        History::replace_state_with_url
+    };
+    history().map(|it| write(&it, &JsValue::NULL, "", Some(&url)));
+}
+
+/// Lets a reload and the Back button return to a document that is not saved.
+pub fn remember(document: &Document) {
+    let state = object([
+        ("id", (&document.id).into()),
+        ("json", document.to_json().into()),
+    ]);
+    history().map(|it| it.replace_state(&state, ""));
+}
+
+fn show(document: Document, dispatch: &Dispatch) {
+    set_url(&document.id, true);
+    dispatch.dispatch(Action::Code(CodeAction::Open(document.into(), false)));
+}
+
+/// Opens an example, an exercise or a saved program.
+pub fn visit(catalog: &Catalog, id: &str, is_embedded: bool, dispatch: &Dispatch) {
+    if let Some(document) = storage::find(catalog, id, is_embedded) {
+        show(document, dispatch);
+    }
+}
+
+/// Saves a document as a new program of the user's.
+fn adopt(mut document: Document) -> Document {
+    ((document.id, document.title), document.kind) =
+        (storage::new_name(&document.title), Kind::Own);
+    storage::save(&document.id, document.to_json());
+    document
+}
+
+/// Opens a document as a new program of the user's.
+pub fn create(document: Document, dispatch: &Dispatch) {
+    show(adopt(document), dispatch);
+}
+
+/// The document that the URL names.
+fn requested(catalog: &Catalog, is_embedded: bool) -> Result<Document, String> {
+    let id = parameters()
+        .into_iter()
+        .find(|(name, value)| name == "code" && !value.is_empty());
+    let id = id.map_or_else(|| catalog.examples[0].id.clone(), |it| it.1);
+    let state = history()
+        .and_then(|it| it.state().ok())
+        .filter(|it| text(it, "id").as_ref() == Some(&id));
+    if let Some(document) = state.and_then(|it| Document::parse(&id, &text(&it, "json")?)) {
+        return Ok(document);
+    }
+    if id == "link" {
+        let link = Document::from_link(&fragment().unwrap_or_default(), is_embedded);
+        return link.map_err(|why| format!("Cannot open the link: {why}"));
+    }
+    let file = storage::tab_storage()
+        .filter(|_| id == "file")
+        .and_then(|it| it.get_item(HANDOVER).ok()?);
+    if let Some((name, text)) = file.as_ref().and_then(|it| it.split_once('\n')) {
+        let document = Document::of_file(name, text, is_embedded)
+            .map_err(|why| format!("Cannot open {name}: {why}"))?;
+        let document = adopt(document);
+        set_url(&document.id, false);
+        return Ok(document);
+    }
+    storage::find(catalog, &id, is_embedded).ok_or_else(|| match &*id {
+        "multi-paxos" => "Multi-Paxos has no editable version".into(),
+        id if id.starts_with("my-") => {
+            "That program is not saved in this browser. To send a program, use Share".into()
+        }
+        id => format!("There is no program “{}”", shorten(id, 60)),
+    })
+}
+
+/// Opens what the URL names, or else the first example.
+fn follow(catalog: &Catalog, is_embedded: bool, autoplays: bool, dispatch: &Dispatch) {
+    let (document, error) = match requested(catalog, is_embedded) {
+        Ok(document) => (document, None),
+        Err(why) => (catalog.examples[0].document(is_embedded), Some(why)),
+    };
+    if let Some(why) = error.as_ref().filter(|_| is_embedded) {
+        return dispatch.dispatch(Action::Open(crate::app::state::OpenAction::Nothing(
+            format!("{why}."),
+        )));
+    }
+    let notice = error.map(|why| {
+        format!(
+            "{}. This is the example “{}”.",
+            why.trim_end_matches('.'),
+            document.title
+        )
+    });
+    dispatch.dispatch(Action::Code(CodeAction::Open(document.into(), autoplays)));
+    notice
+        .into_iter()
+        .for_each(|it| dispatch.dispatch(Action::Notice(NoticeAction::Warn(it))));
+}
+
+/// Opens what the URL names, now and whenever it changes. The element sends a program that is written inside it.
+#[hook]
+pub fn use_navigation(page: &Page, dispatch: &Dispatch, wanted: &Rc<Wanted>) {
+    let (catalog, dispatch, wanted) = (
+        page.editor.catalog.clone(),
+        dispatch.clone(),
+        wanted.clone(),
+    );
+    use_effect_with((), move |()| {
+        let is_embedded = wanted.embed.is_some();
+        if !wanted.awaited {
+            follow(&catalog, is_embedded, wanted.autoplay, &dispatch);
+        }
+        on_window("popstate", move |_| {
+            follow(&catalog, is_embedded, false, &dispatch)
+        });
+    });
+}
+
+/// Opens each file, or a pasted program, as a new program of the user's.
+pub fn open_files(brought: Brought, page: &Page, dispatch: &Dispatch) {
+    let (dispatch, is_embedded) = (dispatch.clone(), page.embed.is_some());
+    let open = move |name: String, text: Result<String, Unread>| {
+        let text = text.map_err(|why| match why {
+            Unread::TooLarge => format!("it exceeds the limit of {} bytes", limits::FILE),
+            Unread::Refused => "the browser cannot read it".into(),
+        });
+        match text.and_then(|text| Document::of_file(&name, &text, is_embedded)) {
+            Ok(document) => create(document, &dispatch),
+            Err(why) => dispatch.dispatch(Action::Notice(NoticeAction::Warn(format!(
+                "Cannot open {name}: {why}."
+            )))),
+        }
+    };
+    match brought {
+        Brought::Text(text) if sniff::is_program("", &text) => open("Pasted text".into(), Ok(text)),
+        Brought::Text(_) => {}
+        Brought::Files(files) => {
+            for file in (0..files.length()).filter_map(|index| files.get(index)) {
+                let (open, name) = (open.clone(), file.name());
+                match file.size() > limits::FILE as f64 {
+                    true => open(name, Err(Unread::TooLarge)),
+                    false => read_text(&file, move |text| open(name, text)),
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,200 @@
+//! When the open document is saved, and what happens if another tab saves it too.
+//!
+//! Code is saved at once, and runs a second after they change. An example or a link stays in the tab's history until the
+//! user writes something, and then becomes their own program. A tab that the user has not touched saves nothing.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+use super::library::download;
+use super::navigation::{remember, set_url};
+use super::storage;
+use crate::app::browser::dom::on_window;
+use crate::app::state::program::{CodeAction, Document, Kind};
+use crate::app::state::{Action, Dispatch, NoticeAction, Page};
+
+/// From a change of a run until it is saved, in milliseconds.
+const DELAY: u32 = 1_000;
+
+#[derive(Default)]
+struct Saver {
+    page: Option<Page>,
+    /// The user's actions before the document was opened.
+    earlier_actions: u32,
+    /// The saved document as this tab has last read or written it.
+    known: Option<String>,
+    /// The id that the document has got, while the page may not have it yet.
+    new_id: Option<(String, String)>,
+    timer: Option<Timeout>,
+}
+
+impl Saver {
+    /// Saves the document, and returns the actions that follow from that.
+    fn save(&mut self) -> Vec<Action> {
+        self.timer = None;
+        let Some(page) = &self.page else {
+            return Vec::new();
+        };
+        let (mut document, editor, mut actions) = (page.document(), &page.editor, Vec::new());
+        if let Some((id, title)) = self.new_id.clone().filter(|it| it.0 != document.id) {
+            (document.id, document.title, document.kind) = (id, title, Kind::Own);
+        }
+        if document.kind == Kind::Shared && !editor.is_written {
+            remember(&document);
+            return actions;
+        }
+        let source = |json: Option<&String>| Some(Document::parse("", json?)?.source);
+        let stored =
+            source(storage::read(&document.id).as_ref()).filter(|_| document.kind != Kind::Shared);
+        let is_contested = stored
+            .is_some_and(|it| it != document.source && Some(it) != source(self.known.as_ref()));
+        if is_contested && !editor.is_written {
+            return actions;
+        }
+        if document.kind == Kind::Shared || is_contested {
+            let is_example =
+                document.kind == Kind::Shared && editor.catalog.get(&document.id).is_some();
+            let (id, title) = storage::new_name(
+                &(document.title.clone() + if is_example { ", edited" } else { "" }),
+            );
+            if is_contested {
+                let why = format!(
+                    "Another tab has changed this program, so your version is saved as “{title}”."
+                );
+                actions.push(Action::Notice(NoticeAction::Warn(why)));
+            }
+            set_url(&id, false);
+            self.new_id = Some((id.clone(), title.clone()));
+            actions.push(Action::Code(CodeAction::Name(id.clone(), title.clone())));
+            (document.id, document.title, document.kind) = (id, title, Kind::Own);
+        }
+        let json = self.known.insert(document.to_json());
+        storage::save(&document.id, json.clone());
+        actions
+    }
+
+    /// Saves changed runs, unless the program has been deleted meanwhile.
+    fn save_runs(&mut self) -> Vec<Action> {
+        let document = self.page.as_ref().map(|it| &it.editor.document);
+        let is_deleted =
+            document.is_some_and(|it| it.kind == Kind::Own && storage::read(&it.id).is_none());
+        match self.timer.take() {
+            Some(_) if !is_deleted => self.save(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Takes over what another tab has saved.
+    fn refresh(&mut self) -> Vec<Action> {
+        let is_hidden = web_sys::window()
+            .and_then(|it| it.document())
+            .is_some_and(|it| it.hidden());
+        if is_hidden {
+            return self.save_runs();
+        }
+        let document = self
+            .page
+            .as_ref()
+            .map(|it| &it.editor.document)
+            .filter(|it| it.kind != Kind::Shared);
+        let stored = document
+            .filter(|it| storage::read(&it.id) != self.known)
+            .and_then(|it| storage::saved(&it.id));
+        if stored.is_some() {
+            self.timer = None;
+        }
+        Vec::from_iter(stored.map(|it| Action::Code(CodeAction::Open(it.into(), false))))
+    }
+}
+
+/// Saves the document from now on. Returns the alert about documents that the browser has refused.
+#[hook]
+pub fn use_saving(page: &Page, dispatch: &Dispatch) -> Html {
+    let (saver, unsaved) = (use_mut_ref(Saver::default), use_state_eq(storage::unsaved));
+    let run = {
+        let (saver, dispatch, unsaved) = (saver.clone(), dispatch.clone(), unsaved.setter());
+        Callback::from(move |work: fn(&mut Saver) -> Vec<Action>| {
+            let actions = work(&mut saver.borrow_mut());
+            actions.into_iter().for_each(|it| dispatch.dispatch(it));
+            unsaved.set(storage::unsaved());
+        })
+    };
+    let (listener, latest) = (run.clone(), page.clone());
+    use_effect_with((), move |()| listen(&listener));
+    use_effect(move || follow(&saver, latest, &run));
+
+    let titles = Vec::from_iter(unsaved.iter().map(|it| format!("“{}”", it.title))).join(", ");
+    html! {
+        if !unsaved.is_empty() && page.embed.is_none() {
+            <p>{ format!("Not saved: {titles}. This browser’s storage is full or blocked, so download your code before you close this tab.") }</p>
+            <button type="button" onclick={|_| storage::unsaved().iter().for_each(download)}>{ "Download" }</button>
+        }
+    }
+}
+
+type Run = Callback<fn(&mut Saver) -> Vec<Action>>;
+
+/// Takes the latest page, and saves what has changed.
+fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
+    let before = saver.borrow().page.clone();
+    let Some(before) = before.filter(|it| it.editor.opened == page.editor.opened) else {
+        // The previous document may have unsaved runs. Its URL is gone, and so is its place on the page.
+        if saver
+            .borrow()
+            .page
+            .as_ref()
+            .is_some_and(|it| it.editor.document.kind != Kind::Shared)
+        {
+            saver.borrow_mut().save_runs();
+        }
+        let (known, earlier_actions) = (storage::read(&page.editor.document.id), page.user_actions);
+        saver.replace(Saver {
+            page: Some(page),
+            known,
+            earlier_actions,
+            ..Saver::default()
+        });
+        return;
+    };
+    let [old, new] = [&before, &page].map(|it| &it.editor.document);
+    let is_urgent =
+        (&old.source, &old.title, old.has_crash) != (&new.source, &new.title, new.has_crash);
+    let is_first_note = page.editor.is_written && !before.editor.is_written;
+    let is_touched = page.editor.is_written || page.user_actions != saver.borrow().earlier_actions;
+    let is_due = is_touched && (page.edits != before.edits || old.passed != new.passed);
+    saver.borrow_mut().page = Some(page);
+    if is_urgent || is_first_note {
+        run.emit(Saver::save);
+    } else if is_due && saver.borrow().timer.is_none() {
+        let run = run.clone();
+        saver.borrow_mut().timer = Some(Timeout::new(DELAY, move || run.emit(Saver::save_runs)));
+    }
+}
+
+fn listen(run: &Run) {
+    // A page in the back/forward cache gets no storage events, and a phone may end a hidden page without a warning.
+    for name in ["storage", "pageshow", "visibilitychange"] {
+        let run = run.clone();
+        on_window(name, move |_| run.emit(Saver::refresh));
+    }
+    // At `pagehide`, it is too late to change the history entry that a reload will use.
+    for name in ["beforeunload", "pagehide"] {
+        let run = run.clone();
+        on_window(name, move |_| run.emit(Saver::save_runs));
+    }
+    if let Some(window) = web_sys::window().filter(|_| !crate::app::browser::dom::is_framed()) {
+        let options = gloo_events::EventListenerOptions::enable_prevent_default();
+        let warn = |event: &Event| {
+            if !storage::unsaved().is_empty() {
+                event.prevent_default();
+                // Older versions of Chrome ask only if this is set.
+                let _ = js_sys::Reflect::set(event, &"returnValue".into(), &"unsaved".into());
+            }
+        };
+        gloo_events::EventListener::new_with_options(&window, "beforeunload", options, warn)
+            .forget();
+    }
+}

@@ -1,0 +1,136 @@
+//! Links and files of a program with its run.
+
+use std::cell::RefCell;
+
+use js_sys::Reflect;
+use wasm_bindgen::prelude::*;
+use web_sys::CustomEvent;
+
+use crate::app::browser::dom::object;
+use crate::app::state::Page;
+use crate::history::{LINK_LIMIT, Run};
+
+/// What follows the page's URL in a link to a run. Without one, the error has the reason, and a file's name and text.
+pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, String)> {
+    let document = page.document_with(&run);
+    document
+        .to_link()
+        .map(|link| format!("?code=link#{link}"))
+        .ok_or_else(|| {
+            let why = format!("with its code, it needs more than {LINK_LIMIT} characters");
+            match page.export("scenario", None) {
+                Ok(file) => (why, file.name, file.text),
+                Err(_) => (
+                    why,
+                    document.file_stem() + ".js",
+                    document.source.to_string(),
+                ),
+            }
+        })
+}
+
+/// The URL at which the playground shows what an embed shows.
+pub fn own_page(page: &Page) -> String {
+    thread_local! {
+        /// Compressing the code takes too long for every step of a playing run.
+        static LATEST: RefCell<((u32, u32), String)> = RefCell::default();
+    }
+    let version = (
+        page.editor.opened,
+        if page.time.mode.is_playing() {
+            page.user_actions
+        } else {
+            page.revision
+        },
+    );
+    LATEST.with_borrow_mut(|(known, url)| {
+        if std::mem::replace(known, version) != version {
+            let link = page.document_with(page.session.borrow().run()).to_link();
+            *url = link.map_or("./?code=".into(), |link| format!("./?code=link#{link}"));
+        }
+        url.clone()
+    })
+}
+
+/// The same interface as the core module's `Film`, for `www/run-files.js`.
+#[wasm_bindgen(getter_with_clone)]
+pub struct Film {
+    film: paxos_view::export::Film,
+    pub stem: String,
+    pub duration: u32,
+    pub description: String,
+}
+
+#[wasm_bindgen]
+impl Film {
+    /// The drawing at this time, in milliseconds.
+    pub fn still(&self, at: u32) -> String {
+        self.film.still(at)
+    }
+}
+
+/// Exports a page's run in place of the core module, which has no programs.
+#[wasm_bindgen]
+pub struct Exporter(Page);
+
+#[wasm_bindgen]
+impl Exporter {
+    /// The files of a format.
+    pub fn files(&self, format: &str, playground: Option<String>) -> Result<Vec<JsValue>, JsError> {
+        let file = self
+            .0
+            .export(format, playground.as_deref())
+            .map_err(|why| JsError::new(&why))?;
+        let (name, media_type, text, note) = (
+            file.name.into(),
+            file.media_type.into(),
+            file.text.into(),
+            file.note.into(),
+        );
+        Ok(vec![object([
+            ("name", name),
+            ("mediaType", media_type),
+            ("text", text),
+            ("note", note),
+        ])])
+    }
+
+    /// The animation.
+    pub fn film(&self, is_whole: bool) -> Result<Film, JsError> {
+        let film = self.0.film(is_whole).map_err(|why| JsError::new(&why))?;
+        let (duration, description) = (film.duration(), film.description().into());
+        Ok(Film {
+            film,
+            stem: self.0.editor.document.file_stem(),
+            duration,
+            description,
+        })
+    }
+}
+
+/// Tells the dialogs for authors what is shown.
+pub fn answer_author(page: &Page, event: &CustomEvent) {
+    let put =
+        |name: &str, value: JsValue| drop(Reflect::set(&event.detail(), &name.into(), &value));
+    put("title", (&page.editor.document.title).into());
+    put("protocol", "program".into());
+    if Reflect::has(&event.detail(), &"session".into()).unwrap_or_default() {
+        put(
+            "narrated",
+            if page.is_narrated() { "yes" } else { "" }.into(),
+        );
+        return put("exporter", Exporter(page.clone()).into());
+    }
+    let mut run = page.session.borrow().run().clone();
+    run.seek_to(Default::default());
+    match share_link(page, run) {
+        Ok(link) => put("link", link.trim_start_matches("?code=link#").into()),
+        Err((.., text)) if crate::scenario::sniff::is_json(&text) => put("json", text.into()),
+        Err(_) => put(
+            "json",
+            serde_json::json!({"version": 1, "program": &*page.editor.document.source})
+                .to_string()
+                .into(),
+        ),
+    }
+}

@@ -1,0 +1,98 @@
+//! How a program's run stands: the status line, and the variables of a process.
+
+use paxos_program::playground::{outcome, used_variables};
+use yew::prelude::*;
+
+use super::markup::on_code;
+use crate::app::sandbox::suggestions::suggestions;
+use crate::app::state::program::{CodeAction, Request, sentence};
+use crate::app::state::{Dispatch, Page};
+use crate::base::{ProcessId, shorten};
+use crate::simulation::{Cluster, Process, Setup};
+use crate::view::acts::just_done;
+use crate::view::table::Tone;
+
+/// A longer value opens on request.
+const SHORT: usize = 32;
+
+/// Says that the run is not one of the code in the editor.
+pub fn banner(page: &Page) -> Html {
+    let text = match (&page.editor.problem, page.editor.has_run) {
+        (None, true) => return Html::default(),
+        (None, false) => return html! { <p class="rules-off">{ "Running the code…" }</p> },
+        (Some(_), true) => "The code has an error. This is the last run that worked.",
+        (Some(_), false) => "The code has an error, so there is no run yet.",
+    };
+    html! { <p class="rules-off stale"><span class="wrong">{ text }</span></p> }
+}
+
+/// What is learned or violated, and what the last step has done.
+pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
+    if !page.editor.has_run {
+        return Html::default();
+    }
+    let (session, advice) = (page.session.borrow(), page.advice());
+    let run = session.run();
+    let stopped = page.stopped().map(|it| {
+        (
+            format!("The run stops here. {}", sentence(&it.message)),
+            Tone::Violation,
+        )
+    });
+    let (text, class) = match stopped.or_else(|| outcome(run.cluster().observer())) {
+        Some((text, Tone::Violation)) => (text, "obstacle"),
+        Some((text, _)) => (text, "chosen"),
+        None if page.program().takes_requests() => (
+            format!("No command is answered yet. {}", advice.why),
+            "open",
+        ),
+        None => (format!("Nothing is learned yet. {}", advice.why), "open"),
+    };
+    let marks = page.marks();
+    let line = marks.failure.or(marks.handler).map(|line| {
+        let onclick = on_code(dispatch, CodeAction::Request(Request::Reveal(line)));
+        html! { <button type="button" class="where runs" {onclick}>{ format!("Line {line}") }</button> }
+    });
+    // The list of next actions and the notes have captions of their own.
+    let has_caption = page.is_sandbox() && page.lists_next_actions() || page.has_story();
+    html! {
+        <>
+            <div class="status" role="status"><p {class}>{ text }</p>{ suggestions(page, dispatch, advice.moves) }</div>
+            if !has_caption {
+                <p class="last-step" tabindex="0" role="note" aria-label="Last step">{ line }{ just_done(run) }</p>
+            }
+        </>
+    }
+}
+
+/// The variables of a process: those that it uses, and on request the others.
+pub fn condition(_: &Setup, cluster: &Cluster, id: ProcessId, process: &Process) -> Html {
+    let item = |name: &str, text: &str| match text.chars().count() > SHORT {
+        true => html! {
+            <li><details>
+                <summary><code>{ format!("{name} = {}", shorten(text, SHORT / 2)) }</code></summary>
+                <code>{ text.to_owned() }</code>
+            </details></li>
+        },
+        false => html! { <li><code>{ format!("{name} = {text}") }</code></li> },
+    };
+    let used = used_variables(cluster, id);
+    let unused = process
+        .node
+        .variables
+        .iter()
+        .filter(|it| process.up && !used.contains(it));
+    let unused = Vec::from_iter(unused.map(|it| item(&it.name, &it.text)));
+    html! {
+        <>
+            if !process.up { <p class="nothing">{ "It is down, and keeps only what is on " }<code>{ "disk" }</code>{ "." }</p> }
+            <ul class="variables">
+                { for process.node.learned.iter().map(|it| item("learned", it)) }
+                { for used.iter().map(|it| item(&it.name, &it.text)) }
+            </ul>
+            if !unused.is_empty() {
+                <details><summary>{ "Other variables" }</summary><ul class="variables">{ unused }</ul></details>
+            }
+        </>
+    }
+}

@@ -1,0 +1,146 @@
+//! The programs that the browser has saved. An embed saves them only for its tab.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+use web_sys::Storage;
+
+use crate::app::browser::storage::{keys, storage as local_storage};
+use crate::app::state::program::{Catalog, Document};
+use crate::base::shorten;
+
+const PREFIX: &str = "paxos-code:";
+const UNSAVED: &str = "paxos-code-unsaved";
+const PASSED: &str = "paxos-code-passed";
+
+thread_local! {
+    /// The documents that the browser has refused to save, by id. They last as long as the tab, and every save tries
+    /// them again.
+    static PENDING: RefCell<BTreeMap<String, String>> = {
+        let json = tab_storage().and_then(|it| it.get_item(UNSAVED).ok()?).unwrap_or_default();
+        RefCell::new(serde_json::from_str::<Vec<_>>(&json).into_iter().flatten().collect())
+    };
+}
+
+/// The storage that lasts as long as the tab.
+pub fn tab_storage() -> Option<Storage> {
+    web_sys::window()?.session_storage().ok()?
+}
+
+fn storage() -> Option<Storage> {
+    match crate::app::browser::dom::is_framed() {
+        true => tab_storage(),
+        false => local_storage(),
+    }
+}
+
+/// The JSON of a saved document.
+pub fn read(id: &str) -> Option<String> {
+    let pending = PENDING.with_borrow(|it| it.get(id).cloned());
+    pending.or_else(|| storage()?.get_item(&format!("{PREFIX}{id}")).ok()?)
+}
+
+/// A saved document.
+pub fn saved(id: &str) -> Option<Document> {
+    Document::parse(id, &read(id)?)
+}
+
+/// The document with this id. An example is always the original.
+pub fn find(catalog: &Catalog, id: &str, is_embedded: bool) -> Option<Document> {
+    let entry = catalog.get(id);
+    let saved = entry
+        .is_none_or(|it| it.is_exercise())
+        .then(|| saved(id))
+        .flatten();
+    saved.or_else(|| Some(entry?.document(is_embedded)))
+}
+
+/// The user's own programs, oldest first.
+pub fn own() -> Vec<Document> {
+    let keys = storage().map_or_else(Vec::new, |it| keys(&it));
+    let mut ids = Vec::from_iter(
+        keys.iter()
+            .filter_map(|it| Some(it.strip_prefix(PREFIX)?.to_owned())),
+    );
+    PENDING.with_borrow(|it| ids.extend(it.keys().cloned()));
+    ids.sort_unstable();
+    ids.dedup();
+    ids.iter()
+        .filter(|it| it.starts_with("my-"))
+        .filter_map(|id| saved(id))
+        .collect()
+}
+
+/// The documents whose latest changes will be lost with the tab.
+pub fn unsaved() -> Vec<Document> {
+    PENDING.with_borrow(|all| {
+        all.iter()
+            .filter_map(|(id, json)| Document::parse(id, json))
+            .collect()
+    })
+}
+
+/// A new id, and a title like this one that no other program has.
+pub fn new_name(title: &str) -> (String, String) {
+    let (own, title) = (own(), shorten(title, 110));
+    let mut titles = [title.clone()]
+        .into_iter()
+        .chain((2..).map(|it| format!("{title} {it}")));
+    let id = |time: u64| {
+        js_sys::Number::from(time as f64)
+            .to_string_with_radix(36)
+            .map(|it| format!("my-{it}"))
+    };
+    let mut ids = (js_sys::Date::now() as u64..).flat_map(id);
+    let title = titles.find(|title| own.iter().all(|it| it.title != *title));
+    (
+        ids.find(|id| read(id).is_none()).unwrap_or_default(),
+        title.unwrap_or_default(),
+    )
+}
+
+/// Saves a document's JSON. If the browser refuses, [`unsaved`] lists it.
+pub fn save(id: &str, json: String) {
+    PENDING.with_borrow_mut(|it| it.insert(id.into(), json));
+    save_pending();
+}
+
+/// Deletes a document.
+pub fn remove(id: &str) {
+    PENDING.with_borrow_mut(|it| it.remove(id));
+    storage().map(|it| it.remove_item(&format!("{PREFIX}{id}")));
+    save_pending();
+}
+
+fn save_pending() {
+    let (storage, tab) = (storage(), tab_storage());
+    PENDING.with_borrow_mut(|all| {
+        all.retain(|id, json| {
+            storage
+                .as_ref()
+                .is_none_or(|it| it.set_item(&format!("{PREFIX}{id}"), json).is_err())
+        });
+        // An older copy must not return after a reload.
+        tab.as_ref().map(|it| it.remove_item(UNSAVED));
+        let json = serde_json::json!(Vec::from_iter(all.iter())).to_string();
+        tab.filter(|_| !all.is_empty())
+            .map(|it| it.set_item(UNSAVED, &json));
+    });
+}
+
+fn passed() -> String {
+    storage()
+        .and_then(|it| it.get_item(PASSED).ok()?)
+        .unwrap_or_default()
+}
+
+/// Whether the user has passed an exercise.
+pub fn has_passed(id: &str) -> bool {
+    passed().split(' ').any(|it| it == id)
+}
+
+/// Records that they have.
+pub fn mark_passed(id: &str) {
+    let storage = storage().filter(|_| !has_passed(id));
+    storage.map(|it| it.set_item(PASSED, format!("{} {id}", passed()).trim_start()));
+}

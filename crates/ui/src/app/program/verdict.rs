@@ -1,0 +1,109 @@
+//! The result of the checks, below the code.
+
+use yew::prelude::*;
+
+use super::markup::{on_code, prose};
+use super::navigation::visit;
+use super::storage;
+use crate::app::browser::focus::focus_soon;
+use crate::app::browser::identity::ByAddress;
+use crate::app::state::program::{Catalog, CodeAction, Request, Verdict};
+use crate::app::state::{Action, CompareAction, Dispatch, Page};
+use crate::app::widgets::buttons::press;
+
+/// The panel.
+pub fn verdict(page: &Page, dispatch: &Dispatch) -> Html {
+    let editor = &page.editor;
+    let (exercise, catalog) = (
+        editor.exercise().map(|it| it.id.clone()),
+        ByAddress(editor.catalog.clone()),
+    );
+    let is_violated = page.is_current() && page.outlook().violation.is_some();
+    let compares = is_violated
+        && page.embed.is_none()
+        && editor
+            .document
+            .passed
+            .as_ref()
+            .is_some_and(|it| *it != editor.settled);
+    html! {
+        <Panel verdict={page.verdict()} {exercise} {catalog} {compares} has_crash={editor.document.has_crash}
+            is_embedded={page.embed.is_some()} dispatch={dispatch.clone()} />
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct PanelProps {
+    verdict: Verdict,
+    exercise: Option<String>,
+    catalog: ByAddress<Catalog>,
+    /// Whether the stage has a violation to compare with the code that passed.
+    compares: bool,
+    has_crash: bool,
+    is_embedded: bool,
+    dispatch: Dispatch,
+}
+
+#[component]
+fn Panel(props: &PanelProps) -> Html {
+    let PanelProps {
+        verdict, dispatch, ..
+    } = props;
+    use_effect_with(
+        props.exercise.clone().filter(|_| verdict.kind == "passed"),
+        |id| {
+            id.as_deref().map(storage::mark_passed);
+        },
+    );
+    let line = verdict.line.map(|line| {
+        let onclick = on_code(dispatch, CodeAction::Request(Request::Reveal(line)));
+        html! { <button type="button" class="where fails" {onclick}>{ format!("Line {line}") }</button> }
+    });
+    let play = verdict.counterexample.map(|stage| {
+        let onclick = on_code(dispatch, CodeAction::Play(stage)).reform(|event| {
+            focus_soon(".controls .primary, .bar .primary");
+            event
+        });
+        html! { <button type="button" class="primary" {onclick}>{ "Play it" }</button> }
+    });
+    let next = verdict.next.clone().map(|(id, label)| {
+        let (catalog, is_embedded, dispatch) = (props.catalog.0.clone(), props.is_embedded, dispatch.clone());
+        let onclick = move |_| visit(&catalog, &id, is_embedded, &dispatch);
+        html! { <button type="button" class={play.is_none().then_some("primary")} {onclick}>{ label }</button> }
+    });
+    let stage = |(class, label, coverage): &(&'static str, String, String)| {
+        html! { <li class={*class} title={coverage.clone()}>{ label }</li> }
+    };
+    let (crash, set_crash) = (CodeAction::SetCrash(!props.has_crash), dispatch.clone());
+    html! {
+        <section class="result" aria-label="Model checker" data-verdict={verdict.kind}>
+            <div class="message">
+                <p role="status">
+                    { line }
+                    if !verdict.headline.is_empty() { <b>{ &verdict.headline }</b>{ " " } }
+                    <span>{ prose(&verdict.text) }</span>
+                    if !verdict.remark.is_empty() { { " " }<small>{ prose(&verdict.remark) }</small> }
+                    if let Some((question, answer)) = &verdict.outlook {
+                        <span class="outlook"><b>{ question }</b>{ " " }{ answer }</span>
+                    }
+                </p>
+                if props.compares {
+                    <button type="button" title="Show this run beside the same one with the code that passed"
+                        onclick={press(dispatch, Action::Compare(CompareAction::AnyRule), None)}>{ "Compare" }</button>
+                }
+                { play }{ next }
+            </div>
+            <footer>
+                <ul class="stages" aria-label="Checks">{ for verdict.stages.iter().map(stage) }</ul>
+                if props.exercise.is_none() {
+                    <label class="check" title="Also crash and restart any one process, at any moment">
+                        <input type="checkbox" checked={props.has_crash} onchange={move |_| set_crash.dispatch(Action::Code(crash.clone()))} />
+                        <span>{ "Add a crash" }</span>
+                    </label>
+                }
+                <button type="button" onclick={on_code(dispatch, CodeAction::Settle)}>{ "Check" }</button>
+                <button type="button" title="Play the run from its start (Ctrl+Enter)" onclick={on_code(dispatch, CodeAction::Run)}>{ "Run" }</button>
+            </footer>
+        </section>
+    }
+}

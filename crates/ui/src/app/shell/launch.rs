@@ -1,0 +1,140 @@
+//! What every root component needs: its start, its clock and its listeners.
+
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use web_sys::{CustomEvent, CustomEventInit};
+use yew::prelude::*;
+
+use super::keys::use_keys;
+use super::theme;
+use crate::app::browser::dom::{fragment, is_framed, on_window, parameters, root};
+use crate::app::browser::identity::ByAddress;
+use crate::app::browser::kept_focus::use_kept_focus;
+use crate::app::import::files::use_dropping;
+use crate::app::lessons::asking::use_teaching_attributes;
+use crate::app::playback::clock::use_clock;
+use crate::app::playback::painter::Painter;
+use crate::app::state::{Mode, Page};
+use crate::view::address::{self, Wanted};
+
+/// Renders a root component.
+pub fn start<Root: BaseComponent<Properties = AppProps>>() {
+    let document = web_sys::window().and_then(|window| window.document());
+    let place = document.and_then(|document| document.get_element_by_id("playground"));
+    let Some(place) = place else { return };
+    report_panics();
+    let wanted = wanted();
+    if wanted.embed.is_some() {
+        place.set_class_name("embedded");
+    } else {
+        // Comparisons and presentations have no theme button.
+        theme::show(theme::initial(wanted.theme));
+    }
+    let props = AppProps {
+        wanted: Rc::new(wanted),
+    };
+    // A task of its own: starting the wasm was one already.
+    let draw = || drop(yew::Renderer::<Root>::with_root_and_props(place, props).render());
+    Timeout::new(0, draw).forget();
+}
+
+/// What the address asks for.
+fn wanted() -> Wanted {
+    let wanted = address::read(parameters());
+    Wanted {
+        link: fragment(),
+        ..match is_framed() {
+            true => wanted.in_frame(),
+            false => wanted,
+        }
+    }
+}
+
+/// A fault in the core is told to `rescue.js`, which can still act. To see it do so, an address
+/// with `?crash-test` makes the core fail when the window gets the event `paxos:crash-test`.
+fn report_panics() {
+    yew::set_custom_panic_hook(Box::new(|info| {
+        let init = CustomEventInit::new();
+        init.set_detail(&info.to_string().into());
+        let event = CustomEvent::new_with_event_init_dict("paxos:panic", &init);
+        if let (Some(window), Ok(event)) = (web_sys::window(), event) {
+            let _ = window.dispatch_event(&event);
+        }
+    }));
+    let search = web_sys::window().and_then(|window| window.location().search().ok());
+    if search.as_deref() == Some("?crash-test") {
+        on_window("paxos:crash-test", |_| panic!("test crash"));
+    }
+}
+
+/// What a root component gets.
+#[derive(Properties, PartialEq)]
+pub struct AppProps {
+    /// What the URL asks for.
+    pub wanted: Rc<Wanted>,
+}
+
+/// What only one build shows.
+#[derive(Default)]
+pub struct Extras {
+    /// It precedes the stage, except in a presentation.
+    pub before: Html,
+    /// It follows the stage, except in an embed.
+    pub after: Html,
+}
+
+/// Runs the clock and listens to the user, in the playground and in an embed alike.
+#[hook]
+pub fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
+    let painter = use_memo((), |()| Painter::default());
+    let dispatch = page.dispatcher();
+    // A comparison runs the clock for its own two stages.
+    use_clock(
+        page.beside().is_none().then_some(&**page),
+        &dispatch,
+        Some(painter.clone()),
+        {
+            let painter = painter.clone();
+            Rc::new(move |instant| painter.animate(instant))
+        },
+    );
+    use_root_attributes(page);
+    use_teaching_attributes(page);
+    use_dropping(&dispatch);
+    use_keys(page);
+    use_kept_focus();
+    ByAddress(painter)
+}
+
+/// The root of the document says how things stand, for tests and hosts, and that the page is ready.
+#[hook]
+fn use_root_attributes(page: &Page) {
+    let [chosen, learned] = page.decided();
+    let violation = Page::violation(page.session.borrow().run()).map(|it| it.0);
+    let playing = page.time.mode != Mode::Paused;
+    let beat = page.shown_note(page.session.borrow().run());
+    let all = (chosen, learned, violation, playing, beat, page.is_loaded());
+    use_effect_with(
+        all,
+        |(chosen, learned, violation, playing, beat, is_loaded)| {
+            let Some(root) = root() else { return };
+            let set = |name: &str, value: Option<&str>| {
+                let _ = match value {
+                    Some(value) => root.set_attribute(name, value),
+                    None => root.remove_attribute(name),
+                };
+            };
+            set("data-chosen", chosen.as_deref());
+            set("data-learned", learned.as_deref());
+            set("data-violation", *violation);
+            set("data-beat", beat.map(|beat| beat.to_string()).as_deref());
+            set(
+                "data-playing",
+                Some(if *playing { "true" } else { "false" }),
+            );
+            // Last of all, since tests wait for this and then read the others.
+            set("data-ready", is_loaded.then_some("true"));
+        },
+    );
+}

@@ -1,0 +1,66 @@
+//! The header during a lesson.
+
+use yew::prelude::*;
+
+use super::help::help;
+use super::theme::Theme;
+use crate::app::browser::focus::focus_stage;
+use crate::app::built_in::brand;
+use crate::app::embed::author;
+use crate::app::lessons::asking::ask_first;
+use crate::app::lessons::goals::goals;
+use crate::app::lessons::library::{lessons_button, shown_title};
+use crate::app::playback::controls::speed;
+use crate::app::present::presents;
+use crate::app::session::share::share;
+use crate::app::state::{Action, Dispatch, Page, Screen, ScreenAction};
+use crate::app::timeline::any_rule;
+use crate::app::widgets::buttons::press;
+use crate::app::widgets::menu::Menu;
+use crate::scenario::{COURSE, Scenario};
+
+/// The header. `views` are the buttons that open panels.
+pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'static str>) -> Html {
+    let session = page.session.borrow();
+    let scenario = session.run().scenario();
+    let leave = press(
+        dispatch,
+        Action::Screen(ScreenAction::Enter(Screen::Build)),
+        None,
+    )
+    .reform(|event| {
+        // The button goes with the lesson.
+        focus_stage();
+        event
+    });
+    let leave = html! { <button type="button" class="leave" onclick={leave}>{ "Open in sandbox" }</button> };
+    html! {
+        <header class="top lesson">
+            { brand(dispatch) }
+            <p class="crumb">{ for place(scenario) }<span>{ shown_title(page, session.run()) }</span></p>
+            { lessons_button(page, dispatch) }
+            { leave.clone() }
+            <Menu label="More" sign="⋯" class="popup">
+                // A phone has no room for it in the header.
+                { leave }
+                { views }
+                { any_rule(dispatch) }
+                { ask_first(page, dispatch) }
+                { speed(page, dispatch) }
+                { share(page, dispatch) }
+                { author(page, dispatch, false) }
+                { presents(dispatch) }
+                { goals(page, dispatch) }
+                <Theme wanted={theme} />
+                { help(page, dispatch) }
+            </Menu>
+        </header>
+    }
+}
+
+/// Which lesson it is, if it is one.
+fn place(scenario: &Scenario) -> Option<Html> {
+    let index = COURSE.iter().position(|lesson| lesson.id == scenario.id)?;
+    let (place, count) = (index + 1, COURSE.len());
+    Some(html! { <b>{ format!("Lesson {place} of {count}") }</b> })
+}

@@ -1,0 +1,169 @@
+//! What the page does differently for the built-in protocols than for programs.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use crate::compare::{Side, Standing, differing};
+use crate::history::Run;
+use crate::protocol::ProtocolName;
+use crate::scenario::{About, Scenario};
+use crate::simulation::Millis;
+use crate::view::address::{Controls, Wanted};
+use crate::view::profile::Profile;
+use crate::view::registry::profile;
+
+use super::history::OPEN;
+use super::{Action, OpenAction, Page};
+
+impl Page {
+    /// What an action makes of the page.
+    pub fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+        self.reduce_now(action)
+    }
+
+    /// Whether an action waits for another thread. Built-in protocols never do.
+    pub fn is_stalled(&self) -> bool {
+        false
+    }
+
+    /// Whether there is something to show. Built-in protocols need no loading.
+    pub fn is_loaded(&self) -> bool {
+        true
+    }
+
+    /// Looks ahead without waiting for another thread. Returns the result, and whether it is complete.
+    pub fn without_waiting<T>(&self, look: impl FnOnce() -> T) -> (T, bool) {
+        (look(), true)
+    }
+
+    /// The title of the document.
+    pub fn title(&self) -> String {
+        crate::view::title::title(&self.session.borrow())
+    }
+
+    /// What the protocol of the shown run offers.
+    pub fn profile(&self) -> &'static Profile {
+        profile(self.scenario().setup.protocol)
+    }
+
+    /// The name of the first property that the shown run has violated, and when that was.
+    pub fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)> {
+        let mut invariants = run.cluster().invariants();
+        invariants.find_map(|(invariant, failure)| Some((invariant.name(), Some(failure?.at))))
+    }
+
+    /// The value that is chosen, and the first one that a learner knows.
+    pub fn decided(&self) -> [Option<String>; 2] {
+        let session = self.session.borrow();
+        let cluster = session.run().cluster();
+        let learned = cluster.processes().find_map(|(_, it)| it.node.learned()?);
+        [cluster.chosen(), learned].map(|vote| Some(cluster.text(vote?.value).to_string()))
+    }
+
+    pub(super) fn is_decided(run: &Run) -> bool {
+        run.cluster().chosen().is_some()
+    }
+
+    pub(super) fn first_run(wanted: &Wanted) -> Run {
+        Run::new(Arc::new(wanted.scenario.clone())).expect("a scenario is checked when it is read")
+    }
+
+    pub(super) fn start_run(&self, scenario: Arc<Scenario>) -> Result<Run, String> {
+        Run::new(scenario).map_err(|error| error.to_string())
+    }
+
+    pub(super) fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
+        differing(runs)
+    }
+
+    /// How the shown run stands, as one side of a comparison.
+    pub(super) fn standing_as(&self, side: &Side) -> Standing {
+        side.standing(self.session.borrow().run().events().len())
+    }
+
+    /// What is shown as a scenario, which plays all that was done again, and goes on from there as
+    /// long as it would have.
+    pub fn as_scenario(&self) -> Scenario {
+        let session = self.session.borrow();
+        let run = session.run();
+        let played = run.played().ok();
+        let played = played.filter(|_| run.is_touched());
+        let own = || Scenario::clone(run.scenario());
+        let mut shown = played.map_or_else(own, |played| Scenario {
+            until: run.scenario().until.max(run.end().time),
+            // What comes out is the reader's doing now.
+            expect: Default::default(),
+            ..played.scenario().clone()
+        });
+        shown.settle_unscripted(&|_| false);
+        shown
+    }
+
+    /// Prepares the run that an embed has just opened.
+    pub(super) fn narrate_embed(&mut self) {
+        let scenario = self.scenario();
+        let is_live = scenario.setup.workload.is_some() && scenario.commands().next().is_none();
+        self.authored = None;
+        if self.embed.is_none() || !self.is_narrated() {
+            if self.embed == Some(Controls::Minimal) && !is_live {
+                self.narrate_itself();
+            }
+            let session = self.session.borrow();
+            let is_kept = self.embed.is_some_and(|it| it != Controls::Full);
+            self.authored =
+                (is_kept && session.run().is_touched()).then(|| session.run().clone().into());
+            return;
+        }
+        // The author's commands become part of the scenario, so that Replay repeats them.
+        let mut scenario = self.as_scenario();
+        if let Some(end) = self.session.borrow().run().stops().end {
+            scenario.until = end.time;
+        }
+        if let Ok(mut run) = Run::new(Arc::new(scenario)) {
+            run.set_narration(self.narration());
+            *self.session.borrow_mut().run_mut() = run;
+        }
+        self.go_to_start();
+    }
+
+    /// Switches to a protocol: to the run that the user left there, or else to its starting cluster.
+    pub(super) fn switch_protocol(&mut self, protocol: ProtocolName) {
+        let profile = profile(protocol);
+        if self.returns_to_sandbox(profile.sandbox) {
+            return;
+        }
+        let (old, is_edited) = (
+            self.session.borrow().number(),
+            self.is_own() && !self.history.undo_stack.is_empty(),
+        );
+        match profile.starter {
+            Some(id) => self.reduce_open(OpenAction::BuiltIn(id)),
+            None => self.open_sandbox(false),
+        }
+        if is_edited && self.embed.is_none() {
+            self.notify(
+                format!("Each protocol has its own cluster. Run {old} is saved."),
+                false,
+            );
+        }
+    }
+
+    /// Shows the run that the user left by switching protocols, and returns whether there is one.
+    fn returns_to_sandbox(&mut self, wanted: &str) -> bool {
+        let shown = (self.session.borrow().run().id(), self.profile().sandbox);
+        let left = std::mem::replace(
+            &mut self.sandbox.left_by_switch,
+            Some(shown).filter(|it| it.1 != wanted),
+        );
+        let left = left.filter(|(_, sandbox)| *sandbox == wanted && shown.1 != wanted);
+        let returns =
+            left.is_some_and(|(run, _)| self.switch_run(OPEN, |session| session.show(run)));
+        if returns {
+            self.goal = None;
+            if self.scenario().setup.workload.is_some() {
+                self.perform();
+            }
+        }
+        returns
+    }
+}

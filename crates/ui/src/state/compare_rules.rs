@@ -1,0 +1,115 @@
+//! Compares a run with and without a rule, and the runs of two links.
+
+use crate::compare::Comparison;
+use crate::history::Run;
+use crate::protocol::AnyMutation;
+use crate::scenario::built_in;
+
+use super::{Page, line_of};
+
+impl Page {
+    /// Shows the run with and without the rule that changes it most. If none does, it shows a lesson where one does.
+    pub(super) fn compare_any_rule(&mut self) {
+        let telling = |run: &Run| Comparison::of_any_rule(run, Comparison::most_telling(run));
+        let own = telling(self.session.borrow().run());
+        match own {
+            Ok(same) if same.parting.is_none() => {
+                let example = built_in(self.profile().example)
+                    .and_then(|scenario| Run::new(scenario.into()).ok());
+                let Some(example) = example else { return };
+                if let Ok(comparison) = telling(&example) {
+                    let text = format!(
+                        "No broken rule changes your run, so this compares the lesson “{}”.",
+                        example.scenario().title
+                    );
+                    self.put_beside(comparison, None);
+                    self.notify(text, false);
+                }
+            }
+            Ok(comparison) => self.put_beside(comparison, None),
+            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
+        }
+    }
+
+    /// Returns the example's run while it is compared in place of the user's.
+    pub fn compared_example(&self) -> Option<&Run> {
+        let comparison = &self.beside()?.comparison;
+        let is_example = |run: &&Run| {
+            run.scenario().id == self.profile().example && run.scenario().setup.rules().is_empty()
+        };
+        let example = comparison
+            .sides
+            .iter()
+            .map(|side| &side.run)
+            .find(is_example);
+        example.filter(|_| {
+            comparison.any_rule.is_some() && self.scenario().id != self.profile().example
+        })
+    }
+
+    /// Shows the run as it goes with a rule beside how it goes without it.
+    pub(super) fn compare_rule(&mut self, rule: AnyMutation) {
+        let compared = Comparison::of_any_rule(
+            self.compared_example()
+                .unwrap_or(self.session.borrow().run()),
+            rule,
+        );
+        match compared {
+            Ok(comparison) => {
+                if self.embed.is_some() {
+                    self.take_in(&comparison);
+                }
+                self.put_beside(comparison, None);
+            }
+            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
+        }
+    }
+
+    /// An embedded page tells the one around it what happens in the run that its author gave: that has to
+    /// be there up to its end, as it is compared.
+    fn take_in(&mut self, comparison: &Comparison) {
+        let mut session = self.session.borrow_mut();
+        let own = session.run().id();
+        if let Some(side) = comparison.sides.iter().find(|side| side.run.id() == own) {
+            *session.run_mut() = side.run.clone();
+        }
+    }
+
+    /// Shows the runs of two links beside each other. `false` if one is wrong: that is said.
+    pub(super) fn compare_links(&mut self, one: &str, other: &str) -> bool {
+        let other = match Run::from_link(other) {
+            Ok(other) => other,
+            Err(error) => {
+                self.notify(format!("Cannot open this run: {error}."), true);
+                return false;
+            }
+        };
+        if !self.open_link(one) {
+            return false;
+        }
+        let lines = {
+            let mut session = self.session.borrow_mut();
+            let own = line_of(session.run());
+            // Two branches of one run are two links that differ in what is shown.
+            let is_branch = session.run().is_same_choice(&other);
+            let its = match is_branch {
+                true => (own.0, other.branch().id()),
+                false => line_of(&other),
+            };
+            if !is_branch {
+                session.add(other);
+                session.show(own.0);
+            }
+            [own, its]
+        };
+        self.compare_lines(lines);
+        true
+    }
+
+    /// What the page around an embedded one asked to be compared, in what it shows now.
+    pub(super) fn compare_as_asked(&mut self) {
+        if let Some(rule) = self.comparing.asked_rule {
+            self.compare_rule(rule);
+        }
+    }
+}

@@ -1,0 +1,194 @@
+//! The checks and tests of one version of the code. They run in a worker, one after another, until one does not pass.
+
+use std::rc::Rc;
+
+use paxos_program::ProgramError;
+use paxos_program::playground::cluster_file;
+use serde::Deserialize;
+use serde_json::{Map, Value, json};
+
+use crate::simulation::{ProcessSpec, Roles};
+
+/// The limit on a check's memory, in MiB.
+const MEMORY: u32 = 512;
+
+/// The steps of a stage's random runs, and of one whose bounds the last stage's runs mostly cover.
+const STEPS: u32 = 60_000;
+const FEW_STEPS: u32 = 12_000;
+
+/// An error in the code.
+#[derive(Clone, Debug, PartialEq)]
+#[allow(missing_docs)]
+pub struct Problem {
+    pub message: String,
+    pub line: Option<u32>,
+}
+
+impl From<ProgramError> for Problem {
+    fn from(error: ProgramError) -> Self {
+        Self {
+            message: error.cause,
+            line: error.line,
+        }
+    }
+}
+
+/// The options of `checkProgram`. With `test`, a stage has only random runs.
+#[derive(Clone, Debug, Default, Deserialize)]
+pub struct Bounds(Map<String, Value>);
+
+impl Bounds {
+    pub(super) fn of(options: Value) -> Self {
+        Self(options.as_object().cloned().unwrap_or_default())
+    }
+
+    pub fn count(&self, name: &str) -> u64 {
+        self.0.get(name).and_then(Value::as_u64).unwrap_or(0)
+    }
+
+    pub fn is_test(&self) -> bool {
+        self.0.contains_key("test")
+    }
+
+    pub fn is_for_progress(&self) -> bool {
+        self.0.contains_key("property")
+    }
+}
+
+/// One check or test.
+#[derive(Clone, Debug, Default)]
+pub struct Stage {
+    pub(super) bounds: Bounds,
+    /// What `checkProgram` or `testProgram` has reported; `www/program.d.ts` has the fields.
+    pub(super) report: Option<Rc<Value>>,
+    pub(super) progress: Value,
+    /// The name of a learner that was added to the cluster.
+    pub(super) added_learner: Option<String>,
+}
+
+impl Stage {
+    /// The report, if it is that of a check.
+    pub(super) fn checked(&self) -> Option<&Value> {
+        self.report.as_deref().filter(|it| it["tests"].is_object())
+    }
+
+    pub(super) fn verdict(&self) -> Option<&str> {
+        self.report.as_ref()?["verdict"].as_str()
+    }
+
+    /// Whether it has found no violation, in every schedule or else in random runs that have achieved something.
+    pub fn passes(&self) -> bool {
+        match (self.verdict(), self.checked()) {
+            (Some("incomplete"), Some(report)) => report["tests"]["passed"] == true,
+            (Some("holds"), Some(report)) => report["vacuous"].is_null(),
+            (verdict, _) => verdict == Some("passed"),
+        }
+    }
+}
+
+/// Work for the worker.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Job {
+    /// The number that its progress and its result must have.
+    pub number: u32,
+    /// A `Job` of `www/program-jobs.js`, as JSON.
+    pub json: Rc<str>,
+}
+
+/// The stages for one version of the code.
+#[derive(Clone, Debug)]
+pub struct Checks {
+    pub(super) stages: Vec<Stage>,
+    /// How many of them decide the verdict. An exercise has one more, which looks ahead to the next exercise.
+    pub(super) graded: usize,
+    /// The index of the stage that is running, and its job.
+    pub running: Option<(usize, Job)>,
+    pub(super) problem: Option<Problem>,
+    pub(super) source: Rc<str>,
+    pub(super) processes: Vec<ProcessSpec>,
+}
+
+impl Checks {
+    /// Whether all stages that decide the verdict have passed.
+    pub(super) fn have_passed(&self) -> bool {
+        self.stages[..self.graded].iter().all(Stage::passes)
+    }
+
+    pub(super) fn start(&mut self, index: usize, number: u32, adds_learner: bool) {
+        // Once one search could not finish, the later and larger ones cannot either.
+        let is_tested = self.stages[..index]
+            .iter()
+            .any(|it| it.verdict() == Some("incomplete"));
+        let (stage, mut processes) = (&mut self.stages[index], self.processes.clone());
+        // A lone learner that keeps its first value hides a disagreement, which a second learner reveals.
+        if (adds_learner || stage.bounds.is_test())
+            && processes.iter().filter(|it| it.roles.learner).count() == 1
+        {
+            let mut names = ["L", "M", "N"].into_iter();
+            if let Some(name) = names.find(|name| processes.iter().all(|it| *it.name != **name)) {
+                processes.push(ProcessSpec {
+                    name: name.into(),
+                    roles: Roles::LEARNER,
+                });
+                stage.added_learner = Some(name.into());
+            }
+        }
+        let (bounds, mut proposers) = (&stage.bounds, 0);
+        processes.retain(|it| {
+            proposers += u64::from(it.roles.proposer);
+            !it.roles.proposer
+                || bounds.count("proposers") == 0
+                || proposers <= bounds.count("proposers")
+        });
+        // With three proposals, the shortest counterexample takes too long.
+        let (is_check, is_small) = (
+            !bounds.is_test() && !is_tested,
+            bounds.count("proposals") < 3,
+        );
+        let mut options = Value::from(bounds.0.clone());
+        options
+            .as_object_mut()
+            .into_iter()
+            .for_each(|it| it.retain(|name, _| name != "test" && name != "proposers"));
+        options["steps"] = if bounds.is_test() || is_check && !is_small {
+            STEPS
+        } else {
+            FEW_STEPS
+        }
+        .into();
+        // Unlike `progress`, `all` suits every program.
+        if bounds.is_for_progress() {
+            options["property"] = "all".into();
+        }
+        if is_check {
+            (options["maxMemory"], options["shortest"]) = (MEMORY.into(), is_small.into());
+        }
+        let (kind, text) = (
+            if is_check { "check" } else { "test" },
+            cluster_file(&self.source, &processes),
+        );
+        let json = json!({"kind": kind, "name": "program", "text": text, "options": options})
+            .to_string()
+            .into();
+        (stage.report, stage.progress) = (None, Value::Null);
+        self.running = Some((index, Job { number, json }));
+    }
+
+    /// The scenario file of a stage's counterexample. For progress, a note says where the failures and retries start.
+    pub(super) fn counterexample(&self, stage: usize) -> Option<String> {
+        let report = self.stages.get(stage)?.report.as_ref()?;
+        let mut file = Some(report["counterexample"].clone()).filter(Value::is_object)?;
+        if report["property"] == "progress" && report["cause"].is_string() {
+            // A search counts neither duplication nor the crash before a restart.
+            let moves = file["script"]
+                .as_array()?
+                .iter()
+                .filter(|it| it["do"] != "duplicate" && it["do"] != "crash");
+            let last = moves
+                .take(report["steps"].as_u64().unwrap_or(0) as usize)
+                .last();
+            file["notes"] = json!([{"at": last.map_or(0.into(), |it| it["at"].clone()), "text": report["cause"]}]);
+        }
+        Some(file.to_string())
+    }
+}

@@ -1,0 +1,297 @@
+//! A program with its runs, as the browser saves it. A link is the same JSON with one run, compressed.
+//!
+//! A run is an ordinary link, with the `code` that it ran if that is not the document's. Documents of version 1 have
+//! schedules instead, and links of version 1 are scenario files. Both open as scenario files.
+
+use std::rc::Rc;
+
+use data_encoding::BASE64URL_NOPAD;
+use miniz_oxide::{deflate::compress_to_vec, inflate::decompress_to_vec_with_limit};
+use paxos_program::ProgramFile;
+use serde_json::{Value, json};
+
+use crate::base::shorten;
+use crate::history::{LINK_LIMIT, Run};
+use crate::scenario::{limits, sniff};
+
+/// What a program's link starts with, before the digit of its version.
+pub const LINK_PREFIX: &str = "js.";
+
+const BLANK: &str = r#"// Every process runs this file. Help, in the ⋯ menu, lists what it can call.
+
+function propose(value) {
+  send(acceptors, "Hello", value);
+}
+
+function receiveHello(value) {
+  console.log(sender, "proposes", value);
+}
+"#;
+
+/// Whose a document is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Kind {
+    /// An example or a link. It is saved as the user's own once they write something.
+    #[default]
+    Shared,
+    /// The user's answer to an exercise.
+    Exercise,
+    /// The user's own.
+    Own,
+}
+
+const KINDS: [(Kind, &str); 3] = [
+    (Kind::Shared, "shared"),
+    (Kind::Exercise, "exercise"),
+    (Kind::Own, "own"),
+];
+
+/// What the editor has open.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Document {
+    /// What follows `?code=` in its URL.
+    pub id: String,
+    /// Whose it is.
+    pub kind: Kind,
+    /// Its name.
+    pub title: String,
+    /// The code.
+    pub source: Rc<str>,
+    /// The latest version of the code that has passed the checks.
+    pub passed: Option<Rc<str>>,
+    /// Whether the checks include a crash.
+    pub has_crash: bool,
+    /// The stored runs. In the page, these are the ones that are not in the session yet.
+    pub(super) runs: Vec<Value>,
+    /// The index of the one to show.
+    pub(super) branch: usize,
+}
+
+/// A stored run, ready to be opened.
+pub(super) enum Stored {
+    Link {
+        link: String,
+        code: Option<Rc<str>>,
+    },
+    /// A scenario file, or else code by itself, which gets its usual cluster.
+    File(String),
+}
+
+impl Stored {
+    pub fn of(run: &Value) -> Self {
+        match (run["link"].as_str(), run["file"].as_str()) {
+            (Some(link), _) => Self::Link {
+                link: link.into(),
+                code: run["code"].as_str().map(Rc::from),
+            },
+            (_, Some(file)) => Self::File(file.into()),
+            _ if run["processes"].is_array() => Self::File(schedule_file(run).to_string()),
+            _ => Self::File(String::new()),
+        }
+    }
+}
+
+/// The usual processes, as a file has them.
+pub(super) fn processes(acceptors: Option<usize>) -> Value {
+    let acceptors = &"ABCDEFG"[..acceptors.unwrap_or(3).min(7)];
+    let groups = [
+        ("PQ", "proposer"),
+        (acceptors, "acceptor"),
+        ("L", "learner"),
+    ];
+    let group = |(names, role): (&str, &str)| {
+        Vec::from_iter(names.chars().map(|id| json!({"id": id, "roles": [role]})))
+    };
+    groups.into_iter().flat_map(group).collect()
+}
+
+/// The stored run of a new document. In an embed it is in manual delivery, because the element counts its steps.
+pub(super) fn first_run(
+    acceptors: Option<usize>,
+    script: Option<&Value>,
+    is_embedded: bool,
+) -> Value {
+    let proposal = |at: u32, process: &str, value: &str| json!({"at": at, "do": "propose", "process": process, "value": value});
+    let processes = processes(acceptors);
+    match script {
+        Some(script) => json!({"processes": processes, "script": script}),
+        None if is_embedded => json!({"processes": processes, "script": [proposal(1, "P", "x")]}),
+        None => {
+            let script = [proposal(0, "P", "x"), proposal(400, "Q", "y")];
+            json!({"file": json!({"version": 1, "processes": processes, "script": script, "program": ""}).to_string()})
+        }
+    }
+}
+
+/// A list of actions for manual delivery as a scenario file, in which the number of an action is its time.
+fn schedule_file(run: &Value) -> Value {
+    let actions = run["script"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(Value::as_object);
+    let (mut script, mut texts) = (Vec::new(), vec![run["opening"].clone()]);
+    for mut action in actions.cloned() {
+        action.remove("noteFor");
+        texts.push(action.remove("note").unwrap_or_default());
+        action.insert("at".into(), (script.len() + 1).into());
+        script.push(action);
+    }
+    let notes = texts
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| it.as_str().is_some_and(|it| !it.is_empty()));
+    json!({
+        "version": 1,
+        "title": shorten(run["name"].as_str().unwrap_or_default(), limits::TITLE),
+        "seed": run["seed"].as_u64().unwrap_or(0),
+        "processes": run["processes"],
+        "network": {"hand": true},
+        "script": script,
+        "notes": Vec::from_iter(notes.map(|(at, text)| json!({"at": at, "text": text}))),
+        "expect": {"violation": run["violates"]},
+        "program": "",
+    })
+}
+
+impl Document {
+    /// A new program.
+    pub fn blank(is_embedded: bool) -> Self {
+        Self::of_code("My program", BLANK, is_embedded)
+    }
+
+    fn of_code(title: &str, source: &str, is_embedded: bool) -> Self {
+        Self {
+            title: shorten(title, limits::TITLE),
+            source: source.into(),
+            runs: vec![first_run(None, None, is_embedded)],
+            ..Self::default()
+        }
+    }
+
+    /// Reads a program or a scenario file that has one. An error in the code is left for the editor to show.
+    ///
+    /// # Errors
+    /// If the file is neither, or its scenario is invalid.
+    pub fn of_file(name: &str, text: &str, is_embedded: bool) -> Result<Self, String> {
+        if let Some(why) = sniff::why_not_editable(name, text) {
+            return Err(why.into());
+        }
+        let file = ProgramFile::parse(name, text).map_err(|why| why.cause)?;
+        let Some(scenario) = file.written_scenario() else {
+            return Ok(Self::of_code(name, file.source(), is_embedded));
+        };
+        let restarts = scenario.commands().any(|(_, it)| it.name() == "restart");
+        Ok(Self {
+            title: [&scenario.title, "Untitled program"]
+                .into_iter()
+                .find(|it| !it.is_empty())
+                .unwrap_or_default()
+                .into(),
+            source: file.source().into(),
+            has_crash: restarts && file.expects_violation(),
+            runs: vec![json!({"file": text})],
+            ..Self::default()
+        })
+    }
+
+    /// Reads a saved document of any version. The code matters most, so nothing else has to be there.
+    pub fn parse(id: &str, json: &str) -> Option<Self> {
+        let root: Value = serde_json::from_str(json).ok()?;
+        let kind = KINDS.iter().find(|(_, name)| root["kind"] == *name);
+        Some(Self {
+            id: id.into(),
+            kind: kind.map_or(Kind::Own, |it| it.0),
+            title: shorten(
+                root["title"].as_str().unwrap_or("Untitled program"),
+                limits::TITLE,
+            ),
+            source: root["source"].as_str()?.into(),
+            passed: root["passed"].as_str().map(Rc::from),
+            has_crash: root["hasCrash"] == true,
+            runs: root["runs"].as_array().cloned().unwrap_or_default(),
+            branch: root["branch"].as_u64().unwrap_or(0) as usize,
+        })
+    }
+
+    /// The name of its files, without an extension.
+    pub fn file_stem(&self) -> String {
+        let title = self.title.trim_end_matches(".js").to_ascii_lowercase();
+        let words = title
+            .split(|it: char| !it.is_ascii_alphanumeric())
+            .filter(|it| !it.is_empty());
+        Some(Vec::from_iter(words.take(8)).join("-"))
+            .filter(|it| !it.is_empty())
+            .unwrap_or("program".into())
+    }
+
+    /// The document as JSON.
+    pub fn to_json(&self) -> String {
+        let kind = KINDS.iter().find(|it| it.0 == self.kind).map(|it| it.1);
+        let root = json!({
+            "version": 2, "kind": kind, "title": self.title, "source": &*self.source, "passed": self.passed.as_deref(),
+            "hasCrash": self.has_crash, "runs": self.runs, "branch": self.branch,
+        });
+        root.to_string()
+    }
+
+    /// How a run of the session is stored.
+    pub(super) fn stored(&self, run: &Run) -> Value {
+        let code = run.cluster().config().program.source();
+        match *code == self.source {
+            true => json!({"link": run.to_link()}),
+            false => json!({"link": run.to_link(), "code": &**code}),
+        }
+    }
+
+    /// What follows the `#` in a URL that opens the document, unless that would be too long.
+    pub fn to_link(&self) -> Option<String> {
+        let bytes = compress_to_vec(
+            Self {
+                kind: Kind::Shared,
+                ..self.clone()
+            }
+            .to_json()
+            .as_bytes(),
+            9,
+        );
+        Some(format!("{LINK_PREFIX}2{}", BASE64URL_NOPAD.encode(&bytes)))
+            .filter(|it| it.len() <= LINK_LIMIT)
+    }
+
+    /// Reads a link of any version.
+    ///
+    /// # Errors
+    /// If it is too long, damaged or from a later version.
+    pub fn from_link(link: &str, is_embedded: bool) -> Result<Self, String> {
+        const DAMAGED: &str = "it is damaged or cut off";
+        if link.len() > LINK_LIMIT {
+            return Err(format!("it exceeds the limit of {LINK_LIMIT} characters"));
+        }
+        let parts = link
+            .strip_prefix(LINK_PREFIX)
+            .and_then(|it| it.split_at_checked(1));
+        let Some((version @ ("1" | "2"), rest)) = parts else {
+            return Err("it is cut off, or comes from a newer version of the playground".into());
+        };
+        // Chat programs let a link swallow the punctuation after it.
+        let rest = rest.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', ']', '>']);
+        let bytes = BASE64URL_NOPAD.decode(rest.as_bytes()).ok();
+        let bytes = bytes.and_then(|it| decompress_to_vec_with_limit(&it, limits::FILE).ok());
+        let text = bytes
+            .and_then(|it| String::from_utf8(it).ok())
+            .filter(|it| sniff::is_json(it))
+            .ok_or(DAMAGED)?;
+        let mut document = match version {
+            "1" => Self::of_file("Link", &text, is_embedded)?,
+            _ => Self::parse("", &text).ok_or(DAMAGED)?,
+        };
+        document.runs.truncate(1);
+        Ok(Self {
+            id: "link".into(),
+            kind: Kind::Shared,
+            branch: 0,
+            ..document
+        })
+    }
+}

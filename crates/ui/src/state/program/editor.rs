@@ -1,0 +1,457 @@
+//! What the code editor's actions do.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use paxos_program::playground::{Cause, empty_run, is_generated, violated_by};
+use serde::Serialize;
+use serde_json::Value;
+
+use super::action::{CodeAction, Request};
+use super::catalog::Catalog;
+use super::checks::Problem;
+use super::document::{Document, Kind, Stored};
+use super::loading::{self, Loaded, program_of};
+use super::model::Editor;
+use super::queues::Task;
+use crate::compare::{Comparison, Side};
+use crate::history::{Position, Run, Session};
+use crate::scenario::Scenario;
+use crate::simulation::{Fact, Millis};
+use crate::state::history::OPEN;
+use crate::state::{Action, Mode, NoticeAction, Page, Screen, StoryAction, Thing, TimeAction};
+use crate::view::address::Wanted;
+
+/// The lines that the editor highlights.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct Marks {
+    /// The first line of the function that the last step has run.
+    pub handler: Option<u32>,
+    /// The `send` of its message, or of the selected one.
+    pub cause: Option<u32>,
+    /// Its own calls of `send` and `learn`.
+    pub calls: Vec<u32>,
+    /// The line that has thrown or asserted.
+    pub failure: Option<u32>,
+}
+
+impl Page {
+    /// The page before it has a document.
+    pub fn open(wanted: &Wanted, catalog: Catalog, reduced_motion: fn() -> bool) -> Self {
+        let mut page = Self::new(wanted, reduced_motion);
+        page.unavailable = wanted.awaited.then(Rc::default);
+        page.editor.catalog = catalog.into();
+        wanted
+            .complaints
+            .iter()
+            .for_each(|it| page.notify(it.clone(), true));
+        page
+    }
+
+    /// The document with all of its runs.
+    pub fn document(&self) -> Document {
+        let (mut document, session) = (
+            Document::clone(&self.editor.document),
+            self.session.borrow(),
+        );
+        if self.editor.has_run {
+            let runs = Vec::from_iter(session.runs().iter().map(|it| document.stored(it)));
+            document.runs.splice(..0, runs);
+            document.branch = session.number() - 1;
+        }
+        document
+    }
+
+    /// The document with only one run.
+    pub fn document_with(&self, run: &Run) -> Document {
+        let mut document = Document::clone(&self.editor.document);
+        let unopened = document.runs.get(document.branch).cloned();
+        let run = if self.editor.has_run {
+            Some(document.stored(run))
+        } else {
+            unopened
+        };
+        (document.runs, document.branch) = (Vec::from_iter(run), 0);
+        document
+    }
+
+    /// Whether the run on the stage is one of the code in the editor.
+    pub fn is_current(&self) -> bool {
+        self.editor.has_run && *self.program().source() == self.editor.document.source
+    }
+
+    /// The error to show in the code: from loading it, from the last step, or from the checks.
+    pub fn problem(&self) -> Option<Problem> {
+        let checked = || self.editor.checks.as_ref()?.problem.clone();
+        self.editor
+            .problem
+            .clone()
+            .or_else(|| self.stopped())
+            .or_else(checked)
+    }
+
+    /// Why the last step has ended the run, if it has.
+    pub fn stopped(&self) -> Option<Problem> {
+        let session = self.session.borrow();
+        let mut events = session
+            .run()
+            .events()
+            .iter()
+            .skip(session.run().last_step());
+        events.find_map(|it| match &it.fact {
+            Fact::Step { step, .. } if self.is_current() => step.error.clone().map(Problem::from),
+            _ => None,
+        })
+    }
+
+    /// The lines of the selected message, or else of the last step.
+    pub fn marks(&self) -> Marks {
+        let session = self.session.borrow();
+        let (run, mut marks) = (session.run(), Marks::default());
+        if !self.is_current() {
+            return marks;
+        }
+        if let Some(Thing::Message(id)) = self.stage.selected {
+            marks.cause = run.sent(id).and_then(|it| it.envelope().message.line);
+            return marks;
+        }
+        for event in run.events().iter().skip(run.last_step()) {
+            let Fact::Step { step, .. } = &event.fact else {
+                continue;
+            };
+            if let Cause::Delivery(_, message) = &step.cause {
+                marks.cause = message.line;
+            }
+            let learns = step.outcome.learns.iter().map(|it| it.line);
+            marks.calls = step
+                .messages
+                .iter()
+                .map(|(_, it)| it.line)
+                .chain(learns)
+                .flatten()
+                .collect();
+            marks.handler = step.handler.as_ref().map(|it| it.1);
+            marks.failure = step.outcome.failure.as_ref().map(|it| it.line);
+        }
+        marks
+    }
+
+    pub(in crate::state) fn reduce_code(&mut self, action: CodeAction) {
+        let editor = &mut self.editor;
+        match action {
+            CodeAction::Open(document, autoplays) => self.open_document(document, autoplays),
+            CodeAction::Edited(source, _) if source == editor.document.source => {}
+            CodeAction::Edited(source, step) => {
+                editor.order.on_edit(&editor.document.source, &source, step);
+                Rc::make_mut(&mut editor.document).source = source;
+                (editor.is_written, editor.is_typing, editor.checks) = (true, true, None);
+                self.pause();
+            }
+            CodeAction::Settle => self.settle(),
+            CodeAction::Run => match &editor.problem {
+                Some(problem) => editor.request(Request::Reveal(problem.line.unwrap_or(1))),
+                None => {
+                    editor.is_shown = false;
+                    self.go_to_start();
+                    self.reduce_story(StoryAction::Begin, None);
+                }
+            },
+            CodeAction::NewRun => {
+                editor.is_shown = false;
+                let mut scenario = Scenario::new(self.scenario().setup.clone(), Vec::new());
+                (scenario.setup.network, scenario.places) =
+                    (Default::default(), self.scenario().places.clone());
+                self.begin_and_keep(scenario, None, true);
+            }
+            CodeAction::Seek(steps) => self.seek_step(steps),
+            CodeAction::SetCrash(has_crash) => {
+                Rc::make_mut(&mut editor.document).has_crash = has_crash;
+                self.edits += 1;
+                self.settle();
+            }
+            CodeAction::Play(stage) => self.load_counterexample(stage),
+            CodeAction::Show(is_shown) => editor.is_shown = is_shown,
+            CodeAction::Request(request) => {
+                editor.is_shown |= matches!(request, Request::Reveal(_));
+                editor.request(request);
+            }
+            CodeAction::Name(id, title) => {
+                let document = Rc::make_mut(&mut editor.document);
+                (document.id, document.title, document.kind) = (id, title, Kind::Own);
+            }
+            CodeAction::Progress(job, json) => self.on_progress(job, &json),
+            CodeAction::Finished(job, result) => self.on_finished(job, result),
+            CodeAction::Answered(_) => {}
+        }
+    }
+
+    fn open_document(&mut self, document: Rc<Document>, autoplays: bool) {
+        self.leave_comparison();
+        self.editor.runner.cancel();
+        self.editor = Editor {
+            settled: document.source.clone(),
+            is_shown: document.id != "link" && !(autoplays && self.embed.is_some()),
+            origin: document.clone(),
+            document,
+            opened: self.editor.opened + 1,
+            autoplays,
+            catalog: self.editor.catalog.clone(),
+            runner: self.editor.runner.clone(),
+            jobs: self.editor.jobs,
+            ..Editor::default()
+        };
+        *self.session.borrow_mut() = Session::from_run(empty_run());
+        (self.history, self.stage, self.sandbox, self.notes) = Default::default();
+        (self.screen, self.dialog, self.unavailable) = (Screen::Build, None, None);
+        if self.editor.opened > 1 {
+            self.feedback.notices.clear();
+        }
+        self.edits += 1;
+        self.pause();
+    }
+
+    fn settle(&mut self) {
+        let editor = &mut self.editor;
+        // A task for older code would only delay this one.
+        if editor.settled != editor.document.source {
+            drop([&editor.runner.urgent, &editor.runner.background].map(RefCell::take));
+        }
+        editor.runner.remote.forget_failures();
+        (editor.settled, editor.is_typing, editor.problem) =
+            (editor.document.source.clone(), false, None);
+        self.start_checks();
+    }
+
+    /// Goes to a step, and plays on to it or to a violation if it is not recorded yet.
+    fn seek_step(&mut self, steps: u64) {
+        self.seek_with(|run| {
+            run.seek_to(Position {
+                steps,
+                time: Millis(0),
+            })
+        });
+        let cursor = |page: &Self| page.session.borrow().run().cursor().steps;
+        while cursor(self) < steps.min(10_000) {
+            let before = cursor(self);
+            if Self::violation(self.session.borrow().run()).is_some() {
+                break;
+            }
+            match self.is_in_hand() {
+                true => drop(self.act()),
+                false => drop(self.session.borrow_mut().run_mut().step()),
+            }
+            if cursor(self) == before {
+                break;
+            }
+        }
+        self.pause();
+    }
+
+    /// Starts the task that brings the session in line with the document, if one is due.
+    pub(super) fn start_loading(&self) -> bool {
+        let Editor {
+            runner,
+            document,
+            settled,
+            problem,
+            has_run,
+            ..
+        } = &self.editor;
+        if problem.is_some() || self.editor.opened == 0 || self.beside().is_some() {
+            return false;
+        }
+        let (remote, source, passed) = (
+            runner.remote.clone(),
+            settled.clone(),
+            document.passed.clone(),
+        );
+        if *has_run && *self.program().source() != source {
+            let run = self.session.borrow().run().clone();
+            let task = async move {
+                Some(Loaded::CarriedOver(
+                    loading::carry_over(&remote, &run, &source, passed.as_ref()).await,
+                ))
+            };
+            runner.urgent.replace(Some(Box::pin(task)));
+            return true;
+        }
+        let (index, slot) = match has_run {
+            false => (document.branch, &runner.urgent),
+            true if document.runs.is_empty() || runner.background.borrow().is_some() => {
+                return false;
+            }
+            true => (0, &runner.background),
+        };
+        let stored = Stored::of(document.runs.get(index).unwrap_or(&Value::Null));
+        let task = async move {
+            Some(Loaded::Opened(
+                index,
+                loading::open(&remote, stored, &source, passed.as_ref()).await,
+            ))
+        };
+        slot.replace(Some(Box::pin(task)));
+        true
+    }
+
+    fn run_urgently(&mut self, task: Task) {
+        self.editor.runner.urgent.replace(Some(task));
+        self.pause();
+    }
+
+    fn load_counterexample(&mut self, stage: usize) {
+        let Editor {
+            runner,
+            settled,
+            document,
+            checks,
+            ..
+        } = &self.editor;
+        let Some(file) = checks.as_ref().and_then(|it| it.counterexample(stage)) else {
+            return;
+        };
+        let (remote, source, passed) = (
+            runner.remote.clone(),
+            settled.clone(),
+            document.passed.clone(),
+        );
+        self.run_urgently(Box::pin(async move {
+            Some(Loaded::Counterexample(
+                loading::open_file(&remote, &file, &source, passed.as_ref()).await,
+            ))
+        }));
+    }
+
+    /// Compares the run with the last code that passed.
+    pub(in crate::state) fn compare_any_rule(&mut self) {
+        let passed = self
+            .editor
+            .document
+            .passed
+            .clone()
+            .filter(|it| it != self.program().source() && self.editor.has_run);
+        let Some(passed) = passed else {
+            return self.reduce_notice(NoticeAction::Explain(
+                "Compare needs code that has changed since it passed, or a second branch",
+            ));
+        };
+        let (remote, run) = (
+            self.editor.runner.remote.clone(),
+            self.session.borrow().run().clone(),
+        );
+        self.run_urgently(Box::pin(async move {
+            Some(Loaded::Compared(
+                loading::compare(&remote, run, &passed).await,
+            ))
+        }));
+    }
+
+    pub(super) fn on_loaded(&mut self, loaded: Loaded) {
+        self.edits += 1;
+        match loaded {
+            Loaded::Opened(index, Ok((run, lost))) => self.on_opened(index, run, lost),
+            Loaded::CarriedOver(Ok(run)) => {
+                if run.id() == self.session.borrow().run().id() {
+                    self.session.borrow_mut().put(run, false);
+                } else {
+                    self.session.borrow_mut().add(run);
+                    self.notify(
+                        "This code needs other processes, so this is a new run.".into(),
+                        false,
+                    );
+                }
+                (self.notes.shown, self.notes.next_stop) = (None, None);
+                self.on_run_switched();
+            }
+            Loaded::Opened(_, Err(why)) | Loaded::CarriedOver(Err(why)) => {
+                (self.editor.problem, self.editor.checks) = (Some(why.into()), None)
+            }
+            Loaded::Counterexample(Ok(run)) => self.show_counterexample(run),
+            Loaded::Compared(Ok(runs)) => {
+                let [earlier, now] = *runs;
+                let side = |run, name: &str| Side::new(run, name.into(), String::new());
+                let sides = self
+                    .without_waiting(|| {
+                        [
+                            side(earlier, "The code that passed"),
+                            side(now, "Your code"),
+                        ]
+                    })
+                    .0;
+                let comparison = Comparison::new(sides);
+                let at = comparison.parting.as_ref().map(|it| it.at.0 as f64);
+                self.put_beside(comparison, at);
+            }
+            Loaded::Counterexample(Err(why)) | Loaded::Compared(Err(why)) => {
+                self.notify(format!("Cannot do that: {}.", why.cause), true)
+            }
+        }
+        self.forget_forecast();
+        // An embed checks only on request, because a post may have many.
+        if self.editor.checks.is_none() && self.embed.is_none() && !self.editor.is_typing {
+            self.start_checks();
+        }
+    }
+
+    fn on_opened(&mut self, index: usize, mut run: Run, lost: Option<String>) {
+        let document = Rc::make_mut(&mut self.editor.document);
+        if index < document.runs.len() {
+            document.runs.remove(index);
+        }
+        let is_link = document.id == "link";
+        if let Some(why) = &lost {
+            self.notify(
+                format!("The code is whole, but its run cannot be opened: {why}."),
+                true,
+            );
+        }
+        if std::mem::replace(&mut self.editor.has_run, true) {
+            let mut session = self.session.borrow_mut();
+            let shown = session.run().id();
+            if lost.is_none() {
+                session.add(run);
+            }
+            session.show(shown);
+            return;
+        }
+        if is_link && run.has_notes() {
+            let first = run.beats().first().map(|it| Position {
+                steps: it.steps,
+                time: it.time,
+            });
+            run.play_to(first.unwrap_or_default());
+        }
+        self.session.borrow_mut().put(run, false);
+        self.on_run_switched();
+        if self.editor.autoplays {
+            let play = Action::Time(TimeAction::Play);
+            self.editor.runner.actions.borrow_mut().push_front(play);
+        }
+    }
+
+    /// Shows a counterexample from its start, in place of an earlier one that the user has not changed or annotated.
+    fn show_counterexample(&mut self, run: Run) {
+        self.switch_run(OPEN, |session| {
+            let old = session.run();
+            let is_unchanged = violated_by(old.scenario()).is_some() && !old.is_touched();
+            let has_own_notes = old
+                .narration()
+                .is_some_and(|it| !it.notes.iter().all(is_generated));
+            let is_same = old.scenario().script == run.scenario().script
+                && old.scenario().setup == run.scenario().setup
+                && program_of(old).source() == program_of(&run).source();
+            match is_unchanged && is_same {
+                true => session.run_mut().seek_to(Position::default()),
+                false => session.put(run, has_own_notes || !is_unchanged),
+            }
+            true
+        });
+        self.editor.order.on_run_changed();
+        (self.editor.has_run, self.editor.is_shown, self.time.mode) = (true, false, Mode::Paused);
+        (self.notes.shown, self.notes.next_stop) = (None, None);
+        self.editor
+            .runner
+            .actions
+            .borrow_mut()
+            .push_front(Action::Story(StoryAction::Begin));
+    }
+}

@@ -1,0 +1,71 @@
+//! The shown run as a file or an animation.
+
+use paxos_program::playground::{export, scenario_file};
+use paxos_view::export::{ExportFile, Film, stem};
+
+use crate::history::Run;
+use crate::state::Page;
+
+impl Page {
+    /// The shown run with the document's title: as far as it is known, or else up to the moment that is shown.
+    fn exported_run(&self, is_whole: bool) -> Result<Run, String> {
+        if !self.is_current() {
+            return Err("fix the error in the code first".into());
+        }
+        let session = self.session.borrow();
+        let completed = || self.without_waiting(|| session.run().completed()).0;
+        let mut run = if is_whole {
+            completed()
+        } else {
+            session.run().clone()
+        };
+        let mut narration = run.narration().cloned().unwrap_or_default();
+        if narration.title.is_empty() {
+            narration.title = self.editor.document.title.clone();
+        }
+        if !is_whole {
+            narration.end = run.note_here().event;
+        }
+        run.set_narration(Some(narration));
+        Ok(run)
+    }
+
+    /// Exports the shown run. A figure links to the document in the playground at this URL.
+    ///
+    /// # Errors
+    /// If the code has an error, or the format cannot hold the run.
+    pub fn export(&self, format: &str, playground: Option<&str>) -> Result<ExportFile, String> {
+        let run = self.exported_run(true)?;
+        let link = self.document_with(self.session.borrow().run()).to_link();
+        let url = playground.zip(link).map(|(url, link)| {
+            format!(
+                "{}?code=link#{link}",
+                url.split(['?', '#']).next().unwrap_or_default()
+            )
+        });
+        let file = self
+            .without_waiting(|| export(&run, format, url.as_deref(), &|| scenario_file(&run)))
+            .0;
+        let mut file = file.map_err(|why| why.cause)?;
+        file.name = file.name.replacen(
+            &stem(&run.scenario().id),
+            &self.editor.document.file_stem(),
+            1,
+        );
+        Ok(file)
+    }
+
+    /// The animation of the shown run: all of it, or only up to the moment that is shown.
+    ///
+    /// # Errors
+    /// If the code has an error, or the run is empty or too long.
+    pub fn film(&self, is_whole: bool) -> Result<Film, String> {
+        let run = self.exported_run(is_whole)?;
+        if run.events().is_empty() {
+            return Err("nothing has happened yet: play the run first".into());
+        }
+        self.without_waiting(|| Film::of_program(&run))
+            .0
+            .map_err(|why| why.to_string())
+    }
+}

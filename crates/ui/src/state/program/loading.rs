@@ -1,0 +1,281 @@
+//! The tasks that open a run, and that carry one over to another version of the code.
+
+use std::rc::Rc;
+use std::task::Poll;
+
+use paxos_program::playground::{
+    Remote, check_supported, explain, start_run, translate, violated_by,
+};
+use paxos_program::{Program, ProgramError, ProgramFile};
+
+use super::document::Stored;
+use crate::history::{Position, Run, Unplayed};
+use crate::scenario::{EventNote, Narration, Scenario, When, limits};
+use crate::simulation::Command;
+use crate::state::flood::is_flooded;
+
+/// What replaying a stored run may cost, in events.
+const WORK: u64 = 200_000;
+
+/// The most steps of a script that are played to explain it.
+const SCRIPT: u64 = 2_000;
+
+/// The result of a task.
+pub(super) enum Loaded {
+    /// A stored run of the document, by its index, and what could not be restored of it.
+    Opened(usize, Result<(Run, Option<String>), ProgramError>),
+    /// The shown run with the settled code. It has another id if that needs another cluster.
+    CarriedOver(Result<Run, ProgramError>),
+    /// A counterexample that the check has found.
+    Counterexample(Result<Run, ProgramError>),
+    /// The shown run with the code that passed, and as it is.
+    Compared(Result<Box<[Run; 2]>, ProgramError>),
+}
+
+/// The program that a run runs.
+pub(super) fn program_of(run: &Run) -> &Rc<Program> {
+    &run.cluster().config().program
+}
+
+/// Repeats an operation after each answer until it has all the steps that it needs.
+async fn retry<T>(remote: &Remote, mut operation: impl FnMut() -> T) -> T {
+    std::future::poll_fn(|_| match operation() {
+        _ if remote.is_missing() => Poll::Pending,
+        result => Poll::Ready(result),
+    })
+    .await
+}
+
+/// Records up to so many more steps of a run, within its scenario's time.
+async fn play_ahead(remote: &Remote, run: &mut Run, steps: u64) {
+    run.seek_to(run.end());
+    let (last, until) = (run.end().steps + steps, run.scenario().until);
+    retry(remote, || {
+        while run.end().steps < last
+            && !is_flooded(run)
+            && run.next_due().is_some_and(|due| due <= until)
+            && run.step()
+        {}
+    })
+    .await;
+}
+
+/// Makes the next steps of a run known.
+pub(super) async fn play_on(remote: Rc<Remote>, mut run: Run, steps: u64) -> Option<Loaded> {
+    play_ahead(&remote, &mut run, steps).await;
+    None
+}
+
+/// Gives the commands of a branch at their moments, and plays on to its end.
+async fn follow(
+    remote: &Remote,
+    mut run: Run,
+    commands: Vec<(Position, Command)>,
+    end: Position,
+) -> Run {
+    for (at, command) in commands {
+        retry(remote, || run.follow(at, command.clone(), WORK)).await;
+    }
+    retry(remote, || run.reach(end, WORK)).await;
+    run
+}
+
+fn invalid(why: impl std::fmt::Display) -> ProgramError {
+    ProgramError::new("", None, why)
+}
+
+/// Opens a stored run. If it does not suit the code, the code gets its usual run, and the second result says why.
+pub(super) async fn open(
+    remote: &Remote,
+    stored: Stored,
+    source: &Rc<str>,
+    passed: Option<&Rc<str>>,
+) -> Result<(Run, Option<String>), ProgramError> {
+    let opened = match stored {
+        Stored::Link { link, code } => {
+            open_link(remote, &link, code.as_ref().unwrap_or(source)).await
+        }
+        Stored::File(text) => open_file(remote, &text, source, passed).await,
+    };
+    let (mut run, lost) = match opened {
+        Ok(run) => (run, None),
+        Err(why) if why.line.is_some() => return Err(why),
+        Err(why) => (
+            open_file(remote, "", source, None).await?,
+            (!why.needs_other_cluster()).then_some(why.cause),
+        ),
+    };
+    find_stops(remote, &mut run).await;
+    Ok((run, lost))
+}
+
+/// Makes the steps known that lead to the notes.
+async fn find_stops(remote: &Remote, run: &mut Run) {
+    let narration = run.narration().cloned();
+    retry(remote, || {
+        run.set_narration(narration.clone());
+        run.stops();
+    })
+    .await;
+}
+
+async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run, ProgramError> {
+    let link = Unplayed::of(link).map_err(invalid)?;
+    let (mut whole, lines) = (link.scenario().clone(), link.lines());
+    whole.script.extend(
+        lines
+            .iter()
+            .flat_map(|it| &it.0)
+            .map(|(at, command)| (at.time, command.clone())),
+    );
+    check_supported(&whole).map_err(invalid)?;
+    let program = retry(remote, || remote.load(source, Some(&whole.setup.processes))).await?;
+    let start = retry(remote, || start_run(&program, link.scenario().clone())).await?;
+    let mut work = 0;
+    for (commands, end) in lines {
+        work += follow(remote, start.clone(), commands, end).await.work();
+        if work > WORK {
+            return Err(invalid(format!("it has more than {WORK} events")));
+        }
+    }
+    retry(remote, || link.clone().play(&start, WORK))
+        .await
+        .map_err(invalid)
+}
+
+/// Opens a scenario file with this code in place of its own. Without a scenario, the code gets its usual one.
+pub(super) async fn open_file(
+    remote: &Remote,
+    text: &str,
+    source: &Rc<str>,
+    passed: Option<&Rc<str>>,
+) -> Result<Run, ProgramError> {
+    let file = ProgramFile::parse("program", text)?;
+    let processes = file.written_scenario().map(|it| &*it.setup.processes);
+    let program = retry(remote, || remote.load(source, processes)).await?;
+    let mut run = retry(remote, || file.start(&program)).await?;
+    if run.narration().is_none() && !run.scenario().notes.is_empty() {
+        run = anchor_notes(remote, &run).await?;
+    }
+    Ok(explained(remote, run, passed).await)
+}
+
+/// Attaches each timed note to the last event before it, so that it follows that event through edits and faults.
+async fn anchor_notes(remote: &Remote, run: &Run) -> Result<Run, ProgramError> {
+    let (mut scenario, mut ahead) = (Scenario::clone(run.scenario()), run.clone());
+    let mut narration = Narration::default();
+    for note in std::mem::take(&mut scenario.notes) {
+        let When::At(time) = note.when else { continue };
+        retry(remote, || {
+            ahead.reach(
+                Position {
+                    steps: u64::MAX,
+                    time,
+                },
+                WORK,
+            )
+        })
+        .await;
+        ahead.seek(time);
+        let mut anchored = EventNote::new(ahead.note_here().event, scenario.filled_in(&note.text));
+        anchored.title = scenario
+            .filled_in(&note.title)
+            .chars()
+            .take(limits::TITLE)
+            .collect();
+        narration.notes.push(anchored);
+    }
+    let mut run = start_run(program_of(run), scenario)?;
+    run.set_narration(Some(narration));
+    Ok(run)
+}
+
+/// The run with notes that explain it, if it is a counterexample.
+async fn explained(remote: &Remote, mut run: Run, passed: Option<&Rc<str>>) -> Run {
+    if violated_by(run.scenario()).is_none() {
+        return run;
+    }
+    let mut whole = run.clone();
+    play_ahead(remote, &mut whole, SCRIPT).await;
+    let is_violated = !whole.cluster().observer().violations.is_empty();
+    let passed = passed.filter(|it| is_violated && *it != program_of(&run).source());
+    let earlier = match passed {
+        Some(passed) => with_code(remote, &whole, passed).await.ok(),
+        None => None,
+    };
+    run.set_narration(explain(&whole, earlier.as_ref()));
+    find_stops(remote, &mut run).await;
+    run
+}
+
+/// The same script and commands with another version of the code, on every branch.
+async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, ProgramError> {
+    let (old, mut scenario) = (program_of(run), Scenario::clone(run.scenario()));
+    let new = retry(remote, || {
+        remote.load(source, Some(&scenario.setup.processes))
+    })
+    .await?;
+    scenario.keep_entries(&mut |_, command| translate(command, old, &new));
+    scenario
+        .asked
+        .retain_mut(|it| translate(&mut it.command, old, &new));
+    let start = retry(remote, || start_run(&new, scenario.clone())).await?;
+    let mut lines = Vec::new();
+    for branch in run.branches() {
+        let mut whole = run.clone();
+        if branch.id() != run.branch().id() {
+            whole.switch(branch.id()).map_err(invalid)?;
+        }
+        whole.seek_to(whole.end());
+        let commands = whole
+            .commands()
+            .map(|(at, command)| (at, whole.by_count(command.clone())));
+        let commands =
+            commands.filter_map(|(at, mut it)| translate(&mut it, old, &new).then_some((at, it)));
+        let end = Position {
+            steps: u64::MAX,
+            ..whole.end()
+        };
+        let end = if whole.end().steps == 0 {
+            whole.end()
+        } else {
+            end
+        };
+        lines.push(follow(remote, start.clone(), commands.collect(), end).await);
+    }
+    let carried = retry(remote, || run.carried_over(&start, &lines)).await;
+    carried.ok_or_else(|| invalid("the run cannot be replayed with this code"))
+}
+
+/// A run with another version of the code, or else that code's usual run if it needs another cluster.
+pub(super) async fn carry_over(
+    remote: &Remote,
+    run: &Run,
+    source: &Rc<str>,
+    passed: Option<&Rc<str>>,
+) -> Result<Run, ProgramError> {
+    let takes_requests = program_of(run).takes_requests();
+    match with_code(remote, run, source).await {
+        Ok(run) if program_of(&run).takes_requests() == takes_requests => {
+            let mut run = explained(remote, run, passed).await;
+            find_stops(remote, &mut run).await;
+            Ok(run)
+        }
+        Err(why) if !why.needs_other_cluster() => Err(why),
+        _ => open_file(remote, "", source, None).await,
+    }
+}
+
+/// A run with the code that passed and as it is, both played ahead.
+pub(super) async fn compare(
+    remote: &Remote,
+    mut run: Run,
+    passed: &Rc<str>,
+) -> Result<Box<[Run; 2]>, ProgramError> {
+    const AHEAD: u64 = 400;
+    play_ahead(remote, &mut run, AHEAD).await;
+    let mut earlier = with_code(remote, &run, passed).await?;
+    earlier.set_narration(None);
+    run.set_narration(None);
+    Ok(Box::new([earlier, run]))
+}

@@ -1,0 +1,29 @@
+//! The page with a user's program as its protocol: the code, its runs and its checks.
+//!
+//! The code never runs on this thread. `runner` holds back an action until a worker has computed the steps that it
+//! needs, and drives the tasks in `loading`, which open a run or carry it over to another version of the code.
+
+mod action;
+mod catalog;
+mod checking;
+mod checks;
+mod document;
+mod editor;
+mod exports;
+mod hooks;
+mod loading;
+mod model;
+mod order;
+mod profile;
+mod queues;
+mod runner;
+mod undo;
+mod verdict;
+
+pub use action::{CodeAction, Request, Rewind};
+pub use catalog::{Catalog, Entry};
+pub use checks::{Checks, Job, Problem, Stage};
+pub use document::{Document, Kind, LINK_PREFIX};
+pub use editor::Marks;
+pub use model::Editor;
+pub use verdict::{Verdict, sentence};

@@ -1,0 +1,72 @@
+//! The state of the code editor.
+
+use std::rc::Rc;
+
+use paxos_program::playground::hunks;
+
+use super::action::Request;
+use super::catalog::{Catalog, Entry};
+use super::checks::{Checks, Problem};
+use super::document::{Document, Kind};
+use super::order::Order;
+use super::queues::Runner;
+
+/// The program and its checks.
+#[derive(Clone, Default)]
+pub struct Editor {
+    /// The examples and the course.
+    pub catalog: Rc<Catalog>,
+    /// The document, with the code as it is typed.
+    pub document: Rc<Document>,
+    /// The document as it was opened, before it may have become the user's own.
+    pub origin: Rc<Document>,
+    /// How many documents have been opened.
+    pub opened: u32,
+    /// Whether the user has changed the code or a note since then.
+    pub is_written: bool,
+    /// Whether the code has changed since the last pause in typing.
+    pub is_typing: bool,
+    /// The code as of that pause.
+    pub settled: Rc<str>,
+    /// Why that cannot be loaded.
+    pub problem: Option<Problem>,
+    /// The checks of that code, unless the user is typing.
+    pub checks: Option<Rc<Checks>>,
+    /// Whether a narrow screen shows the code in place of the stage.
+    pub is_shown: bool,
+    /// The latest request to the code editor, with its number.
+    pub request: Option<(u32, Request)>,
+    /// Whether the session has a run of this document.
+    pub has_run: bool,
+    /// Whether its first run is to play.
+    pub(super) autoplays: bool,
+    /// How many checks have been started.
+    pub(super) jobs: u32,
+    pub(super) order: Order,
+    pub(super) runner: Rc<Runner>,
+}
+
+impl Editor {
+    pub(super) fn request(&mut self, request: Request) {
+        self.request = Some((self.request.as_ref().map_or(0, |it| it.0 + 1), request));
+    }
+
+    /// The exercise that is open.
+    pub fn exercise(&self) -> Option<&Entry> {
+        self.catalog
+            .get(&self.document.id)
+            .filter(|_| self.document.kind == Kind::Exercise)
+    }
+
+    /// The lines that differ from the last code that passed. For deleted lines, that is the line after them.
+    pub fn changed_lines(&self) -> Vec<usize> {
+        let hunks = self
+            .document
+            .passed
+            .iter()
+            .flat_map(|it| hunks(it, &self.settled));
+        hunks
+            .flat_map(|it| it.new.start + 1..=it.new.end.max(it.new.start + 1))
+            .collect()
+    }
+}

@@ -1,0 +1,64 @@
+//! What the page offers for a program.
+
+use paxos_program::playground::check_command;
+
+use crate::simulation::{Backoff, Roles};
+use crate::view::profile::{Arrangement, Input, Profile};
+
+const SERVER: Roles = Roles {
+    proposer: true,
+    acceptor: true,
+    learner: true,
+    client: false,
+};
+
+/// For a program with `propose` and separate roles.
+pub const ROLES: Profile = Profile {
+    sandbox: "Your code",
+    starter: None,
+    example: "",
+    arrangement: Arrangement::Columns,
+    has_panel: false,
+    palette: &[
+        (Roles::PROPOSER, "proposer"),
+        (Roles::ACCEPTOR, "acceptor"),
+        (Roles::LEARNER, "learner"),
+    ],
+    input: Input {
+        label: "Value",
+        placeholder: "Type a value",
+        prompt: "Select a proposer and type a value.",
+        missing: "Type a value to propose.",
+        check: |_| Ok(()),
+        is_sequence: false,
+    },
+    settings: |_| Vec::new(),
+    legend: |_| Vec::new(),
+    code: &[],
+    extensions: [&[], &[]],
+    bounds: &[],
+    liveness: "",
+    backoff: Backoff::None,
+    why_fixed: "A program knows its processes from the start",
+};
+
+/// For a program with `propose` and `servers`.
+pub const SERVERS: Profile = Profile {
+    palette: &[(SERVER, "server")],
+    ..ROLES
+};
+
+/// For a program with `request`.
+pub const CLIENTS: Profile = Profile {
+    arrangement: Arrangement::Ring,
+    palette: &[(SERVER, "server"), (Roles::CLIENT, "client")],
+    input: Input {
+        label: "Command",
+        placeholder: "set x 1",
+        prompt: "Select a client and type a command.",
+        missing: "Type a command, such as “set x 1”.",
+        check: check_command,
+        is_sequence: true,
+    },
+    ..ROLES
+};

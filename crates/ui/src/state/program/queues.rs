@@ -1,0 +1,63 @@
+//! The work that waits for steps from the worker.
+
+use std::cell::{Cell, RefCell};
+use std::collections::VecDeque;
+use std::pin::Pin;
+use std::rc::Rc;
+use std::task::{Context, Poll, Waker};
+
+use paxos_program::playground::{Batch, Remote};
+
+use super::loading::Loaded;
+use crate::history::{LineId, Position};
+use crate::state::Action;
+
+pub(super) type Task = Pin<Box<dyn Future<Output = Option<Loaded>>>>;
+
+/// The queues, from the most urgent one to the least.
+#[derive(Default)]
+pub(super) struct Runner {
+    pub remote: Rc<Remote>,
+    /// Replaces the shown run, or computes steps for the first action.
+    pub urgent: RefCell<Option<Task>>,
+    pub actions: RefCell<VecDeque<Action>>,
+    /// Opens another run of the document.
+    pub background: RefCell<Option<Task>>,
+    pub forecast: RefCell<Option<Task>>,
+    /// The line, and the position of its last command, that the latest forecast is for.
+    pub forecast_of: Cell<Option<(LineId, Option<Position>)>>,
+    pub outgoing: Cell<Option<Batch>>,
+}
+
+impl Runner {
+    /// Asks for the step that is missing. Returns `false` if none is.
+    pub fn ask(&self) -> bool {
+        let Some(request) = self.remote.take_missing() else {
+            return false;
+        };
+        if let Some(batch) = self.remote.send(request) {
+            self.outgoing.set(Some(batch));
+        }
+        true
+    }
+
+    /// Lets a task go on. Returns its result, which is ready and empty if there is no task.
+    pub fn poll(&self, slot: &RefCell<Option<Task>>) -> Poll<Option<Option<Loaded>>> {
+        let Some(mut task) = slot.take() else {
+            return Poll::Ready(None);
+        };
+        let result = task.as_mut().poll(&mut Context::from_waker(Waker::noop()));
+        if result.is_pending() {
+            slot.replace(Some(task));
+            self.ask();
+        }
+        result.map(Some)
+    }
+
+    /// Gives up all work for the run that is about to be replaced.
+    pub fn cancel(&self) {
+        self.actions.take();
+        self.forecast_of.take();
+        drop([&self.urgent, &self.background, &self.forecast].map(RefCell::take));
+    }
+}

@@ -1,0 +1,173 @@
+//! Drives whatever needs steps from the worker.
+//!
+//! An action is a transaction. If it needs a step that is not known, the page is restored, the worker is asked, and the
+//! action is tried again. Longer work is a future, which is polled after each answer and so never starts over.
+
+use std::rc::Rc;
+use std::task::Poll;
+
+use paxos_program::playground::Batch;
+
+use super::action::CodeAction;
+use super::loading::{Loaded, play_on};
+use super::queues::{Runner, Task};
+use crate::state::{Action, Page};
+
+/// How many steps of a run's future are computed in the background, for the scrubber and for exports.
+const FORECAST: u64 = 400;
+
+/// An action that has played this many new steps gets the next ones from a task.
+const LONG: u64 = 16;
+
+impl Page {
+    /// What an action makes of the page. If it has to wait for the worker, the page stays as it is until then.
+    pub fn reduce(mut self: Rc<Self>, action: Action) -> Rc<Self> {
+        let runner = self.editor.runner.clone();
+        let is_passive = matches!(
+            action,
+            Action::View(_) | Action::Dialog(_) | Action::Notice(_)
+        );
+        // Whoever runs the code does not wait for the pause in typing.
+        if self.editor.is_typing
+            && matches!(
+                action,
+                Action::Code(CodeAction::Run) | Action::Cluster(_) | Action::Dialog(_)
+            )
+        {
+            self = self.reduce(Action::Code(CodeAction::Settle));
+        }
+        match action {
+            Action::Code(CodeAction::Answered(reply)) => runner.remote.receive(reply),
+            Action::Code(action) if !action.needs_run() => {
+                self = self.changed(|page| page.reduce_code(action))
+            }
+            action if action.is_by_clock() && self.is_stalled() => {}
+            action
+                if is_passive && self.time.mode.is_still() && runner.urgent.borrow().is_some() =>
+            {
+                self = self.reduce_now(action);
+                runner.remote.take_missing();
+            }
+            action => runner.actions.borrow_mut().push_back(action),
+        }
+        while let Some(page) = self.clone().advance(&runner) {
+            self = page;
+        }
+        self
+    }
+
+    /// Does the next piece of work that needs no answer.
+    fn advance(self: Rc<Self>, runner: &Runner) -> Option<Rc<Self>> {
+        let finished = |page: Rc<Self>, loaded: Option<Loaded>| match loaded {
+            Some(loaded) => page.changed(|page| page.on_loaded(loaded)),
+            None => page,
+        };
+        let Poll::Ready(urgent) = runner.poll(&runner.urgent) else {
+            return None;
+        };
+        if let Some(loaded) = urgent {
+            return Some(finished(self, loaded));
+        }
+        let action = runner.actions.borrow_mut().pop_front();
+        if let Some(action) = action {
+            return self.attempt(runner, action);
+        }
+        if self.start_loading() {
+            return Some(self);
+        }
+        if self.are_checks_stale() {
+            return Some(self.changed(Self::start_checks));
+        }
+        let Poll::Ready(background) = runner.poll(&runner.background) else {
+            return None;
+        };
+        if let Some(loaded) = background {
+            return Some(finished(self, loaded));
+        }
+        self.start_forecast(runner);
+        matches!(runner.poll(&runner.forecast), Poll::Ready(Some(_))).then(|| {
+            self.time.outlook.clear();
+            self.changed(|_| {})
+        })
+    }
+
+    /// Applies an action, or else leaves the page as it was and the action first in its queue.
+    fn attempt(self: Rc<Self>, runner: &Runner, action: Action) -> Option<Rc<Self>> {
+        let (session, time) = (self.session.borrow().clone(), &self.time);
+        let clock = [&time.instant, &time.pace, &time.next_note_at].map(|it| (it, it.get()));
+        let (mode, before) = (time.latest_mode.get(), self.undo_depth());
+        let page = match action.clone() {
+            Action::History(action) if self.is_for_code(&action) => {
+                self.clone().changed(|page| page.undo_code(&action))
+            }
+            action => self.clone().reduce_now(action),
+        };
+        // Drawing needs the stops, which may lie ahead.
+        page.session.borrow().run().stops();
+        if !runner.ask() {
+            return Some(page.after_action(&action, before));
+        }
+        let (run, recorded) = (
+            page.session.borrow().run().clone(),
+            session.run().end().steps,
+        );
+        let gain = run.end().steps.saturating_sub(recorded);
+        if gain >= LONG && !action.is_by_clock() {
+            runner
+                .urgent
+                .replace(Some(Box::pin(play_on(runner.remote.clone(), run, gain))));
+        }
+        *self.session.borrow_mut() = session;
+        clock.into_iter().for_each(|(cell, value)| cell.set(value));
+        time.latest_mode.set(mode);
+        time.outlook.clear();
+        runner.actions.borrow_mut().push_front(action);
+        None
+    }
+
+    /// A run with timers or chaos has no end. Its forecast would only make the engine replay after each fault.
+    fn start_forecast(&self, runner: &Runner) {
+        let session = self.session.borrow();
+        let run = session.run();
+        let subject = Some((run.line_id(), run.commands().last().map(|(at, _)| at)));
+        let is_endless = self.has_chaos(run) || self.program().uses_timers() && !self.is_in_hand();
+        if runner.forecast_of.replace(subject) != subject {
+            let task = (!is_endless).then(|| play_on(runner.remote.clone(), run.clone(), FORECAST));
+            runner.forecast.replace(task.map(|it| Box::pin(it) as Task));
+        }
+    }
+
+    /// Starts a new forecast, because the run has another program.
+    pub(super) fn forget_forecast(&self) {
+        self.editor.runner.forecast_of.take();
+        self.time.outlook.clear();
+    }
+
+    pub(super) fn changed(self: Rc<Self>, change: impl FnOnce(&mut Self)) -> Rc<Self> {
+        let mut page = Self::clone(&self);
+        page.revision += 1;
+        change(&mut page);
+        page.time.latest_mode.set(page.clock_mode());
+        page.without_waiting(|| page.update_clock());
+        page.into()
+    }
+
+    /// Takes the batch that the worker has to answer with [`CodeAction::Answered`].
+    pub fn take_batch(&self) -> Option<Batch> {
+        self.editor.runner.outgoing.take()
+    }
+
+    /// Whether an action or the shown run waits for the worker.
+    pub fn is_stalled(&self) -> bool {
+        let runner = &self.editor.runner;
+        runner.urgent.borrow().is_some() || !runner.actions.borrow().is_empty()
+    }
+
+    /// Looks ahead without waiting for the worker. Returns the result, and whether it is complete.
+    pub fn without_waiting<T>(&self, look: impl FnOnce() -> T) -> (T, bool) {
+        let remote = &self.editor.runner.remote;
+        let was_missing = remote.is_missing();
+        let result = look();
+        (result, !was_missing && remote.take_missing().is_none())
+    }
+}

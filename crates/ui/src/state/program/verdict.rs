@@ -1,0 +1,400 @@
+//! The result of the checks in words, and the grade of an exercise.
+
+use paxos_program::Property;
+use paxos_program::playground::headline;
+use serde_json::Value;
+
+use super::catalog::Entry;
+use super::checks::{Bounds, Checks, Stage};
+use crate::state::Page;
+
+/// What the panel below the code says. In its texts, backticks surround code.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Verdict {
+    /// `none`, `checking`, `error`, `violated`, `contradicted`, `incomplete`, `holds`, `tested` or `passed`.
+    pub kind: &'static str,
+    /// The result in a few words.
+    pub headline: String,
+    /// What follows it.
+    pub text: String,
+    /// A remark on what was checked.
+    pub remark: String,
+    /// The question that motivates the next exercise, and its answer.
+    pub outlook: Option<(String, String)>,
+    /// The line of an error.
+    pub line: Option<u32>,
+    /// The stage whose counterexample can be played.
+    pub counterexample: Option<usize>,
+    /// The id of what follows an exercise, and the label of its button.
+    pub next: Option<(String, String)>,
+    /// For each stage that has started: its CSS class, its label, and what it has covered.
+    pub stages: Vec<(&'static str, String, String)>,
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+fn items(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], |it| it)
+}
+
+/// A clause as a sentence. A first word that may be a name in the code keeps its case.
+pub fn sentence(clause: &str) -> String {
+    let is_word = clause
+        .split([' ', ',', ':'])
+        .next()
+        .is_some_and(|it| it.bytes().all(|it| it.is_ascii_lowercase()));
+    let mut sentence = clause.to_owned();
+    if let Some(first) = sentence.get_mut(..1).filter(|_| is_word) {
+        first.make_ascii_uppercase();
+    }
+    sentence
+        + if clause.is_empty() || clause.ends_with(['.', '?', '!']) {
+            ""
+        } else {
+            "."
+        }
+}
+
+fn plural(count: u64, noun: &str) -> String {
+    let mut digits = count.to_string();
+    for at in (1..digits.len()).rev().skip(2).step_by(3) {
+        digits.insert(at, ',');
+    }
+    format!("{digits} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+fn headline_of(property: &Value) -> &'static str {
+    Property::ALL
+        .iter()
+        .find(|it| property == it.name())
+        .map_or("", |it| headline(*it))
+}
+
+fn label(bounds: &Bounds) -> String {
+    let what = match bounds.count("acceptors") {
+        0 if bounds.is_test() => "random runs".into(),
+        0 if !bounds.is_for_progress() => plural(bounds.count("proposals"), "proposal"),
+        0 if bounds.count("proposers") == 1 => "progress of one proposer".into(),
+        0 => "progress".into(),
+        count => plural(count, "acceptor"),
+    };
+    what + if bounds.count("crashes") > 0 {
+        " + crash"
+    } else {
+        ""
+    }
+}
+
+/// What a stage has covered.
+fn coverage(stage: &Stage) -> String {
+    match (stage.checked(), &stage.report) {
+        (Some(report), _) if stage.verdict() == Some("holds") => {
+            let covered = Vec::from_iter(
+                items(&report["about"]["covered"])
+                    .iter()
+                    .map(|it| sentence(text(it))),
+            );
+            format!(
+                "{}. {}",
+                plural(report["distinct"].as_u64().unwrap_or(0), "state"),
+                covered.join(" ")
+            )
+        }
+        (Some(report), _) => format!("Tried {}.", text(&report["tests"]["says"])),
+        (None, Some(report)) => format!("Tried {}.", text(&report["says"])),
+        (None, None) => String::new(),
+    }
+}
+
+/// Why not every schedule was searched, if that is so.
+fn why_only_tested(stages: &[Stage]) -> Option<String> {
+    let report = stages
+        .iter()
+        .filter_map(Stage::checked)
+        .find(|it| it["verdict"] == "incomplete")?;
+    let says = text(&report["limitSays"]);
+    Some(match report["limit"].as_str()? {
+        "unsupported" => sentence(says),
+        limit if limit.starts_with("max-") => {
+            "Not every schedule can be searched, because there are too many states for a browser."
+                .into()
+        }
+        _ => format!("Not every schedule can be searched, because {says}."),
+    })
+}
+
+impl Verdict {
+    fn new(kind: &'static str, headline: &str, text: impl Into<String>) -> Self {
+        Self {
+            kind,
+            headline: headline.into(),
+            text: text.into(),
+            ..Self::default()
+        }
+    }
+
+    fn of(checks: &Checks, is_exercise: bool) -> Self {
+        let stages = &checks.stages[..checks.graded];
+        let Some((index, stage)) = stages.iter().enumerate().find(|(_, it)| !it.passes()) else {
+            let (about, last) = (
+                stages[0].checked().map_or(&Value::Null, |it| &it["about"]),
+                &stages[stages.len() - 1],
+            );
+            let crash = if about["crashes"].as_u64() > Some(0) {
+                "one crash"
+            } else {
+                "no crash"
+            };
+            return match why_only_tested(stages) {
+                Some(why) => Self::new(
+                    "tested",
+                    "No random run breaks it.",
+                    format!("{why} {}", coverage(last)),
+                ),
+                None => {
+                    let scope = text(&about["scope"]);
+                    let text = format!(
+                        "with {scope}, up to 3 proposals and {crash}. Neither do random runs with more proposals."
+                    );
+                    Self::new("holds", "No schedule breaks it", text)
+                }
+            };
+        };
+        match &stage.report {
+            None if stage.progress["found"].is_string() => Self::new(
+                "violated",
+                headline_of(&stage.progress["found"]),
+                "Looking for a short run that shows it…",
+            ),
+            None if stage.progress["distinct"].as_u64() > Some(1_000_000) => Self::new(
+                "checking",
+                "",
+                "Checking… A search this large can take minutes, and may end without a verdict.",
+            ),
+            None => Self::new("checking", "", "Checking…"),
+            Some(report) if report["verdict"] == "violated" => Self {
+                counterexample: Some(index),
+                ..Self::violation(stage, report, is_exercise)
+            },
+            Some(report) => {
+                let why = report["vacuous"]
+                    .as_str()
+                    .or(report["tests"]["vacuous"].as_str());
+                let needs_proposer =
+                    report["about"]["proposers"] == 1 && report["vacuous"].is_string();
+                let advice = if needs_proposer {
+                    " Add a proposer."
+                } else {
+                    ""
+                };
+                let headline = format!("No verdict for {}:", label(&stage.bounds));
+                Self::new(
+                    "incomplete",
+                    &headline,
+                    format!("{}.{advice}", why.unwrap_or("the check was stopped")),
+                )
+            }
+        }
+    }
+
+    fn violation(stage: &Stage, report: &Value, is_exercise: bool) -> Self {
+        let (property, scenario) = (text(&report["property"]), &report["counterexample"]);
+        let first = |name: &str| {
+            items(&scenario["script"])
+                .iter()
+                .find(|it| it["do"] == name)
+                .map(|it| text(&it["process"]))
+        };
+        let takes_requests = [&report["trace"], &report["retries"]]
+            .into_iter()
+            .flat_map(items)
+            .any(|it| it["action"] == "Request");
+        let mut headline = headline_of(&report["property"]);
+        let mut cause = match (property, first("crash")) {
+            ("termination", _) if report["about"]["learners"] == 0 => {
+                "The cluster has no learners.".into()
+            }
+            ("termination", Some(down)) => {
+                headline = "One learner decides for the others.";
+                format!("While {down} is down, the other learner learns nothing.")
+            }
+            ("progress", _) if takes_requests => "A client keeps trying and gets no reply.".into(),
+            ("progress", _) => "A proposer retries alone and never succeeds.".into(),
+            _ => sentence(text(&report["cause"])),
+        };
+        if let Some(process) = first("restart").filter(|_| property != "progress") {
+            cause += &format!(" Before that, {process} restarts and keeps only what is on `disk`.");
+            cause += if is_exercise {
+                ""
+            } else {
+                " The example “Paxos on disk” shows what Paxos must store."
+            };
+        }
+        let acceptors = Some(stage.bounds.count("acceptors")).filter(|it| *it > 0);
+        let added = stage.added_learner.as_ref().filter(|name| {
+            items(&scenario["processes"])
+                .iter()
+                .any(|it| it["id"] == **name)
+        });
+        let who = if stage.bounds.is_test() {
+            "The random runs have"
+        } else {
+            "Your learner keeps its first value, so the check"
+        };
+        let remarks = acceptors
+            .map(|it| format!("This run has {it} acceptors."))
+            .into_iter()
+            .chain(added.map(|name| format!("{who} added a second learner, {name}.")))
+            .chain(items(&report["advice"]).iter().map(|it| sentence(text(it))));
+        Self {
+            remark: Vec::from_iter(remarks).join(" "),
+            ..Self::new("violated", headline, cause)
+        }
+    }
+
+    fn passed(checks: &Checks, exercise: &Entry, next: Option<&Entry>) -> Self {
+        let (graded, outlook) = checks.stages.split_at(checks.graded);
+        let why = why_only_tested(graded);
+        let most = |name| {
+            exercise
+                .checks
+                .iter()
+                .map(|it| it.count(name))
+                .max()
+                .unwrap_or(0)
+        };
+        let crash = if most("crashes") > 0 {
+            "a second crash"
+        } else {
+            "a restart after a crash"
+        };
+        let proposals = plural(most("proposals"), "proposal");
+        let broken = outlook
+            .first()
+            .and_then(|it| it.report.as_ref())
+            .filter(|it| it["verdict"] == "violated");
+        let answer = broken
+            .map(|it| headline_of(&it["property"]))
+            .and_then(|it| it.split_at_checked(1));
+        let answer =
+            answer.map(|(first, rest)| format!("Then {}{rest}", first.to_ascii_lowercase()));
+        let answer = answer.or_else(|| {
+            outlook
+                .first()?
+                .passes()
+                .then(|| "Your code already survives that.".into())
+        });
+        let label = |it: &Entry| {
+            if it.is_exercise() {
+                "Next exercise".into()
+            } else {
+                format!("Try {}", it.title)
+            }
+        };
+        let headline = if why.is_some() {
+            "Passed on random tests."
+        } else {
+            "Passed."
+        };
+        Self {
+            remark: why.unwrap_or_else(|| format!("A bug that needs more than {proposals}, more acceptors, or {crash}, could pass too.")),
+            outlook: exercise.outlook.as_ref().map(|it| format!("Next: {}", it.question)).zip(answer),
+            counterexample: broken.map(|_| checks.graded),
+            next: next.map(|it| (it.id.clone(), label(it))),
+            ..Self::new("passed", headline, &exercise.passed)
+        }
+    }
+}
+
+fn stage_items(checks: &Checks, is_green: bool) -> Vec<(&'static str, String, String)> {
+    let item = |(index, stage): (usize, &Stage)| {
+        let (label, progress) = (label(&stage.bounds), &stage.progress);
+        let is_tested = !stage.bounds.is_test() && stage.verdict() != Some("holds");
+        let (class, label) = match stage.verdict() {
+            _ if stage.passes() => (
+                if is_green { "passed ok" } else { "passed soft" },
+                format!("✓ {label}{}", if is_tested { " (tested)" } else { "" }),
+            ),
+            Some("violated") => ("bad", format!("✗ {label}")),
+            Some(_) => ("soft", format!("? {label}")),
+            None => {
+                checks.running.as_ref().filter(|it| it.0 == index)?;
+                let runs = || plural(progress["activity"]["runs"].as_u64().unwrap_or(0), "run");
+                let states = progress["distinct"]
+                    .as_u64()
+                    .filter(|it| *it > 1)
+                    .map(|it| plural(it, "state"));
+                ("soft", format!("{label}: {}…", states.unwrap_or_else(runs)))
+            }
+        };
+        Some((class, label, coverage(stage)))
+    };
+    checks.stages[..checks.graded]
+        .iter()
+        .enumerate()
+        .filter_map(item)
+        .collect()
+}
+
+impl Page {
+    /// What to say about the code.
+    pub fn verdict(&self) -> Verdict {
+        let (editor, exercise) = (&self.editor, self.editor.exercise());
+        if let Some(problem) = editor
+            .problem
+            .clone()
+            .or_else(|| editor.checks.as_ref()?.problem.clone())
+        {
+            return Verdict {
+                line: problem.line,
+                ..Verdict::new("error", "", sentence(&problem.message))
+            };
+        }
+        let on_stage = self
+            .is_current()
+            .then(|| self.outlook().violation.clone())
+            .flatten();
+        let on_stage = on_stage.map(|it| {
+            format!(
+                "The run on the stage ends in a violation. {}.",
+                it.trim_start_matches("✗ ")
+            )
+        });
+        let Some(checks) = &editor.checks else {
+            let idle = match self.embed {
+                Some(_) => "Edit the code, or press Check to try every schedule.",
+                None => "The check starts when you pause.",
+            };
+            return on_stage.map_or(Verdict::new("none", "", idle), |it| {
+                Verdict::new("violated", &it, "")
+            });
+        };
+        let is_silent = checks.stages[0].passes()
+            && checks.stages[0]
+                .checked()
+                .is_some_and(|it| it["about"]["decides"] == false);
+        let mut verdict = match exercise {
+            Some(_) if is_silent => Verdict::new(
+                "incomplete",
+                "Nothing is learned:",
+                "the code never calls `learn`.",
+            ),
+            Some(exercise) if checks.have_passed() => {
+                Verdict::passed(checks, exercise, editor.catalog.after(exercise))
+            }
+            _ => Verdict::of(checks, exercise.is_some()),
+        };
+        let has_passed = matches!(verdict.kind, "holds" | "tested" | "passed");
+        verdict.stages = stage_items(checks, has_passed && on_stage.is_none());
+        if let Some(headline) = on_stage.filter(|_| has_passed) {
+            verdict.text = format!(
+                "It goes beyond what was checked: {} {}",
+                verdict.headline, verdict.text
+            );
+            (verdict.kind, verdict.headline) = ("contradicted", headline);
+        }
+        verdict
+    }
+}

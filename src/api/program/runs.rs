@@ -1,0 +1,56 @@
+//! Runs of programs for JavaScript. Results are JSON, as on the command line.
+
+use js_sys::Function;
+use paxos_program::{Playback, ProgramFile};
+use serde_json::json;
+use wasm_bindgen::prelude::*;
+
+use crate::searches::{Hosted, thrown, to_json};
+
+/// A run in progress.
+#[wasm_bindgen]
+pub struct ProgramRun(Playback);
+
+#[wasm_bindgen]
+impl ProgramRun {
+    /// Loads a program for a run.
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        name: &str,
+        text: &str,
+        seed: Option<f64>,
+        max_events: Option<f64>,
+        engine: Function,
+    ) -> Result<Self, JsValue> {
+        let mut file = ProgramFile::parse(name, text).map_err(thrown)?;
+        if let Some(seed) = seed {
+            file.set_seed(seed as u64);
+        }
+        let program = file.load(Box::new(Hosted(engine))).map_err(thrown)?;
+        let max_events = max_events.map_or(Playback::EVENTS, |it| it as u64);
+        Playback::new(file, program, max_events)
+            .map(Self)
+            .map_err(thrown)
+    }
+
+    /// The events of the next step, or nothing at the end.
+    pub fn step(&mut self) -> Result<Option<String>, JsValue> {
+        Ok(self.0.step().map_err(thrown)?.as_ref().map(to_json))
+    }
+
+    /// How the run has ended.
+    pub fn summary(&self) -> String {
+        to_json(&self.0.summary())
+    }
+
+    /// The run as a file.
+    pub fn export(&self, format: &str, url: Option<String>) -> Result<String, JsValue> {
+        let file = self
+            .0
+            .export_with_link(format, url.as_deref())
+            .map_err(thrown)?;
+        Ok(to_json(
+            &json!({"name": file.name, "mediaType": file.media_type, "text": file.text, "note": file.note}),
+        ))
+    }
+}

@@ -1,0 +1,24 @@
+//! How `user` and `flows` drive the built-in protocols.
+
+use std::rc::Rc;
+
+use paxos_ui::state::{Action, OpenAction, Page};
+use paxos_view::view::address::Wanted;
+
+use crate::user::User;
+
+pub fn open(wanted: &Wanted, reduced_motion: fn() -> bool) -> Page {
+    Page::open(wanted, None, reduced_motion)
+}
+
+pub fn reduce(page: Rc<Page>, action: Action) -> Rc<Page> {
+    page.reduce(action)
+}
+
+/// A blank canvas.
+pub fn unscripted_paxos() -> User {
+    let mut user = User::open("");
+    user.act(Action::Open(OpenAction::Sandbox));
+    user.act(Action::Open(OpenAction::Blank));
+    user
+}
