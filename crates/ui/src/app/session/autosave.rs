@@ -63,7 +63,9 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
         });
     }
     use_effect_with((), move |()| {
-        watcher.map(watch_other_tabs);
+        if let Some(watcher) = watcher {
+            watch_other_tabs(watcher);
+        }
         if let Some(root) = root() {
             let _ = root.set_attribute("data-keeps", if on { "true" } else { "false" });
         }
