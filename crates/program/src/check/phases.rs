@@ -123,9 +123,12 @@ impl Check {
     pub(super) fn confirm(&mut self) -> Result<(), ProgramError> {
         let search = &mut self.search;
         let (found, stall) = (search.found.take(), search.stall.take());
-        let Some(violation) = found.or(stall) else {
+        let Some(mut violation) = found.or(stall) else {
             return Ok(());
         };
+        if search.limit.is_some() {
+            replay::prune(&mut search.space.machine, &mut violation);
+        }
         self.shortest = match replay::schedule(&mut search.space.machine, &violation) {
             Ok(schedule) => schedule.replay(&self.file, &self.program)?,
             Err(Halt::Rejected(error)) if !error.needs_live_state => return Err(error),

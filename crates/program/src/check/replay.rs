@@ -1,10 +1,13 @@
 //! Turns a violation that the search has found into a schedule for the simulator.
 
+use std::collections::BTreeSet;
+
 use paxos_sim::base::ProcessId;
 
 use super::machine::{CRASH, Halt, Machine, PROPOSE};
 use super::task::Violation;
 use crate::counterexample::{Act, Move, Schedule, stall_words};
+use crate::property::Property;
 
 /// The moves of a trace from these states, which it updates. A process that is not up takes no step.
 fn follow(
@@ -32,6 +35,44 @@ fn follow(
         moves.push(next);
     }
     Ok(moves)
+}
+
+/// The values that a trace learns, and its failures. `None` if it delivers a message that has not been sent.
+fn results(
+    machine: &mut Machine,
+    trace: &[(ProcessId, u32)],
+) -> Option<(BTreeSet<u32>, Vec<Property>)> {
+    let mut states = Vec::from_iter(0..machine.program.processes.len() as u32);
+    let mut possible = BTreeSet::from([PROPOSE, CRASH]);
+    let (mut learned, mut failures) = (BTreeSet::new(), Vec::new());
+    for &(process, input) in trace {
+        let state = &mut states[usize::from(process.0)];
+        let effect = machine.step(*state, *possible.get(&input)?).ok()?;
+        *state = effect.state;
+        possible.extend(&effect.sends);
+        learned.extend(&effect.learns);
+        failures.extend(effect.failure);
+    }
+    Some((learned, failures))
+}
+
+/// Removes the steps that a violation does not need. The greedy search delivers whatever makes a process send more.
+pub fn prune(machine: &mut Machine, found: &mut Violation) {
+    // The other properties also depend on when a value is learned.
+    if !matches!(
+        found.property,
+        Property::Agreement | Property::Exception | Property::Assertion
+    ) {
+        return;
+    }
+    machine.fuel = usize::MAX;
+    let wanted = results(machine, &found.trace);
+    for index in (0..found.trace.len()).rev() {
+        let step = found.trace.remove(index);
+        if wanted.is_none() || results(machine, &found.trace) != wanted {
+            found.trace.insert(index, step);
+        }
+    }
 }
 
 pub fn schedule(machine: &mut Machine, found: &Violation) -> Result<Schedule, Halt> {
