@@ -134,6 +134,10 @@ impl Protocol for Programmed {
         config.program.traits.takes_requests
     }
 
+    fn has_storage(config: &Config) -> bool {
+        config.program.traits.uses_disk
+    }
+
     fn has_loopback() -> bool {
         false
     }

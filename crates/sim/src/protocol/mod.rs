@@ -140,6 +140,12 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         Self::config(parameters)
     }
 
+    /// Whether any of a process's state survives a crash.
+    #[doc(hidden)]
+    fn has_storage(_: &Self::Config) -> bool {
+        true
+    }
+
     /// If steps are computed on another thread: whether a step is missing. A run records nothing until it has arrived.
     #[doc(hidden)]
     fn is_waiting(_: &Self::Config) -> Option<bool> {

@@ -190,6 +190,9 @@ impl<P: Protocol> Names<'_, P> {
                     me,
                     " crashes and forgets which ballots it has used (broken rule)"
                 ],
+                false if !P::has_storage(self.cluster.config()) => {
+                    phrase![me, " crashes and loses all of its state"]
+                }
                 false => phrase![me, " crashes: only its stored state survives"],
             };
         }
@@ -208,6 +211,9 @@ impl<P: Protocol> Names<'_, P> {
     }
 
     pub(super) fn restarted(&self, process: ProcessId, stored: &Stored) -> Phrase {
+        if !P::has_storage(self.cluster.config()) {
+            return phrase![self.process(process), " restarts from its initial state"];
+        }
         if stored.is_unharmed() {
             return phrase![self.process(process), " restarts from its stored state"];
         }
