@@ -109,10 +109,44 @@ pub fn outcome(monitor: &Monitor) -> Option<(String, Tone)> {
     })
 }
 
+/// A server or a client. A server has room for two lines, which show its first variables with short values.
+fn in_ring(cluster: &Cluster<Programmed>, id: ProcessId, process: &Process<Programmed>) -> Node {
+    let is_client = cluster.roles(id).client;
+    let is_short = |it: &&Variable| {
+        let is_field = it.name.trim_start_matches("disk.").contains('.');
+        !is_field && it.text.trim_matches('"') == it.brief && it.brief.chars().count() <= BRIEF
+    };
+    let variables = used_variables(cluster, id)
+        .into_iter()
+        .filter(is_short)
+        .map(|it| {
+            let (name, text) = (it.name.trim_start_matches("disk."), &it.brief);
+            vec![value(&format!("{name} {text}")), value(text)]
+        });
+    let mut lines = (!process.up)
+        .then(|| vec![phrase!["down"]])
+        .into_iter()
+        .chain(variables);
+    Node {
+        role: (is_client && process.up).then_some("client"),
+        emblem: Some((Tint::Nobody, Tint::Nobody)),
+        activity: lines.next().unwrap_or_default(),
+        fields: Vec::from_iter(
+            lines
+                .next()
+                .map(|it| Field::new("status", Some((Tint::Nobody, it)))),
+        ),
+        ..Node::default()
+    }
+}
+
 impl Described for Programmed {
     /// The slots of a card have the variables, then the proposal, and then the learned value.
     fn describe_node(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Node {
         let (Moment { cluster, .. }, node) = (moment, &process.node);
+        if cluster.config().program.traits.takes_requests {
+            return in_ring(cluster, id, process);
+        }
         let (roles, values) = (cluster.roles(id), &cluster.observer().values);
         let tint = |text: &str| {
             values
@@ -128,6 +162,11 @@ impl Described for Programmed {
         };
         let mut fields = Vec::from_iter(used_variables(cluster, id).into_iter().map(field));
         let room = usize::from(moment.extra_rows.of(roles)) + 2 * usize::from(roles.acceptor);
+        // An acceptor's value matters most, so it takes the last row if its own has no room.
+        let with_value = fields.iter().position(|it| it.tint != Tint::Nobody);
+        if let Some(index) = with_value.filter(|&it| roles.acceptor && it >= room) {
+            fields.swap(index, room - 1);
+        }
         let has_card = roles.acceptor || roles.proposer;
         fields.resize(if has_card { room } else { 0 }, Field::new("", None));
         if roles.proposer {
@@ -227,6 +266,10 @@ impl Described for Programmed {
         ]
     }
 
+    fn message_name(message: &Message) -> Option<String> {
+        Some(shorten(&message.name, 2 * BRIEF))
+    }
+
     fn weight(step: &Rc<Step>) -> Weight {
         match Self::summary(step).name {
             "ignored" if step.outcome.logs.is_empty() && step.error.is_none() => Weight::Routine,
@@ -257,6 +300,13 @@ impl Described for Programmed {
         let Monitor {
             support, values, ..
         } = moment.cluster.observer();
+        let ids = moment.cluster.processes().map(|(id, _)| id);
+        let shared = Vec::from_iter(ids.filter(|id| {
+            support
+                .decisions
+                .iter()
+                .all(|it| it.supporters.contains(id))
+        }));
         for decision in support
             .decisions
             .iter()
@@ -282,6 +332,7 @@ impl Described for Programmed {
                 quorum,
                 kind,
                 format!("decide {}", shorten(&decision.value.text, BRIEF)),
+                &shared,
             );
         }
         floor

@@ -134,6 +134,11 @@ pub trait Described: Protocol {
     /// The text on a message, in full or in brief.
     fn label(names: &Names<Self>, message: &Self::Message, is_brief: bool) -> Phrase;
 
+    /// The text on a message if even the brief one has no room. By default, that is the kind of its style.
+    fn message_name(_: &Self::Message) -> Option<String> {
+        None
+    }
+
     /// How prominent a step is in the event list.
     fn weight(_: &Self::Step) -> Weight {
         Weight::Notable

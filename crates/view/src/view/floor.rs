@@ -112,12 +112,22 @@ impl<'a> Floor<'a> {
         floor
     }
 
-    /// Adds a labeled outline around the processes behind a decision.
+    /// Adds an outline around the processes behind a decision. Its label avoids those that are `shared` with another.
     #[doc(hidden)]
-    pub fn mark(&mut self, frame: Frame, quorum: PartialQuorum, kind: OutlineKind, label: String) {
-        let tag = Tag::saying(label, self.partial_quorums.len());
-        let (outline, tag) =
-            outlines::outline(tag, (&quorum, kind), self.figures, frame, &self.taken());
+    pub fn mark(
+        &mut self,
+        frame: Frame,
+        quorum: PartialQuorum,
+        kind: OutlineKind,
+        label: String,
+        shared: &[ProcessId],
+    ) {
+        let (tag, taken) = (Tag::saying(label, self.partial_quorums.len()), self.taken());
+        let mut own = quorum.members.iter().filter(|id| !shared.contains(id));
+        let apart =
+            own.find_map(|id| tag.beside(&[self.figures[usize::from(id.0)]], frame, &taken));
+        let (outline, tag) = outlines::outline(tag, (&quorum, kind), self.figures, frame, &taken);
+        let tag = apart.or(tag);
         self.written.extend(tag.as_ref().map(|tag| tag.area));
         self.outlines.extend(outline);
         self.tags.extend(tag);

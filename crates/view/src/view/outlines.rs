@@ -117,8 +117,7 @@ pub(super) fn outline(
         quorum: tag.quorum,
         kind,
     };
-    let mut tried = places(&members, tag.area.w, frame).map(|at| tag.clone().at(at));
-    let free = tried.find(|tag| taken.iter().all(|other| tag.area.covers(other) == 0.0));
+    let free = tag.beside(&members, frame, taken);
     // The status line names the value that is chosen.
     (Some(outline), free.filter(|_| kind != OutlineKind::Chosen))
 }
@@ -183,6 +182,17 @@ impl Tag {
             text,
             quorum: index,
         }
+    }
+
+    /// The tag at a free place above or below these processes, if there is one.
+    pub(super) fn beside(
+        &self,
+        members: &[(Point, Shape)],
+        frame: Frame,
+        taken: &[Area],
+    ) -> Option<Self> {
+        let mut tried = places(members, self.area.w, frame).map(|at| self.clone().at(at));
+        tried.find(|tag| taken.iter().all(|other| tag.area.covers(other) == 0.0))
     }
 
     fn at(mut self, at: Point) -> Self {

@@ -170,9 +170,25 @@ fn fitting_label(name: &str, room: f64) -> String {
 fn shortened_label(name: &str, least: usize, room: f64) -> String {
     let mut shorter = (least..=name.chars().count())
         .rev()
-        .map(|length| shorten(name, length));
+        .map(|length| abbreviated(name, length));
     let fitting = shorter.find(|text| width(text, LABEL) <= room);
-    fitting.unwrap_or_else(|| shorten(name, least))
+    fitting.unwrap_or_else(|| abbreviated(name, least))
+}
+
+/// A name in so many characters. Its last word stays, which tells `acceptedValue` from `acceptedBallot`.
+fn abbreviated(name: &str, length: usize) -> String {
+    let starts_word = |&(at, letter): &(usize, char)| {
+        name[..at].ends_with(['.', '_'])
+            || letter.is_ascii_uppercase()
+                && name[..at].ends_with(|it: char| it.is_ascii_lowercase())
+    };
+    match name.char_indices().rfind(starts_word) {
+        Some((at, _)) if (4..name.chars().count()).contains(&length) => {
+            let last = String::from_iter(name[at..].chars().take(length - 2));
+            shorten(&name[..at], length - last.chars().count()) + &shorten(&last, length)
+        }
+        _ => shorten(name, length),
+    }
 }
 
 /// So many slots below each other.
@@ -365,11 +381,16 @@ impl Writer {
         }
         // A long name leaves room for a few letters of the value.
         let mut name = fitting_label(&field.name, 2.0 * reach - 48.0);
-        // A cut ballot would read as another ballot, so its name is cut instead.
+        // A cut ballot would read as another ballot, and a cut `null` as nothing, so the name is cut instead.
         if let Some(text @ Phrase(tokens)) = field.texts.last()
-            && matches!(tokens[..], [Token::Ballot(..)])
+            && (matches!(tokens[..], [Token::Ballot(..)])
+                || field.is_variable() && text.to_string().chars().count() <= "false".len())
         {
-            name = shortened_label(&name, 4, 2.0 * reach - BETWEEN - phrase_width(text, size));
+            name = shortened_label(
+                &field.name,
+                4,
+                2.0 * reach - BETWEEN - phrase_width(text, size),
+            );
         }
         let label = width(&name, LABEL) + BETWEEN;
         let says = self.value(field, 2.0 * reach - if requires_name { label } else { 0.0 });
@@ -425,5 +446,33 @@ impl Writer {
             .chain(last)
             .filter(|name: &String| bold_width(name, size) <= room);
         fits.next().unwrap_or_else(|| shorten_name(name, 1))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::abbreviated;
+
+    #[test]
+    fn a_cut_name_keeps_its_last_word() {
+        let names = [
+            "acceptedValue",
+            "acceptedProposal",
+            "accepted_n",
+            "state.vote",
+            "promises",
+            "myValue",
+        ];
+        assert_eq!(
+            names.map(|it| abbreviated(it, 7)),
+            [
+                "a…Value",
+                "a…Propo",
+                "accep…n",
+                "st…vote",
+                "promis…",
+                "myValue"
+            ]
+        );
     }
 }

@@ -132,7 +132,7 @@ pub(crate) fn lay_out<P: Described>(
         alike.push(group);
         // In a crowd one label speaks for all that say the same.
         let labelled = !(crowded && before.is_some() || style.is_quiet);
-        let way = way(envelope, figure);
+        let way = way(envelope, figure, frame);
         flights.push(Flight {
             envelope: envelope.carrying(style),
             way,
@@ -204,7 +204,9 @@ fn fitting_label<P: Described>(
     ];
     let fitting = labels.into_iter().find(fits);
     let (first, rest) = style.kind.split_at(1);
-    fitting.unwrap_or_else(|| phrase![first.to_ascii_uppercase() + rest])
+    fitting.unwrap_or_else(|| {
+        phrase![P::message_name(message).unwrap_or_else(|| first.to_ascii_uppercase() + rest)]
+    })
 }
 
 /// Half of the width and of the height of a label.
@@ -213,18 +215,21 @@ pub(crate) fn half(label: &Phrase, frame: Frame) -> (f64, f64) {
     (wide * frame.letters(), HALF_HEIGHT * frame.letters())
 }
 
-fn way<M>(envelope: &Envelope<M>, figure: impl Fn(ProcessId) -> (Point, Shape)) -> Way {
+fn way<M>(
+    envelope: &Envelope<M>,
+    figure: impl Fn(ProcessId) -> (Point, Shape),
+    frame: Frame,
+) -> Way {
     if envelope.is_own() {
-        // It takes no time: it waits above its process until its turn comes.
+        // It waits above its process until its turn comes, or beside one at the top of the stage.
         let (Point { x, y }, shape) = figure(envelope.from);
-        let above = Point {
-            x,
-            y: y - shape.half_height() - OWN,
+        let (above, aside) = (y - shape.half_height() - OWN, shape.half_width() + OWN);
+        let at = match above >= SIGN {
+            true => Point { x, y: above },
+            false if x + aside + SIGN <= frame.width => Point { x: x + aside, y },
+            false => Point { x: x - aside, y },
         };
-        return Way {
-            start: above,
-            end: above,
-        };
+        return Way { start: at, end: at };
     }
     Way::between(figure(envelope.from), figure(envelope.to), GAP)
 }

@@ -12,6 +12,9 @@ use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
 use crate::view::seats::{places, ring_frame, waiting};
 
+/// On an upright stage that is lower than this, more rows for proposers would leave no room for the labels of messages.
+const LOW: f64 = 450.0;
+
 /// Which part of the plane a stage with cards spans.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Extent {
@@ -55,12 +58,15 @@ impl Layout {
                         proposer: extra.proposer.saturating_sub(1),
                     })
                 };
-                let mut frames = std::iter::successors(Some(P::extra_rows(cluster)), fewer)
-                    .flat_map(|extra| {
-                        [is_canvas, !is_canvas]
-                            .into_iter()
-                            .map(move |it| frame(extra, it))
-                    });
+                let mut most = P::extra_rows(cluster);
+                if size.upright() && size.height < LOW {
+                    most.proposer = 0;
+                }
+                let mut frames = std::iter::successors(Some(most), fewer).flat_map(|extra| {
+                    [is_canvas, !is_canvas]
+                        .into_iter()
+                        .map(move |it| frame(extra, it))
+                });
                 let fits = |it: &Frame| {
                     let is_cramped = |cards: Cards| cards.form == Form::Tall && !it.upright();
                     it.cards().is_some_and(|cards| {
