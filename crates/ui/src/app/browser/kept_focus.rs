@@ -13,6 +13,9 @@ use super::focus::rendered;
 const FOCUSABLE: &str =
     "a[href], :is(button, input, select, textarea):enabled, summary, [tabindex='0']";
 
+/// The Play button of a screen.
+const PLAY: &str = ":scope > main :is(.scrubber, .controls) > .primary";
+
 /// What had the focus last, and what it is in, from the inside out, each with what comes after it.
 #[derive(Default)]
 struct Trail {
@@ -43,7 +46,12 @@ impl Trail {
             .iter()
             .flat_map(|(own, next)| [Some(own), next.as_ref()]);
         for place in places.flatten().filter(|place| place.is_connected()) {
-            let inside = || place.query_selector(FOCUSABLE).ok().flatten();
+            // If the whole screen was replaced, its first link would lead away from it.
+            let inside = || {
+                [PLAY, FOCUSABLE]
+                    .iter()
+                    .find_map(|it| place.query_selector(it).ok()?)
+            };
             let itself = place.matches(FOCUSABLE).unwrap_or_default();
             let found = if itself {
                 Some(place.clone())
