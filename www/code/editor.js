@@ -85,6 +85,7 @@ export class Editor {
   /** The id of the open document. Until there is one, the code cannot be edited. @type {string | undefined} */
   #id;
   #onChange = (/** @type {string} */ _source, /** @type {string} */ _cause) => {};
+  #onHistory = (/** @type {boolean} */ _canUndo, /** @type {boolean} */ _canRedo) => {};
   #onKey = (/** @type {string} */ _name) => {};
   /** @type {number | undefined} The line to show once the editor is visible. */
   #wanted;
@@ -98,7 +99,9 @@ export class Editor {
     const keys = { 'Mod-Enter': 'run', 'Mod-z': 'undo', 'Mod-y': 'redo', 'Mod-Shift-z': 'redo' };
     const onUpdate = (/** @type {any} */ { docChanged, state, transactions }) => {
       const cause = ['undo', 'redo'].find(name => transactions.some((/** @type {any} */ it) => it.isUserEvent(name)));
-      if (docChanged) this.#onChange(String(state.doc), cause ?? '');
+      if (!docChanged) return;
+      this.#onChange(String(state.doc), cause ?? '');
+      this.#reportHistory();
     };
     this.extensions = [
       lineNumbers(), history(), indentOnInput(), bracketMatching(), EditorView.lineWrapping,
@@ -119,11 +122,17 @@ export class Editor {
   /**
    * @param {(source: string, cause: string) => void} onChange the cause is "undo", "redo" or empty
    * @param {(name: string) => void} onKey the name is "run", "undo" or "redo"
+   * @param {(canUndo: boolean, canRedo: boolean) => void} onHistory
    */
-  listen(onChange, onKey) {
+  listen(onChange, onKey, onHistory) {
     // The page may answer with calls of its own, which CodeMirror refuses during an update.
     this.#onChange = (source, cause) => queueMicrotask(() => onChange(source, cause));
     this.#onKey = onKey;
+    this.#onHistory = onHistory;
+  }
+
+  #reportHistory() {
+    queueMicrotask(() => this.#onHistory(undoDepth(this.view.state) > 0, redoDepth(this.view.state) > 0));
   }
 
   mount(/** @type {Element} */ parent) {
@@ -156,6 +165,7 @@ export class Editor {
     [this.#id, this.#revealed] = [id, undefined];
     view.setState(state ?? EditorState.create({ doc, extensions }));
     view.scrollDOM.scrollTop = scrollTop;
+    this.#reportHistory();
   }
 
   rename(/** @type {string} */ id) {

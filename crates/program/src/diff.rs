@@ -1,5 +1,6 @@
 //! The lines in which two versions of a program differ.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use similar::{Algorithm, DiffTag, capture_diff_slices};
@@ -14,16 +15,60 @@ pub struct Hunk {
     pub new: Range<usize>,
 }
 
-/// The changes from one version to another, apart from indentation.
+/// A line without its indentation and its comment. What could be the rest of a string is not taken for a comment.
+pub fn code_of(line: &str) -> &str {
+    let is_outside_strings = |code: &str| {
+        ['"', '\'', '`']
+            .iter()
+            .all(|&quote| code.matches(quote).count().is_multiple_of(2))
+    };
+    let mut before_slashes = line.match_indices("//").map(|(at, _)| &line[..at]);
+    before_slashes
+        .find(|it| is_outside_strings(it))
+        .unwrap_or(line)
+        .trim()
+}
+
+/// The indices and the texts of the lines that have code.
+fn code_lines(source: &str) -> (Vec<usize>, Vec<&str>) {
+    let mut is_in_comment = false;
+    let lines = source.lines().map(|mut line| {
+        if is_in_comment || line.trim_start().starts_with("/*") {
+            let rest = line.split_once("*/").map(|it| it.1);
+            (is_in_comment, line) = (rest.is_none(), rest.unwrap_or_default());
+        }
+        code_of(line)
+    });
+    lines.enumerate().filter(|it| !it.1.is_empty()).unzip()
+}
+
+/// Whether a version is another program rather than an edit: most lines of each are not in the other.
+pub fn is_rewrite(old: &str, new: &str) -> bool {
+    let [old, new] = [old, new].map(|it| BTreeSet::from_iter(code_lines(it).1));
+    let (shared, most) = (old.intersection(&new).count(), old.len().max(new.len()));
+    // In a very short program, any edit changes most lines.
+    most > 8 && 2 * shared < old.len().min(new.len())
+}
+
+/// The changes from one version to another, apart from indentation, blank lines and comments.
 pub fn hunks(old: &str, new: &str) -> Vec<Hunk> {
-    let [old, new] = [old, new].map(|it| Vec::from_iter(it.trim_end().lines().map(str::trim)));
+    let [(old_indices, old), (new_indices, new)] = [old, new].map(code_lines);
     let start = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
     let ends = old[start..].iter().rev().zip(new[start..].iter().rev());
     let end = ends.take_while(|(a, b)| a == b).count();
     let [old, new] = [&old, &new].map(|it| &it[start..it.len() - end]);
-    let hunk = |old: Range<usize>, new: Range<usize>| Hunk {
-        old: start + old.start..start + old.end,
-        new: start + new.start..start + new.end,
+    let lines = |indices: &[usize], range: Range<usize>| {
+        let end = indices[..start + range.end].last().map_or(0, |it| it + 1);
+        let first = if range.is_empty() {
+            end
+        } else {
+            indices[start + range.start]
+        };
+        first..end
+    };
+    let hunk = |old, new| Hunk {
+        old: lines(&old_indices, old),
+        new: lines(&new_indices, new),
     };
     if old.len() + new.len() > 2 * LINES {
         return vec![hunk(0..old.len(), 0..new.len())];
@@ -33,4 +78,42 @@ pub fn hunks(old: &str, new: &str) -> Vec<Hunk> {
         .filter(|it| it.tag() != DiffTag::Equal)
         .map(|it| hunk(it.old_range(), it.new_range()))
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn comments_and_blank_lines_are_not_changes() {
+        assert_eq!(
+            hunks(
+                "a();\nb();",
+                "// It's new.\n  a(); // First.\n\n/*\n Second.\n*/ b();"
+            ),
+            []
+        );
+    }
+
+    #[test]
+    fn a_line_that_is_commented_out_is_deleted() {
+        assert_eq!(
+            hunks("a();\nb();\nc();", "\na();\n// b();\nc();"),
+            [Hunk {
+                old: 1..2,
+                new: 2..2
+            }]
+        );
+    }
+
+    #[test]
+    fn slashes_in_a_string_are_code() {
+        assert_eq!(
+            hunks("a('//x');", "\na('//y');"),
+            [Hunk {
+                old: 0..1,
+                new: 1..2
+            }]
+        );
+    }
 }

@@ -6,7 +6,7 @@ use paxos_scenario::scenario::{EventNote, Narration, limits};
 use paxos_sim::base::{ProcessId, shorten};
 use paxos_sim::simulation::{Cluster, Envelope, Event, Fact, Process};
 
-use crate::diff::hunks;
+use crate::diff::{code_of, hunks};
 use crate::picture::{outcome, used_variables};
 use crate::property::Property;
 use crate::protocol::{Cause, Message, Programmed, Step, violated_by};
@@ -16,14 +16,15 @@ use crate::words::{SHOWN, list};
 const OPENING: &str = "Counterexample";
 const FIXED: &str = "A former counterexample";
 const DIFFERENCE: &str = "The edit first matters here";
+const SPREAD: &str = "The difference spreads";
 const LATE: &str = "A late message";
 const DUPLICATE: &str = "A duplicate";
 const CRASH: &str = "A crash";
 const REUSE: &str = "A number is used again";
 const DECISION: &str = "A value is learned";
 const VIOLATION: &str = "The violation";
-const HEADINGS: [&str; 9] = [
-    OPENING, FIXED, DIFFERENCE, LATE, DUPLICATE, CRASH, REUSE, DECISION, VIOLATION,
+const HEADINGS: [&str; 10] = [
+    OPENING, FIXED, DIFFERENCE, SPREAD, LATE, DUPLICATE, CRASH, REUSE, DECISION, VIOLATION,
 ];
 
 /// The most remarks on messages and crashes, and the most variables in a sentence.
@@ -100,6 +101,11 @@ pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
         if let Some((passed, event)) = parting.filter(|(_, event)| events.contains(event)) {
             notes
                 .extend(difference(passed, &run, event).map(|text| note(here(), DIFFERENCE, text)));
+        } else if let Some(text) = passed
+            .filter(|_| notes.iter().all(|it| it.title != SPREAD))
+            .and_then(|it| changed_message(it, &run))
+        {
+            notes.push(note(here(), SPREAD, text));
         } else if let Some((title, text)) = remark(&run, before).filter(|_| remarks < REMARKS) {
             remarks += 1;
             notes.push(note(here(), title, format!("{} {text}", here().text)));
@@ -150,6 +156,34 @@ fn step_of(event: &Event<Programmed>) -> Option<(ProcessId, &Step)> {
     }
 }
 
+fn delivered(event: &Event<Programmed>) -> Option<&Envelope<Message>> {
+    match &event.fact {
+        Fact::Delivered(envelope) => Some(envelope),
+        _ => None,
+    }
+}
+
+/// Both versions of the message that the last step has delivered, if the edit has changed what it says.
+fn changed_message(passed: &Played, run: &Played) -> Option<String> {
+    let new = run
+        .events()
+        .iter()
+        .skip(run.last_step())
+        .find_map(delivered)?;
+    let trip = |it: &Envelope<Message>| (it.from, it.to, it.since, it.message.name.clone());
+    let same_time = passed
+        .recorded()
+        .iter()
+        .filter(|it| it.at == run.cursor().time);
+    let old = same_time
+        .filter_map(delivered)
+        .find(|it| trip(it) == trip(new))?;
+    let [from, to] = [new.from, new.to].map(|it| run.cluster().config().program.name(it));
+    let [old, new] = [old, new].map(|it| it.message.label(SHOWN));
+    (old != new)
+        .then(|| format!("{to} receives {new} from {from}. Without the edit, it receives {old}."))
+}
+
 /// The lines and the states of both versions at the first event that differs.
 fn difference(passed: &Played, run: &Played, event: usize) -> Option<String> {
     let (process, step) = step_of(run.recorded().get(event)?)?;
@@ -166,26 +200,18 @@ fn difference(passed: &Played, run: &Played, event: usize) -> Option<String> {
         .find(|it| it.new.end >= start)
         .or(changes.last())?;
     let quote = |source: &str, lines: &std::ops::Range<usize>| {
-        let text = Vec::from_iter(
-            source
-                .lines()
-                .skip(lines.start)
-                .take(lines.len())
-                .map(str::trim),
-        )
-        .join(" ");
-        (!text.is_empty())
-            .then(|| format!("line {} “{}”", lines.start + 1, shorten(&text, 2 * SHOWN)))
+        let lines = source.lines().skip(lines.start).take(lines.len());
+        let text = Vec::from_iter(lines.map(code_of)).join(" ");
+        (!text.is_empty()).then(|| format!("“{}”", shorten(&text, 2 * SHOWN)))
     };
-    let lines = match (
+    let line = change.new.start + 1;
+    let edit = match (
         quote(&old.source, &change.old),
         quote(&new.source, &change.new),
     ) {
-        (Some(old), Some(new)) => {
-            format!("The code that passed has {old}, and this code has {new}.")
-        }
-        (Some(old), None) => format!("The code that passed has {old}, which is gone."),
-        (None, new) => format!("The code that passed does not have {}.", new?),
+        (Some(old), Some(new)) => format!("changes line {line} from {old} to {new}"),
+        (Some(old), None) => format!("deletes {old} at line {line}"),
+        (None, new) => format!("adds {} at line {line}", new?),
     };
     let [was, is] = [&passed, run].map(|it| used_variables(it.cluster(), process));
     let differs =
@@ -198,7 +224,7 @@ fn difference(passed: &Played, run: &Played, event: usize) -> Option<String> {
         Some(state(it.cluster(), process, differs).map_or(sent, |state| format!("has {state}")))
     });
     Some(format!(
-        "{name} {}. {lines} With that code {name} {}; now it {}.",
+        "{name} {}. The edit {edit}. Without the edit, {name} {}; with it, {name} {}.",
         step.action(new),
         was?,
         is?
@@ -223,25 +249,14 @@ fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static str, S
     }
     let (process, step) = last.find_map(step_of)?;
     let (name, roles) = (program.name(process), program.roles(process));
-    let earlier = |of: fn(&Fact<Programmed>) -> Option<&Envelope<Message>>| {
-        earlier.iter().filter_map(move |it| of(&it.fact))
-    };
-    let sent = earlier(|it| {
-        if let Fact::Sent(it) = it {
-            Some(it)
-        } else {
-            None
-        }
-    })
-    .filter(|it| it.from == process);
-    let received = earlier(|it| {
-        if let Fact::Delivered(it) = it {
-            Some(it)
-        } else {
-            None
-        }
-    })
-    .filter(|it| it.to == process);
+    let sent = earlier.iter().filter_map(|it| match &it.fact {
+        Fact::Sent(it) if it.from == process => Some(it),
+        _ => None,
+    });
+    let received = earlier
+        .iter()
+        .filter_map(delivered)
+        .filter(|it| it.to == process);
     if let Some((_, new)) = step.messages.first().filter(|_| !roles.acceptor)
         && let Some(old) = sent
             .clone()

@@ -6,6 +6,7 @@ use paxos_view::export::{
     ExportError, ExportFile, Film, Format, Transcript, figure_of_program, space_time_diagram, stem,
 };
 
+use crate::diff::hunks;
 use crate::error::ProgramError;
 use crate::explain::explain;
 use crate::playback::Playback;
@@ -36,15 +37,16 @@ impl Playback {
                 .clone()
                 .or_else(|| explain(&run, None).filter(|_| is_silent)),
         );
-        export(&run, format, url, &|| Ok(self.file.to_json()))
+        export(&run, format, url, None, &|| Ok(self.file.to_json()))
     }
 }
 
-/// Exports what a run has recorded. `scenario` writes its scenario file.
+/// Exports what a run has recorded. A figure marks the edits since the code `passed`. `scenario` writes the scenario file.
 pub fn export(
     run: &Run<Programmed>,
     format: &str,
     url: Option<&str>,
+    passed: Option<&str>,
     scenario: &dyn Fn() -> Result<String, ProgramError>,
 ) -> Result<ExportFile, ProgramError> {
     let failed = |why: ExportError| ProgramError::new("", None, why);
@@ -54,7 +56,13 @@ pub fn export(
     let mut note = None;
     let (ending, media_type, text) = match Format::parse(format) {
         _ if format == "html" => {
-            let figure = figure_of_program(run, &cluster.config().program.source, url);
+            let source = &cluster.config().program.source;
+            let passed = passed.unwrap_or(source);
+            let old = Vec::from_iter(passed.lines());
+            let edits = hunks(passed, source)
+                .into_iter()
+                .map(|it| (it.new, old[it.old].to_vec()));
+            let figure = figure_of_program(run, source, &Vec::from_iter(edits), url);
             (".html", "text/html", figure.map_err(failed)?)
         }
         Ok(Format::Svg) => (".svg", "image/svg+xml", space_time_diagram(run)),

@@ -15,7 +15,7 @@ use crate::file::{BUILT_IN_ONLY, ProgramFile, write};
 use crate::program::Program;
 use crate::protocol::kind_of;
 
-pub use crate::diff::hunks;
+pub use crate::diff::{hunks, is_rewrite};
 pub use crate::engine::STOPPED;
 pub use crate::explain::{explain, headline, is_generated};
 pub use crate::export::export;

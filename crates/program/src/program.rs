@@ -148,6 +148,12 @@ impl Program {
         &self.source
     }
 
+    /// Whether it has `propose` or `request`.
+    #[doc(hidden)]
+    pub fn has_entry(&self) -> bool {
+        self.traits.has_entry
+    }
+
     /// Whether it has `request` in place of `propose`.
     #[doc(hidden)]
     pub fn takes_requests(&self) -> bool {

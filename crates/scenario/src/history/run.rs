@@ -1,6 +1,7 @@
 //! A run, and the moment of it that is shown.
 
 mod branches;
+mod carry_over;
 mod identity;
 mod in_hand;
 mod join;

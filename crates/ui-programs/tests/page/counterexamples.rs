@@ -33,6 +33,11 @@ fn the_suggested_edit_is_traced_to_the_promise_that_is_not_raised() {
         difference.contains("promised = n") && difference.contains("has promised = 2"),
         "{difference}"
     );
+    let spread = caption(&user, "The difference spreads");
+    assert!(
+        spread.ends_with("Without the edit, it receives Promise(4, {n: 3, value: \"y\"})."),
+        "{spread}"
+    );
     assert!(caption(&user, "The violation").contains('x'));
     user.finish();
     assert_eq!(user.violation(), Some("agreement"));
@@ -99,6 +104,11 @@ fn a_figure_and_a_video_end_by_naming_the_violation() {
             "{text}"
         );
     }
+    assert!(
+        figure
+            .text
+            .contains("<del>    promised = n;</del></mark>&#10;<span> 39 ")
+    );
     assert!(figure.text.contains("https://example.org/?code=link#js.2"));
 }
 
@@ -195,4 +205,16 @@ fn another_cluster_is_not_called_a_counterexample() {
     user.open_counterexample();
     user.add(paxos_sim::simulation::Roles::ACCEPTOR);
     assert_eq!(user.captions(), [""; 0]);
+}
+
+#[test]
+fn a_counterexample_with_five_acceptors_has_no_needless_duplicates() {
+    let mut user = paxos();
+    user.retype("n >= promised", "true");
+    for _ in 0..2 {
+        user.add(paxos_sim::simulation::Roles::ACCEPTOR);
+    }
+    user.open_counterexample();
+    // Each value needs a proposal, and four messages for each of three acceptors.
+    assert_eq!(user.run().scenario().script.len(), 2 * (1 + 4 * 3));
 }

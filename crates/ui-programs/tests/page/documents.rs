@@ -137,7 +137,7 @@ fn a_figure_keeps_notes_and_code_as_text() {
     for part in [
         ">Before.</li>",
         ">P &lt;decides&gt;.</li>",
-        "// &lt;/script&gt; &#123;&#123; x }}</code>",
+        "// &lt;/script&gt; &#123;&#123; x }}</span></code>",
     ] {
         assert!(html.contains(part), "{part}");
     }

@@ -1,10 +1,10 @@
 //! What edits and faults do to a run, and programs that misbehave.
 
 use paxos_sim::simulation::{Command, Millis};
-use paxos_ui::state::program::{CodeAction, Request, Rewind};
+use paxos_ui::state::program::{CodeAction, Document, Request, Rewind};
 use paxos_ui::state::{Action, ClusterAction, NarrateAction, TimeAction};
 
-use crate::protocol::{catalog, example, paxos, with_code};
+use crate::protocol::{catalog, example, paxos, with_code, with_document};
 use crate::user::User;
 
 fn is_up(user: &User, name: &str) -> bool {
@@ -174,4 +174,153 @@ fn code_for_servers_gets_a_cluster_of_its_own() {
     assert_eq!(user.processes(), ["A", "B", "C"]);
     user.play();
     assert!(user.learned().is_some());
+}
+
+/// Presses Undo or Redo, expects that it is the code's turn, and answers as the code editor would.
+#[track_caller]
+fn rewind_code(user: &mut User, step: Rewind, source: &str) {
+    let before = user.page.editor.request.clone();
+    match step {
+        Rewind::Undo => user.undo(),
+        Rewind::Redo => user.redo(),
+    }
+    assert_ne!(user.page.editor.request, before);
+    user.code(CodeAction::Edited(source.into(), Some(step)));
+    user.code(CodeAction::Settle);
+}
+
+/// Crashes A, edits the code, and crashes B. Returns the code before and after the edit.
+fn edit_between_crashes(user: &mut User) -> [String; 2] {
+    let original = user.source();
+    user.code(CodeAction::Seek(3));
+    user.crash("A");
+    user.retype("let round", "let mine; let round");
+    user.crash("B");
+    [original, user.source()]
+}
+
+fn faults(user: &User) -> usize {
+    user.run().commands().count()
+}
+
+#[test]
+fn redo_restores_the_faults_around_an_edit() {
+    for (id, opens_branch) in [
+        ("paxos", false),
+        ("paxos", true),
+        ("promises", false),
+        ("promises", true),
+    ] {
+        let mut user = example(id);
+        if opens_branch {
+            user.finish();
+        }
+        let [original, edited] = edit_between_crashes(&mut user);
+        let events = user.events();
+        user.undo();
+        rewind_code(&mut user, Rewind::Undo, &original);
+        assert_eq!(faults(&user), 1);
+        user.undo();
+        assert_eq!(faults(&user), 0);
+        user.redo();
+        rewind_code(&mut user, Rewind::Redo, &edited);
+        user.redo();
+        assert_eq!((faults(&user), user.events()), (2, events));
+    }
+}
+
+#[test]
+fn undo_keeps_its_order_after_a_reload() {
+    let mut author = paxos();
+    let [original, _] = edit_between_crashes(&mut author);
+    let saved = Document::parse("my-1", &author.page.document().to_json()).unwrap();
+    // Another tab has no history of the code.
+    for can_undo in [true, false] {
+        let mut user = with_document(saved.clone());
+        user.code(CodeAction::History {
+            can_undo,
+            can_redo: false,
+        });
+        user.undo();
+        if can_undo {
+            rewind_code(&mut user, Rewind::Undo, &original);
+        }
+        assert_eq!(faults(&user), 1);
+        user.undo();
+        assert_eq!(faults(&user), 0);
+    }
+}
+
+#[test]
+fn an_unfinished_edit_costs_no_part_of_the_script() {
+    let mut user = paxos();
+    user.finish();
+    let (events, source) = (user.events(), user.source());
+    user.retype(&source, "function propose() {}");
+    assert!(user.page.is_current() && user.learned().is_none());
+    user.retype("{}", "{ }");
+    user.retype(&user.source(), &source);
+    assert_eq!(user.events(), events);
+}
+
+#[test]
+fn code_that_stops_using_servers_returns_to_its_run() {
+    let mut user = paxos();
+    user.crash("A");
+    let processes = user.processes();
+    for _ in 0..2 {
+        user.retype("send(acceptors", "send(servers");
+        assert_eq!(user.processes(), ["A", "B", "C"]);
+        user.retype("send(servers", "send(acceptors");
+        assert_eq!(
+            (&user.processes(), faults(&user), user.runs()),
+            (&processes, 1, 2)
+        );
+    }
+}
+
+#[test]
+fn another_program_is_not_marked_as_an_edit() {
+    let mut user = paxos();
+    user.retype(&user.source(), &example("two-phase-commit").source());
+    assert!(user.page.editor.is_rewritten && user.page.editor.changed_lines().is_empty());
+}
+
+#[test]
+fn only_a_program_with_a_disk_restarts_from_stored_state() {
+    for (id, words) in [
+        ("paxos", "its initial state"),
+        ("paxos-on-disk", "its stored state"),
+    ] {
+        let mut user = example(id);
+        user.crash("A");
+        user.edit(ClusterAction::Do(Command::Restart {
+            process: user.id("A"),
+        }));
+        assert!(user.sees(&format!("A restarts from {words}")));
+    }
+}
+
+#[test]
+fn an_edit_that_floods_the_network_ends_the_replay() {
+    let mut user = with_code(
+        "function propose() { send('A', 'Go'); } function receiveGo() { send(sender, 'Go'); }",
+    );
+    user.act(Action::Time(TimeAction::RunTo(Millis(3_000))));
+    user.crash("L");
+    user.retype("sender", "acceptors");
+    assert!((1_001..1_010).contains(&user.run().cluster().count_under_way()));
+    user.retype("acceptors", "sender");
+    assert_eq!(faults(&user), 1);
+}
+
+#[test]
+fn play_does_not_wait_for_the_pause_in_typing() {
+    let mut user = example("promises");
+    user.code(CodeAction::Edited(
+        (user.source() + "let mine;").into(),
+        None,
+    ));
+    user.act(Action::Time(TimeAction::Play));
+    assert!(user.page.is_current() && user.page.time.mode.is_playing());
 }

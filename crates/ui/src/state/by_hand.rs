@@ -51,10 +51,11 @@ impl Page {
     /// Whether the next actions are listed. Beside a program's code there is no room for them during a script, or in a
     /// counterexample that the user has not changed.
     pub fn lists_next_actions(&self) -> bool {
-        let session = self.session.borrow();
-        let is_counterexample =
-            session.run().scenario().id.starts_with("violates-") && !session.run().is_touched();
-        self.is_in_hand() && !(crate::PROGRAMS && (self.is_scripted() || is_counterexample))
+        #[cfg(feature = "programs")]
+        if self.shows_counterexample() {
+            return false;
+        }
+        self.is_in_hand() && !(crate::PROGRAMS && self.is_scripted())
     }
 
     /// Which messages wait while all others arrive.

@@ -19,7 +19,7 @@ impl Page {
     /// What Undo or Redo would change.
     pub fn undo_label(&self, action: &HistoryAction) -> Option<String> {
         #[cfg(feature = "programs")]
-        if self.changes_code(action) {
+        if self.is_for_code(action) {
             return Some("edit the code".into());
         }
         match action {

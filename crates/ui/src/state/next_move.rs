@@ -107,7 +107,7 @@ impl Page {
         if crate::PROGRAMS {
             if self.is_at_rest() && !self.prepared().is_empty() {
                 advice.why = "Press Play to propose.".into();
-            } else if self.is_at_rest() && cluster.values().is_empty() {
+            } else if self.is_at_rest() && cluster.values().is_empty() && self.takes_proposals() {
                 advice.why = self.profile().input.prompt.into();
             }
             restarts(&mut advice);

@@ -209,6 +209,9 @@ fn undo_in_the_code_takes_back_a_later_crash_first() {
         shows(&page, ".cm-line.runs", "function propose").await;
         page.select_process("P").await;
         page.press("Crash P").await;
+        page.wait_until("P is down", async |page| !page.is_up("P").await)
+            .await;
+        page.select_process("P").await;
         shows(&page, ".inspector", "keeps only what is on disk").await;
         assert_eq!(text(&page, ".inspector .variables").await, "disk.round = 1");
         shortcut(&page, "z").await;
@@ -362,6 +365,20 @@ fn the_element_shows_a_listing_beside_its_cluster() {
         page.enter(0).await;
         page.press("Check").await;
         shows(&page, ".result", "Two different values").await;
+
+        for comment in ["// First.", "// Second."] {
+            edit(&page, Some(""), &format!("{comment}\n")).await;
+            page.visit(&blog.address()).await;
+            page.enter(0).await;
+            shows(&page, ".cm-content", comment).await;
+        }
+        click(&page, ".opens-scenarios").await;
+        assert_eq!(
+            text(&page, "[aria-label='Your programs'] li").await,
+            "Program"
+        );
+        page.press("Start over").await;
+        lacks(&page, "First").await;
     });
 }
 

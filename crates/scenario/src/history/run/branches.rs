@@ -141,12 +141,12 @@ impl<P: Protocol> Run<P> {
         Ok(())
     }
 
-    fn index(&self, id: BranchId) -> Result<usize, BranchError> {
+    pub(super) fn index(&self, id: BranchId) -> Result<usize, BranchError> {
         let found = self.branches.binary_search_by_key(&id, Branch::id);
         found.map_err(|_| BranchError::Unknown(id))
     }
 
-    fn place(&self) -> Place {
+    pub(super) fn place(&self) -> Place {
         Place {
             branch: self.branch().id,
             cut: self.cut,

@@ -46,30 +46,6 @@ impl Run {
 }
 
 impl<P: Protocol> Run<P> {
-    /// This run with another protocol. `lines` has, for each branch, a run from `start` that has followed it.
-    #[doc(hidden)]
-    pub fn carried_over(&self, start: &Self, lines: &[Self]) -> Option<Self> {
-        let branch = |(old, new): (&Branch, &Self)| Branch {
-            commands: new.branch().commands.clone(),
-            end: new.end(),
-            ..old.clone()
-        };
-        let choices = Choices {
-            scenario: start.scenario.clone(),
-            branches: self.branches.iter().zip(lines).map(branch).collect(),
-            shown: self.branch().id,
-            cut: None,
-            cursor: self.cursor,
-        };
-        let mut run = Self::rebuild_from(start, choices, &mut Playing::at_most(u64::MAX)).ok()?;
-        if run.cursor != self.cursor {
-            run.seek(self.cursor.time);
-        }
-        (run.id, run.next_branch) = (self.id, self.next_branch);
-        run.narration.clone_from(&self.narration);
-        Some(run)
-    }
-
     /// Plays again what was chosen, as long as what is left of the budget does for its steps and
     /// events. A place that is on no line becomes the nearest one before.
     pub(in super::super) fn rebuild_from(

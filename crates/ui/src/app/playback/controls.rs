@@ -28,14 +28,6 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let start = start.then_some("this is the beginning");
     let over = over.then_some("nothing is left to happen; propose a value, or restart");
     let playing = page.time.mode.is_playing();
-    let (undo, redo) = (
-        page.undo_label(&HistoryAction::Undo),
-        page.undo_label(&HistoryAction::Redo),
-    );
-    let history = classes!(
-        "history",
-        (undo.is_none() && redo.is_none()).then_some("empty")
-    );
     html! {
         <div class="controls" role="group" aria-label="Time">
             <button type="button" class="icon" aria-label="Restart" title={fresh.unwrap_or("Start over with the same proposals")}
@@ -58,13 +50,28 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             // Read when somebody comes to it: a clock that tells every change would never be silent.
             <output class="time" ref={painter.readout.clone()} aria-label="Virtual time" aria-live="off"></output>
             if page.embed.is_none() && page.is_sandbox() { { add_note(page, dispatch) } }
-            <span class={history}>
-            { act_icon(undo, "Undo", dispatch, Action::History(HistoryAction::Undo), "M8 5L4 9l4 4M4 9h7a4 4 0 0 1 0 8h-2") }
-            { act_icon(redo, "Redo", dispatch, Action::History(HistoryAction::Redo), "M12 5l4 4-4 4M16 9H9a4 4 0 0 0 0 8h2") }
-            </span>
+            { undo_and_redo(page, dispatch) }
             // The page has it in its menu.
             if page.embed.is_some() { { speed(page, dispatch) } }
         </div>
+    }
+}
+
+/// The buttons for Undo and Redo.
+pub fn undo_and_redo(page: &Page, dispatch: &Dispatch) -> Html {
+    let (undo, redo) = (
+        page.undo_label(&HistoryAction::Undo),
+        page.undo_label(&HistoryAction::Redo),
+    );
+    let history = classes!(
+        "history",
+        (undo.is_none() && redo.is_none()).then_some("empty")
+    );
+    html! {
+        <span class={history}>
+            { act_icon(undo, "Undo", dispatch, Action::History(HistoryAction::Undo), "M8 5L4 9l4 4M4 9h7a4 4 0 0 1 0 8h-2") }
+            { act_icon(redo, "Redo", dispatch, Action::History(HistoryAction::Redo), "M12 5l4 4-4 4M16 9H9a4 4 0 0 0 0 8h2") }
+        </span>
     }
 }
 

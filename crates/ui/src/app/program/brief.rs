@@ -19,7 +19,7 @@ pub fn brief(page: &Page, dispatch: &Dispatch) -> Html {
     let (catalog, id) = (&page.editor.catalog, &page.editor.origin.id);
     let Some(entry) = catalog
         .get(id)
-        .filter(|it| it.is_exercise() || page.embed.is_none())
+        .filter(|it| it.is_exercise() || page.embed.is_none() && !page.editor.is_rewritten)
     else {
         return Html::default();
     };

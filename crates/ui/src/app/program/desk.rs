@@ -10,6 +10,7 @@ use super::library::library;
 use super::markup::on_code;
 use super::verdict::verdict;
 use crate::app::browser::identity::ByAddress;
+use crate::app::playback::controls::undo_and_redo;
 use crate::app::state::program::{CodeAction, Request, Rewind, sentence};
 use crate::app::state::{Action, Dispatch, HistoryAction, Page};
 
@@ -29,7 +30,10 @@ pub fn desk(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
                 <header class="top toolbar">{ library(page, dispatch) }</header>
             }
             <div class="unsaved" role="alert">{ unsaved }</div>
-            <nav class="panes" aria-label="View">{ tab("Code", true) }{ tab("Stage", false) }</nav>
+            <nav class="panes" aria-label="View">
+                { tab("Code", true) }{ tab("Stage", false) }
+                { undo_and_redo(page, dispatch) }
+            </nav>
             <section class={classes!("desk", is_shown.then_some("shown"))} aria-label="Program">
                 { brief(page, dispatch) }
                 <Listing />
@@ -51,7 +55,7 @@ fn Listing() -> Html {
 }
 
 fn listen(dispatch: &Dispatch) {
-    let (edits, keys) = (dispatch.clone(), dispatch.clone());
+    let [edits, keys, history] = [dispatch; 3].map(Clone::clone);
     let on_change = Closure::<dyn Fn(String, String)>::new(move |source: String, cause: String| {
         let rewind = match &*cause {
             "undo" => Some(Rewind::Undo),
@@ -67,7 +71,14 @@ fn listen(dispatch: &Dispatch) {
             _ => Action::Code(CodeAction::Run),
         });
     });
-    editor().listen(on_change.into_js_value(), on_key.into_js_value());
+    let on_history = Closure::<dyn Fn(bool, bool)>::new(move |can_undo, can_redo| {
+        history.dispatch(Action::Code(CodeAction::History { can_undo, can_redo }));
+    });
+    editor().listen(
+        on_change.into_js_value(),
+        on_key.into_js_value(),
+        on_history.into_js_value(),
+    );
 }
 
 /// Hears the code editor, and tells it what to show.
@@ -109,7 +120,7 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
         state.opened,
         is_typing,
         state.settled.clone(),
-        state.document.passed.clone(),
+        state.before_edit.clone(),
     );
     let changed = state.clone();
     use_effect_with(versions, move |_| {

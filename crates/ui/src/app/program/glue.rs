@@ -27,7 +27,7 @@ extern "C" {
     /// The class in `www/code/editor.js`.
     pub type Editor;
     #[wasm_bindgen(method)]
-    pub fn listen(this: &Editor, on_change: JsValue, on_key: JsValue);
+    pub fn listen(this: &Editor, on_change: JsValue, on_key: JsValue, on_history: JsValue);
     #[wasm_bindgen(method)]
     pub fn mount(this: &Editor, parent: &web_sys::Element);
     #[wasm_bindgen(method)]

@@ -94,12 +94,12 @@ fn current(page: &Page, dispatch: &Dispatch) -> Html {
         };
         html! { <button type="button" {onclick}>{ label }</button> }
     };
-    let start_over = page.editor.exercise().map(|it| {
+    let exercise = page.editor.exercise().map(|it| it.source.as_str().into());
+    let original = exercise.or(page.embed.map(|_| page.editor.origin.source.clone()));
+    let start_over = original.map(|it| {
         closing(
             "Start over",
-            Action::Code(CodeAction::Request(Request::Replace(
-                it.source.as_str().into(),
-            ))),
+            Action::Code(CodeAction::Request(Request::Replace(it))),
         )
     });
     let others = session

@@ -12,8 +12,8 @@ use yew::prelude::*;
 use super::library::download;
 use super::navigation::{remember, set_url};
 use super::storage;
-use crate::app::browser::dom::on_window;
-use crate::app::state::program::{CodeAction, Document, Kind};
+use crate::app::browser::dom::{is_framed, on_window};
+use crate::app::state::program::{CodeAction, Document, Kind, Request, fingerprint};
 use crate::app::state::{Action, Dispatch, NoticeAction, Page};
 
 /// From a change of a run until it is saved, in milliseconds.
@@ -31,7 +31,25 @@ struct Saver {
     timer: Option<Timeout>,
 }
 
+/// The id for a reader's edits of the program that an embed starts with. A frame's URL cannot name their copy.
+fn copy_id(page: &Page) -> Option<String> {
+    let origin = &page.editor.origin;
+    let is_authors = is_framed() && page.editor.opened == 1 && origin.kind == Kind::Shared;
+    is_authors.then(|| format!("my-{:x}", fingerprint(&origin.to_json())))
+}
+
 impl Saver {
+    /// Brings back a reader's edits after an embed is reloaded, as one edit that can be undone.
+    fn restore(&mut self) -> Vec<Action> {
+        let copy = self
+            .page
+            .as_ref()
+            .and_then(|it| storage::saved(&copy_id(it)?));
+        Vec::from_iter(
+            copy.map(|it| Action::Code(CodeAction::Request(Request::Replace(it.source)))),
+        )
+    }
+
     /// Saves the document, and returns the actions that follow from that.
     fn save(&mut self) -> Vec<Action> {
         self.timer = None;
@@ -57,9 +75,19 @@ impl Saver {
         if document.kind == Kind::Shared || is_contested {
             let is_example =
                 document.kind == Kind::Shared && editor.catalog.get(&document.id).is_some();
+            // The edits that `restore` has brought back stay in their copy.
+            let copy = copy_id(page).filter(|_| !is_contested);
+            let earlier = copy.as_deref().and_then(storage::saved);
             let (id, title) = storage::new_name(
                 &(document.title.clone() + if is_example { ", edited" } else { "" }),
             );
+            let (id, title) = match earlier {
+                Some(it) if [&document.source, &editor.origin.source].contains(&&it.source) => {
+                    (it.id, it.title)
+                }
+                Some(_) => (id, title),
+                None => (copy.unwrap_or(id), title),
+            };
             if is_contested {
                 let why = format!(
                     "Another tab has changed this program, so your version is saved as “{title}”."
@@ -157,7 +185,7 @@ fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
             earlier_actions,
             ..Saver::default()
         });
-        return;
+        return run.emit(Saver::restore);
     };
     let [old, new] = [&before, &page].map(|it| &it.editor.document);
     let is_urgent =
@@ -185,7 +213,7 @@ fn listen(run: &Run) {
         let run = run.clone();
         on_window(name, move |_| run.emit(Saver::save_runs));
     }
-    if let Some(window) = web_sys::window().filter(|_| !crate::app::browser::dom::is_framed()) {
+    if let Some(window) = web_sys::window().filter(|_| !is_framed()) {
         let options = gloo_events::EventListenerOptions::enable_prevent_default();
         let warn = |event: &Event| {
             if !storage::unsaved().is_empty() {

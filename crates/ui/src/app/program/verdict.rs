@@ -19,13 +19,7 @@ pub fn verdict(page: &Page, dispatch: &Dispatch) -> Html {
         ByAddress(editor.catalog.clone()),
     );
     let is_violated = page.is_current() && page.outlook().violation.is_some();
-    let compares = is_violated
-        && page.embed.is_none()
-        && editor
-            .document
-            .passed
-            .as_ref()
-            .is_some_and(|it| *it != editor.settled);
+    let compares = is_violated && page.embed.is_none() && editor.before_edit.is_some();
     html! {
         <Panel verdict={page.verdict()} {exercise} {catalog} {compares} has_crash={editor.document.has_crash}
             is_embedded={page.embed.is_some()} dispatch={dispatch.clone()} />
@@ -88,7 +82,7 @@ fn Panel(props: &PanelProps) -> Html {
                     }
                 </p>
                 if props.compares {
-                    <button type="button" title="Show this run beside the same one with the code that passed"
+                    <button type="button" title="Show this run before and after your edit"
                         onclick={press(dispatch, Action::Compare(CompareAction::AnyRule), None)}>{ "Compare" }</button>
                 }
                 { play }{ next }

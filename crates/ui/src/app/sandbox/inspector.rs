@@ -42,7 +42,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
             </header>
             // What a client was told is in its timeline.
             if !spec.roles.client { { condition(setup, cluster, id, process) } }
-            if spec.roles.can_be_asked() && (page.is_sandbox() || PROGRAMS || page.profile().input.is_sequence && page.embed.is_none()) { { propose_form(page, dispatch, id) } }
+            if spec.roles.can_be_asked() && page.takes_proposals() && (page.is_sandbox() || PROGRAMS || page.profile().input.is_sequence && page.embed.is_none()) { { propose_form(page, dispatch, id) } }
             <div class="actions">
                 { process_actions(setup, cluster, dispatch, id) }
                 if page.embed.is_none() && !PROGRAMS { { see_as_button(page, run, dispatch, id) } }

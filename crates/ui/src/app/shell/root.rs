@@ -119,8 +119,9 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
         panel.is(Panel::Log)
     };
     let is_editing = builds && page.notes.is_editing;
+    // Code that replaces an example leaves its notes without events, which calls for no warning.
     let has_card = page.goal.is_some()
-        || builds && page.is_narrated()
+        || builds && page.is_narrated() && (is_editing || !crate::PROGRAMS)
         || page.has_story()
         || page.asks_or_tells()
         || if builds {
@@ -138,7 +139,7 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
             { cards(page, dispatch, &proves) }
             // What is said about a log has the words of its note.
             if is_editing { { editor(page, dispatch) } }
-            else if page.is_narrated() || page.judged().is_none_or(|log| log.scenario.is_none()) { { story(page, dispatch) } }
+            else if (has_card || !crate::PROGRAMS) && (page.is_narrated() || page.judged().is_none_or(|log| log.scenario.is_none())) { { story(page, dispatch) } }
             { match open {
                 None | Some(Panel::Log) => Html::default(),
                 Some(Panel::Settings) => settings(page, dispatch, &close),

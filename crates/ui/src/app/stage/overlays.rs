@@ -25,7 +25,10 @@ pub(super) fn fields(
     Placement { frame, figures, .. }: Placement,
     dispatch: &Dispatch,
 ) -> Html {
-    let Some(cards) = frame.cards().filter(|_| page.is_sandbox()) else {
+    let Some(cards) = frame
+        .cards()
+        .filter(|_| page.is_sandbox() && page.takes_proposals())
+    else {
         return Html::default();
     };
     let (setup, cluster) = (&run.scenario().setup, run.cluster());

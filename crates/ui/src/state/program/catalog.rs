@@ -94,7 +94,7 @@ impl Entry {
             source,
             has_crash: self.crashes > 0,
             runs: vec![run],
-            branch: 0,
+            ..Document::default()
         }
     }
 }

@@ -119,6 +119,7 @@ impl Page {
         if checks.have_passed() {
             let source = checks.source.clone();
             Rc::make_mut(&mut self.editor.document).passed = Some(source);
+            self.editor.compare_versions();
         }
     }
 }

@@ -10,6 +10,7 @@ use miniz_oxide::{deflate::compress_to_vec, inflate::decompress_to_vec_with_limi
 use paxos_program::ProgramFile;
 use serde_json::{Value, json};
 
+use super::order::Order;
 use crate::base::shorten;
 use crate::history::{LINK_LIMIT, Run};
 use crate::scenario::{limits, sniff};
@@ -65,6 +66,8 @@ pub struct Document {
     pub(super) runs: Vec<Value>,
     /// The index of the one to show.
     pub(super) branch: usize,
+    /// The order of Undo and Redo when it was saved.
+    pub(super) order: Order,
 }
 
 /// A stored run, ready to be opened.
@@ -211,6 +214,7 @@ impl Document {
             has_crash: root["hasCrash"] == true,
             runs: root["runs"].as_array().cloned().unwrap_or_default(),
             branch: root["branch"].as_u64().unwrap_or(0) as usize,
+            order: serde_json::from_value(root["order"].clone()).unwrap_or_default(),
         })
     }
 
@@ -230,7 +234,7 @@ impl Document {
         let kind = KINDS.iter().find(|it| it.0 == self.kind).map(|it| it.1);
         let root = json!({
             "version": 2, "kind": kind, "title": self.title, "source": &*self.source, "passed": self.passed.as_deref(),
-            "hasCrash": self.has_crash, "runs": self.runs, "branch": self.branch,
+            "hasCrash": self.has_crash, "runs": self.runs, "branch": self.branch, "order": self.order,
         });
         root.to_string()
     }

@@ -3,23 +3,18 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use paxos_program::playground::{Cause, empty_run, is_generated, violated_by};
+use paxos_program::playground::{Cause, empty_run, is_rewrite};
 use serde::Serialize;
-use serde_json::Value;
 
 use super::action::{CodeAction, Request};
 use super::catalog::Catalog;
 use super::checks::Problem;
-use super::document::{Document, Kind, Stored};
-use super::loading::{self, Loaded, program_of};
+use super::document::{Document, Kind};
 use super::model::Editor;
-use super::queues::Task;
-use crate::compare::{Comparison, Side};
 use crate::history::{Position, Run, Session};
 use crate::scenario::Scenario;
 use crate::simulation::{Fact, Millis};
-use crate::state::history::OPEN;
-use crate::state::{Action, Mode, NoticeAction, Page, Screen, StoryAction, Thing, TimeAction};
+use crate::state::{Page, Screen, StoryAction, Thing};
 use crate::view::address::Wanted;
 
 /// The lines that the editor highlights.
@@ -54,6 +49,7 @@ impl Page {
             Document::clone(&self.editor.document),
             self.session.borrow(),
         );
+        document.order = self.editor.order.lasting();
         if self.editor.has_run {
             let runs = Vec::from_iter(session.runs().iter().map(|it| document.stored(it)));
             document.runs.splice(..0, runs);
@@ -72,6 +68,10 @@ impl Page {
             unopened
         };
         (document.runs, document.branch) = (Vec::from_iter(run), 0);
+        document.order = Default::default();
+        document
+            .passed
+            .take_if(|it| is_rewrite(it, &document.source));
         document
     }
 
@@ -147,6 +147,9 @@ impl Page {
                 (editor.is_written, editor.is_typing, editor.checks) = (true, true, None);
                 self.pause();
             }
+            CodeAction::History { can_undo, can_redo } => {
+                editor.order.match_editor(can_undo, can_redo)
+            }
             CodeAction::Settle => self.settle(),
             CodeAction::Run => match &editor.problem {
                 Some(problem) => editor.request(Request::Reveal(problem.line.unwrap_or(1))),
@@ -192,6 +195,7 @@ impl Page {
             settled: document.source.clone(),
             is_shown: document.id != "link" && !(autoplays && self.embed.is_some()),
             origin: document.clone(),
+            order: document.order.clone(),
             document,
             opened: self.editor.opened + 1,
             autoplays,
@@ -200,6 +204,7 @@ impl Page {
             jobs: self.editor.jobs,
             ..Editor::default()
         };
+        self.editor.compare_versions();
         *self.session.borrow_mut() = Session::from_run(empty_run());
         (self.history, self.stage, self.sandbox, self.notes) = Default::default();
         (self.screen, self.dialog, self.unavailable) = (Screen::Build, None, None);
@@ -219,6 +224,7 @@ impl Page {
         editor.runner.remote.forget_failures();
         (editor.settled, editor.is_typing, editor.problem) =
             (editor.document.source.clone(), false, None);
+        editor.compare_versions();
         self.start_checks();
     }
 
@@ -245,213 +251,5 @@ impl Page {
             }
         }
         self.pause();
-    }
-
-    /// Starts the task that brings the session in line with the document, if one is due.
-    pub(super) fn start_loading(&self) -> bool {
-        let Editor {
-            runner,
-            document,
-            settled,
-            problem,
-            has_run,
-            ..
-        } = &self.editor;
-        if problem.is_some() || self.editor.opened == 0 || self.beside().is_some() {
-            return false;
-        }
-        let (remote, source, passed) = (
-            runner.remote.clone(),
-            settled.clone(),
-            document.passed.clone(),
-        );
-        if *has_run && *self.program().source() != source {
-            let run = self.session.borrow().run().clone();
-            let task = async move {
-                Some(Loaded::CarriedOver(
-                    loading::carry_over(&remote, &run, &source, passed.as_ref()).await,
-                ))
-            };
-            runner.urgent.replace(Some(Box::pin(task)));
-            return true;
-        }
-        let (index, slot) = match has_run {
-            false => (document.branch, &runner.urgent),
-            true if document.runs.is_empty() || runner.background.borrow().is_some() => {
-                return false;
-            }
-            true => (0, &runner.background),
-        };
-        let stored = Stored::of(document.runs.get(index).unwrap_or(&Value::Null));
-        let task = async move {
-            Some(Loaded::Opened(
-                index,
-                loading::open(&remote, stored, &source, passed.as_ref()).await,
-            ))
-        };
-        slot.replace(Some(Box::pin(task)));
-        true
-    }
-
-    fn run_urgently(&mut self, task: Task) {
-        self.editor.runner.urgent.replace(Some(task));
-        self.pause();
-    }
-
-    fn load_counterexample(&mut self, stage: usize) {
-        let Editor {
-            runner,
-            settled,
-            document,
-            checks,
-            ..
-        } = &self.editor;
-        let Some(file) = checks.as_ref().and_then(|it| it.counterexample(stage)) else {
-            return;
-        };
-        let (remote, source, passed) = (
-            runner.remote.clone(),
-            settled.clone(),
-            document.passed.clone(),
-        );
-        self.run_urgently(Box::pin(async move {
-            Some(Loaded::Counterexample(
-                loading::open_file(&remote, &file, &source, passed.as_ref()).await,
-            ))
-        }));
-    }
-
-    /// Compares the run with the last code that passed.
-    pub(in crate::state) fn compare_any_rule(&mut self) {
-        let passed = self
-            .editor
-            .document
-            .passed
-            .clone()
-            .filter(|it| it != self.program().source() && self.editor.has_run);
-        let Some(passed) = passed else {
-            return self.reduce_notice(NoticeAction::Explain(
-                "Compare needs code that has changed since it passed, or a second branch",
-            ));
-        };
-        let (remote, run) = (
-            self.editor.runner.remote.clone(),
-            self.session.borrow().run().clone(),
-        );
-        self.run_urgently(Box::pin(async move {
-            Some(Loaded::Compared(
-                loading::compare(&remote, run, &passed).await,
-            ))
-        }));
-    }
-
-    pub(super) fn on_loaded(&mut self, loaded: Loaded) {
-        self.edits += 1;
-        match loaded {
-            Loaded::Opened(index, Ok((run, lost))) => self.on_opened(index, run, lost),
-            Loaded::CarriedOver(Ok(run)) => {
-                if run.id() == self.session.borrow().run().id() {
-                    self.session.borrow_mut().put(run, false);
-                } else {
-                    self.session.borrow_mut().add(run);
-                    self.notify(
-                        "This code needs other processes, so this is a new run.".into(),
-                        false,
-                    );
-                }
-                (self.notes.shown, self.notes.next_stop) = (None, None);
-                self.on_run_switched();
-            }
-            Loaded::Opened(_, Err(why)) | Loaded::CarriedOver(Err(why)) => {
-                (self.editor.problem, self.editor.checks) = (Some(why.into()), None)
-            }
-            Loaded::Counterexample(Ok(run)) => self.show_counterexample(run),
-            Loaded::Compared(Ok(runs)) => {
-                let [earlier, now] = *runs;
-                let side = |run, name: &str| Side::new(run, name.into(), String::new());
-                let sides = self
-                    .without_waiting(|| {
-                        [
-                            side(earlier, "The code that passed"),
-                            side(now, "Your code"),
-                        ]
-                    })
-                    .0;
-                let comparison = Comparison::new(sides);
-                let at = comparison.parting.as_ref().map(|it| it.at.0 as f64);
-                self.put_beside(comparison, at);
-            }
-            Loaded::Counterexample(Err(why)) | Loaded::Compared(Err(why)) => {
-                self.notify(format!("Cannot do that: {}.", why.cause), true)
-            }
-        }
-        self.forget_forecast();
-        // An embed checks only on request, because a post may have many.
-        if self.editor.checks.is_none() && self.embed.is_none() && !self.editor.is_typing {
-            self.start_checks();
-        }
-    }
-
-    fn on_opened(&mut self, index: usize, mut run: Run, lost: Option<String>) {
-        let document = Rc::make_mut(&mut self.editor.document);
-        if index < document.runs.len() {
-            document.runs.remove(index);
-        }
-        let is_link = document.id == "link";
-        if let Some(why) = &lost {
-            self.notify(
-                format!("The code is whole, but its run cannot be opened: {why}."),
-                true,
-            );
-        }
-        if std::mem::replace(&mut self.editor.has_run, true) {
-            let mut session = self.session.borrow_mut();
-            let shown = session.run().id();
-            if lost.is_none() {
-                session.add(run);
-            }
-            session.show(shown);
-            return;
-        }
-        if is_link && run.has_notes() {
-            let first = run.beats().first().map(|it| Position {
-                steps: it.steps,
-                time: it.time,
-            });
-            run.play_to(first.unwrap_or_default());
-        }
-        self.session.borrow_mut().put(run, false);
-        self.on_run_switched();
-        if self.editor.autoplays {
-            let play = Action::Time(TimeAction::Play);
-            self.editor.runner.actions.borrow_mut().push_front(play);
-        }
-    }
-
-    /// Shows a counterexample from its start, in place of an earlier one that the user has not changed or annotated.
-    fn show_counterexample(&mut self, run: Run) {
-        self.switch_run(OPEN, |session| {
-            let old = session.run();
-            let is_unchanged = violated_by(old.scenario()).is_some() && !old.is_touched();
-            let has_own_notes = old
-                .narration()
-                .is_some_and(|it| !it.notes.iter().all(is_generated));
-            let is_same = old.scenario().script == run.scenario().script
-                && old.scenario().setup == run.scenario().setup
-                && program_of(old).source() == program_of(&run).source();
-            match is_unchanged && is_same {
-                true => session.run_mut().seek_to(Position::default()),
-                false => session.put(run, has_own_notes || !is_unchanged),
-            }
-            true
-        });
-        self.editor.order.on_run_changed();
-        (self.editor.has_run, self.editor.is_shown, self.time.mode) = (true, false, Mode::Paused);
-        (self.notes.shown, self.notes.next_stop) = (None, None);
-        self.editor
-            .runner
-            .actions
-            .borrow_mut()
-            .push_front(Action::Story(StoryAction::Begin));
     }
 }

@@ -43,8 +43,13 @@ impl Page {
                 url.split(['?', '#']).next().unwrap_or_default()
             )
         });
+        let passed = self.editor.before_edit.as_deref();
         let file = self
-            .without_waiting(|| export(&run, format, url.as_deref(), &|| scenario_file(&run)))
+            .without_waiting(|| {
+                export(&run, format, url.as_deref(), passed, &|| {
+                    scenario_file(&run)
+                })
+            })
             .0;
         let mut file = file.map_err(|why| why.cause)?;
         file.name = file.name.replacen(

@@ -4,7 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use paxos_program::Program;
-use paxos_program::playground::{differing, empty_run, outcome, start_run};
+use paxos_program::playground::{differing, empty_run, outcome, start_run, violated_by};
 
 use super::loading::program_of;
 use super::profile::{CLIENTS, ROLES, SERVERS};
@@ -45,6 +45,11 @@ impl Page {
             program if program.uses_servers() => &SERVERS,
             _ => &ROLES,
         }
+    }
+
+    /// Whether the shown run is a counterexample that the user has not changed.
+    pub(in crate::state) fn shows_counterexample(&self) -> bool {
+        violated_by(&self.scenario()).is_some() && !self.session.borrow().run().is_touched()
     }
 
     /// The name of the first property that a run has violated. A program's monitor keeps no time.

@@ -66,18 +66,38 @@ pub(super) async fn play_on(remote: Rc<Remote>, mut run: Run, steps: u64) -> Opt
     None
 }
 
-/// Gives the commands of a branch at their moments, and plays on to its end.
+/// Plays on to a moment of a similar run. Returns `false` if the program floods the network before then.
+async fn reach(remote: &Remote, run: &mut Run, at: Position) -> bool {
+    retry(remote, || {
+        let mut before = None;
+        while !is_flooded(run) && before.replace(run.cursor()) != Some(run.cursor()) {
+            run.reach(at, WORK.min(run.work() + 1));
+        }
+        !is_flooded(run)
+    })
+    .await
+}
+
+/// Gives the numbered commands of a branch at their moments, and plays on to its end. Also returns the numbers of those
+/// that were possible.
 async fn follow(
     remote: &Remote,
     mut run: Run,
-    commands: Vec<(Position, Command)>,
+    commands: impl Iterator<Item = (usize, (Position, Command))>,
     end: Position,
-) -> Run {
-    for (at, command) in commands {
+) -> (Run, Vec<usize>) {
+    let mut followed = Vec::new();
+    for (index, (at, command)) in commands {
+        if !reach(remote, &mut run, at).await {
+            break;
+        }
         retry(remote, || run.follow(at, command.clone(), WORK)).await;
+        if run.commands_done() > followed.len() {
+            followed.push(index);
+        }
     }
-    retry(remote, || run.reach(end, WORK)).await;
-    run
+    reach(remote, &mut run, end).await;
+    (run, followed)
 }
 
 fn invalid(why: impl std::fmt::Display) -> ProgramError {
@@ -133,7 +153,10 @@ async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run,
     let start = retry(remote, || start_run(&program, link.scenario().clone())).await?;
     let mut work = 0;
     for (commands, end) in lines {
-        work += follow(remote, start.clone(), commands, end).await.work();
+        work += follow(remote, start.clone(), commands.into_iter().enumerate(), end)
+            .await
+            .0
+            .work();
         if work > WORK {
             return Err(invalid(format!("it has more than {WORK} events")));
         }
@@ -166,16 +189,8 @@ async fn anchor_notes(remote: &Remote, run: &Run) -> Result<Run, ProgramError> {
     let mut narration = Narration::default();
     for note in std::mem::take(&mut scenario.notes) {
         let When::At(time) = note.when else { continue };
-        retry(remote, || {
-            ahead.reach(
-                Position {
-                    steps: u64::MAX,
-                    time,
-                },
-                WORK,
-            )
-        })
-        .await;
+        let steps = u64::MAX;
+        reach(remote, &mut ahead, Position { steps, time }).await;
         ahead.seek(time);
         let mut anchored = EventNote::new(ahead.note_here().event, scenario.filled_in(&note.text));
         anchored.title = scenario
@@ -223,15 +238,15 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
     let mut lines = Vec::new();
     for branch in run.branches() {
         let mut whole = run.clone();
-        if branch.id() != run.branch().id() {
-            whole.switch(branch.id()).map_err(invalid)?;
-        }
+        whole.switch(branch.id()).map_err(invalid)?;
         whole.seek_to(whole.end());
         let commands = whole
             .commands()
-            .map(|(at, command)| (at, whole.by_count(command.clone())));
-        let commands =
-            commands.filter_map(|(at, mut it)| translate(&mut it, old, &new).then_some((at, it)));
+            .enumerate()
+            .filter_map(|(index, (at, command))| {
+                let mut command = whole.by_count(command.clone());
+                translate(&mut command, old, &new).then_some((index, (at, command)))
+            });
         let end = Position {
             steps: u64::MAX,
             ..whole.end()
@@ -241,22 +256,31 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
         } else {
             end
         };
-        lines.push(follow(remote, start.clone(), commands.collect(), end).await);
+        lines.push(follow(remote, start.clone(), commands, end).await);
     }
     let carried = retry(remote, || run.carried_over(&start, &lines)).await;
     carried.ok_or_else(|| invalid("the run cannot be replayed with this code"))
 }
 
-/// A run with another version of the code, or else that code's usual run if it needs another cluster.
+/// Whether the processes that one program has got are also right for another.
+pub(super) fn shares_cluster(old: &Program, new: &Program) -> bool {
+    (old.takes_requests(), old.uses_servers()) == (new.takes_requests(), new.uses_servers())
+}
+
+/// A run with another version of the code at this `cursor`, or else that code's usual run if it needs another cluster.
 pub(super) async fn carry_over(
     remote: &Remote,
-    run: &Run,
+    mut old: Run,
+    cursor: Position,
     source: &Rc<str>,
     passed: Option<&Rc<str>>,
 ) -> Result<Run, ProgramError> {
-    let takes_requests = program_of(run).takes_requests();
-    match with_code(remote, run, source).await {
-        Ok(run) if program_of(&run).takes_requests() == takes_requests => {
+    if old.cursor() != cursor {
+        reach(remote, &mut old, cursor).await;
+        old.seek(cursor.time);
+    }
+    match with_code(remote, &old, source).await {
+        Ok(run) if shares_cluster(program_of(&old), program_of(&run)) => {
             let mut run = explained(remote, run, passed).await;
             find_stops(remote, &mut run).await;
             Ok(run)

@@ -17,6 +17,7 @@ mod order;
 mod profile;
 mod queues;
 mod runner;
+mod tasks;
 mod undo;
 mod verdict;
 
@@ -26,4 +27,5 @@ pub use checks::{Checks, Job, Problem, Stage};
 pub use document::{Document, Kind, LINK_PREFIX};
 pub use editor::Marks;
 pub use model::Editor;
+pub use order::fingerprint;
 pub use verdict::{Verdict, sentence};

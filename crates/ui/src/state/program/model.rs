@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use paxos_program::playground::hunks;
+use paxos_program::playground::{hunks, is_rewrite};
 
 use super::action::Request;
 use super::catalog::{Catalog, Entry};
@@ -10,6 +10,7 @@ use super::checks::{Checks, Problem};
 use super::document::{Document, Kind};
 use super::order::Order;
 use super::queues::Runner;
+use crate::history::Run;
 
 /// The program and its checks.
 #[derive(Clone, Default)]
@@ -28,7 +29,11 @@ pub struct Editor {
     pub is_typing: bool,
     /// The code as of that pause.
     pub settled: Rc<str>,
-    /// Why that cannot be loaded.
+    /// The last code that passed, if the settled code is an edit of it.
+    pub before_edit: Option<Rc<str>>,
+    /// Whether the settled code has little in common with the code that was opened.
+    pub is_rewritten: bool,
+    /// Why the settled code cannot be loaded.
     pub problem: Option<Problem>,
     /// The checks of that code, unless the user is typing.
     pub checks: Option<Rc<Checks>>,
@@ -42,6 +47,8 @@ pub struct Editor {
     pub(super) autoplays: bool,
     /// How many checks have been started.
     pub(super) jobs: u32,
+    /// A run before and after an edit that has left out some of its commands. A later edit may bring them back.
+    pub(super) abridged: Option<Rc<[Run; 2]>>,
     pub(super) order: Order,
     pub(super) runner: Rc<Runner>,
 }
@@ -49,6 +56,15 @@ pub struct Editor {
 impl Editor {
     pub(super) fn request(&mut self, request: Request) {
         self.request = Some((self.request.as_ref().map_or(0, |it| it.0 + 1), request));
+    }
+
+    /// Compares the settled code with its earlier versions.
+    pub(super) fn compare_versions(&mut self) {
+        let is_edited = |old: &Rc<str>| {
+            !hunks(old, &self.settled).is_empty() && !is_rewrite(old, &self.settled)
+        };
+        self.before_edit = self.document.passed.clone().filter(is_edited);
+        self.is_rewritten = is_rewrite(&self.origin.source, &self.settled);
     }
 
     /// The exercise that is open.
@@ -61,8 +77,7 @@ impl Editor {
     /// The lines that differ from the last code that passed. For deleted lines, that is the line after them.
     pub fn changed_lines(&self) -> Vec<usize> {
         let hunks = self
-            .document
-            .passed
+            .before_edit
             .iter()
             .flat_map(|it| hunks(it, &self.settled));
         hunks

@@ -1,43 +1,83 @@
 //! The order in which the user has changed the code and the run.
 
-use std::rc::Rc;
+use std::hash::{DefaultHasher, Hasher};
+
+use serde::{Deserialize, Serialize};
 
 use super::action::Rewind;
 
+/// The most changes that are saved with a document.
+const SAVED: usize = 200;
+
+/// A short stand-in for a text. Another build may compute another one.
+pub fn fingerprint(text: &str) -> u32 {
+    let mut hasher = DefaultHasher::new();
+    hasher.write(text.as_bytes());
+    hasher.finish() as u32
+}
+
 /// Something that the user has changed.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 pub(super) enum Change {
-    Run,
-    /// A series of edits, with the code before it.
-    Code(Rc<str>),
+    /// A proposal or a fault.
+    Command,
+    /// The processes, the notes, or which run is shown.
+    Setup,
+    /// A series of edits, with the fingerprint of the code before it.
+    Code(u32),
+}
+
+impl Change {
+    pub fn is_code(&self) -> bool {
+        matches!(self, Self::Code(_))
+    }
 }
 
 /// What was changed and what was undone, the latest last.
-#[derive(Clone, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
 pub(super) struct Order {
     pub done: Vec<Change>,
     pub undone: Vec<Change>,
 }
 
 impl Order {
-    pub fn on_run_changed(&mut self) {
-        self.done.push(Change::Run);
+    pub fn push(&mut self, change: Change) {
+        self.done.push(change);
         self.undone.clear();
     }
 
     /// Notes an edit. `step` says whether it comes from Undo or Redo.
-    pub fn on_edit(&mut self, before: &Rc<str>, after: &str, step: Option<Rewind>) {
-        match (step, self.done.last()) {
-            (Some(Rewind::Undo), Some(Change::Code(start))) if **start == *after => {
-                drop(self.done.pop())
-            }
-            (Some(Rewind::Undo), _) | (_, Some(Change::Code(_))) => {}
-            _ => self.done.push(Change::Code(before.clone())),
+    pub fn on_edit(&mut self, before: &str, after: &str, step: Option<Rewind>) {
+        let [before, after] = [before, after].map(|it| Change::Code(fingerprint(it)));
+        if step == Some(Rewind::Undo) {
+            self.done.pop_if(|it| *it == after);
+            return self.undone.push(before);
+        }
+        if !self.done.last().is_some_and(Change::is_code) {
+            self.done.push(before);
         }
         match step {
-            Some(Rewind::Undo) => self.undone.push(Change::Code(before.clone())),
             Some(_) => drop(self.undone.pop()),
             None => self.undone.clear(),
         }
+    }
+
+    /// Agrees with the code editor on whether there are edits. Its history is limited, and ends with its tab.
+    pub fn match_editor(&mut self, can_undo: bool, can_redo: bool) {
+        for (changes, has_edits) in [(&mut self.done, can_undo), (&mut self.undone, can_redo)] {
+            changes.retain(|it| has_edits || !it.is_code());
+            if has_edits && !changes.iter().any(Change::is_code) {
+                changes.insert(0, Change::Code(0));
+            }
+        }
+    }
+
+    /// The changes that can still be undone or redone after a reload.
+    pub fn lasting(&self) -> Self {
+        let [done, undone] = [&self.done, &self.undone].map(|all| {
+            let latest = all[all.len().saturating_sub(SAVED)..].iter().copied();
+            latest.filter(|it| *it != Change::Setup).collect()
+        });
+        Self { done, undone }
     }
 }

@@ -27,13 +27,16 @@ impl Page {
             action,
             Action::View(_) | Action::Dialog(_) | Action::Notice(_)
         );
-        // Whoever runs the code does not wait for the pause in typing.
-        if self.editor.is_typing
-            && matches!(
-                action,
-                Action::Code(CodeAction::Run) | Action::Cluster(_) | Action::Dialog(_)
-            )
-        {
+        // An action on the run does not wait for the pause in typing, after which the run would be replaced.
+        let needs_code = matches!(
+            action,
+            Action::Code(CodeAction::Run)
+                | Action::Cluster(_)
+                | Action::Dialog(_)
+                | Action::Time(_)
+                | Action::Story(_)
+        );
+        if self.editor.is_typing && needs_code && !action.is_by_clock() {
             self = self.reduce(Action::Code(CodeAction::Settle));
         }
         match action {

@@ -22,19 +22,10 @@ impl Page {
             HistoryAction::Redo => (&self.editor.order.undone, self.redoable()),
             _ => return false,
         };
-        // The editor's history outlasts a reload, so it may have more than this order knows.
-        matches!(changes.last(), Some(Change::Code(_))) || for_run.is_none()
-    }
-
-    /// Whether Undo or Redo is known to change the code.
-    pub fn changes_code(&self, action: &HistoryAction) -> bool {
-        let order = &self.editor.order;
-        let changes = if matches!(action, HistoryAction::Undo) {
-            &order.done
-        } else {
-            &order.undone
-        };
-        self.is_for_code(action) && changes.iter().any(|it| *it != Change::Run)
+        match for_run {
+            Some(_) => changes.last().is_some_and(Change::is_code),
+            None => changes.iter().any(Change::is_code),
+        }
     }
 
     pub(super) fn undo_code(&mut self, action: &HistoryAction) {
@@ -63,13 +54,10 @@ impl Page {
         editor.is_written |= is_note;
         let Order { done, undone } = &mut editor.order;
         match action {
-            Action::History(HistoryAction::Undo) => {
-                undone.extend(done.pop_if(|it| *it == Change::Run))
-            }
-            Action::History(HistoryAction::Redo) => {
-                done.extend(undone.pop_if(|it| *it == Change::Run))
-            }
-            _ => editor.order.on_run_changed(),
+            Action::History(HistoryAction::Undo) => undone.extend(done.pop_if(|it| !it.is_code())),
+            Action::History(HistoryAction::Redo) => done.extend(undone.pop_if(|it| !it.is_code())),
+            _ if after.0 == before.0 => editor.order.push(Change::Command),
+            _ => editor.order.push(Change::Setup),
         }
         self
     }

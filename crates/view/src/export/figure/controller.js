@@ -60,6 +60,17 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
     }
   };
 
+  // A program's listing follows the line that a caption names. It starts at the first edit.
+  /** @type {(caption: string) => void} */
+  const follow = caption => {
+    const listing = host.nextElementSibling?.querySelector('.paxos-code:scope > pre');
+    if (!listing) return;
+    const rows = [...listing.querySelectorAll('span')], named = rows[Number(/\b[Ll]ine (\d+)/.exec(caption)?.[1]) - 1];
+    for (const row of rows) row.style.background = row === named ? '#58f4' : '';
+    const target = named ?? (listing.scrollTop ? null : listing.querySelector('mark'));
+    if (target) listing.scrollTop += target.getBoundingClientRect().top - listing.getBoundingClientRect().top - 48;
+  };
+
   const show = () => {
     const at = now(), index = stopAt(at), label = `${index + 1 || '-'} / ${stops.length}`;
     slider.value = at;
@@ -70,6 +81,7 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
       current?.caption.setAttribute('aria-hidden', 'true');
       line?.caption.removeAttribute('aria-hidden');
       current = line;
+      follow(line?.caption.textContent ?? '');
     }
     // A note is about its own moment, so it fades if nothing replaces it after the run has moved on.
     captions.classList.toggle('gone', line === stops[index] ? at > (stops[index + 1] ? stops[index]?.until + 2500 : duration) : false);
@@ -143,6 +155,8 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   for (const node of [page, body]) themes.observe(node, { attributes: true });
   matchMedia('(prefers-color-scheme:dark)').addEventListener('change', onThemeChanged);
   addEventListener('load', matchTheme);
+  // The listing comes after this script.
+  addEventListener('DOMContentLoaded', () => follow(''));
   matchTheme();
 
   // A rule for each animation's name would add a tenth to the file.

@@ -4,6 +4,7 @@
 //! captions are an ordinary list, which feeds and search engines can read.
 
 use std::fmt::Write as _;
+use std::ops::Range;
 use std::sync::Arc;
 
 use crate::base::visible;
@@ -59,13 +60,15 @@ pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, E
     })
 }
 
-/// The figure of a program's run, with its source code below it, and a link if the live run has a URL.
+/// The figure of a program's run, with its source code below it, and a link if the live run has a URL. Each of the
+/// `edits` has the indices of some new lines, and the lines that they replace.
 ///
 /// # Errors
 /// If the run is too long.
 pub fn figure_of_program<P: Described + 'static>(
     run: &Run<P>,
     source: &str,
+    edits: &[(Range<usize>, Vec<&str>)],
     url: Option<&str>,
 ) -> Result<String, ExportError> {
     let link = url.map(|url| {
@@ -79,16 +82,37 @@ pub fn figure_of_program<P: Described + 'static>(
         run.title(),
         &link.unwrap_or_default(),
     );
-    // Captions refer to line numbers. The figure must stay on one line for Markdown.
-    let lines = source.trim_end().lines().zip(1..);
-    let lines =
-        lines.map(|(line, number)| format!("{number:>3}  {}", text(&line.replace('\t', "  "))));
     Ok(format!(
-        "{}<details open style=\"max-width:900px;margin:0 auto 1em\"><summary>The code</summary>\
+        "{}<details open class=\"paxos-code\" style=\"max-width:900px;margin:0 auto 1em\"><summary>The code</summary>\
          <pre tabindex=\"0\" style=\"max-height:24em;overflow:auto\"><code>{}</code></pre></details>\n",
         file.trim_end(),
-        Vec::from_iter(lines).join("&#10;")
+        listing(source, edits)
     ))
+}
+
+/// The code with its edits, and with the line numbers that captions refer to. It stays on one line for Markdown.
+fn listing(source: &str, edits: &[(Range<usize>, Vec<&str>)]) -> String {
+    let code = |line: &str| text(&line.replace('\t', "  "));
+    let mut rows = Vec::new();
+    for (index, line) in source
+        .trim_end()
+        .lines()
+        .map(Some)
+        .chain([None])
+        .enumerate()
+    {
+        let deleted = edits
+            .iter()
+            .filter(|it| it.0.start == index)
+            .flat_map(|it| &it.1);
+        rows.extend(deleted.map(|it| format!("<mark>   - <del>{}</del></mark>", code(it))));
+        let is_new = edits.iter().any(|it| it.0.contains(&index));
+        rows.extend(line.map(code).map(|line| match is_new {
+            true => format!("<span><mark>{:>3}+ {line}</mark></span>", index + 1),
+            false => format!("<span>{:>3}  {line}</span>", index + 1),
+        }));
+    }
+    rows.join("&#10;")
 }
 
 /// The figure's file.

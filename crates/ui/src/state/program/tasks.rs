@@ -1,0 +1,255 @@
+//! Starts the tasks of `loading`, and shows their results.
+
+use std::rc::Rc;
+
+use paxos_program::playground::{is_generated, violated_by};
+use serde_json::Value;
+
+use super::document::Stored;
+use super::loading::{self, Loaded, program_of, shares_cluster};
+use super::model::Editor;
+use super::order::Change;
+use super::queues::Task;
+use crate::compare::{Comparison, Side};
+use crate::history::{Position, Run};
+use crate::state::history::OPEN;
+use crate::state::{Action, Mode, NoticeAction, Page, StoryAction, TimeAction};
+
+impl Page {
+    /// Starts the task that brings the session in line with the document, if one is due.
+    pub(super) fn start_loading(&self) -> bool {
+        let Editor {
+            runner,
+            document,
+            settled,
+            problem,
+            has_run,
+            ..
+        } = &self.editor;
+        if problem.is_some() || self.editor.opened == 0 || self.beside().is_some() {
+            return false;
+        }
+        let (remote, source, passed) = (
+            runner.remote.clone(),
+            settled.clone(),
+            self.editor.before_edit.clone(),
+        );
+        if *has_run && *self.program().source() != source {
+            let (run, cursor) = (self.intended_run(), self.session.borrow().run().cursor());
+            let task = async move {
+                Some(Loaded::CarriedOver(
+                    loading::carry_over(&remote, run, cursor, &source, passed.as_ref()).await,
+                ))
+            };
+            runner.urgent.replace(Some(Box::pin(task)));
+            return true;
+        }
+        let (index, slot) = match has_run {
+            false => (document.branch, &runner.urgent),
+            true if document.runs.is_empty() || runner.background.borrow().is_some() => {
+                return false;
+            }
+            true => (0, &runner.background),
+        };
+        let stored = Stored::of(document.runs.get(index).unwrap_or(&Value::Null));
+        let task = async move {
+            Some(Loaded::Opened(
+                index,
+                loading::open(&remote, stored, &source, passed.as_ref()).await,
+            ))
+        };
+        slot.replace(Some(Box::pin(task)));
+        true
+    }
+
+    fn run_urgently(&mut self, task: Task) {
+        self.editor.runner.urgent.replace(Some(task));
+        self.pause();
+    }
+
+    pub(super) fn load_counterexample(&mut self, stage: usize) {
+        let Editor {
+            runner,
+            settled,
+            checks,
+            ..
+        } = &self.editor;
+        let Some(file) = checks.as_ref().and_then(|it| it.counterexample(stage)) else {
+            return;
+        };
+        let (remote, source, passed) = (
+            runner.remote.clone(),
+            settled.clone(),
+            self.editor.before_edit.clone(),
+        );
+        self.run_urgently(Box::pin(async move {
+            Some(Loaded::Counterexample(
+                loading::open_file(&remote, &file, &source, passed.as_ref()).await,
+            ))
+        }));
+    }
+
+    /// Compares the run with the last code that passed.
+    pub(in crate::state) fn compare_any_rule(&mut self) {
+        let Some(passed) = self
+            .editor
+            .before_edit
+            .clone()
+            .filter(|_| self.is_current())
+        else {
+            return self.reduce_notice(NoticeAction::Explain(
+                "Compare needs code that has changed since it passed, or a second branch",
+            ));
+        };
+        let (remote, run) = (
+            self.editor.runner.remote.clone(),
+            self.session.borrow().run().clone(),
+        );
+        self.run_urgently(Box::pin(async move {
+            Some(Loaded::Compared(
+                loading::compare(&remote, run, &passed).await,
+            ))
+        }));
+    }
+
+    pub(super) fn on_loaded(&mut self, loaded: Loaded) {
+        self.edits += 1;
+        match loaded {
+            Loaded::Opened(index, Ok((run, lost))) => self.on_opened(index, run, lost),
+            Loaded::CarriedOver(Ok(run)) => self.on_carried_over(run),
+            Loaded::Opened(_, Err(why)) | Loaded::CarriedOver(Err(why)) => {
+                (self.editor.problem, self.editor.checks) = (Some(why.into()), None)
+            }
+            Loaded::Counterexample(Ok(run)) => self.show_counterexample(run),
+            Loaded::Compared(Ok(runs)) => {
+                let [earlier, now] = *runs;
+                let side = |run, name: &str| Side::new(run, name.into(), String::new());
+                let sides = self
+                    .without_waiting(|| {
+                        [
+                            side(earlier, "Before the edit"),
+                            side(now, "After the edit"),
+                        ]
+                    })
+                    .0;
+                let comparison = Comparison::new(sides);
+                let at = comparison.parting.as_ref().map(|it| it.at.0 as f64);
+                self.put_beside(comparison, at);
+            }
+            Loaded::Counterexample(Err(why)) | Loaded::Compared(Err(why)) => {
+                self.notify(format!("Cannot do that: {}.", why.cause), true)
+            }
+        }
+        self.forget_forecast();
+        // An embed checks only on request, because a post may have many.
+        if self.editor.checks.is_none() && self.embed.is_none() && !self.editor.is_typing {
+            self.start_checks();
+        }
+    }
+
+    /// The shown run, with the commands that earlier edits have made impossible, unless the user has changed it since.
+    fn intended_run(&self) -> Run {
+        let session = self.session.borrow();
+        let shown = session.run();
+        let is_shown = |run: &Run| {
+            run.line_id() == shown.line_id()
+                && run.is_same_choice(shown)
+                && run.commands().count() == shown.commands().count()
+                && run.scenario().places == shown.scenario().places
+        };
+        match self.editor.abridged.as_deref() {
+            Some([whole, abridged]) if is_shown(abridged) => whole.clone(),
+            _ => shown.clone(),
+        }
+    }
+
+    fn on_carried_over(&mut self, run: Run) {
+        let whole = self.intended_run();
+        if run.id() == whole.id() {
+            let length = |it: &Run| it.scenario().commands().count() + it.commands().count();
+            self.editor.abridged =
+                (length(&run) < length(&whole)).then(|| [whole, run.clone()].into());
+            self.session.borrow_mut().put(run, false);
+        } else {
+            let mut session = self.session.borrow_mut();
+            session.put(whole, false);
+            let suits = |it: &&Run| shares_cluster(program_of(it), program_of(&run));
+            match session.runs().iter().rfind(suits).map(Run::id) {
+                Some(earlier) => drop(session.show(earlier)),
+                None => session.add(run),
+            }
+            let number = session.number();
+            drop(session);
+            self.feedback.notices.clear();
+            self.notify(
+                format!("This code needs other processes, so this is run {number}."),
+                false,
+            );
+        }
+        (self.notes.shown, self.notes.next_stop) = (None, None);
+        self.on_run_switched();
+    }
+
+    fn on_opened(&mut self, index: usize, mut run: Run, lost: Option<String>) {
+        let document = Rc::make_mut(&mut self.editor.document);
+        if index < document.runs.len() {
+            document.runs.remove(index);
+        }
+        let is_link = document.id == "link";
+        if let Some(why) = &lost {
+            self.notify(
+                format!("The code is whole, but its run cannot be opened: {why}."),
+                true,
+            );
+        }
+        if std::mem::replace(&mut self.editor.has_run, true) {
+            let mut session = self.session.borrow_mut();
+            let shown = session.run().id();
+            if lost.is_none() {
+                session.add(run);
+            }
+            session.show(shown);
+            return;
+        }
+        if is_link && run.has_notes() {
+            let first = run.beats().first().map(|it| Position {
+                steps: it.steps,
+                time: it.time,
+            });
+            run.play_to(first.unwrap_or_default());
+        }
+        self.session.borrow_mut().put(run, false);
+        self.on_run_switched();
+        if self.editor.autoplays {
+            let play = Action::Time(TimeAction::Play);
+            self.editor.runner.actions.borrow_mut().push_front(play);
+        }
+    }
+
+    /// Shows a counterexample from its start, in place of an earlier one that the user has not changed or annotated.
+    fn show_counterexample(&mut self, run: Run) {
+        self.switch_run(OPEN, |session| {
+            let old = session.run();
+            let is_unchanged = violated_by(old.scenario()).is_some() && !old.is_touched();
+            let has_own_notes = old
+                .narration()
+                .is_some_and(|it| !it.notes.iter().all(is_generated));
+            let is_same = old.scenario().script == run.scenario().script
+                && old.scenario().setup == run.scenario().setup
+                && program_of(old).source() == program_of(&run).source();
+            match is_unchanged && is_same {
+                true => session.run_mut().seek_to(Position::default()),
+                false => session.put(run, has_own_notes || !is_unchanged),
+            }
+            true
+        });
+        self.editor.order.push(Change::Setup);
+        (self.editor.has_run, self.editor.is_shown, self.time.mode) = (true, false, Mode::Paused);
+        (self.notes.shown, self.notes.next_stop) = (None, None);
+        self.editor
+            .runner
+            .actions
+            .borrow_mut()
+            .push_front(Action::Story(StoryAction::Begin));
+    }
+}
