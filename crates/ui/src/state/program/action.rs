@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::checks::Problem;
 use super::document::Document;
+use super::order::Rewind;
 
 /// What can be done to the code, and what the workers report.
 #[derive(Clone, Debug)]
@@ -58,12 +59,4 @@ pub enum Request {
     Reveal(u32),
     /// Replace the code, as an edit that can be undone.
     Replace(Rc<str>),
-}
-
-/// A move through the code editor's history.
-#[derive(Clone, Copy, Debug, PartialEq)]
-#[allow(missing_docs)]
-pub enum Rewind {
-    Undo,
-    Redo,
 }

@@ -21,11 +21,11 @@ mod tasks;
 mod undo;
 mod verdict;
 
-pub use action::{CodeAction, Request, Rewind};
+pub use action::{CodeAction, Request};
 pub use catalog::{Catalog, Entry};
 pub use checks::{Checks, Job, Problem, Stage};
 pub use document::{Document, Kind, LINK_PREFIX};
 pub use editor::Marks;
 pub use model::Editor;
-pub use order::fingerprint;
+pub use order::{Rewind, fingerprint};
 pub use verdict::{Verdict, sentence};

@@ -4,8 +4,6 @@ use std::hash::{DefaultHasher, Hasher};
 
 use serde::{Deserialize, Serialize};
 
-use super::action::Rewind;
-
 /// The most changes that are saved with a document.
 const SAVED: usize = 200;
 
@@ -14,6 +12,14 @@ pub fn fingerprint(text: &str) -> u32 {
     let mut hasher = DefaultHasher::new();
     hasher.write(text.as_bytes());
     hasher.finish() as u32
+}
+
+/// A move through the code editor's history.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[allow(missing_docs)]
+pub enum Rewind {
+    Undo,
+    Redo,
 }
 
 /// Something that the user has changed.
