@@ -13,6 +13,8 @@ use paxos_view::view::hues::Hues;
 use paxos_view::view::node::{Badge, Field, Node};
 use paxos_view::view::outlines::OutlineKind;
 use paxos_view::view::partial_quorums::{PartialQuorum, QuorumKind};
+use paxos_view::view::profile::Arrangement;
+use paxos_view::view::registry::profile;
 use paxos_view::view::style::{Style, Weight};
 use paxos_view::view::table::Tone;
 
@@ -144,7 +146,7 @@ impl Described for Programmed {
     /// The slots of a card have the variables, then the proposal, and then the learned value.
     fn describe_node(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Node {
         let (Moment { cluster, .. }, node) = (moment, &process.node);
-        if cluster.config().program.traits.takes_requests {
+        if profile(moment.setup.protocol).arrangement == Arrangement::Ring {
             return in_ring(cluster, id, process);
         }
         let (roles, values) = (cluster.roles(id), &cluster.observer().values);

@@ -218,3 +218,13 @@ fn a_counterexample_with_five_acceptors_has_no_needless_duplicates() {
     // Each value needs a proposal, and four messages for each of three acceptors.
     assert_eq!(user.run().scenario().script.len(), 2 * (1 + 4 * 3));
 }
+
+#[test]
+fn the_cards_of_a_logs_counterexample_name_their_variables() {
+    let mut user = with_code(
+        "let slot = 0; function request(command) { commit(++slot, command); reply(command); }",
+    );
+    user.open_counterexample();
+    let film = user.page.film(true).unwrap();
+    assert!(film.still(film.duration()).contains(">slot<"));
+}
