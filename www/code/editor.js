@@ -101,7 +101,7 @@ export class Editor {
       const cause = ['undo', 'redo'].find(name => transactions.some((/** @type {any} */ it) => it.isUserEvent(name)));
       if (!docChanged) return;
       this.#onChange(String(state.doc), cause ?? '');
-      this.#reportHistory();
+      if (cause) this.#reportHistory();
     };
     this.extensions = [
       lineNumbers(), history(), indentOnInput(), bracketMatching(), EditorView.lineWrapping,

@@ -16,6 +16,11 @@ use super::history::OPEN;
 use super::{Action, OpenAction, Page};
 
 impl Page {
+    /// Whether anything can be proposed.
+    pub fn takes_proposals(&self) -> bool {
+        true
+    }
+
     /// What an action makes of the page.
     pub fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         self.reduce_now(action)

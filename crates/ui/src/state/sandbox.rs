@@ -180,14 +180,6 @@ impl Page {
         }
     }
 
-    /// Whether anything can be proposed. A program may have only timers.
-    pub fn takes_proposals(&self) -> bool {
-        #[cfg(feature = "programs")]
-        return self.program().has_entry();
-        #[cfg(not(feature = "programs"))]
-        true
-    }
-
     /// Returns this process's draft, or why it is not a value of the protocol.
     fn valid_draft(&self, process: ProcessId) -> Result<&str, String> {
         let value = self.draft(process);

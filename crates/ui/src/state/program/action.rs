@@ -13,7 +13,7 @@ pub enum CodeAction {
     Open(Rc<Document>, bool),
     /// The user has changed the code, perhaps through Undo or Redo.
     Edited(Rc<str>, Option<Rewind>),
-    /// What the code editor's own history holds, after an edit or after a document is opened.
+    /// What the code editor's own history holds, after Undo or Redo, or after a document is opened.
     #[allow(missing_docs)]
     History { can_undo: bool, can_redo: bool },
     /// The user has paused, or asked for a check: run and check the code as it is.

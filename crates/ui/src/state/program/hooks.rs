@@ -47,6 +47,11 @@ impl Page {
         }
     }
 
+    /// Whether anything can be proposed. A program may have only timers.
+    pub fn takes_proposals(&self) -> bool {
+        self.program().has_entry()
+    }
+
     /// Whether the shown run is a counterexample that the user has not changed.
     pub(in crate::state) fn shows_counterexample(&self) -> bool {
         violated_by(&self.scenario()).is_some() && !self.session.borrow().run().is_touched()

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use paxos_program::playground::{is_generated, violated_by};
+use paxos_program::playground::is_generated;
 use serde_json::Value;
 
 use super::document::Stored;
@@ -228,9 +228,9 @@ impl Page {
 
     /// Shows a counterexample from its start, in place of an earlier one that the user has not changed or annotated.
     fn show_counterexample(&mut self, run: Run) {
+        let is_unchanged = self.shows_counterexample();
         self.switch_run(OPEN, |session| {
             let old = session.run();
-            let is_unchanged = violated_by(old.scenario()).is_some() && !old.is_touched();
             let has_own_notes = old
                 .narration()
                 .is_some_and(|it| !it.notes.iter().all(is_generated));
