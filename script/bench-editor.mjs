@@ -97,9 +97,11 @@ const STRAIN = `${HELPERS}
     await until(() => find('[data-ready]'));
     setCode(${JSON.stringify(LONG)});
     await until(() => find('svg.stage').textContent.includes('last'));
-    while (find('svg.stage').textContent.split('last280').length <= 3) {
+    while (find('svg.stage').textContent.split('last 280').length <= 3) {
+      // The slider of an unfinished run ends near what has been played.
+      slider().max = Number(slider().max) + 1000;
       await seek(1);
-      await pause(100);
+      await pause(300);
     }
     const seeks = [], stalls = [];
     for (let i = 1; i <= 100; i += 1) {
@@ -128,6 +130,8 @@ function print(/** @type {string} */ what, /** @type {number[]} */ times) {
 
 try {
   await inWindow(async (/** @type {string} */ window) => {
+    // A narrow window shows the code in place of the stage.
+    await ask('POST', `${window}/window/rect`, { width: 1280, height: 800 });
     await ask('POST', `${window}/timeouts`, { script: 240_000 });
     await ask('POST', `${window}/goog/cdp/execute`, { cmd: 'Page.addScriptToEvaluateOnNewDocument', params: { source: INSTRUMENT } });
     await ask('POST', `${window}/url`, { url: `${address}?code=paxos` });
@@ -135,7 +139,7 @@ try {
     print('from the last keystroke to the first verdict', verdicts);
     print('from deleting a vote’s `promised = n` to red', reds);
     print('script time per frame, playing during a check', frames);
-    await ask('POST', `${window}/url`, { url: `${address}?code=one-acceptor` });
+    await ask('POST', `${window}/url`, { url: `${address}?code=promises` });
     const { seeks, stalls } = await run(window, STRAIN);
     print('seeking in a run of 10,000 events', seeks);
     print('longest stall of the page, for each of five programs that misbehave', stalls);
