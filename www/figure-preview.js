@@ -17,7 +17,7 @@ export async function showPreview(place, html) {
     sheets.push(sheet);
     return '';
   });
-  place.innerHTML = markup.replace(/(<(?:details|pre) [^>]*) style="[^"]*"/g, '$1');
+  place.innerHTML = markup.replace(/(<(?:details|pre|mark)\b[^>]*) style="[^"]*"/g, '$1');
   /** @type {HTMLElement} */ (place.firstElementChild).attachShadow({ mode: 'open' }).adoptedStyleSheets = sheets;
   const src = new URL('./controller.js', import.meta.url).href;
   await new Promise(done => place.append(Object.assign(document.createElement('script'), { src, onload: done, onerror: done })));

@@ -84,7 +84,7 @@ pub fn figure_of_program<P: Described + 'static>(
     );
     Ok(format!(
         "{}<details open class=\"paxos-code\" style=\"max-width:900px;margin:0 auto 1em\"><summary>The code</summary>\
-         <pre tabindex=\"0\" style=\"max-height:24em;overflow:auto\"><code>{}</code></pre></details>\n",
+         <pre tabindex=\"0\" style=\"max-height:28em;overflow:auto;white-space:pre-wrap;overflow-wrap:anywhere;font-size:13px\"><code>{}</code></pre></details>\n",
         file.trim_end(),
         listing(source, edits)
     ))
@@ -92,6 +92,9 @@ pub fn figure_of_program<P: Described + 'static>(
 
 /// The code with its edits, and with the line numbers that captions refer to. It stays on one line for Markdown.
 fn listing(source: &str, edits: &[(Range<usize>, Vec<&str>)]) -> String {
+    // Translucent, because the page around the figure may be light or dark.
+    const DELETED: &str = "background:#e5484d40;color:inherit";
+    const ADDED: &str = "background:#30a46c40;color:inherit";
     let code = |line: &str| text(&line.replace('\t', "  "));
     let mut rows = Vec::new();
     for (index, line) in source
@@ -105,10 +108,18 @@ fn listing(source: &str, edits: &[(Range<usize>, Vec<&str>)]) -> String {
             .iter()
             .filter(|it| it.0.start == index)
             .flat_map(|it| &it.1);
-        rows.extend(deleted.map(|it| format!("<mark>   - <del>{}</del></mark>", code(it))));
+        rows.extend(deleted.map(|it| {
+            format!(
+                "<mark style=\"{DELETED}\">   - <del>{}</del></mark>",
+                code(it)
+            )
+        }));
         let is_new = edits.iter().any(|it| it.0.contains(&index));
         rows.extend(line.map(code).map(|line| match is_new {
-            true => format!("<span><mark>{:>3}+ {line}</mark></span>", index + 1),
+            true => format!(
+                "<span><mark style=\"{ADDED}\">{:>3}+ {line}</mark></span>",
+                index + 1
+            ),
             false => format!("<span>{:>3}  {line}</span>", index + 1),
         }));
     }

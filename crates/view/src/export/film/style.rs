@@ -41,7 +41,8 @@ pub const STYLE: &str = concat!(table!(light), "\
 .timeout,circle.grant,.lease{fill:none;stroke:#8d8f95;stroke-width:3}circle.grant{stroke:#1b6e4b}.lease{stroke:#fff}
 .links,.wall,.ghost-of,.threads path{fill:none}.whole{stroke:#dedcd2;stroke-width:1.5}.severed{stroke:#a4262c;stroke-dasharray:3 7}
 .bars,.ghost-of{stroke:#a4262c;stroke-width:3;stroke-linecap:round}.wall{stroke:#b3a68c}.stones{stroke:#e4dbc8;stroke-dasharray:22 2}
-.quorum path{paint-order:stroke;stroke-width:4}.forming{fill:#f0eee7;stroke:currentColor;stroke-dasharray:3 4}.rival,.split .learned .lone,.down-label rect{fill:#fdeceb;stroke:#a4262c;stroke-dasharray:none}
+.quorum path{paint-order:stroke;stroke-width:4}.forming{stroke:currentColor;stroke-dasharray:3 4}.rival,.split .learned .lone,.down-label rect{fill:#fdeceb;stroke:#a4262c;stroke-dasharray:none}
+.forming.hue-0{fill:#e6f0f9}.forming.hue-1{fill:#fbeadf}.forming.hue-2{fill:#f1e9f9}.forming.hue-3{fill:#e0f3ef}.forming.hue-4{fill:#fae6ef}.forming.hue-5{fill:#f2f1d8}
 .chosen,.threads rect{fill:#fff3cf;stroke:#d9a520;stroke-width:2;stroke-dasharray:none}.tag .plate{stroke:currentColor}.tag text{font-size:12px}
 .line{stroke:#d9a520;stroke-width:3}.end{fill:#d9a520}
 .body{fill:#fff;stroke:currentColor;stroke-width:2}.heading,.filled .body,.heartbeat .body{fill:currentColor}.filled .body{stroke-dasharray:none}
@@ -58,6 +59,7 @@ pub const DARK: &str = concat!(table!(dark), "\
 .learned .lone,.learned .outline.ring{fill:#14301f;stroke:#6fd0a3}circle.grant{stroke:#6fd0a3}.lease,.inlay{stroke:#262c37}.mark{stroke:#f0c04a}
 .process.down .outline,.process.down .ring{fill:#090b0e}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#a2aab8}
 .severed,.bars,.ghost-of{stroke:#ff9a94}.wall{stroke:#626a7a}.stones{stroke:#363c48}.chosen,.threads rect{fill:#3a2e10}
-.forming{fill:#20252e}.rival,.split .learned .lone,.down-label rect{fill:#3c1b1b;stroke:#ff9a94}.down-label text{fill:#ff9a94}
+.forming.hue-0{fill:#16293b}.forming.hue-1{fill:#3a2417}.forming.hue-2{fill:#2b1f3d}.forming.hue-3{fill:#12302b}.forming.hue-4{fill:#3b1a2a}.forming.hue-5{fill:#2f2e12}
+.rival,.split .learned .lone,.down-label rect{fill:#3c1b1b;stroke:#ff9a94}.down-label text{fill:#ff9a94}
 .caption{stroke:#14171d}.pointer{stroke:#6db3f2}.time{fill:#2a2f39}.past{fill:#f0c04a}
 ");
