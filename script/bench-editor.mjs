@@ -32,6 +32,7 @@ const HOSTILE = [
   'send(acceptors, "Go");',
   'for (let i = 0; i < 300; i++) send(acceptors, "Go");',
   'state.push("x".repeat(2000)); send(sender, "Go", state);',
+  'send(acceptors, "Go", "x".repeat(300000));',
 ].map(body => `let state = []; function propose() { send(acceptors, "Go"); } function receiveGo() { ${body} }`);
 
 const HELPERS = `
@@ -142,7 +143,7 @@ try {
     await ask('POST', `${window}/url`, { url: `${address}?code=promises` });
     const { seeks, stalls } = await run(window, STRAIN);
     print('seeking in a run of 10,000 events', seeks);
-    print('longest stall of the page, for each of five programs that misbehave', stalls);
+    print('longest stall of the page, for each of six programs that misbehave', stalls);
   });
 } finally {
   close();

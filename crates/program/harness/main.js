@@ -80,7 +80,7 @@ const operations = {
     const { name, binding } = cluster.handlers[0];
     if (binding >= 0 && !handlerLines.has(binding)) refuse(`\`${name}\` is not a function. Write \`function ${name}(…) { … }\``, program.bindings[binding].line);
     for (const sent of program.sent) if (!cluster.receivers.has(sent.name)) refuseUnhandled(program, sent.name, sent.line);
-    step.reply.handlers = cluster.handlers.map(it => [it.name, it.message, it.line, it.binding < 0]);
+    step.reply.handlers = cluster.handlers.map(it => [it.name, it.message, it.line, it.binding < 0, [...program.bindings[it.binding]?.assigns ?? []]]);
   },
 
   /** Runs the file in a slot. */

@@ -3,9 +3,10 @@
 
 /**
  * @typedef {any} Node an ESTree node
- * @typedef {{ name: string, kind: string, line: number, isAssigned: boolean }} Binding
+ * @typedef {{ name: string, kind: string, line: number, isAssigned: boolean, assigns?: Set<string> }} Binding
+ *   `assigns` has the top-level variables that the declaration of a top-level binding assigns
  * @typedef {{ node: Node, parent?: Scope, bindings: Map<string, Binding> }} Scope
- * @typedef {{ node: Node, parent: Node, scope: Scope, isWrite: boolean }} Reference
+ * @typedef {{ node: Node, parent: Node, scope: Scope, isWrite: boolean, assigns: Set<string> }} Reference
  */
 
 /** @param {Node} node */
@@ -58,11 +59,13 @@ export function resolve(tree) {
   /** @type {Reference[]} */
   const references = [];
   const [declared, written] = [new Set(), new Set()];
+  /** @type {Set<string>} What the current top-level statement assigns. */
+  let assigns;
   /** @type {(scope: Scope, pattern: Node, kind: string) => void} */
   const declare = (scope, pattern, kind) => {
     for (const id of targets(pattern)) {
       declared.add(id);
-      scope.bindings.set(id.name, { name: id.name, kind, line: id.loc.start.line, isAssigned: false });
+      scope.bindings.set(id.name, { name: id.name, kind, line: id.loc.start.line, isAssigned: false, assigns });
     }
   };
 
@@ -83,22 +86,26 @@ export function resolve(tree) {
     } else if (/^(AssignmentExpression|UpdateExpression|For(In|Of)Statement)$/.test(node.type)) {
       for (const id of targets(node.left ?? node.argument)) written.add(id);
     } else if (node.type === 'Identifier' && !declared.has(node) && !isPlainName(node, parent)) {
-      references.push({ node, parent, scope, isWrite: written.has(node) });
+      references.push({ node, parent, scope, isWrite: written.has(node), assigns });
     }
     for (const child of children(node)) visit(child, node, scope);
   };
   /** @type {Scope} */
   const top = { node: tree, bindings: new Map() };
-  for (const statement of tree.body) visit(statement, tree, top);
+  for (const statement of tree.body) {
+    assigns = new Set();
+    visit(statement, tree, top);
+  }
 
   /** @type {Map<Node, Binding>} */
   const captured = new Map();
-  const free = references.filter(({ node, scope: innermost, isWrite }) => {
+  const free = references.filter(({ node, scope: innermost, isWrite, assigns: assigned }) => {
     const closures = [];
     for (let /** @type {Scope | undefined} */ scope = innermost; scope; scope = scope.parent) {
       const binding = scope.bindings.get(node.name);
       if (binding) {
         binding.isAssigned ||= isWrite && binding.kind !== 'const';
+        if (scope === top && isWrite) assigned.add(node.name);
         if (scope !== top && binding.kind !== 'self') for (const closure of closures) captured.set(closure, binding);
         return false;
       }

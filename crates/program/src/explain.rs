@@ -4,7 +4,7 @@ use paxos_scenario::compare::Parting;
 use paxos_scenario::history::Run;
 use paxos_scenario::scenario::{EventNote, Narration, limits};
 use paxos_sim::base::{ProcessId, shorten};
-use paxos_sim::simulation::{Cluster, Envelope, Event, Fact, Process};
+use paxos_sim::simulation::{Cluster, Envelope, Event, Fact, Millis, Process};
 
 use crate::diff::{code_of, hunks};
 use crate::picture::{outcome, used_variables};
@@ -163,6 +163,24 @@ fn delivered(event: &Event<Programmed>) -> Option<&Envelope<Message>> {
     }
 }
 
+/// When two versions of the code first send or learn something else in the same schedule.
+pub fn first_change(runs: [&Played; 2]) -> Option<Millis> {
+    let [old, new] = runs.map(|run| {
+        let steps = run.recorded().iter().filter_map(|event| {
+            let (process, step) = step_of(event)?;
+            let sent = step.messages.iter().map(|(_, it)| it.label(SHOWN));
+            let learned = step.outcome.learns.iter().map(|it| it.text.clone());
+            Some((event.at, process, Vec::from_iter(sent.chain(learned))))
+        });
+        Vec::from_iter(steps)
+    });
+    let same = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
+    [old, new]
+        .iter()
+        .filter_map(|it| Some(it.get(same)?.0))
+        .min()
+}
+
 /// Both versions of the message that the last step has delivered, if the edit has changed what it says.
 fn changed_message(passed: &Played, run: &Played) -> Option<String> {
     let new = run
@@ -224,7 +242,7 @@ fn difference(passed: &Played, run: &Played, event: usize) -> Option<String> {
         Some(state(it.cluster(), process, differs).map_or(sent, |state| format!("has {state}")))
     });
     Some(format!(
-        "{name} {}. The edit {edit}. Without the edit, {name} {}; with it, {name} {}.",
+        "{name} {}. Without the edit, {name} {}; with it, {name} {}. The edit {edit}.",
         step.action(new),
         was?,
         is?

@@ -28,6 +28,8 @@ pub struct History {
     errors: HashMap<Key, ProgramError>,
     /// The encoded disk at an entry.
     pub disks: HashMap<Entry, Result<Rc<str>, ProgramError>>,
+    /// The bytes of all messages that the steps have sent, counted for each recipient.
+    pub traffic: usize,
     /// The entry at which each process's live instance is.
     live: HashMap<ProcessId, Entry>,
 }
@@ -72,6 +74,11 @@ impl History {
         if let Some(same) = before.filter(|it| **it == effects.variables) {
             effects.variables = same.clone();
         }
+        self.traffic += effects
+            .sends
+            .iter()
+            .map(|it| it.payload.args.len())
+            .sum::<usize>();
         let effects = Rc::new(effects);
         let after = Entry(self.steps.insert_full(key, effects.clone()).0);
         self.live.insert(process, after);

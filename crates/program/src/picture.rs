@@ -69,6 +69,17 @@ pub fn used_variables(cluster: &Cluster<Programmed>, id: ProcessId) -> Vec<&Vari
         .collect()
 }
 
+/// A field's name without that of its object, unless it is very short or another of the variables has it too.
+fn short_name<'a>(name: &'a str, all: &[&Variable]) -> &'a str {
+    let last = |name: &str| name.rfind('.').map_or(0, |it| it + 1);
+    let field = &name[last(name)..];
+    let namesakes = all.iter().filter(|it| it.name[last(&it.name)..] == *field);
+    match field.len() > 2 && namesakes.count() == 1 {
+        true => field,
+        false => name.trim_start_matches("disk."),
+    }
+}
+
 /// What holds for the whole cluster, in a few words, unless nothing is decided.
 pub fn outcome(monitor: &Monitor) -> Option<(String, Tone)> {
     let first = monitor.first.as_ref().map(|(_, it)| shorten(&it.text, 24));
@@ -143,7 +154,8 @@ fn in_ring(cluster: &Cluster<Programmed>, id: ProcessId, process: &Process<Progr
 }
 
 impl Described for Programmed {
-    /// The slots of a card have the variables, then the proposal, and then the learned value.
+    /// The slots of a card have the variables, then the proposal, and then the learned value. The variables that have
+    /// no room follow.
     fn describe_node(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Node {
         let (Moment { cluster, .. }, node) = (moment, &process.node);
         if profile(moment.setup.protocol).arrangement == Arrangement::Ring {
@@ -155,20 +167,22 @@ impl Described for Programmed {
                 .hue(text)
                 .map_or(Tint::Nobody, |hue| Tint::Vote(vote(hue)))
         };
-        let field = |it: &Variable| Field {
-            name: shorten(it.name.trim_start_matches("disk."), LONG).into(),
+        let variables = used_variables(cluster, id);
+        let field = |it: &&Variable| Field {
+            name: shorten(short_name(&it.name, &variables), LONG).into(),
             ..Field::new(
                 "",
                 Some((tint(&it.text), vec![value(&it.text), value(&it.brief)])),
             )
         };
-        let mut fields = Vec::from_iter(used_variables(cluster, id).into_iter().map(field));
+        let mut fields = Vec::from_iter(variables.iter().map(field));
         let room = usize::from(moment.extra_rows.of(roles)) + 2 * usize::from(roles.acceptor);
         // An acceptor's value matters most, so it takes the last row if its own has no room.
         let with_value = fields.iter().position(|it| it.tint != Tint::Nobody);
         if let Some(index) = with_value.filter(|&it| roles.acceptor && it >= room) {
             fields.swap(index, room - 1);
         }
+        let hidden = fields.split_off(room.min(fields.len()));
         let has_card = roles.acceptor || roles.proposer;
         fields.resize(if has_card { room } else { 0 }, Field::new("", None));
         if roles.proposer {
@@ -196,6 +210,7 @@ impl Described for Programmed {
             let learned = (!all.is_empty()).then(|| (Tint::Learned, vec![value(&all.join(", "))]));
             fields.push(Field::new("learned", learned));
         }
+        fields.extend(hidden.into_iter().filter(|_| has_card));
         Node {
             badges: Vec::from_iter(node.learned.as_ref().map(|_| Badge::Learned)),
             fields,
@@ -230,6 +245,10 @@ impl Described for Programmed {
         }
     }
 
+    fn links(cluster: &Cluster<Self>) -> &[[Roles; 2]] {
+        cluster.config().program.links.get().map_or(&[], |it| it)
+    }
+
     /// A message has the color of its value, or else of the proposer at either end.
     fn style(setup: &Setup, message: &Message, from: ProcessId, to: ProcessId) -> Style {
         let style = Style::of_sender(setup, from);
@@ -243,19 +262,23 @@ impl Described for Programmed {
         }
     }
 
-    /// An unchanged counterexample shows only the messages that its script still needs.
+    /// An unchanged counterexample shows only the messages that its script still needs. If an edit has fixed it, the
+    /// others appear at its end, where the user can go on.
     fn is_drawn(cluster: &Cluster<Self>, envelope: &Envelope<Message>) -> bool {
         let is_about = |command: &Command| {
             [Selector::Id(envelope.id), Selector::Nth(Nth::of(envelope))]
                 .map(Some)
                 .contains(&command.message())
         };
+        let Some((property, length)) = cluster.config().counterexample else {
+            return true;
+        };
+        let left = cluster.planned().count();
+        let is_fixed =
+            left == 0 && !property.is_liveness() && cluster.observer().violations.is_empty();
         // Each action takes one unit of time.
-        let length = || cluster.now().0 as usize + cluster.planned().count();
-        cluster
-            .config()
-            .counterexample
-            .is_none_or(|it| it != length())
+        is_fixed
+            || cluster.now().0 as usize + left != length
             || cluster.planned().any(|(.., command)| is_about(command))
     }
 

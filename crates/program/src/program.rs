@@ -15,6 +15,9 @@ use crate::live::{Call, Slot};
 use crate::reply::{Effects, Failure, Handler, Reply, Traits};
 use crate::stored_state::{Boots, State};
 
+/// The most that the messages of a program's runs may add up to on the page, in MiB.
+const TRAFFIC: usize = 64;
+
 /// A request whose reply the history keeps.
 #[derive(Clone)]
 pub(crate) struct Query {
@@ -44,6 +47,8 @@ pub struct Program {
     pub(crate) history: RefCell<History>,
     /// For each set of roles, the variables that its cards show.
     pub(crate) rows: OnceCell<Vec<(Roles, Vec<String>)>>,
+    /// The roles of the senders and the recipients in the same sample.
+    pub(crate) links: OnceCell<Vec<[Roles; 2]>>,
     /// Takes the steps that are not known yet, if the engine is on another thread.
     pub(crate) outbox: Option<Box<dyn Outbox>>,
     pub(crate) boots: RefCell<Boots>,
@@ -76,6 +81,7 @@ impl Program {
             source: source.into(),
             history: RefCell::default(),
             rows: OnceCell::new(),
+            links: OnceCell::new(),
             outbox: None,
             boots: RefCell::default(),
             initial: OnceCell::new(),
@@ -101,6 +107,7 @@ impl Program {
             let mut names =
                 std::iter::successors(Some((*message).to_owned()), |it| Some(format!("{it}_")));
             let handler = Handler {
+                assigns: Vec::new(),
                 name: "request".into(),
                 message: names.find(|it| program.receiver(it).is_none()),
                 line: program.handlers[0].line,
@@ -289,7 +296,21 @@ impl Program {
         );
         match (line, key.0) {
             (Some(line), _) => {
-                drop(history.record(*process, key.clone(), reply.map(|it| it.effects(*line))))
+                let mut effects = reply.map(|it| it.effects(*line));
+                // The page replays steps on the thread that draws.
+                if self.outbox.is_some() {
+                    effects = match history.traffic > TRAFFIC << 20 {
+                        true => Err(ProgramError::new(
+                            &self.file,
+                            Some(*line),
+                            format!(
+                                "the messages add up to more than {TRAFFIC} MiB, which is the limit on this page. Send less data"
+                            ),
+                        )),
+                        false => effects.map(Effects::abridged),
+                    };
+                }
+                drop(history.record(*process, key.clone(), effects))
             }
             (None, entry) => {
                 let disk = reply.map(|it| it.state.unwrap_or_default().into());

@@ -49,7 +49,8 @@ impl Property {
     }
 
     /// Whether it demands that something happens. A violation of any other property outranks it.
-    pub(crate) fn is_liveness(self) -> bool {
+    #[doc(hidden)]
+    pub fn is_liveness(self) -> bool {
         matches!(self, Self::Termination | Self::Progress)
     }
 

@@ -1,12 +1,16 @@
 //! The harness's reply to a request. `harness/step.js` writes it.
 
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::rc::Rc;
 
-use paxos_sim::base::ProcessId;
+use paxos_sim::base::{ProcessId, shorten_name};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
 use crate::property::Property;
+
+/// The most characters of an abridged text.
+const LONGEST: usize = 5_000;
 
 /// What a program's source says about it.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
@@ -38,6 +42,8 @@ pub struct Handler {
     pub message: Option<String>,
     pub line: u32,
     pub is_result: bool,
+    /// The top-level variables that its own code assigns.
+    pub assigns: Vec<String>,
 }
 
 impl Handler {
@@ -101,6 +107,9 @@ pub struct Variable {
     pub name: String,
     pub text: String,
     pub brief: String,
+    /// The hash of the whole text if that is abridged, so that a change in its middle still counts.
+    #[serde(skip)]
+    hash: Option<u64>,
 }
 
 /// A call of `reply`.
@@ -137,6 +146,30 @@ pub struct Effects {
     pub callback: Option<(String, u32)>,
     /// The variables after a detailed step of a live process.
     pub variables: Rc<[Variable]>,
+}
+
+impl Effects {
+    /// The same with the middle of each very long text left out. The encoded values stay whole.
+    pub fn abridged(mut self) -> Self {
+        let variables = Rc::make_mut(&mut self.variables);
+        for variable in variables.iter_mut().filter(|it| it.text.len() > LONGEST) {
+            variable.hash =
+                Some(BuildHasherDefault::<DefaultHasher>::new().hash_one(&variable.text));
+        }
+        let messages = self
+            .sends
+            .iter_mut()
+            .flat_map(|it| [&mut it.text, &mut it.brief]);
+        let texts = messages.chain(
+            variables
+                .iter_mut()
+                .flat_map(|it| [&mut it.text, &mut it.brief]),
+        );
+        for text in texts.chain(&mut self.logs).filter(|it| it.len() > LONGEST) {
+            *text = shorten_name(text, LONGEST);
+        }
+        self
+    }
 }
 
 #[derive(Default, Deserialize)]

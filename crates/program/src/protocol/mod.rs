@@ -81,7 +81,7 @@ pub fn start_run(
         starts: starts.collect::<Result<_, _>>()?,
         counterexample: violated_by(&scenario)
             .filter(|_| setup.network.hand)
-            .map(|_| scenario.script.len()),
+            .map(|it| (it, scenario.script.len())),
     };
     let cluster = Cluster::with_config(setup, |_| config)
         .map_err(|why| ProgramError::new(&program.file, None, why))?;

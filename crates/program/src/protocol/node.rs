@@ -14,6 +14,7 @@ use crate::error::ProgramError;
 use crate::history::Entry;
 use crate::live::{Call, RETRY, command_args, command_id};
 use crate::program::Program;
+use crate::property::Property;
 use crate::reply::{Effects, Response, Variable};
 use crate::values::Values;
 
@@ -24,8 +25,8 @@ pub struct Config {
     pub(super) seed: u64,
     /// The first start of each process, except for clients.
     pub(super) starts: Vec<Option<(Entry, Rc<Effects>)>>,
-    /// The length of the script, if that is a counterexample.
-    pub(crate) counterexample: Option<usize>,
+    /// The violated property and the length of the script, if that is a counterexample.
+    pub(crate) counterexample: Option<(Property, usize)>,
 }
 
 /// A process.

@@ -37,6 +37,9 @@ pub use repeat::GivenCommand;
 /// The most events of a forecast whose steps each take a round trip to another thread.
 const REMOTE_WORK: u64 = 1_500;
 
+/// The events between two keyframes of such a run. Replaying one of its steps costs as much as its message is long.
+const REMOTE_KEYFRAMES: u32 = 128;
+
 /// One run: what it started from, every future that it has had, and the moment that is shown.
 ///
 /// The rules are in the documentation of [the module](super).
@@ -157,7 +160,11 @@ impl<P: Protocol> Run<P> {
     #[doc(hidden)]
     pub fn with_cluster(scenario: Arc<Scenario>, cluster: Cluster<P>) -> Self {
         let cluster = scenario.scripted(cluster);
-        Self::of_scripted(scenario, cluster, KeyframePolicy::default())
+        let mut policy = KeyframePolicy::default();
+        if cluster.is_waiting().is_some() {
+            policy.every = REMOTE_KEYFRAMES;
+        }
+        Self::of_scripted(scenario, cluster, policy)
     }
 
     /// A run of another scenario with the same processes.

@@ -1,6 +1,6 @@
 //! What a protocol tells the picture about itself. Layout and drawing see only this data.
 
-use crate::base::{Amnesia, Ballot, Phrase, ProcessId, Value, shorten_name};
+use crate::base::{Amnesia, Ballot, Phrase, ProcessId, Roles, Value, shorten_name};
 use crate::protocol::Protocol;
 use crate::scenario::About;
 use crate::simulation::{Cluster, Command, Envelope, Event, Fact, Names, Process, Setup};
@@ -157,6 +157,12 @@ pub trait Described: Protocol {
     /// How many more fields than in Paxos its cards have, if there is room.
     fn extra_rows(_: &Cluster<Self>) -> ExtraRows {
         ExtraRows::NONE
+    }
+
+    /// The pairs of roles that exchange messages. Without any, they are those of Paxos.
+    #[doc(hidden)]
+    fn links(_: &Cluster<Self>) -> &[[Roles; 2]] {
+        &[]
     }
 
     /// Whether a message in flight is drawn.

@@ -89,10 +89,18 @@ pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) ->
     let (w, h) = cards.natural_with(spec.roles, extra);
     let more = rows(spec.roles) + usize::from(extra.of(spec.roles));
     let corner = Point { x: -w, y: -h };
+    let beyond = node
+        .fields
+        .iter()
+        .skip(more + 2 * usize::from(spec.roles.acceptor));
+    let hidden = beyond.filter(|it| it.is_variable()).count();
     let slots = match spec.roles.acceptor {
         true => writer.emblem(&plan, corner, spec, node, more),
-        false => writer.heading(corner, spec, node, more),
+        false => writer.heading(corner, spec, node, more, hidden),
     };
+    if spec.roles.acceptor && hidden > 0 {
+        writer.count_hidden(corner, hidden);
+    }
     for (index, (field, area)) in node.fields.iter().zip(slots).enumerate() {
         // The two fields of an acceptor look alike, as do a program's, so their values give way to their names.
         writer.field(
@@ -272,13 +280,25 @@ impl Writer {
         }
     }
 
-    /// Writes the name and the activity in one line, and returns the slots below it.
+    /// Writes into a free corner of an acceptor's card how many variables have no slot.
+    fn count_hidden(&mut self, corner: Point, count: usize) {
+        let (x, y, anchor) = match self.form {
+            Form::Wide | Form::Compact => (corner.x + 6.0, -corner.y - 6.0, Anchor::Start),
+            Form::Small | Form::Tall => (-corner.x - 3.0, corner.y + 17.0, Anchor::End),
+            Form::Flat => (corner.x - 2.0, corner.y + 20.0, Anchor::End),
+        };
+        let says = phrase![format!("+{}", count)];
+        self.text(Point { x, y }, anchor, LABEL, "label", says);
+    }
+
+    /// Writes the name and the activity, or else the number of `hidden` variables, in one line. Returns the slots.
     fn heading(
         &mut self,
         corner: Point,
         spec: &ProcessSpec,
         node: &Node,
         more: usize,
+        hidden: usize,
     ) -> Vec<Area> {
         let (top, size, slot, high) = match self.form {
             Form::Wide => (28.0, 18.0, 42.0, 27.0),
@@ -287,7 +307,10 @@ impl Writer {
         };
         let w = -corner.x;
         let room = 2.0 * w - 32.0;
-        let idle = node.activity.is_empty().then(|| phrase!["proposer"]);
+        let idle = node.activity.is_empty().then(|| match hidden {
+            0 => phrase!["proposer"],
+            count => phrase![format!("+{count} more")],
+        });
         // The activity leaves room for the name, or for most of the line if the name is longer.
         let needed = bold_width(&spec.name, size).min(0.7 * room).max(2.0 * size);
         let mut texts = node.activity.iter().cloned().chain(idle);

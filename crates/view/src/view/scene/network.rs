@@ -48,6 +48,7 @@ pub fn network<P: Protocol>(
         ids: setup.ids().collect(),
         inspected: None,
         link: None,
+        roles: Vec::new(),
     };
     network.draw(setup, cluster, frame).0
 }
@@ -62,6 +63,8 @@ pub struct Network {
     pub inspected: Option<ProcessId>,
     /// The selected link.
     pub link: Option<(ProcessId, ProcessId)>,
+    /// The pairs of roles that exchange messages, if those are not the ones of Paxos.
+    pub roles: Vec<[Roles; 2]>,
 }
 
 impl Network {
@@ -103,10 +106,15 @@ impl Network {
             Some(id) if many || roles(id).client => id == from || id == to,
             _ => self.link == Some((from, to)) || is_cut(from, to) || is_cut(to, from),
         };
+        let is_linked = |a, b| match self.roles.is_empty() {
+            true => talk(a, b),
+            false => self.roles.contains(&[a, b]) || self.roles.contains(&[b, a]),
+        };
         let mut pairs = Vec::new();
         for (index, &from) in self.ids.iter().enumerate() {
             let others = self.ids[index + 1..].iter();
-            let others = others.filter(|&&to| talk(roles(from), roles(to)) && is_drawn(from, to));
+            let others =
+                others.filter(|&&to| is_linked(roles(from), roles(to)) && is_drawn(from, to));
             // A partition of a crowd cuts more links than can be drawn.
             pairs.extend(others.map(|&to| (from, to)).take(MOST - pairs.len()));
         }

@@ -233,6 +233,7 @@ impl<P: Described> Stage<P> {
         let network = Network {
             figures: figures.to_vec(),
             ids: ids.to_vec(),
+            roles: P::links(cluster).to_vec(),
             // Otherwise every click would draw a thousand links again.
             inspected: focus
                 .inspected
