@@ -37,10 +37,22 @@ impl Parting {
         let first = [its.get(event), others.get(event)];
         let at = first.iter().flatten().map(|event| event.at).min()?;
         let process = first.iter().flatten().find_map(|event| event.fact.actor());
+        let mut says = [0, 1].map(|side| first[side].map(|event| tells[side].tell(event)));
+        // A program's steps may differ only in what they send, which their sentences leave out.
+        if says[0] == says[1] {
+            for (side, events) in [its, others].iter().enumerate() {
+                let sent = events
+                    .get(event + 1)
+                    .filter(|it| matches!(it.fact, Fact::Sent(_)));
+                if let Some((says, sent)) = says[side].as_mut().zip(sent) {
+                    *says += &format!(". {}", tells[side].tell(sent));
+                }
+            }
+        }
         Some(Self {
             at,
             event,
-            says: [0, 1].map(|side| first[side].map(|event| tells[side].tell(event))),
+            says,
             process,
         })
     }

@@ -158,9 +158,9 @@ impl Rails {
     }
 }
 
-/// Whether a message ended before the runs part, so that it is the same in both.
+/// Whether a message ended before the runs part, or was held then and stays so.
 pub fn ends_in_trunk<M>(stroke: &Stroke<M>, same: usize) -> bool {
-    matches!(stroke.fate, Fate::Arrived | Fate::Lost) && stroke.event < same
+    stroke.fate != Fate::Open && stroke.event < same
 }
 
 /// A place in lanes and milliseconds, not beyond the right edge: what is lost may seem to end later.

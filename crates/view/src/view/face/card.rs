@@ -287,7 +287,7 @@ impl Writer {
             Form::Small | Form::Tall => (-corner.x - 3.0, corner.y + 17.0, Anchor::End),
             Form::Flat => (corner.x - 2.0, corner.y + 20.0, Anchor::End),
         };
-        let says = phrase![format!("+{}", count)];
+        let says = phrase![format!("+{count}")];
         self.text(Point { x, y }, anchor, LABEL, "label", says);
     }
 
@@ -344,6 +344,10 @@ impl Writer {
 
     /// Writes a field into a slot. Its name is left out if it has no room, unless it is required.
     fn field(&mut self, area: Area, field: &Field, requires_name: bool) {
+        // A program may have fewer variables than its card has rows.
+        if field.name.is_empty() {
+            return;
+        }
         let tint = field.tint;
         self.face.slots.push(Slot { area, tint });
         let size = self.letters;
@@ -432,8 +436,7 @@ impl Writer {
     /// The first text of a field that fits, or else the beginning of the last.
     fn value(&self, field: &Field, room: f64) -> Phrase {
         let Some(shortest) = field.texts.last() else {
-            // A program may have fewer variables than its card has rows.
-            return phrase![if field.name.is_empty() { "" } else { "–" }];
+            return phrase!["–"];
         };
         let mut texts = field.texts.iter();
         let fits = texts.find(|text| phrase_width(text, self.letters) <= room);
