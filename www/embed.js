@@ -379,7 +379,7 @@
       const width = this.clientWidth;
       if (!this.#frame || !width) return;
       const asked = [this.getAttribute('controls'), this.#compares(), this.#asks()];
-      const height = this.#hasCode() ? (asked[0] === 'full' ? 860 : 680) : Math.max(guess(width, ...asked), this.#told);
+      const height = this.#hasCode() ? (asked[0] === 'full' ? 860 : width <= 600 ? 800 : 680) : Math.max(guess(width, ...asked), this.#told);
       for (const one of [this.#place, this.#frame]) one.style.setProperty('height', `${height}px`);
     }
 

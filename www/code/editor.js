@@ -63,7 +63,10 @@ class ProblemWidget extends WidgetType {
   }
 
   toDOM() {
-    return Object.assign(document.createElement('div'), { className: 'problem', textContent: this.message.replaceAll('`', '') });
+    const node = Object.assign(document.createElement('div'), { className: 'problem' });
+    const quoted = (/** @type {string} */ textContent) => Object.assign(document.createElement('code'), { textContent });
+    node.append(...this.message.split('`').map((text, index) => index % 2 ? quoted(text) : text));
+    return node;
   }
 }
 
