@@ -4,7 +4,7 @@ use paxos_scenario::scenario::Place;
 use paxos_sim::simulation::{Command, Fact, Millis, Roles, Selector};
 use paxos_ui::state::{
     Action, ClusterAction, CompareAction, HandAction, NarrateAction, StoryAction, TeachAction,
-    TimeAction,
+    TimeAction, ViewAction,
 };
 
 use crate::protocol::unscripted_paxos;
@@ -220,4 +220,32 @@ fn a_presentation_stops_at_the_authors_note() {
     user.act(Action::Story(StoryAction::Next));
     user.settle();
     assert_eq!((user.note(), user.run().cursor().steps), (Some(0), moment));
+}
+
+#[test]
+fn a_typed_value_is_among_the_next_actions() {
+    let mut user = five_acceptors();
+    user.act(Action::Hand(HandAction::Take));
+    user.act(Action::View(ViewAction::Draft(user.id("P"), "tea".into())));
+    let first = user.page.next_actions().remove(0);
+    assert_eq!(first.says.to_string(), "P will propose “tea”");
+    command(&mut user, first.command);
+    assert_eq!(user.run().cluster().count_under_way(), 5);
+    assert_eq!(user.page.prepared(), []);
+}
+
+#[test]
+fn leaving_manual_delivery_says_that_faults_are_left_out() {
+    for has_fault in [false, true] {
+        let mut user = five_acceptors();
+        user.act(Action::Hand(HandAction::Take));
+        user.propose("P", "tea");
+        if has_fault {
+            user.crash("A");
+        }
+        user.act(Action::Hand(HandAction::GiveBack));
+        assert_eq!(user.is_told("without your faults"), has_fault);
+        user.undo();
+        assert_eq!(is_up(&user, "A"), !has_fault);
+    }
 }

@@ -4,10 +4,10 @@ use paxos_scenario::compare::Parting;
 use paxos_scenario::history::Run;
 use paxos_scenario::scenario::{EventNote, Narration, limits};
 use paxos_sim::base::{ProcessId, shorten};
-use paxos_sim::simulation::{Cluster, Envelope, Event, Fact, Millis, Process};
+use paxos_sim::simulation::{Cluster, Envelope, Event, Fact, Millis};
 
 use crate::diff::{code_of, hunks};
-use crate::picture::{outcome, used_variables};
+use crate::picture::{still_violates, used_variables};
 use crate::property::Property;
 use crate::protocol::{Cause, Message, Programmed, Step, violated_by};
 use crate::words::{SHOWN, list};
@@ -22,9 +22,11 @@ const DUPLICATE: &str = "A duplicate";
 const CRASH: &str = "A crash";
 const REUSE: &str = "A number is used again";
 const DECISION: &str = "A value is learned";
+/// The check writes this note, which `explain` keeps.
+pub const RETRIES: &str = "The retries start";
 const VIOLATION: &str = "The violation";
-const HEADINGS: [&str; 10] = [
-    OPENING, FIXED, DIFFERENCE, SPREAD, LATE, DUPLICATE, CRASH, REUSE, DECISION, VIOLATION,
+const HEADINGS: [&str; 11] = [
+    OPENING, FIXED, DIFFERENCE, SPREAD, LATE, DUPLICATE, CRASH, REUSE, DECISION, RETRIES, VIOLATION,
 ];
 
 /// The most remarks on messages and crashes, and the most variables in a sentence.
@@ -33,7 +35,7 @@ const VARIABLES: usize = 6;
 
 type Played = Run<Programmed>;
 
-/// Whether [`explain`] has written a note.
+/// Whether [`explain`] or the check has written a note.
 pub fn is_generated(note: &EventNote) -> bool {
     HEADINGS.contains(&&*note.title)
 }
@@ -51,38 +53,30 @@ pub fn headline(property: Property) -> &'static str {
     }
 }
 
-/// Whether a run that is played to its end still violates a property.
-fn still_violates(run: &Played, property: Property) -> bool {
-    let (cluster, monitor) = (run.cluster(), run.cluster().observer());
-    let is_uninformed = |(id, it): (ProcessId, &Process<Programmed>)| {
-        it.up && cluster.roles(id).learner && !monitor.learned.contains_key(&id)
-    };
-    match property {
-        _ if !property.is_liveness() => !monitor.violations.is_empty(),
-        _ if !monitor.commands.is_empty() => {
-            monitor.commands.values().any(|it| it.answered.is_none())
-        }
-        Property::Termination => monitor.first.is_none() || cluster.processes().any(is_uninformed),
-        _ => monitor.first.is_none(),
-    }
-}
-
 /// The notes for a counterexample that is played to its end, with those of its author. `passed` is the same schedule
 /// with an earlier version of the code.
 pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
     let property = violated_by(run.scenario())?;
     let mut narration = run.narration().cloned().unwrap_or_default();
-    narration.notes.retain(|it| !is_generated(it));
+    narration
+        .notes
+        .retain(|it| !is_generated(it) || it.title == RETRIES);
     let mut run = run.clone();
     run.seek_to(run.end());
-    if !still_violates(&run, property) {
+    if !still_violates(run.cluster(), property) {
         let text = format!(
             "With this code, the schedule no longer violates {}.",
             property.name()
         );
-        narration
-            .notes
-            .insert(0, note(EventNote::default(), FIXED, text));
+        let end = format!(
+            "The schedule ends here, and no longer violates {}.",
+            property.name()
+        );
+        let notes = [
+            note(EventNote::default(), FIXED, text),
+            note(run.note_here(), FIXED, end),
+        ];
+        narration.notes.splice(..0, notes);
         return Some(narration);
     }
     let text = format!(
@@ -108,16 +102,20 @@ pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
             notes.push(note(here(), SPREAD, text));
         } else if let Some((title, text)) = remark(&run, before).filter(|_| remarks < REMARKS) {
             remarks += 1;
-            notes.push(note(here(), title, format!("{} {text}", here().text)));
+            // The latest event's sentence would name the violation, which has a note of its own.
+            let text = match run.cluster().observer().violations.is_empty() {
+                true => format!("{} {text}", here().text),
+                false => text,
+            };
+            notes.push(note(here(), title, text));
         }
         notes.extend(decision(&run, before).map(|(title, text)| note(here(), title, text)));
     }
     if property.is_liveness() {
-        let result =
-            outcome(run.cluster().observer()).map_or("Nothing is learned".into(), |it| it.0);
         let text = format!(
-            "The schedule ends here, and violates {}. {result}.",
-            property.name()
+            "The schedule ends here, and violates {}. {}",
+            property.name(),
+            headline(property)
         );
         notes.push(note(run.note_here(), VIOLATION, text));
     }
@@ -343,14 +341,17 @@ fn decision(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static str,
         });
     let support = support.unwrap_or_default();
     if let Some(violation) = is.violations.first().filter(|_| was.violations.is_empty()) {
-        return Some((
-            VIOLATION,
-            format!(
+        let text = match violation.property {
+            Property::Exception | Property::Assertion => {
+                format!("{}.", violation.text.trim_end_matches('.'))
+            }
+            property => format!(
                 "{}{support} This violates {}.",
                 violation.text,
-                violation.property.name()
+                property.name()
             ),
-        ));
+        };
+        return Some((VIOLATION, text));
     }
     let (learner, value) = is.first.as_ref().filter(|_| was.first.is_none())?;
     Some((

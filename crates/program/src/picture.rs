@@ -80,8 +80,39 @@ fn short_name<'a>(name: &'a str, all: &[&Variable]) -> &'a str {
     }
 }
 
+/// Whether a run that is played to its end still violates a property.
+pub fn still_violates(cluster: &Cluster<Programmed>, property: Property) -> bool {
+    let monitor = cluster.observer();
+    let is_uninformed = |(id, it): (ProcessId, &Process<Programmed>)| {
+        it.up && cluster.roles(id).learner && !monitor.learned.contains_key(&id)
+    };
+    match property {
+        _ if !property.is_liveness() => !monitor.violations.is_empty(),
+        _ if !monitor.commands.is_empty() => {
+            monitor.commands.values().any(|it| it.answered.is_none())
+        }
+        Property::Termination => monitor.first.is_none() || cluster.processes().any(is_uninformed),
+        _ => monitor.first.is_none(),
+    }
+}
+
+/// The liveness property that a counterexample violates, once it has reached its end unchanged.
+fn stall(cluster: &Cluster<Programmed>) -> Option<Property> {
+    let (property, length) = cluster.config().counterexample?;
+    let is_over = cluster.now().0 as usize == length && cluster.planned().next().is_none();
+    Some(property).filter(|it| it.is_liveness() && is_over && still_violates(cluster, *it))
+}
+
 /// What holds for the whole cluster, in a few words, unless nothing is decided.
-pub fn outcome(monitor: &Monitor) -> Option<(String, Tone)> {
+pub fn outcome(cluster: &Cluster<Programmed>) -> Option<(String, Tone)> {
+    let monitor = cluster.observer();
+    if let Some(property) = stall(cluster).filter(|_| monitor.violations.is_empty()) {
+        let text = match property {
+            Property::Termination => "✗ Termination is violated: a learner never learns",
+            _ => "✗ Progress is violated: retrying does not help",
+        };
+        return Some((text.into(), Tone::Violation));
+    }
     let first = monitor.first.as_ref().map(|(_, it)| shorten(&it.text, 24));
     let answered = monitor
         .commands
@@ -125,17 +156,15 @@ pub fn outcome(monitor: &Monitor) -> Option<(String, Tone)> {
 /// A server or a client. A server has room for two lines, which show its first variables with short values.
 fn in_ring(cluster: &Cluster<Programmed>, id: ProcessId, process: &Process<Programmed>) -> Node {
     let is_client = cluster.roles(id).client;
-    let is_short = |it: &&Variable| {
-        let is_field = it.name.trim_start_matches("disk.").contains('.');
-        !is_field && it.text.trim_matches('"') == it.brief && it.brief.chars().count() <= BRIEF
-    };
-    let variables = used_variables(cluster, id)
-        .into_iter()
-        .filter(is_short)
-        .map(|it| {
-            let (name, text) = (it.name.trim_start_matches("disk."), &it.brief);
-            vec![value(&format!("{name} {text}")), value(text)]
-        });
+    let is_short =
+        |it: &&Variable| it.text.trim_matches('"') == it.brief && it.brief.chars().count() <= BRIEF;
+    let mut variables = used_variables(cluster, id);
+    // The fields of objects come last.
+    variables.sort_by_key(|it| it.name.trim_start_matches("disk.").contains('.'));
+    let variables = variables.into_iter().filter(is_short).map(|it| {
+        let (name, text) = (it.name.trim_start_matches("disk."), &it.brief);
+        vec![value(&format!("{name} {text}")), value(text)]
+    });
     let mut lines = (!process.up)
         .then(|| vec![phrase!["down"]])
         .into_iter()
@@ -181,6 +210,16 @@ impl Described for Programmed {
         let with_value = fields.iter().position(|it| it.tint != Tint::Nobody);
         if let Some(index) = with_value.filter(|&it| roles.acceptor && it >= room) {
             fields.swap(index, room - 1);
+        }
+        // A proposer's last row has the variable that changed last, among those that have no row of their own.
+        if !roles.acceptor && (1..fields.len()).contains(&room) {
+            let age = |index: &usize| {
+                node.changed
+                    .iter()
+                    .position(|it| *it == variables[*index].name)
+            };
+            let latest = (room - 1..fields.len()).rev().max_by_key(age);
+            fields.swap(room - 1, latest.unwrap_or(room - 1));
         }
         let hidden = fields.split_off(room.min(fields.len()));
         let has_card = roles.acceptor || roles.proposer;
@@ -364,6 +403,6 @@ impl Described for Programmed {
     }
 
     fn status(moment: &Moment<Self>) -> Option<(String, Tone)> {
-        outcome(moment.cluster.observer())
+        outcome(moment.cluster)
     }
 }

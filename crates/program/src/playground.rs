@@ -17,7 +17,7 @@ use crate::protocol::kind_of;
 
 pub use crate::diff::{hunks, is_rewrite};
 pub use crate::engine::STOPPED;
-pub use crate::explain::{explain, first_change, headline, is_generated};
+pub use crate::explain::{RETRIES, explain, first_change, headline, is_generated};
 pub use crate::export::export;
 pub use crate::file::check_supported;
 pub use crate::picture::{outcome, used_variables};

@@ -296,20 +296,8 @@ impl Program {
         );
         match (line, key.0) {
             (Some(line), _) => {
-                let mut effects = reply.map(|it| it.effects(*line));
-                // The page replays steps on the thread that draws.
-                if self.outbox.is_some() {
-                    effects = match history.traffic > TRAFFIC << 20 {
-                        true => Err(ProgramError::new(
-                            &self.file,
-                            Some(*line),
-                            format!(
-                                "the messages add up to more than {TRAFFIC} MiB, which is the limit on this page. Send less data"
-                            ),
-                        )),
-                        false => effects.map(Effects::abridged),
-                    };
-                }
+                let effects =
+                    reply.and_then(|it| self.bounded(it.effects(*line), history.traffic, *line));
                 drop(history.record(*process, key.clone(), effects))
             }
             (None, entry) => {
@@ -317,6 +305,25 @@ impl Program {
                 history.disks.extend(entry.zip(Some(disk)));
             }
         }
+    }
+
+    /// Limits what a step costs the page, which replays it on the thread that draws.
+    fn bounded(
+        &self,
+        effects: Effects,
+        traffic: usize,
+        line: u32,
+    ) -> Result<Effects, ProgramError> {
+        if self.outbox.is_none() {
+            return Ok(effects);
+        }
+        if traffic > TRAFFIC << 20 {
+            let cause = format!(
+                "the messages add up to more than {TRAFFIC} MiB, which is the limit on this page. Send less data"
+            );
+            return Err(ProgramError::new(&self.file, Some(line), cause));
+        }
+        Ok(effects.abridged())
     }
 
     /// Sends a request. An error without a line of its own gets this one.

@@ -37,6 +37,18 @@ fn remember<T>(list: &mut VecDeque<T>, item: T) {
 }
 
 impl Support {
+    /// The processes from which one has received a message with a matching topic.
+    fn senders(&self, process: ProcessId, matches: impl Fn(Topic) -> bool) -> Vec<ProcessId> {
+        let matching = self
+            .received
+            .iter()
+            .filter(|it| it.0 == process && matches(it.2));
+        let mut senders = Vec::from_iter(matching.map(|it| it.1));
+        senders.sort_unstable();
+        senders.dedup();
+        senders
+    }
+
     /// Notes that a process has handled a message, and what it has sent and learned as a result.
     pub fn see(
         &mut self,
@@ -46,13 +58,7 @@ impl Support {
         learned: Option<&Learned>,
     ) {
         remember(&mut self.received, (process, message.0, message.1));
-        let matching = self
-            .received
-            .iter()
-            .filter(|it| (it.0, it.2) == (process, message.1));
-        let mut senders = Vec::from_iter(matching.map(|it| it.1));
-        senders.sort_unstable();
-        senders.dedup();
+        let senders = self.senders(process, |it| it == message.1);
         let is_new = |it: &&Learned| {
             self.decisions
                 .iter()
@@ -64,7 +70,14 @@ impl Support {
                 .relayed
                 .iter()
                 .rfind(|it| it.0 == message && senders.len() == 1);
-            let supporters = relayed.map_or(&senders, |it| &it.1).clone();
+            let supporters = match (relayed, message.1) {
+                (Some((_, voters)), _) => voters.clone(),
+                // A learner that counts by ballot alone also counts the votes for other values.
+                (None, (handler, _, number @ Some(_))) if senders.len() == 1 => {
+                    self.senders(process, |it| (it.0, it.2) == (handler, number))
+                }
+                _ => senders.clone(),
+            };
             self.decisions.push(Decision {
                 value: value.clone(),
                 supporters,

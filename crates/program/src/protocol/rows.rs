@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use paxos_scenario::history::Run;
 use paxos_scenario::scenario::Scenario;
-use paxos_sim::base::Roles;
-use paxos_sim::simulation::{Command, Fact, Millis, Setup};
+use paxos_sim::base::{ProcessId, Roles};
+use paxos_sim::simulation::{Command, Event, Fact, Millis, ProcessSpec, Setup};
 
-use super::{Cause, Programmed, start_run};
+use super::{Cause, Programmed, Step, start_run};
 use crate::file::VALUES;
 use crate::program::Program;
 
@@ -61,13 +61,25 @@ pub fn find_rows(program: &Rc<Program>) {
     if run.is_waiting() {
         return;
     }
-    let events = run.events();
-    let steps = Vec::from_iter(events.iter().filter_map(|it| match &it.fact {
-        Fact::Step { process, step } => Some((*process, step)),
+    program.links.get_or_init(|| links(program, &run));
+    let rows = |it: &ProcessSpec| (it.roles, variables(program, &run, it.roles));
+    program
+        .rows
+        .get_or_init(|| program.processes.iter().map(rows).collect());
+}
+
+fn steps(run: &Run<Programmed>) -> Vec<(ProcessId, Rc<Step>)> {
+    let step = |event: &Event<Programmed>| match &event.fact {
+        Fact::Step { process, step } => Some((*process, step.clone())),
         _ => None,
-    }));
+    };
+    run.events().iter().filter_map(step).collect()
+}
+
+/// The roles of each sender and recipient. Servers are all linked, even if the sample ends before they talk.
+fn links(program: &Program, run: &Run<Programmed>) -> Vec<[Roles; 2]> {
     let mut links = Vec::new();
-    for (from, step) in &steps {
+    for (from, step) in steps(run).iter().filter(|_| !program.traits.uses_servers) {
         for (to, _) in &step.messages {
             let link = [*from, *to].map(|it| program.roles(it));
             if !links.contains(&link) {
@@ -75,36 +87,32 @@ pub fn find_rows(program: &Rc<Program>) {
             }
         }
     }
-    program.links.get_or_init(|| links);
-    let rows_of = |roles: Roles| {
-        let peers = run
-            .cluster()
-            .processes()
-            .filter(|(id, _)| program.roles(*id) == roles);
-        let peers = Vec::from_iter(peers.map(|(_, it)| &it.node));
-        // A bug can keep a variable from changing, and the card should show it all the more.
-        let own = steps.iter().filter(|(id, _)| program.roles(*id) == roles);
-        let handlers = own.filter_map(|(_, step)| match &step.cause {
-            Cause::Proposal(..) => Some(0),
-            Cause::Delivery(_, message) => Some(message.payload.handler),
-            _ => None,
-        });
-        let assigned = Vec::from_iter(handlers.flat_map(|it| &program.handlers[it].assigns));
-        let mut names = Vec::new();
-        for variable in peers.iter().flat_map(|it| &*it.variables) {
-            let is_changed = peers.iter().any(|it| it.changed.contains(&variable.name));
-            if !names.contains(&variable.name) && (is_changed || assigned.contains(&&variable.name))
-            {
-                names.push(variable.name.clone());
-            }
-        }
-        (roles, names)
-    };
-    program.rows.get_or_init(|| {
-        program
-            .processes
-            .iter()
-            .map(|it| rows_of(it.roles))
-            .collect()
+    links
+}
+
+/// The variables that processes with these roles have changed, or that their handlers assign. A bug can keep a variable
+/// from changing, and the card should show it all the more.
+fn variables(program: &Program, run: &Run<Programmed>, roles: Roles) -> Vec<String> {
+    let peers = run
+        .cluster()
+        .processes()
+        .filter(|(id, _)| program.roles(*id) == roles);
+    let peers = Vec::from_iter(peers.map(|(_, it)| &it.node));
+    let own = steps(run)
+        .into_iter()
+        .filter(|(id, _)| program.roles(*id) == roles);
+    let handlers = own.filter_map(|(_, step)| match &step.cause {
+        Cause::Proposal(..) => Some(0),
+        Cause::Delivery(_, message) => Some(message.payload.handler),
+        _ => None,
     });
+    let assigned = handlers.flat_map(|it| &program.handlers[it].assigns);
+    let used = Vec::from_iter(assigned.chain(peers.iter().flat_map(|it| &it.changed)));
+    let mut names = Vec::new();
+    for variable in peers.iter().flat_map(|it| &*it.variables) {
+        if !names.contains(&variable.name) && used.contains(&&variable.name) {
+            names.push(variable.name.clone());
+        }
+    }
+    names
 }

@@ -1,9 +1,12 @@
 //! What a counterexample explains, and what of that a link and a figure keep.
 
+use paxos_sim::simulation::Roles;
 use paxos_ui::Active;
 use paxos_ui::state::program::{CodeAction, Document};
 use paxos_ui::state::{Action, CompareAction, NarrateAction};
 use paxos_view::view::description::Described as _;
+use paxos_view::view::diagram::{Diagram, Fate};
+use paxos_view::view::rails::ends_in_trunk;
 
 use crate::protocol::{example, paxos, with_code, with_document};
 use crate::user::User;
@@ -119,7 +122,9 @@ fn the_fix_survives_the_same_schedule() {
     user.retype("accepted = {", "promised = n;\n    accepted = {");
     user.finish();
     assert_eq!(user.violation(), None);
-    caption(&user, "A former counterexample");
+    caption(&user, "A former counterexample: With this code");
+    caption(&user, "A former counterexample: The schedule ends here");
+    assert_eq!(user.run().title(), "Paxos");
 }
 
 #[test]
@@ -149,6 +154,8 @@ fn nothing_is_green_while_the_stage_violates_a_property() {
         kind == "passed" && words.contains("Next: what if A crashes? Then it can get stuck"),
         "{words}"
     );
+    user.open_counterexample();
+    assert_eq!(user.page.verdict().kind, "passed");
     let mut user = paxos();
     user.finish();
     ["A", "B", "C"]
@@ -203,7 +210,7 @@ fn playing_a_counterexample_again_keeps_the_authors_note() {
 fn another_cluster_is_not_called_a_counterexample() {
     let mut user = example("one-acceptor");
     user.open_counterexample();
-    user.add(paxos_sim::simulation::Roles::ACCEPTOR);
+    user.add(Roles::ACCEPTOR);
     assert_eq!(user.captions(), [""; 0]);
 }
 
@@ -212,7 +219,7 @@ fn a_counterexample_with_five_acceptors_has_no_needless_duplicates() {
     let mut user = paxos();
     user.retype("n >= promised", "true");
     for _ in 0..2 {
-        user.add(paxos_sim::simulation::Roles::ACCEPTOR);
+        user.add(Roles::ACCEPTOR);
     }
     user.open_counterexample();
     // Each value needs a proposal, and four messages for each of three acceptors.
@@ -227,4 +234,160 @@ fn the_cards_of_a_logs_counterexample_name_their_variables() {
     user.open_counterexample();
     let film = user.page.film(true).unwrap();
     assert!(film.still(film.duration()).contains(">slot<"));
+}
+
+#[test]
+fn sharing_offers_a_counterexample_until_it_is_shown() {
+    let mut user = paxos();
+    user.retype("promised = n;\n    accepted", "accepted");
+    user.check();
+    let stage = user.page.unshown_counterexample().unwrap();
+    user.code(CodeAction::Play(stage));
+    assert_eq!(user.page.unshown_counterexample(), None);
+}
+
+#[test]
+fn a_card_counts_the_variables_that_have_no_room() {
+    let user = with_code(
+        "let a, b, c, d, e, f, g, h, i, j, k, l, m;
+        function propose() { a = b = c = d = e = f = g = 1; send(acceptors, 'Go'); }
+        function receiveGo() { h = i = j = k = l = m = 1; }",
+    );
+    let film = user.page.film(true).unwrap();
+    let still = film.still(film.duration());
+    // A video's cards have room for three. A proposer's third is the one that changed last.
+    let expected = [">g<", ">+4 more<", ">j<", ">+3<"];
+    assert!(expected.iter().all(|it| still.contains(it)), "{still}");
+    assert!(!still.contains(">d<") && !still.contains(">k<"), "{still}");
+}
+
+#[test]
+fn a_card_has_a_variable_that_the_bug_keeps_from_changing() {
+    let user = with_code(
+        "let highest = null; const state = { acceptedValue: 0 };
+        function propose() { if (false) highest = 1; send(acceptors, 'Go'); }
+        function receiveGo() { state.acceptedValue = 1; }",
+    );
+    let still = user.page.film(true).unwrap().still(0);
+    assert_eq!(still.matches(">highest<").count(), 2, "{still}");
+    assert!(!still.contains(">s…"), "{still}");
+}
+
+#[test]
+fn links_follow_the_messages_of_the_program() {
+    let user = with_code(
+        "function propose(value) { send(learners, 'Go', value); } function receiveGo() {}",
+    );
+    assert_eq!(
+        Active::links(user.run().cluster()),
+        [[Roles::PROPOSER, Roles::LEARNER]]
+    );
+}
+
+#[test]
+fn a_fixed_counterexample_can_be_continued() {
+    let mut user = suggested_bug();
+    user.finish();
+    assert!(!user.page.lists_next_actions());
+    user.retype("accepted = {", "promised = n;\n    accepted = {");
+    let run = user.run();
+    let cluster = run.cluster();
+    assert!(user.page.lists_next_actions() && cluster.count_under_way() > 0);
+    assert!(cluster.under_way().all(|it| Active::is_drawn(cluster, it)));
+}
+
+#[test]
+fn an_authors_title_follows_to_the_next_counterexample_and_into_its_link() {
+    let mut user = suggested_bug();
+    user.act(Action::Narrate(NarrateAction::SetTitle("Mine".into())));
+    user.retype("n >= promised", "true");
+    user.open_counterexample();
+    caption(&user, "The violation");
+    assert_eq!(user.page.document_with(&user.run()).title, "Mine");
+}
+
+#[test]
+fn a_link_to_an_answer_keeps_its_exercise_and_replaces_no_saved_answer() {
+    let author = example("one-acceptor");
+    let link = author.page.document_with(&author.run()).to_link().unwrap();
+    let reader = with_document(Document::from_link(&link, false).unwrap());
+    let editor = &reader.page.editor;
+    assert_eq!(editor.exercise().unwrap().id, "one-acceptor");
+    assert_eq!(editor.document.id, "link");
+}
+
+#[test]
+fn a_stall_ends_in_red_until_the_code_changes() {
+    for (old, new, words) in [
+        ("n >= promised", "n > promised", "Termination is violated"),
+        (
+            "round += 1;",
+            "if (round) return; round += 1;",
+            "Progress is violated",
+        ),
+    ] {
+        let mut user = paxos();
+        user.retype(old, new);
+        user.open_counterexample();
+        caption(&user, "The edit first matters here");
+        let film = user.page.film(true).unwrap();
+        assert!(film.still(film.duration()).contains(words));
+        user.retype(new, old);
+        assert_eq!(user.page.outlook().violation, None);
+        assert_eq!(user.captions(), [""; 0]);
+    }
+}
+
+#[test]
+fn compare_opens_a_counterexample_that_is_not_shown_yet() {
+    let mut user = paxos();
+    user.retype("promised = n;\n    accepted", "accepted");
+    user.check();
+    user.act(Action::Compare(CompareAction::AnyRule));
+    let comparison = &user.page.beside().unwrap().comparison;
+    assert!(comparison.sides[1].standing(usize::MAX).wrong);
+}
+
+#[test]
+fn compare_names_the_messages_if_only_they_differ() {
+    let mut user = paxos();
+    user.retype("highest.value :", "highest.n :");
+    user.open_counterexample();
+    user.act(Action::Compare(CompareAction::AnyRule));
+    let comparison = user.page.beside().unwrap().comparison.clone();
+    let [before, after] = comparison.parting.clone().unwrap().says.map(Option::unwrap);
+    assert!(
+        before.contains("Accept(3, \"x\")") && after.contains("Accept(3, 2)"),
+        "{before}\n{after}"
+    );
+    // The messages that never arrive stay on their side of the fork.
+    let same = comparison.parting.as_ref().unwrap().event;
+    let diagram = Diagram::of_events(comparison.sides[1].run.recorded());
+    let mut held = diagram
+        .strokes()
+        .iter()
+        .filter(|it| it.fate == Fate::Held && it.sent < same)
+        .peekable();
+    assert!(held.peek().is_some() && held.all(|it| ends_in_trunk(it, same)));
+}
+
+#[test]
+fn a_learner_that_counts_by_ballot_has_a_majority_behind_each_value() {
+    let mut user = paxos();
+    user.retype("round += 1", "round = 1");
+    user.open_counterexample();
+    user.finish();
+    let decisions = user.run().cluster().observer().support.decisions.clone();
+    assert_eq!(
+        Vec::from_iter(decisions.iter().map(|it| it.supporters.len())),
+        [2, 2]
+    );
+}
+
+#[test]
+fn the_note_of_an_exception_is_one_sentence() {
+    let mut user = with_code("function propose() { throw new Error('no'); }");
+    user.open_counterexample();
+    let note = caption(&user, "The violation");
+    assert!(note.ends_with("Error: no."), "{note}");
 }

@@ -1,8 +1,8 @@
 //! What edits and faults do to a run, and programs that misbehave.
 
-use paxos_sim::simulation::{Command, Millis};
+use paxos_sim::simulation::{Command, Millis, Roles};
 use paxos_ui::state::program::{CodeAction, Document, Request, Rewind};
-use paxos_ui::state::{Action, ClusterAction, NarrateAction, TimeAction};
+use paxos_ui::state::{Action, ClusterAction, HandAction, NarrateAction, TimeAction};
 
 use crate::protocol::{catalog, example, paxos, with_code, with_document};
 use crate::user::User;
@@ -323,4 +323,84 @@ fn play_does_not_wait_for_the_pause_in_typing() {
     ));
     user.act(Action::Time(TimeAction::Play));
     assert!(user.page.is_current() && user.page.time.mode.is_playing());
+}
+
+#[test]
+fn only_the_users_own_notes_follow_to_another_cluster() {
+    let mut user = paxos();
+    let captions = user.captions();
+    user.add(Roles::ACCEPTOR);
+    assert_eq!(user.page.narration(), None);
+    user.undo();
+    assert_eq!(user.captions(), captions);
+    user.act(Action::Narrate(NarrateAction::SetText(0, "Mine.".into())));
+    user.act(Action::Hand(HandAction::GiveBack));
+    let notes = user.page.narration().unwrap().notes;
+    assert_eq!(Vec::from_iter(notes.iter().map(|it| &it.text)), ["Mine."]);
+}
+
+#[test]
+fn long_messages_stop_the_run_at_the_limit() {
+    let mut user = with_code(
+        "function propose() { send('A', 'Go'); }
+        function receiveGo() { send(acceptors, 'Go', 'x'.repeat(300000)); }",
+    );
+    user.play();
+    let why = user.page.stopped().unwrap().message;
+    assert!(why.contains("more than 64 MiB"), "{why}");
+}
+
+#[test]
+fn a_change_in_the_middle_of_a_long_value_is_reported() {
+    let mut user = with_code(
+        "let text = 'x'.repeat(9000) + 'a' + 'x'.repeat(9000);
+        function propose() { text = text.replace('a', 'b'); }",
+    );
+    user.code(CodeAction::Seek(1));
+    assert!(user.sees(": text = "), "{:?}", user.events());
+    let run = user.run();
+    let variables = &run.cluster().process(user.id("P")).unwrap().node.variables;
+    assert_eq!(variables[0].text.chars().count(), 5_000);
+}
+
+#[test]
+fn code_that_is_undone_can_be_redone_after_a_fault() {
+    let mut user = paxos();
+    let original = user.source();
+    user.retype("let round", "let mine; let round");
+    let edited = user.source();
+    rewind_code(&mut user, Rewind::Undo, &original);
+    user.crash("A");
+    rewind_code(&mut user, Rewind::Redo, &edited);
+    assert_eq!(faults(&user), 1);
+}
+
+#[test]
+fn an_examples_notes_end_where_an_edit_changes_its_messages() {
+    let mut user = paxos();
+    let (captions, original) = (user.captions(), user.source());
+    user.retype("n >= promised", "promised <= n");
+    assert_eq!(user.captions(), captions);
+    user.retype("highest ? highest.value : myValue", "myValue");
+    assert_eq!(user.captions(), captions[..5]);
+    user.retype(&user.source(), &original);
+    assert_eq!(user.captions(), captions);
+}
+
+#[test]
+fn typed_values_survive_a_reload() {
+    let mut author = paxos();
+    author.add(Roles::ACCEPTOR);
+    let saved = Document::parse("my-1", &author.page.document().to_json()).unwrap();
+    let user = with_document(saved);
+    assert_eq!(
+        ["P", "Q"].map(|it| user.page.draft(user.id(it))),
+        ["x", "y"]
+    );
+}
+
+#[test]
+fn the_slider_covers_a_finite_run_with_timers() {
+    let user = with_code("function propose(value) { setTimeout(() => learn(1), 700); }");
+    assert_eq!(user.page.outlook().end, Millis(1_100));
 }

@@ -92,17 +92,15 @@ impl Page {
         let why = change.as_ref().map(|change| change.why.clone());
         let old = self.session.borrow().number();
         let left = self.session.borrow().run().id();
-        let kept = self.begin_run(scenario, why, keep);
+        // Notes that the user has not written may be untrue of another run, so they stay with the old one.
+        let own_notes = self.own_narration();
+        let leaves_notes = change.is_some() && own_notes != self.narration();
+        let kept = self.begin_run(scenario, why, keep || leaves_notes);
         if change.is_none() {
             self.switch_drafts(left);
         }
-        // The notes of a program's counterexample are untrue of another run.
-        #[cfg(feature = "programs")]
-        if let Some(mut narration) = self.narration().filter(|_| change.is_some()) {
-            narration
-                .notes
-                .retain(|it| !paxos_program::playground::is_generated(it));
-            self.set_narration(Some(narration).filter(|it| *it != Default::default()));
+        if leaves_notes && self.session.borrow().run().id() != left {
+            self.set_narration(own_notes);
         }
         if let Some(Change { why, because, .. }) = change.filter(|_| kept && self.embed.is_none()) {
             let new = self.session.borrow().runs().len();

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::compare::{Side, Standing, differing};
 use crate::history::Run;
 use crate::protocol::ProtocolName;
-use crate::scenario::{About, Scenario};
+use crate::scenario::{About, Narration, Scenario};
 use crate::simulation::Millis;
 use crate::view::address::{Controls, Wanted};
 use crate::view::profile::Profile;
@@ -44,6 +44,11 @@ impl Page {
     /// The title of the document.
     pub fn title(&self) -> String {
         crate::view::title::title(&self.session.borrow())
+    }
+
+    /// The shown run's narration. A lesson's notes are part of its scenario instead.
+    pub fn own_narration(&self) -> Option<Narration> {
+        self.narration()
     }
 
     /// What the protocol of the shown run offers.

@@ -1,11 +1,14 @@
 //! The network in the reader's hand: taking it, giving it back, and what happens next by itself.
 
+use crate::Active;
 use crate::history::Run;
+use crate::protocol::Protocol;
 use crate::scenario::Scenario;
-use crate::simulation::{Command, Millis, Network};
-use crate::view::acts::{HeldBack, is_at_rest, next_act};
+use crate::simulation::{Command, Millis, Names, Network};
+use crate::view::acts::{Act, HeldBack, acts, is_at_rest, next_act};
 
 use super::begin::Change;
+use super::outlook::is_fault;
 use super::{HandAction, Mode, Page};
 
 /// A run with more steps than this is not taken in hand: all of it would be done once more.
@@ -52,10 +55,30 @@ impl Page {
     /// counterexample that the user has not changed.
     pub fn lists_next_actions(&self) -> bool {
         #[cfg(feature = "programs")]
-        if self.shows_counterexample() {
+        if self.shows_counterexample() && !self.is_fixed() {
             return false;
         }
         self.is_in_hand() && !(crate::PROGRAMS && self.is_scripted())
+    }
+
+    /// All that may happen next, starting with the proposals of the values that are typed.
+    pub fn next_actions(&self) -> Vec<Act<<Active as Protocol>::Message>> {
+        let session = self.session.borrow();
+        let run = session.run();
+        let names = Names::new(&run.scenario().setup, run.cluster());
+        let others = self.without_waiting(|| acts(run)).0;
+        let typed = self
+            .prepared()
+            .into_iter()
+            .flat_map(|id| self.proposal(id))
+            .filter(|command| others.iter().all(|it| it.command != *command))
+            .map(|command| Act {
+                says: names.plan(&command),
+                command,
+                envelope: None,
+                chooses: false,
+            });
+        [Vec::from_iter(typed), others].concat()
     }
 
     /// Which messages wait while all others arrive.
@@ -103,9 +126,11 @@ impl Page {
     /// The same cluster from the beginning, with a network that works by itself.
     fn give_back(&mut self) {
         let mut scenario = Scenario::clone(&self.scenario());
+        let has_faults;
         {
             let session = self.session.borrow();
             let run = session.run();
+            has_faults = run.commands().any(|(_, command)| is_fault(command));
             let done = run.commands().map(|(_, command)| command);
             let scripted = run.scenario().script.iter().map(|(_, command)| command);
             let wanted = scripted.filter(|wanted| run.commands().all(|(_, done)| done != *wanted));
@@ -124,7 +149,11 @@ impl Page {
         }
         scenario.setup.network = Network::default();
         let change = Change {
-            why: "Manual delivery is off.".into(),
+            why: match has_faults {
+                true => "Manual delivery is off, and the proposals start over without your faults.",
+                false => "Manual delivery is off.",
+            }
+            .into(),
             because: "A manual run has no real timing",
             summary: "From the beginning, with the same proposals.",
         };

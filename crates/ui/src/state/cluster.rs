@@ -17,6 +17,10 @@ pub(super) fn crash(process: ProcessId) -> Command {
 impl Page {
     pub(super) fn reduce_cluster(&mut self, action: ClusterAction) {
         match action {
+            ClusterAction::Do(command @ Command::Propose { .. }) if self.is_in_hand() => {
+                self.do_command(command);
+                self.drop_proposed_drafts();
+            }
             ClusterAction::Do(command) => self.do_command(command),
             ClusterAction::Apply(command) => self.run_to_command().apply(command),
             ClusterAction::Move(id, place) => {

@@ -164,7 +164,8 @@ pub fn violation(run: &Run) -> Option<String> {
     (tone == Tone::Violation).then_some(text)
 }
 
-fn is_fault(command: &Command) -> bool {
+/// Whether a command is a crash, a partition, a slow clock or a dropped message.
+pub(super) fn is_fault(command: &Command) -> bool {
     matches!(
         command,
         Command::Crash { .. }

@@ -18,7 +18,7 @@ use super::features::{
     Checks, EditHistory, Feedback, Imports, Notes, Panels, SandboxState, StageState, Time,
 };
 use super::outlook::Outlook;
-use super::{Dialog, DialogAction, Mode, Screen, Teaching, Thing};
+use super::{Dialog, DialogAction, Mode, Screen, Teaching};
 
 /// Everything that the page shows.
 ///
@@ -262,14 +262,6 @@ impl Page {
     pub fn outlook(&self) -> Rc<Outlook> {
         let outlook = || self.time.outlook.of(self.session.borrow().run());
         self.without_waiting(outlook).0
-    }
-
-    /// The process whose card is open.
-    pub fn selected_process(&self) -> Option<ProcessId> {
-        match self.stage.selected {
-            Some(Thing::Process(id)) => Some(id),
-            _ => None,
-        }
     }
 
     /// Whose knowledge the stage shows of this run; all there is, if it is nobody's.

@@ -69,8 +69,9 @@ impl Page {
                 false,
             );
         }
-        // The events take the place of notes that an edit has made obsolete, so that the canvas keeps its size.
-        page.panels.details |= had_notes && !page.has_story();
+        // The events take the place of notes that an edit has made obsolete, so that the canvas keeps its size. Beside
+        // a program's code, they would halve it.
+        page.panels.details |= had_notes && !page.has_story() && !crate::PROGRAMS;
         // What was done may have taken away what the open card is about.
         page.close_stale_card(subject);
         if page.stage.selected.is_none() && page.stage.tool == Tool::Hand {

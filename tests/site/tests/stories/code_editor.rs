@@ -433,3 +433,57 @@ fn a_phone_reaches_the_editor_from_its_first_screen_and_has_two_tabs() {
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
     });
 }
+
+#[test]
+fn your_code_returns_to_the_last_program() {
+    story(async |page| {
+        let page = open(page, "first-vote").await;
+        edit(&page, Some(""), "/* mine */ ").await;
+        shows(&page, ".opens-scenarios", "edited").await;
+        page.open("?sandbox").await;
+        click(&page, ".protocols a").await;
+        shows(&page, ".cm-content", "/* mine */").await;
+    });
+}
+
+#[test]
+fn the_slider_keeps_the_focus_when_it_opens_a_branch() {
+    story(async |page| {
+        let page = open(page, "paxos").await;
+        page.select_process("A").await;
+        page.press("Crash A").await;
+        page.press("Undo").await;
+        page.tab_to("Position").await;
+        seek(&page, 1.0).await;
+        shows(&page, ".way-back", "Back to").await;
+        assert_eq!(page.focused_name().await, "Position");
+    });
+}
+
+#[test]
+fn share_offers_the_counterexample_and_escape_closes_the_settings() {
+    story(async |page| {
+        let page = open(page, "one-acceptor").await;
+        page.button("Play it").await;
+        page.press("Share").await;
+        page.press("Share the counterexample").await;
+        let figure =
+            "return document.querySelector('.paxos-figure')?.shadowRoot?.textContent ?? ''";
+        page.wait_until("the figure names the violation", async |page| {
+            page.ask::<String>(figure)
+                .await
+                .contains("Agreement is violated")
+        })
+        .await;
+        assert_eq!(page.focused_name().await, "Close share");
+        page.press("Close share").await;
+
+        page.press("Settings").await;
+        page.button("Turn off manual delivery").await;
+        page.strike(key::ESCAPE).await;
+        page.wait_until("the settings are closed", async |page| {
+            text(page, ".settings").await.is_empty()
+        })
+        .await;
+    });
+}

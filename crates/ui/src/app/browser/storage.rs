@@ -14,6 +14,14 @@ pub fn storage() -> Option<Storage> {
     web_sys::window()?.local_storage().ok().flatten()
 }
 
+/// The storage that lasts as long as the tab.
+pub fn tab_storage() -> Option<Storage> {
+    web_sys::window()?.session_storage().ok()?
+}
+
+/// Its key for the id of the program that was open last.
+pub const LAST_PROGRAM: &str = "paxos-last-program";
+
 /// What is saved under this name.
 pub fn read(name: &str) -> Option<String> {
     storage()?.get_item(name).ok().flatten()

@@ -17,6 +17,6 @@ pub use super::sandbox::status::{rules_off as banner, status};
 pub use super::shell::protocol_help::{checks_help, explanation};
 pub use details::{condition, recovery_offer};
 pub use navigation::{brand, protocols};
-pub use sharing::{answer_author, of_run, own_page, share_link, to_json};
+pub use sharing::{answer_author, of_run, own_page, share_link, sharing_hint, to_json};
 pub use start::{open, run_embed, use_session};
 pub use tools::{cards, checker, more_tools};

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::app::browser::storage::{LAST_PROGRAM, tab_storage};
 use crate::app::state::{Action, Dispatch, OpenAction, Page, Screen, ScreenAction};
 use crate::app::widgets::buttons::press;
 use crate::view::registry::{SANDBOXES, profile};
@@ -25,7 +26,9 @@ pub fn protocols(page: &Page, dispatch: &Dispatch) -> Html {
             (!is).then(|| press(dispatch, Action::Open(OpenAction::Starter(protocol)), None));
         html! { <button type="button" aria-pressed={is.to_string()} {onclick}>{ name }</button> }
     };
+    let last = tab_storage().and_then(|it| it.get_item(LAST_PROGRAM).ok()?);
+    let href = format!("./?code={}", last.as_deref().unwrap_or("paxos"));
     html! {
-        <div class="protocols" role="group" aria-label="Protocol">{ for SANDBOXES.map(choice) }<a href="./?code=paxos">{ "Your code" }</a></div>
+        <div class="protocols" role="group" aria-label="Protocol">{ for SANDBOXES.map(choice) }<a {href}>{ "Your code" }</a></div>
     }
 }

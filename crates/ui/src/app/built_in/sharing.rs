@@ -4,11 +4,17 @@ use std::sync::Arc;
 
 use js_sys::{JsString, Reflect};
 use web_sys::CustomEvent;
+use yew::Html;
 
 use crate::app::session::compared_address::address as compared;
-use crate::app::state::Page;
+use crate::app::state::{Dispatch, Page};
 use crate::history::{Run, Session};
 use crate::scenario::{Narration, Scenario, built_in};
+
+/// Nothing: the model checker's panel opens its counterexamples.
+pub fn sharing_hint(_: &Page, _: &Dispatch) -> Html {
+    Html::default()
+}
 
 /// What follows the page's URL in a link to a run. Without one, the error has the reason, and a file's name and text.
 pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, String)> {

@@ -17,9 +17,11 @@ use crate::view::letters::width;
 use crate::view::rails::{Rails, ends_in_trunk};
 use crate::view::time_scale::TimeScale;
 
-/// Lanes that are lower than this have no room for labels, or not even for names.
+/// Lanes that are lower than this have no room for labels, or not even for one column of names.
 const READABLE: f64 = 13.0;
 const NAMED: f64 = 10.0;
+/// The width of a column of short names.
+const COLUMN: f64 = 30.0;
 /// The most characters of a name.
 const NAME: usize = 8;
 /// The most messages and marks that are drawn: more could not be told apart.
@@ -108,12 +110,18 @@ impl Part<'_> {
         let is_same =
             |stroke: &&Stroke| self.rails.futures.is_none() || ends_in_trunk(stroke, self.same);
         let strokes: Vec<&Stroke> = self.diagram.strokes().iter().filter(is_same).collect();
-        // Lower lanes have no room for names.
-        let named = setup.ids().filter(|_| scale.down >= NAMED);
+        // The names of lower lanes alternate between two columns.
+        let name = |id: ProcessId| match scale.down >= NAMED {
+            true => lane_name(setup, scale, id, NAME),
+            false => {
+                let left = scale.left - f64::from(id.0 % 2) * COLUMN;
+                lane_name(setup, &TimeScale { left, ..*scale }, id, NAME / 2)
+            }
+        };
         html! {
             <g class="trunk">
                 { markup(&strip::lanes(setup, scale)) }
-                { for named.map(|id| markup(&lane_name(setup, scale, id, NAME))) }
+                { for setup.ids().map(|id| markup(&name(id))) }
                 { markup(&self.draw(&strokes, scale, 0..self.same)) }
             </g>
         }

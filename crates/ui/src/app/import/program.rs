@@ -1,6 +1,7 @@
 //! Hands a program over to the build of the page that runs programs.
 
 use crate::app::browser::dom::is_framed;
+use crate::app::browser::storage::tab_storage;
 use crate::scenario::limits;
 use crate::scenario::sniff::is_program;
 
@@ -11,8 +12,7 @@ const HANDOVER: &str = "paxos-code-file";
 pub fn opens_in_editor(name: &str, text: &str) -> bool {
     let go = || {
         let window = web_sys::window()?;
-        let storage = window.session_storage().ok()??;
-        storage
+        tab_storage()?
             .set_item(HANDOVER, &format!("{name}\n{text}"))
             .ok()?;
         window.location().assign("./?code=file").ok()

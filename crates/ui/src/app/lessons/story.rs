@@ -27,7 +27,7 @@ pub fn story(page: &Page, dispatch: &Dispatch) -> Html {
         && page.embed.is_none()
         && page.is_sandbox()
     {
-        return html! { <section class="story" aria-label="Notes"><div class="alternatives">{ edit_notes(run, dispatch) }</div></section> };
+        return html! { <section class="story" aria-label="Notes"><div class="alternatives">{ edit_notes(page, run, dispatch) }</div></section> };
     }
     if !has_steps && !is_asking && !page.is_experiment() {
         return Html::default();
@@ -208,10 +208,10 @@ fn onward(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
 }
 
 /// Opens the editor for the author's notes, and says if some have lost their events.
-fn edit_notes(run: &Run, dispatch: &Dispatch) -> Html {
+fn edit_notes(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let label = match run.story().left_out.len() {
-        0 => "Edit notes".into(),
-        count => format!("Edit notes (⚠ {count} flagged)"),
+        count @ 1.. if page.own_narration().is_some() => format!("Edit notes (⚠ {count} flagged)"),
+        _ => "Edit notes".into(),
     };
     let onclick =
         press(dispatch, Action::Narrate(NarrateAction::Edit(true)), None).reform(|event| {
@@ -242,7 +242,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
                 <p class="suggestion"><b>{ "Your turn: " }</b>{ visible(&suggestion) }</p>
             }
             { sandbox }
-            if run.narration().is_some() && page.is_sandbox() { { edit_notes(run, dispatch) } }
+            if run.narration().is_some() && page.is_sandbox() { { edit_notes(page, run, dispatch) } }
             if !page.is_sandbox() && !ends(page, run) { { to_checked_run(page, dispatch, "") } }
             { challenge }
             if is_diverted {

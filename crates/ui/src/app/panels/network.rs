@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use crate::simulation::{Chance, Cluster, Command, DelayRange, NetworkChange};
 
-use crate::app::state::{Action, ClusterAction, Dispatch, Page};
-use crate::app::widgets::buttons::command_button;
+use crate::app::state::{Action, ClusterAction, Dispatch, HandAction, Page};
+use crate::app::widgets::buttons::{button, command_button};
 
 /// The longest delay that the sliders offer, in milliseconds.
 const LONGEST: u32 = 400;
@@ -16,6 +16,9 @@ pub(super) fn network(page: &Page, cluster: &Cluster, dispatch: &Dispatch) -> Ht
     html! {
         if page.is_in_hand() {
             <p>{ "Manual delivery is on: no message arrives until you deliver it, and no time passes." }</p>
+            <div class="actions">
+                { button(dispatch, Action::Hand(HandAction::GiveBack), None, "Turn off manual delivery".into(), None) }
+            </div>
         } else {
             { sliders(cluster, dispatch) }
             <div class="actions">

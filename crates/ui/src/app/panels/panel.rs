@@ -1,5 +1,6 @@
 //! The panel beside the stage: one at a time, so that it has room.
 
+use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -82,13 +83,27 @@ pub fn use_panel(page: &Page) -> OpenPanel {
             write(SAVED, &words.map(Option::unwrap_or_default).join(" "));
         }
     });
-    // On a phone, the settings open below the lesson's caption.
-    use_effect_with(panel.is(Panel::Settings), |is_open| {
-        if let Some(settings) = find(".side .settings").filter(|_| *is_open) {
-            reveal(&settings);
-        }
+    let close = panel.close();
+    use_effect_with(panel.is(Panel::Settings), move |is_open| {
+        let settings = find(".side .settings").filter(|_| *is_open);
+        // On a phone, the settings open below the lesson's caption.
+        settings.as_ref().inspect(|it| reveal(it));
+        let listener = settings.and_then(|_| on_escape(close));
+        move || drop(listener)
     });
     panel
+}
+
+/// Calls back when Escape is pressed and no menu, card, tool, dialog or code editor has a use for it.
+fn on_escape(callback: Callback<()>) -> Option<EventListener> {
+    let window = web_sys::window()?;
+    Some(EventListener::new(&window, "keydown", move |event| {
+        let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
+        let is_taken = event.default_prevented() || closest(event, "dialog, .cm-editor").is_some();
+        if key.as_deref() == Some("Escape") && !is_taken {
+            callback.emit(());
+        }
+    }))
 }
 
 impl OpenPanel {

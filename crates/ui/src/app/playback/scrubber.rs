@@ -90,7 +90,8 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
                 <input ref={painter.scrubber.clone()} class="position" type="range" aria-label="Position" aria-valuetext={says}
                     title="Marks: • note, × fault, ◆ value chosen" min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />
             </div>
-            { way_back }
+            // An empty place keeps the slider, and its focus, when the button appears.
+            { way_back.unwrap_or_default() }
         </>
     }
 }

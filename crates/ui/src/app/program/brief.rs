@@ -16,7 +16,8 @@ use crate::app::widgets::dialog::dialog;
 
 /// The text for the example or the exercise that was opened. An embed shows only an exercise's.
 pub fn brief(page: &Page, dispatch: &Dispatch) -> Html {
-    let (catalog, id) = (&page.editor.catalog, &page.editor.origin.id);
+    let (catalog, exercise) = (&page.editor.catalog, page.editor.exercise());
+    let id = exercise.map_or(&page.editor.origin.id, |it| &it.id);
     let Some(entry) = catalog
         .get(id)
         .filter(|it| it.is_exercise() || page.embed.is_none() && !page.editor.is_rewritten)

@@ -9,10 +9,11 @@ use super::glue::editor;
 use super::library::library;
 use super::markup::on_code;
 use super::verdict::verdict;
+use crate::app::browser::dom::window_size;
 use crate::app::browser::identity::ByAddress;
 use crate::app::playback::controls::undo_and_redo;
 use crate::app::state::program::{CodeAction, Request, Rewind, sentence};
-use crate::app::state::{Action, Dispatch, HistoryAction, Page};
+use crate::app::state::{Action, Dispatch, HistoryAction, Page, ViewAction};
 
 /// The pause in typing after which the code runs, in milliseconds.
 const PAUSE: u32 = 400;
@@ -27,7 +28,12 @@ pub fn desk(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
     html! {
         <>
             if page.embed.is_some() {
-                <header class="top toolbar">{ library(page, dispatch) }</header>
+                <header class="top toolbar">
+                    { library(page, dispatch) }
+                    if page.editor.is_written {
+                        <p class="lifetime">{ "Edits last until this tab closes." }</p>
+                    }
+                </header>
             }
             <div class="unsaved" role="alert">{ unsaved }</div>
             <nav class="panes" aria-label="View">
@@ -37,6 +43,9 @@ pub fn desk(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
             <section class={classes!("desk", is_shown.then_some("shown"))} aria-label="Program">
                 { brief(page, dispatch) }
                 <Listing />
+                if page.editor.before_edit.is_some() {
+                    <p class="changes">{ "Changed since the code last passed" }</p>
+                }
             </section>
             { verdict(page, dispatch) }
         </>
@@ -79,6 +88,27 @@ fn listen(dispatch: &Dispatch) {
         on_key.into_js_value(),
         on_history.into_js_value(),
     );
+}
+
+/// Below the stage, a small window has room for the details or the diagram. Opening one closes the other.
+#[hook]
+pub fn use_one_panel(page: &Page, dispatch: &Dispatch) {
+    let (open, dispatch) = (
+        [page.panels.details, page.shows_diagram()],
+        dispatch.clone(),
+    );
+    let had_details = use_mut_ref(|| false);
+    use_effect_with(open, move |&[details, diagram]| {
+        let (width, height) = window_size();
+        let close = match had_details.replace(details) {
+            true => ViewAction::ShowDetails(false),
+            false => ViewAction::ShowDiagram(false),
+        };
+        // code.css has these widths too.
+        if details && diagram && (861.0..1600.0).contains(&width) && height < 900.0 {
+            dispatch.dispatch(Action::View(close));
+        }
+    });
 }
 
 /// Hears the code editor, and tells it what to show.
@@ -139,7 +169,8 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
             }
         },
     );
-    use_effect_with((state.opened, page.marks()), |(_, marks)| {
+    // CodeMirror reads the layout. In an effect, that would force the browser to lay out the changed stage at once.
+    use_memo(page.marks(), |marks| {
         editor().mark(&serde_json::json!(marks).to_string())
     });
 }

@@ -27,5 +27,5 @@ pub use help::{checks_help, explanation, rules};
 pub use library::library;
 pub use navigation::{open, open_files};
 pub use session::use_session;
-pub use sharing::{answer_author, own_page, share_link};
+pub use sharing::{answer_author, own_page, share_link, sharing_hint};
 pub use state_views::{banner, condition, status};

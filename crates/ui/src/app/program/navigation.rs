@@ -10,6 +10,7 @@ use super::{glue, storage};
 use crate::app::browser::dom::{
     fragment, is_framed, object, on_window, parameters, prefers_reduced_motion, text,
 };
+use crate::app::browser::storage::{LAST_PROGRAM, tab_storage};
 use crate::app::import::files::read_text;
 use crate::app::state::program::{Catalog, CodeAction, Document, Kind};
 use crate::app::state::{Action, Brought, Dispatch, NoticeAction, Page, Unread};
@@ -98,7 +99,7 @@ fn requested(catalog: &Catalog, is_embedded: bool) -> Result<Document, String> {
         let link = Document::from_link(&fragment().unwrap_or_default(), is_embedded);
         return link.map_err(|why| format!("Cannot open the link: {why}"));
     }
-    let file = storage::tab_storage()
+    let file = tab_storage()
         .filter(|_| id == "file")
         .and_then(|it| it.get_item(HANDOVER).ok()?);
     if let Some((name, text)) = file.as_ref().and_then(|it| it.split_once('\n')) {
@@ -149,6 +150,11 @@ pub fn use_navigation(page: &Page, dispatch: &Dispatch, wanted: &Rc<Wanted>) {
         dispatch.clone(),
         wanted.clone(),
     );
+    use_effect_with(page.editor.document.id.clone(), |id| {
+        // A link's code is in its URL, and not under its id.
+        let tab = tab_storage().filter(|_| !is_framed() && !["", "link"].contains(&&**id));
+        tab.map(|it| it.set_item(LAST_PROGRAM, id));
+    });
     use_effect_with((), move |()| {
         let is_embedded = wanted.embed.is_some();
         if !wanted.awaited {

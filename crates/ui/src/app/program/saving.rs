@@ -123,6 +123,10 @@ impl Saver {
         if is_hidden {
             return self.save_runs();
         }
+        // If both tabs have written at once, this one's write may be lost. Saving again makes a copy.
+        if self.page.as_ref().is_some_and(|it| it.editor.is_typing) {
+            return self.save();
+        }
         let document = self
             .page
             .as_ref()
@@ -192,7 +196,8 @@ fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
         (&old.source, &old.title, old.has_crash) != (&new.source, &new.title, new.has_crash);
     let is_first_note = page.editor.is_written && !before.editor.is_written;
     let is_touched = page.editor.is_written || page.user_actions != saver.borrow().earlier_actions;
-    let is_due = is_touched && (page.edits != before.edits || old.passed != new.passed);
+    let is_changed = page.edits != before.edits || page.drafts() != before.drafts();
+    let is_due = is_touched && (is_changed || old.passed != new.passed);
     saver.borrow_mut().page = Some(page);
     if is_urgent || is_first_note {
         run.emit(Saver::save);

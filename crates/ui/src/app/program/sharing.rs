@@ -5,9 +5,13 @@ use std::cell::RefCell;
 use js_sys::Reflect;
 use wasm_bindgen::prelude::*;
 use web_sys::CustomEvent;
+use yew::prelude::*;
 
+use super::markup::on_code;
 use crate::app::browser::dom::object;
-use crate::app::state::Page;
+use crate::app::browser::focus::focus_soon;
+use crate::app::state::program::CodeAction;
+use crate::app::state::{Dispatch, Page};
 use crate::history::{LINK_LIMIT, Run};
 
 /// What follows the page's URL in a link to a run. Without one, the error has the reason, and a file's name and text.
@@ -27,6 +31,25 @@ pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, Stri
                 ),
             }
         })
+}
+
+/// Says so if the run does not show what is wrong with the code, and offers the run that does.
+pub fn sharing_hint(page: &Page, dispatch: &Dispatch) -> Html {
+    html! {
+        if page.beside().is_some() {
+            <p role="note">{ "This shares one run, and not the comparison. A reader of the link can open Compare there." }</p>
+        } else if let Some(stage) = page.unshown_counterexample() {
+            <p class="unshown" role="note">
+                <span>{ "The check has found a violation that this run does not show." }</span>
+                <button type="button" class="primary" onclick={on_code(dispatch, CodeAction::Play(stage)).reform(|event| {
+                    focus_soon("dialog[open] > header button");
+                    event
+                })}>{ "Share the counterexample" }</button>
+            </p>
+        } else if page.editor.problem.is_some() {
+            <p class="unshown" role="note">{ "The code has an error. A link has it too, and nothing can be exported until it is fixed." }</p>
+        }
+    }
 }
 
 /// The URL at which the playground shows what an embed shows.
@@ -112,7 +135,7 @@ impl Exporter {
 pub fn answer_author(page: &Page, event: &CustomEvent) {
     let put =
         |name: &str, value: JsValue| drop(Reflect::set(&event.detail(), &name.into(), &value));
-    put("title", (&page.editor.document.title).into());
+    put("title", page.shared_title().into());
     put("protocol", "program".into());
     if Reflect::has(&event.detail(), &"session".into()).unwrap_or_default() {
         put(

@@ -39,7 +39,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
             Tone::Violation,
         )
     });
-    let (text, class) = match stopped.or_else(|| outcome(run.cluster().observer())) {
+    let (text, class) = match stopped.or_else(|| outcome(run.cluster())) {
         Some((text, Tone::Violation)) => (text, "obstacle"),
         Some((text, _)) => (text, "chosen"),
         None if page.program().takes_requests() => (

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use web_sys::Storage;
 
-use crate::app::browser::storage::{keys, storage as local_storage};
+use crate::app::browser::storage::{keys, storage as local_storage, tab_storage};
 use crate::app::state::program::{Catalog, Document};
 use crate::base::shorten;
 
@@ -20,11 +20,6 @@ thread_local! {
         let json = tab_storage().and_then(|it| it.get_item(UNSAVED).ok()?).unwrap_or_default();
         RefCell::new(serde_json::from_str::<Vec<_>>(&json).into_iter().flatten().collect())
     };
-}
-
-/// The storage that lasts as long as the tab.
-pub fn tab_storage() -> Option<Storage> {
-    web_sys::window()?.session_storage().ok()?
 }
 
 fn storage() -> Option<Storage> {

@@ -7,7 +7,7 @@ use super::navigation::visit;
 use super::storage;
 use crate::app::browser::focus::focus_soon;
 use crate::app::browser::identity::ByAddress;
-use crate::app::state::program::{Catalog, CodeAction, Request, Verdict};
+use crate::app::state::program::{Catalog, CodeAction, Kind, Request, Verdict};
 use crate::app::state::{Action, CompareAction, Dispatch, Page};
 use crate::app::widgets::buttons::press;
 
@@ -18,10 +18,11 @@ pub fn verdict(page: &Page, dispatch: &Dispatch) -> Html {
         editor.exercise().map(|it| it.id.clone()),
         ByAddress(editor.catalog.clone()),
     );
+    let is_own = editor.document.kind != Kind::Shared;
     let is_violated = page.is_current() && page.outlook().violation.is_some();
     let compares = is_violated && page.embed.is_none() && editor.before_edit.is_some();
     html! {
-        <Panel verdict={page.verdict()} {exercise} {catalog} {compares} has_crash={editor.document.has_crash}
+        <Panel verdict={page.verdict()} {exercise} {catalog} {compares} {is_own} has_crash={editor.document.has_crash}
             is_embedded={page.embed.is_some()} dispatch={dispatch.clone()} />
     }
 }
@@ -33,6 +34,8 @@ struct PanelProps {
     catalog: ByAddress<Catalog>,
     /// Whether the stage has a violation to compare with the code that passed.
     compares: bool,
+    /// Whether the code is the user's. Someone else's answer does not pass an exercise for them.
+    is_own: bool,
     has_crash: bool,
     is_embedded: bool,
     dispatch: Dispatch,
@@ -44,7 +47,10 @@ fn Panel(props: &PanelProps) -> Html {
         verdict, dispatch, ..
     } = props;
     use_effect_with(
-        props.exercise.clone().filter(|_| verdict.kind == "passed"),
+        props
+            .exercise
+            .clone()
+            .filter(|_| props.is_own && verdict.kind == "passed"),
         |id| {
             id.as_deref().map(storage::mark_passed);
         },

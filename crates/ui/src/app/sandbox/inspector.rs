@@ -102,7 +102,7 @@ fn peers(setup: &Setup, cluster: &Cluster, id: ProcessId) -> Vec<ProcessId> {
     let roles = |id| setup.spec(id).roles;
     let peers = setup
         .ids()
-        .filter(|&other| other != id && talk(roles(id), roles(other)))
+        .filter(|&other| other != id && (crate::PROGRAMS || talk(roles(id), roles(other))))
         .filter(|&other| cluster.process(other).is_some());
     peers.take(PEERS).collect()
 }

@@ -5,7 +5,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::simulation::{Command, Selector};
-use crate::view::acts::{Act, acts, foreseen, just_done};
+use crate::view::acts::{Act, foreseen, just_done};
 
 use crate::app::browser::dom::find;
 use crate::app::browser::identity::ByAddress;
@@ -64,9 +64,7 @@ pub fn NextActs(props: &NextActsProps) -> Html {
     let run = session.run();
     let look = Look::new(&run.scenario().setup, run.cluster());
     // Each is tried to know whether it chooses: not again for every thing that is only looked at.
-    let all = use_memo(page.clone(), |page| {
-        page.without_waiting(|| acts(page.session.borrow().run())).0
-    });
+    let all = use_memo(page.clone(), Page::next_actions);
     let looks = |command: Option<Command>| {
         let (looked_at, painter) = (looked_at.clone(), painter.0.clone());
         Callback::from(move |()| {

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::simulation::Millis;
 
 use super::file::address;
-use crate::app::specific::share_link;
+use crate::app::specific::{share_link, sharing_hint};
 use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::buttons::button;
 use crate::app::widgets::dialog::{coming, dialog, open};
@@ -22,7 +22,8 @@ const COMFORTABLE: usize = 2_000;
 /// The button and what it opens.
 pub fn share(page: &Page, dispatch: &Dispatch) -> Html {
     dialog(Dialog::Share, None, page, dispatch, || {
-        html! { <Share page={page.clone()} dispatch={dispatch.clone()} /> }
+        let key = format!("{:?}", page.session.borrow().run().id());
+        html! { <>{ sharing_hint(page, dispatch) }<Share {key} page={page.clone()} dispatch={dispatch.clone()} /></> }
     })
 }
 

@@ -6,6 +6,7 @@ use crate::history::Session;
 
 use super::storage::{last_fingerprint, recognize_session};
 use crate::app::browser::dom::{get, is_framed, number};
+use crate::app::browser::storage::tab_storage;
 use crate::app::state::Page;
 
 const KEY: &str = "paxos-tab-session";
@@ -15,10 +16,7 @@ const DRAFTS: &str = "paxos-tab-drafts";
 const RELOAD: f64 = 1.0;
 
 fn storage() -> Option<Storage> {
-    web_sys::window()
-        .filter(|_| !is_framed())?
-        .session_storage()
-        .ok()?
+    tab_storage().filter(|_| !is_framed())
 }
 
 /// Saves the session for this tab, unless the URL's scenario or link would show the same.

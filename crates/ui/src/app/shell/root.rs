@@ -119,10 +119,11 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
         panel.is(Panel::Log)
     };
     let is_editing = builds && page.notes.is_editing;
-    // Code that replaces an example leaves its notes without events, which calls for no warning.
+    // Only the user's own notes call for a warning when they lose their events.
     let has_card = page.goal.is_some()
-        || builds && page.is_narrated() && (is_editing || !crate::PROGRAMS)
+        || is_editing
         || page.has_story()
+        || builds && page.own_narration().is_some()
         || page.asks_or_tells()
         || if builds {
             page.judged().is_some()
@@ -132,14 +133,18 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
     if !details && !has_card && panel.get().is_none_or(|open| open == Panel::Log) {
         return Html::default();
     }
+    let has_story = match page.is_narrated() {
+        true => has_card,
+        // What is said about a log has the words of its note.
+        false => page.judged().is_none_or(|log| log.scenario.is_none()),
+    };
     let close = panel.close();
     let (open, proves) = (panel.get(), panel.open(Panel::Proof));
     html! {
         <aside class="side" aria-label="Details">
             { cards(page, dispatch, &proves) }
-            // What is said about a log has the words of its note.
             if is_editing { { editor(page, dispatch) } }
-            else if (has_card || !crate::PROGRAMS) && (page.is_narrated() || page.judged().is_none_or(|log| log.scenario.is_none())) { { story(page, dispatch) } }
+            else if has_story { { story(page, dispatch) } }
             { match open {
                 None | Some(Panel::Log) => Html::default(),
                 Some(Panel::Settings) => settings(page, dispatch, &close),

@@ -24,7 +24,8 @@ use crate::view::style::Style;
 use super::ground::message;
 
 /// At most this many messages are drawn and listed, those that arrive next. A page with more nodes hardly moves.
-pub const MOST: usize = 2_000;
+/// A program can flood the network by mistake, and drawing all of that would stall the editor.
+pub const MOST: usize = if crate::PROGRAMS { 200 } else { 2_000 };
 
 /// Adds what the page knows to the messages of a scene, which are in the order of their numbers.
 pub fn on_page(

@@ -92,7 +92,7 @@ pub fn Stage(props: &StageProps) -> Html {
         known.as_ref().unwrap_or(run.cluster()),
     );
     let mut moment = Moment::new(setup, cluster, frame);
-    (moment.viewer, moment.key_ballot) = (seen_as, run.key_ballot());
+    (moment.viewer, moment.key_ballot) = (seen_as, run.built_in().and_then(|it| it.key_ballot()));
     if let Some((id, place)) = drag.dragged(run.id()) {
         layout.drag(id, place);
     }

@@ -59,6 +59,15 @@ impl Catalog {
             .find(|it| it.id == id)
     }
 
+    /// Whether an example's run has a note with this text.
+    pub(super) fn has_note(&self, text: &str) -> bool {
+        let scripts = self
+            .examples
+            .iter()
+            .filter_map(|it| it.script.as_ref()?.as_array());
+        scripts.flatten().any(|it| it["note"] == text)
+    }
+
     /// The number of an exercise, from 0.
     pub fn position(&self, id: &str) -> Option<usize> {
         self.course.iter().position(|it| it.id == id)

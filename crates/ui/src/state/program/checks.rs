@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use paxos_program::ProgramError;
-use paxos_program::playground::cluster_file;
+use paxos_program::playground::{RETRIES, cluster_file};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
@@ -175,9 +175,11 @@ impl Checks {
     }
 
     /// The scenario file of a stage's counterexample. For progress, a note says where the failures and retries start.
-    pub(super) fn counterexample(&self, stage: usize) -> Option<String> {
+    /// The check's own title names the violation, which an edit may fix, so it gets another one.
+    pub(super) fn counterexample(&self, stage: usize, title: &str) -> Option<String> {
         let report = self.stages.get(stage)?.report.as_ref()?;
         let mut file = Some(report["counterexample"].clone()).filter(Value::is_object)?;
+        file["title"] = title.into();
         if report["property"] == "progress" && report["cause"].is_string() {
             // A search counts neither duplication nor the crash before a restart.
             let moves = file["script"]
@@ -187,7 +189,7 @@ impl Checks {
             let last = moves
                 .take(report["steps"].as_u64().unwrap_or(0) as usize)
                 .last();
-            file["notes"] = json!([{"at": last.map_or(0.into(), |it| it["at"].clone()), "text": report["cause"]}]);
+            file["notes"] = json!([{"at": last.map_or(0.into(), |it| it["at"].clone()), "title": RETRIES, "text": report["cause"]}]);
         }
         Some(file.to_string())
     }

@@ -60,12 +60,16 @@ pub struct Document {
     pub source: Rc<str>,
     /// The latest version of the code that has passed the checks.
     pub passed: Option<Rc<str>>,
+    /// The id of the exercise that it answers, if it comes from a link to one.
+    pub(super) answers: Option<String>,
     /// Whether the checks include a crash.
     pub has_crash: bool,
     /// The stored runs. In the page, these are the ones that are not in the session yet.
     pub(super) runs: Vec<Value>,
     /// The index of the one to show.
     pub(super) branch: usize,
+    /// The values that were typed on its processes when it was saved, by their names.
+    pub(super) drafts: Vec<(String, String)>,
     /// The order of Undo and Redo when it was saved.
     pub(super) order: Order,
 }
@@ -211,9 +215,11 @@ impl Document {
             ),
             source: root["source"].as_str()?.into(),
             passed: root["passed"].as_str().map(Rc::from),
+            answers: root["answers"].as_str().map(String::from),
             has_crash: root["hasCrash"] == true,
             runs: root["runs"].as_array().cloned().unwrap_or_default(),
             branch: root["branch"].as_u64().unwrap_or(0) as usize,
+            drafts: serde_json::from_value(root["drafts"].clone()).unwrap_or_default(),
             order: serde_json::from_value(root["order"].clone()).unwrap_or_default(),
         })
     }
@@ -235,6 +241,7 @@ impl Document {
         let root = json!({
             "version": 2, "kind": kind, "title": self.title, "source": &*self.source, "passed": self.passed.as_deref(),
             "hasCrash": self.has_crash, "runs": self.runs, "branch": self.branch, "order": self.order,
+            "answers": self.answers, "drafts": self.drafts,
         });
         root.to_string()
     }

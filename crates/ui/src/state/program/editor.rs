@@ -54,8 +54,30 @@ impl Page {
             let runs = Vec::from_iter(session.runs().iter().map(|it| document.stored(it)));
             document.runs.splice(..0, runs);
             document.branch = session.number() - 1;
+            document.drafts = self.drafts();
         }
         document
+    }
+
+    /// The values that are typed but not proposed, by the names of their processes.
+    pub fn drafts(&self) -> Vec<(String, String)> {
+        let typed = self
+            .sandbox
+            .drafts
+            .iter()
+            .filter(|(_, text)| !text.is_empty());
+        typed
+            .map(|(name, text)| (name.to_string(), text.clone()))
+            .collect()
+    }
+
+    /// The title of the run's notes, or else that of the document.
+    pub fn shared_title(&self) -> String {
+        let title = self
+            .narration()
+            .map(|it| it.title)
+            .filter(|it| !it.trim().is_empty());
+        title.unwrap_or_else(|| self.editor.document.title.clone())
     }
 
     /// The document with only one run.
@@ -68,7 +90,9 @@ impl Page {
             unopened
         };
         (document.runs, document.branch) = (Vec::from_iter(run), 0);
-        document.order = Default::default();
+        (document.order, document.drafts) = Default::default();
+        document.answers = self.editor.exercise().map(|it| it.id.clone());
+        document.title = self.shared_title();
         document
             .passed
             .take_if(|it| is_rewrite(it, &document.source));
@@ -172,7 +196,7 @@ impl Page {
                 self.edits += 1;
                 self.settle();
             }
-            CodeAction::Play(stage) => self.load_counterexample(stage),
+            CodeAction::Play(stage) => self.load_counterexample(stage, false),
             CodeAction::Show(is_shown) => editor.is_shown = is_shown,
             CodeAction::Request(request) => {
                 editor.is_shown |= matches!(request, Request::Reveal(_));
@@ -210,6 +234,7 @@ impl Page {
         (self.screen, self.dialog, self.unavailable) = (Screen::Build, None, None);
         if self.editor.opened > 1 {
             self.feedback.notices.clear();
+            self.feedback.live_region = "".into();
         }
         self.edits += 1;
         self.pause();

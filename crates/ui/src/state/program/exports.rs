@@ -20,9 +20,7 @@ impl Page {
             session.run().clone()
         };
         let mut narration = run.narration().cloned().unwrap_or_default();
-        if narration.title.is_empty() {
-            narration.title = self.editor.document.title.clone();
-        }
+        narration.title = self.shared_title();
         if !is_whole {
             narration.end = run.note_here().event;
         }

@@ -4,14 +4,16 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use paxos_program::Program;
-use paxos_program::playground::{differing, empty_run, outcome, start_run, violated_by};
+use paxos_program::playground::{
+    differing, empty_run, is_generated, outcome, start_run, violated_by,
+};
 
 use super::loading::program_of;
 use super::profile::{CLIENTS, ROLES, SERVERS};
 use crate::compare::{Side, Standing};
 use crate::history::{Run, RunId};
 use crate::protocol::AnyMutation;
-use crate::scenario::{About, Scenario};
+use crate::scenario::{About, EventNote, Narration, Scenario};
 use crate::simulation::Millis;
 use crate::state::{Experiment, NoticeAction, OpenAction, Page, Stop};
 use crate::view::address::Wanted;
@@ -52,9 +54,23 @@ impl Page {
         self.program().has_entry()
     }
 
+    /// The shown run's narration, without the notes of an example or a counterexample.
+    pub fn own_narration(&self) -> Option<Narration> {
+        let mut narration = self.narration()?;
+        let has_notes = !narration.notes.is_empty();
+        let is_own = |it: &EventNote| !is_generated(it) && !self.editor.catalog.has_note(&it.text);
+        narration.notes.retain(is_own);
+        Some(narration).filter(|it| !has_notes || *it != Narration::default())
+    }
+
     /// Whether the shown run is a counterexample that the user has not changed.
     pub(in crate::state) fn shows_counterexample(&self) -> bool {
         violated_by(&self.scenario()).is_some() && !self.session.borrow().run().is_touched()
+    }
+
+    /// Whether the shown run was a counterexample, and no longer is with this code.
+    pub(in crate::state) fn is_fixed(&self) -> bool {
+        violated_by(&self.scenario()).is_some() && self.outlook().violation.is_none()
     }
 
     /// The name of the first property that a run has violated. A program's monitor keeps no time.
@@ -73,7 +89,7 @@ impl Page {
     }
 
     pub(in crate::state) fn is_decided(run: &Run) -> bool {
-        outcome(run.cluster().observer()).is_some()
+        outcome(run.cluster()).is_some()
     }
 
     pub(in crate::state) fn first_run(_: &Wanted) -> Run {
@@ -104,7 +120,7 @@ impl Page {
 
     /// How the shown run stands, as one side of a comparison.
     pub(in crate::state) fn standing_as(&self, _: &Side) -> Standing {
-        let outcome = outcome(self.session.borrow().run().cluster().observer());
+        let outcome = outcome(self.session.borrow().run().cluster());
         let (says, tone) = outcome.unwrap_or(("Nothing is learned".into(), Tone::Plain));
         Standing {
             wrong: tone == Tone::Violation,

@@ -4,15 +4,18 @@ use std::rc::Rc;
 use std::task::Poll;
 
 use paxos_program::playground::{
-    Remote, check_supported, explain, start_run, translate, violated_by,
+    Remote, check_supported, explain, first_change, hunks, is_generated, start_run, translate,
+    violated_by,
 };
 use paxos_program::{Program, ProgramError, ProgramFile};
 
+use super::catalog::Catalog;
 use super::document::Stored;
 use crate::history::{Position, Run, Unplayed};
 use crate::scenario::{EventNote, Narration, Scenario, When, limits};
 use crate::simulation::Command;
 use crate::state::flood::is_flooded;
+use crate::state::outlook::violation;
 
 /// What replaying a stored run may cost, in events.
 const WORK: u64 = 200_000;
@@ -26,8 +29,8 @@ pub(super) enum Loaded {
     Opened(usize, Result<(Run, Option<String>), ProgramError>),
     /// The shown run with the settled code. It has another id if that needs another cluster.
     CarriedOver(Result<Run, ProgramError>),
-    /// A counterexample that the check has found.
-    Counterexample(Result<Run, ProgramError>),
+    /// A counterexample that the check has found, and whether it is to be compared instead of played.
+    Counterexample(Result<Run, ProgramError>, bool),
     /// The shown run with the code that passed, and as it is.
     Compared(Result<Box<[Run; 2]>, ProgramError>),
 }
@@ -212,7 +215,7 @@ async fn explained(remote: &Remote, mut run: Run, passed: Option<&Rc<str>>) -> R
     }
     let mut whole = run.clone();
     play_ahead(remote, &mut whole, SCRIPT).await;
-    let is_violated = !whole.cluster().observer().violations.is_empty();
+    let is_violated = violation(&whole).is_some();
     let passed = passed.filter(|it| is_violated && *it != program_of(&run).source());
     let earlier = match passed {
         Some(passed) => with_code(remote, &whole, passed).await.ok(),
@@ -230,6 +233,12 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
         remote.load(source, Some(&scenario.setup.processes))
     })
     .await?;
+    // A script delivers only the messages of its own code, so it cannot tell whether other code gets stuck.
+    let is_obsolete = violated_by(&scenario).is_some_and(|it| it.is_liveness())
+        && !hunks(old.source(), source).is_empty();
+    if is_obsolete {
+        scenario.id.clear();
+    }
     scenario.keep_entries(&mut |_, command| translate(command, old, &new));
     scenario
         .asked
@@ -259,7 +268,19 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
         lines.push(follow(remote, start.clone(), commands, end).await);
     }
     let carried = retry(remote, || run.carried_over(&start, &lines)).await;
-    carried.ok_or_else(|| invalid("the run cannot be replayed with this code"))
+    let mut carried =
+        carried.ok_or_else(|| invalid("the run cannot be replayed with this code"))?;
+    if is_obsolete {
+        retain_notes(&mut carried, |it| !is_generated(it));
+    }
+    Ok(carried)
+}
+
+/// Removes notes, and the narration too if nothing is left of it.
+fn retain_notes(run: &mut Run, keeps: impl FnMut(&EventNote) -> bool) {
+    let mut narration = run.narration().cloned().unwrap_or_default();
+    narration.notes.retain(keeps);
+    run.set_narration(Some(narration).filter(|it| *it != Narration::default()));
 }
 
 /// Whether the processes that one program has got are also right for another.
@@ -274,6 +295,7 @@ pub(super) async fn carry_over(
     cursor: Position,
     source: &Rc<str>,
     passed: Option<&Rc<str>>,
+    catalog: &Catalog,
 ) -> Result<Run, ProgramError> {
     if old.cursor() != cursor {
         reach(remote, &mut old, cursor).await;
@@ -283,11 +305,32 @@ pub(super) async fn carry_over(
         Ok(run) if shares_cluster(program_of(&old), program_of(&run)) => {
             let mut run = explained(remote, run, passed).await;
             find_stops(remote, &mut run).await;
+            drop_outdated_notes(remote, old, &mut run, catalog).await;
             Ok(run)
         }
         Err(why) if !why.needs_other_cluster() => Err(why),
         _ => open_file(remote, "", source, None).await,
     }
+}
+
+/// Removes an example's notes from the moment at which the edited code behaves differently, because they may be untrue.
+async fn drop_outdated_notes(remote: &Remote, mut old: Run, run: &mut Run, catalog: &Catalog) {
+    let has_such_notes = |it: &Narration| it.notes.iter().any(|it| catalog.has_note(&it.text));
+    if !run.narration().is_some_and(has_such_notes) {
+        return;
+    }
+    let mut new = run.clone();
+    play_ahead(remote, &mut old, SCRIPT).await;
+    play_ahead(remote, &mut new, SCRIPT).await;
+    let Some(change) = first_change([&old, &new]) else {
+        return;
+    };
+    let mut moments = run.stops().moments.clone().into_iter();
+    retain_notes(run, |note| {
+        let is_earlier = moments.next().flatten().is_some_and(|it| it.time < change);
+        is_earlier || !catalog.has_note(&note.text)
+    });
+    find_stops(remote, run).await;
 }
 
 /// A run with the code that passed and as it is, both played ahead.

@@ -47,7 +47,7 @@ pub struct Editor {
     pub(super) autoplays: bool,
     /// How many checks have been started.
     pub(super) jobs: u32,
-    /// A run before and after an edit that has left out some of its commands. A later edit may bring them back.
+    /// A run before and after an edit that has left out some of its commands or notes. A later edit may bring them back.
     pub(super) abridged: Option<Rc<[Run; 2]>>,
     pub(super) order: Order,
     pub(super) runner: Rc<Runner>,
@@ -69,9 +69,13 @@ impl Editor {
 
     /// The exercise that is open.
     pub fn exercise(&self) -> Option<&Entry> {
-        self.catalog
-            .get(&self.document.id)
-            .filter(|_| self.document.kind == Kind::Exercise)
+        let Document {
+            id, kind, answers, ..
+        } = &*self.document;
+        let id = Some(id)
+            .filter(|_| *kind == Kind::Exercise)
+            .or(answers.as_ref())?;
+        self.catalog.get(id).filter(|it| it.is_exercise())
     }
 
     /// The lines that differ from the last code that passed. For deleted lines, that is the line after them.

@@ -47,9 +47,10 @@ pub(super) struct Order {
 }
 
 impl Order {
+    /// Notes a change of the run. Edits can still be redone after it, or else their code would be lost.
     pub fn push(&mut self, change: Change) {
         self.done.push(change);
-        self.undone.clear();
+        self.undone.retain(Change::is_code);
     }
 
     /// Notes an edit. `step` says whether it comes from Undo or Redo.

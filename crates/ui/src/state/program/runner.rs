@@ -128,12 +128,14 @@ impl Page {
         None
     }
 
-    /// A run with timers or chaos has no end. Its forecast would only make the engine replay after each fault.
+    /// A run with chaos, or a long one with timers, has no end. Its forecast would only make the engine replay after
+    /// each fault.
     fn start_forecast(&self, runner: &Runner) {
         let session = self.session.borrow();
         let run = session.run();
         let subject = Some((run.line_id(), run.commands().last().map(|(at, _)| at)));
-        let is_endless = self.has_chaos(run) || self.program().uses_timers() && !self.is_in_hand();
+        let is_long = run.end().steps > FORECAST && !self.is_in_hand();
+        let is_endless = self.has_chaos(run) || is_long && self.program().uses_timers();
         if runner.forecast_of.replace(subject) != subject {
             let task = (!is_endless).then(|| play_on(runner.remote.clone(), run.clone(), FORECAST));
             runner.forecast.replace(task.map(|it| Box::pin(it) as Task));

@@ -12,6 +12,7 @@ use super::order::Change;
 use super::queues::Task;
 use crate::compare::{Comparison, Side};
 use crate::history::{Position, Run};
+use crate::scenario::limits;
 use crate::state::history::OPEN;
 use crate::state::{Action, Mode, NoticeAction, Page, StoryAction, TimeAction};
 
@@ -36,9 +37,11 @@ impl Page {
         );
         if *has_run && *self.program().source() != source {
             let (run, cursor) = (self.intended_run(), self.session.borrow().run().cursor());
+            let catalog = self.editor.catalog.clone();
             let task = async move {
                 Some(Loaded::CarriedOver(
-                    loading::carry_over(&remote, run, cursor, &source, passed.as_ref()).await,
+                    loading::carry_over(&remote, run, cursor, &source, passed.as_ref(), &catalog)
+                        .await,
                 ))
             };
             runner.urgent.replace(Some(Box::pin(task)));
@@ -67,14 +70,18 @@ impl Page {
         self.pause();
     }
 
-    pub(super) fn load_counterexample(&mut self, stage: usize) {
+    /// Shows the counterexample of a stage of the checks, and then plays or `compares` it.
+    pub(super) fn load_counterexample(&mut self, stage: usize, compares: bool) {
         let Editor {
             runner,
             settled,
             checks,
             ..
         } = &self.editor;
-        let Some(file) = checks.as_ref().and_then(|it| it.counterexample(stage)) else {
+        let Some(file) = checks
+            .as_ref()
+            .and_then(|it| it.counterexample(stage, &self.editor.document.title))
+        else {
             return;
         };
         let (remote, source, passed) = (
@@ -85,12 +92,23 @@ impl Page {
         self.run_urgently(Box::pin(async move {
             Some(Loaded::Counterexample(
                 loading::open_file(&remote, &file, &source, passed.as_ref()).await,
+                compares,
             ))
         }));
     }
 
-    /// Compares the run with the last code that passed.
+    /// Compares the code with its last version that passed, on the counterexample if there is one.
     pub(in crate::state) fn compare_any_rule(&mut self) {
+        match self
+            .unshown_counterexample()
+            .filter(|_| self.editor.before_edit.is_some())
+        {
+            Some(stage) => self.load_counterexample(stage, true),
+            None => self.compare_shown_run(),
+        }
+    }
+
+    fn compare_shown_run(&mut self) {
         let Some(passed) = self
             .editor
             .before_edit
@@ -120,7 +138,18 @@ impl Page {
             Loaded::Opened(_, Err(why)) | Loaded::CarriedOver(Err(why)) => {
                 (self.editor.problem, self.editor.checks) = (Some(why.into()), None)
             }
-            Loaded::Counterexample(Ok(run)) => self.show_counterexample(run),
+            Loaded::Counterexample(Ok(run), compares) => {
+                self.show_counterexample(run);
+                match compares {
+                    true => self.compare_shown_run(),
+                    false => self
+                        .editor
+                        .runner
+                        .actions
+                        .borrow_mut()
+                        .push_front(Action::Story(StoryAction::Begin)),
+                }
+            }
             Loaded::Compared(Ok(runs)) => {
                 let [earlier, now] = *runs;
                 let side = |run, name: &str| Side::new(run, name.into(), String::new());
@@ -136,7 +165,7 @@ impl Page {
                 let at = comparison.parting.as_ref().map(|it| it.at.0 as f64);
                 self.put_beside(comparison, at);
             }
-            Loaded::Counterexample(Err(why)) | Loaded::Compared(Err(why)) => {
+            Loaded::Counterexample(Err(why), _) | Loaded::Compared(Err(why)) => {
                 self.notify(format!("Cannot do that: {}.", why.cause), true)
             }
         }
@@ -147,7 +176,7 @@ impl Page {
         }
     }
 
-    /// The shown run, with the commands that earlier edits have made impossible, unless the user has changed it since.
+    /// The shown run, with the commands and notes that earlier edits have left out, unless the user has changed it since.
     fn intended_run(&self) -> Run {
         let session = self.session.borrow();
         let shown = session.run();
@@ -166,7 +195,15 @@ impl Page {
     fn on_carried_over(&mut self, run: Run) {
         let whole = self.intended_run();
         if run.id() == whole.id() {
-            let length = |it: &Run| it.scenario().commands().count() + it.commands().count();
+            let length = |it: &Run| {
+                let notes = it
+                    .narration()
+                    .iter()
+                    .flat_map(|it| &it.notes)
+                    .filter(|it| !is_generated(it))
+                    .count();
+                it.scenario().commands().count() + it.commands().count() + notes
+            };
             self.editor.abridged =
                 (length(&run) < length(&whole)).then(|| [whole, run.clone()].into());
             self.session.borrow_mut().put(run, false);
@@ -187,6 +224,7 @@ impl Page {
             );
         }
         (self.notes.shown, self.notes.next_stop) = (None, None);
+        self.feedback.live_region = "".into();
         self.on_run_switched();
     }
 
@@ -219,6 +257,10 @@ impl Page {
             run.play_to(first.unwrap_or_default());
         }
         self.session.borrow_mut().put(run, false);
+        let drafts = self.editor.document.drafts.iter();
+        self.sandbox.drafts = drafts
+            .map(|(name, text)| (name.as_str().into(), text.clone()))
+            .collect();
         self.on_run_switched();
         if self.editor.autoplays {
             let play = Action::Time(TimeAction::Play);
@@ -227,13 +269,19 @@ impl Page {
     }
 
     /// Shows a counterexample from its start, in place of an earlier one that the user has not changed or annotated.
-    fn show_counterexample(&mut self, run: Run) {
+    /// The title and the notes that the user gave to that one come along.
+    fn show_counterexample(&mut self, mut run: Run) {
         let is_unchanged = self.shows_counterexample();
+        let has_own_notes = self.own_narration().is_some();
+        if let Some(own) = self.own_narration().filter(|_| is_unchanged) {
+            let mut narration = run.narration().cloned().unwrap_or_default();
+            narration.title = own.title;
+            narration.notes.extend(own.notes);
+            narration.notes.truncate(limits::NOTES);
+            run.set_narration(Some(narration));
+        }
         self.switch_run(OPEN, |session| {
             let old = session.run();
-            let has_own_notes = old
-                .narration()
-                .is_some_and(|it| !it.notes.iter().all(is_generated));
             let is_same = old.scenario().script == run.scenario().script
                 && old.scenario().setup == run.scenario().setup
                 && program_of(old).source() == program_of(&run).source();
@@ -246,10 +294,5 @@ impl Page {
         self.editor.order.push(Change::Setup);
         (self.editor.has_run, self.editor.is_shown, self.time.mode) = (true, false, Mode::Paused);
         (self.notes.shown, self.notes.next_stop) = (None, None);
-        self.editor
-            .runner
-            .actions
-            .borrow_mut()
-            .push_front(Action::Story(StoryAction::Begin));
     }
 }

@@ -1,12 +1,14 @@
 //! The result of the checks in words, and the grade of an exercise.
 
 use paxos_program::Property;
-use paxos_program::playground::headline;
+use paxos_program::playground::{headline, violated_by};
 use serde_json::Value;
 
 use super::catalog::Entry;
 use super::checks::{Bounds, Checks, Stage};
 use crate::state::Page;
+
+const ENDS_BADLY: &str = "This run ends in a violation.";
 
 /// What the panel below the code says. In its texts, backticks surround code.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -339,6 +341,16 @@ fn stage_items(checks: &Checks, is_green: bool) -> Vec<(&'static str, String, St
 }
 
 impl Page {
+    /// The stage of the checks that has found a violation, unless the run shows one.
+    pub fn unshown_counterexample(&self) -> Option<usize> {
+        let verdict = self.verdict();
+        let is_shown =
+            self.outlook().violation.is_some() || self.shows_counterexample() && !self.is_fixed();
+        verdict
+            .counterexample
+            .filter(|_| verdict.kind == "violated" && !is_shown)
+    }
+
     /// What to say about the code.
     pub fn verdict(&self) -> Verdict {
         let (editor, exercise) = (&self.editor, self.editor.exercise());
@@ -356,19 +368,14 @@ impl Page {
             .is_current()
             .then(|| self.outlook().violation.clone())
             .flatten();
-        let on_stage = on_stage.map(|it| {
-            format!(
-                "The run on the stage ends in a violation. {}.",
-                it.trim_start_matches("✗ ")
-            )
-        });
+        let on_stage = on_stage.map(|it| format!("{}.", it.trim_start_matches("✗ ")));
         let Some(checks) = &editor.checks else {
             let idle = match self.embed {
                 Some(_) => "Edit the code, or press Check to try every schedule.",
                 None => "The check starts when you pause.",
             };
             return on_stage.map_or(Verdict::new("none", "", idle), |it| {
-                Verdict::new("violated", &it, "")
+                Verdict::new("violated", ENDS_BADLY, it)
             });
         };
         let is_silent = checks.stages[0].passes()
@@ -386,14 +393,17 @@ impl Page {
             }
             _ => Verdict::of(checks, exercise.is_some()),
         };
+        // An exercise may show where its answer gets stuck, which is the next exercise's problem.
+        let is_stall = violated_by(&self.scenario()).is_some_and(Property::is_liveness);
+        let on_stage = on_stage.filter(|_| !(is_stall && verdict.kind == "passed"));
         let has_passed = matches!(verdict.kind, "holds" | "tested" | "passed");
         verdict.stages = stage_items(checks, has_passed && on_stage.is_none());
-        if let Some(headline) = on_stage.filter(|_| has_passed) {
+        if let Some(violation) = on_stage.filter(|_| has_passed) {
             verdict.text = format!(
-                "It goes beyond what was checked: {} {}",
+                "{violation} The run goes beyond what was checked: {} {}",
                 verdict.headline, verdict.text
             );
-            (verdict.kind, verdict.headline) = ("contradicted", headline);
+            (verdict.kind, verdict.headline) = ("contradicted", ENDS_BADLY.into());
         }
         verdict
     }
