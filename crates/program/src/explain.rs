@@ -200,6 +200,30 @@ fn changed_message(passed: &Played, run: &Played) -> Option<String> {
         .then(|| format!("{to} receives {new} from {from}. Without the edit, it receives {old}."))
 }
 
+/// What a step has sent and decided, or that it has failed.
+fn outputs(step: &Step) -> String {
+    let sent = step
+        .messages
+        .iter()
+        .map(|(_, it)| format!("sends {}", it.label(SHOWN)));
+    let learned = step
+        .outcome
+        .learns
+        .iter()
+        .map(|it| format!("learns {}", shorten(&it.text, SHOWN)));
+    let failure = step
+        .outcome
+        .failure
+        .iter()
+        .map(|it| format!("fails in line {}", it.line));
+    let mut all = Vec::from_iter(sent.chain(learned).chain(step.decisions()).chain(failure));
+    all.dedup();
+    all.truncate(VARIABLES);
+    Some(list(&all))
+        .filter(|it| !it.is_empty())
+        .unwrap_or("sends and learns nothing".into())
+}
+
 /// The lines and the states of both versions at the first event that differs.
 fn difference(passed: &Played, run: &Played, event: usize) -> Option<String> {
     let (process, step) = step_of(run.recorded().get(event)?)?;
@@ -233,11 +257,8 @@ fn difference(passed: &Played, run: &Played, event: usize) -> Option<String> {
     let differs =
         |name: &str| was.iter().find(|it| it.name == name) != is.iter().find(|it| it.name == name);
     let [was, is] = [&passed, run].map(|it| {
-        let sent = step_of(it.recorded().get(event)?)?.1.messages.first();
-        let sent = sent.map_or("sends nothing".into(), |(_, it)| {
-            format!("sends {}", it.label(SHOWN))
-        });
-        Some(state(it.cluster(), process, differs).map_or(sent, |state| format!("has {state}")))
+        let outputs = outputs(step_of(it.recorded().get(event)?)?.1);
+        Some(state(it.cluster(), process, differs).map_or(outputs, |state| format!("has {state}")))
     });
     Some(format!(
         "{name} {}. Without the edit, {name} {}; with it, {name} {}. The edit {edit}.",

@@ -327,14 +327,19 @@ fn a_stall_ends_in_red_until_the_code_changes() {
         ),
     ] {
         let mut user = paxos();
+        let original = user.source();
         user.retype(old, new);
         user.open_counterexample();
         caption(&user, "The edit first matters here");
         let film = user.page.film(true).unwrap();
         assert!(film.still(film.duration()).contains(words));
-        user.retype(new, old);
+        let (broken, captions) = (user.source(), user.captions());
+        user.retype(&broken, &original);
         assert_eq!(user.page.outlook().violation, None);
         assert_eq!(user.captions(), [""; 0]);
+        user.retype(&original, &broken);
+        assert!(user.page.outlook().violation.is_some());
+        assert_eq!(user.captions(), captions);
     }
 }
 
@@ -381,6 +386,21 @@ fn a_learner_that_counts_by_ballot_has_a_majority_behind_each_value() {
     assert_eq!(
         Vec::from_iter(decisions.iter().map(|it| it.supporters.len())),
         [2, 2]
+    );
+}
+
+#[test]
+fn an_edit_that_changes_only_what_is_learned_says_so() {
+    let mut user = paxos();
+    user.retype(
+        "size > acceptors.length / 2) learn",
+        "size === acceptors.length) learn",
+    );
+    user.open_counterexample();
+    let note = caption(&user, "The edit first matters here");
+    assert!(
+        note.contains("L learns \"x\"; with it, L sends and learns nothing"),
+        "{note}"
     );
 }
 

@@ -15,8 +15,15 @@ use crate::view::table::Tone;
 /// A longer value opens on request.
 const SHORT: usize = 32;
 
-/// Says that the run is not one of the code in the editor.
+/// Says that the run is not one of the code in the editor. A presentation has no status line, so this names a violation.
 pub fn banner(page: &Page) -> Html {
+    let outcome = page
+        .teaching
+        .presents
+        .then(|| outcome(page.session.borrow().run().cluster()));
+    if let Some((text, Tone::Violation)) = outcome.flatten() {
+        return html! { <p class="rules-off violated" role="status"><span class="wrong">{ text }</span></p> };
+    }
     let text = match (&page.editor.problem, page.editor.has_run) {
         (None, true) => return Html::default(),
         (None, false) => return html! { <p class="rules-off">{ "Running the code…" }</p> },

@@ -204,8 +204,9 @@ impl Page {
                     .count();
                 it.scenario().commands().count() + it.commands().count() + notes
             };
-            self.editor.abridged =
-                (length(&run) < length(&whole)).then(|| [whole, run.clone()].into());
+            let is_abridged =
+                length(&run) < length(&whole) || run.scenario().id != whole.scenario().id;
+            self.editor.abridged = is_abridged.then(|| [whole, run.clone()].into());
             self.session.borrow_mut().put(run, false);
         } else {
             let mut session = self.session.borrow_mut();
