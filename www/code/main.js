@@ -45,7 +45,11 @@ async function previewed() {
     return saved || [...catalog.examples, ...catalog.course].find(it => it.id === id)?.source;
   }
   const bytes = Uint8Array.from(atob(location.hash.slice('#js.1'.length, 9_000).replaceAll('-', '+').replaceAll('_', '/')), it => it.charCodeAt(0));
-  const { source, program } = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'))).json();
+  const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')).pipeThrough(new TextDecoderStream()).getReader();
+  // With a `Response`, Firefox would report a damaged link in the console.
+  let json = '';
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) json += chunk.value;
+  const { source, program } = JSON.parse(json);
   return source ?? [program].flat().join('\n');
 }
 
