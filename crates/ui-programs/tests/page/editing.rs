@@ -388,6 +388,17 @@ fn an_examples_notes_end_where_an_edit_changes_its_messages() {
 }
 
 #[test]
+fn a_document_that_is_left_has_its_last_edit_and_its_faults() {
+    let mut author = paxos();
+    author.crash("A");
+    let edited = author.source() + "let mine;";
+    author.code(CodeAction::Edited(edited.as_str().into(), None));
+    author.code(CodeAction::Open(Document::blank(false).into(), false));
+    let user = with_document(Document::clone(author.page.editor.left.as_ref().unwrap()));
+    assert_eq!((user.source(), faults(&user)), (edited, 1));
+}
+
+#[test]
 fn typed_values_survive_a_reload() {
     let mut author = paxos();
     author.add(Roles::ACCEPTOR);

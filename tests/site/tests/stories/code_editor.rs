@@ -79,6 +79,24 @@ async fn play_counterexample(page: &Page) {
     shows(page, ".story", "The violation").await;
 }
 
+async fn figure_names_the_violation(page: &Page) {
+    let figure = "return document.querySelector('.paxos-figure')?.shadowRoot?.textContent ?? ''";
+    page.wait_until("the figure names the violation", async |page| {
+        page.ask::<String>(figure)
+            .await
+            .contains("Agreement is violated")
+    })
+    .await;
+}
+
+/// From now on, no timer with this delay fires.
+async fn stop_timers(page: &Page, millis: u32) {
+    let script = "const wait = setTimeout, [stopped] = arguments;
+        window.setTimeout = (callback, ms) => ms === stopped ? 0 : wait(callback, ms);
+        return null";
+    page.ask_with::<()>(script, vec![millis.into()]).await;
+}
+
 /// Presses a key with Ctrl in the code, as every browser's driver can.
 async fn shortcut(page: &Page, key: &str) {
     let script =
@@ -148,14 +166,7 @@ fn the_suggested_edit_is_compared_with_the_code_that_passed() {
         page.press("Close").await;
         shows(&page, ".cm-line.changed", "accepted = {").await;
         page.press("Share").await;
-        let figure =
-            "return document.querySelector('.paxos-figure')?.shadowRoot?.textContent ?? ''";
-        page.wait_until("the figure names the violation", async |page| {
-            page.ask::<String>(figure)
-                .await
-                .contains("Agreement is violated")
-        })
-        .await;
+        figure_names_the_violation(&page).await;
     });
 }
 
@@ -256,6 +267,8 @@ fn a_link_carries_the_code_and_overwrites_nothing() {
 
         page.visit(&link).await;
         shows(&page, ".cm-content", markup).await;
+        // The code appears before the rest of the page.
+        shows(&page, ".result", "<img src=x>").await;
         // The run has a crash, but its author's check had none.
         assert!(
             !page
@@ -447,6 +460,24 @@ fn your_code_returns_to_the_last_program() {
 }
 
 #[test]
+fn a_fault_is_saved_when_another_program_is_opened_at_once() {
+    story(async |page| {
+        let page = open(page, "paxos").await;
+        // The delay before a run is saved never ends.
+        stop_timers(&page, 1_000).await;
+        edit(&page, Some(""), "/* mine */ ").await;
+        page.select_process("A").await;
+        page.press("Crash A").await;
+        let is_down =
+            async |page: &Page| page.processes().await.len() == 6 && !page.is_up("A").await;
+        page.wait_until("A is down", is_down).await;
+        choose(&page, "First vote wins").await;
+        choose(&page, "Paxos, edited").await;
+        page.wait_until("A is still down", is_down).await;
+    });
+}
+
+#[test]
 fn the_slider_keeps_the_focus_when_it_opens_a_branch() {
     story(async |page| {
         let page = open(page, "paxos").await;
@@ -461,20 +492,50 @@ fn the_slider_keeps_the_focus_when_it_opens_a_branch() {
 }
 
 #[test]
-fn share_offers_the_counterexample_and_escape_closes_the_settings() {
+fn a_presentation_names_the_violation() {
     story(async |page| {
         let page = open(page, "one-acceptor").await;
-        page.button("Play it").await;
-        page.press("Share").await;
-        page.press("Share the counterexample").await;
-        let figure =
-            "return document.querySelector('.paxos-figure')?.shadowRoot?.textContent ?? ''";
-        page.wait_until("the figure names the violation", async |page| {
-            page.ask::<String>(figure)
+        play_counterexample(&page).await;
+        page.press_in("More", "Present").await;
+        shows(&page, ".presents .story", "Counterexample").await;
+        page.wait_until("the violation is named", async |page| {
+            page.strike("n").await;
+            text(page, ".presents .violated")
                 .await
                 .contains("Agreement is violated")
         })
         .await;
+    });
+}
+
+#[test]
+fn code_that_another_tab_overwrites_during_typing_is_saved_as_a_copy() {
+    story(async |page| {
+        let page = open(page, "first-vote").await;
+        // The pause in typing never comes.
+        stop_timers(&page, 400).await;
+        edit(&page, Some(""), "/* mine */ ").await;
+        shows(&page, ".opens-scenarios", "edited").await;
+        let script = "const id = new URLSearchParams(location.search).get('code');
+            localStorage.setItem(`paxos-code:${id}`, JSON.stringify({ kind: 'own', source: '// theirs' }));
+            dispatchEvent(new StorageEvent('storage'));
+            return null";
+        page.ask::<()>(script).await;
+        page.is_alerted("Another tab has changed this program")
+            .await;
+        assert!(text(&page, ".cm-content").await.contains("mine"));
+    });
+}
+
+#[test]
+fn share_offers_the_counterexample_and_escape_closes_the_settings() {
+    story(async |page| {
+        let page = open(page, "paxos").await;
+        edit(&page, Some("promised = n;\n    accepted"), "accepted").await;
+        page.button("Play it").await;
+        page.press("Share").await;
+        page.press("Share the counterexample").await;
+        figure_names_the_violation(&page).await;
         assert_eq!(page.focused_name().await, "Close share");
         page.press("Close share").await;
 

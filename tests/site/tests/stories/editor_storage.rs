@@ -39,7 +39,10 @@ fn full_storage_loses_no_program_while_the_tab_is_open() {
 
         page.ask::<()>("localStorage.clear(); return null").await;
         edit(&page, None, "// first, again").await;
-        assert_eq!(text(&page, ".unsaved").await, "");
+        page.wait_until("the banner is gone", async |page| {
+            text(page, ".unsaved").await.is_empty()
+        })
+        .await;
         assert!(!page.ask::<bool>(ASKS_BEFORE_LEAVING).await);
         page.open("?code=paxos").await;
         choose(&page, "My program").await;

@@ -115,6 +115,19 @@ impl Saver {
         }
     }
 
+    /// Saves the last changes of a document that is no longer open, unless it has been deleted or saved elsewhere.
+    fn save_left(&self, left: &Document) {
+        let seen = self.page.as_ref().map(|it| &it.editor.document);
+        let is_changed = seen.is_some_and(|it| {
+            it.id == left.id && (self.timer.is_some() || it.source != left.source)
+        });
+        let stored = storage::read(&left.id);
+        let may_save = stored == self.known && (stored.is_some() || left.kind == Kind::Exercise);
+        if is_changed && may_save {
+            storage::save(&left.id, left.to_json());
+        }
+    }
+
     /// Takes over what another tab has saved.
     fn refresh(&mut self) -> Vec<Action> {
         let is_hidden = web_sys::window()
@@ -173,23 +186,24 @@ type Run = Callback<fn(&mut Saver) -> Vec<Action>>;
 fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
     let before = saver.borrow().page.clone();
     let Some(before) = before.filter(|it| it.editor.opened == page.editor.opened) else {
-        // The previous document may have unsaved runs. Its URL is gone, and so is its place on the page.
-        if saver
-            .borrow()
-            .page
-            .as_ref()
-            .is_some_and(|it| it.editor.document.kind != Kind::Shared)
-        {
-            saver.borrow_mut().save_runs();
+        // The previous document may have unsaved changes. Its URL is gone, and so is its session.
+        if let Some(left) = &page.editor.left {
+            saver.borrow().save_left(left);
         }
         let (known, earlier_actions) = (storage::read(&page.editor.document.id), page.user_actions);
+        // On a slow machine, the first edit can come before this sees the document.
+        let is_written = page.editor.is_written;
         saver.replace(Saver {
             page: Some(page),
             known,
             earlier_actions,
             ..Saver::default()
         });
-        return run.emit(Saver::restore);
+        return run.emit(if is_written {
+            Saver::save
+        } else {
+            Saver::restore
+        });
     };
     let [old, new] = [&before, &page].map(|it| &it.editor.document);
     let is_urgent =

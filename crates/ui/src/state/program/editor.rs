@@ -216,6 +216,7 @@ impl Page {
         self.leave_comparison();
         self.editor.runner.cancel();
         self.editor = Editor {
+            left: Some(self.document().into()),
             settled: document.source.clone(),
             is_shown: document.id != "link" && !(autoplays && self.embed.is_some()),
             origin: document.clone(),

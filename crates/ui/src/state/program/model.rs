@@ -21,6 +21,8 @@ pub struct Editor {
     pub document: Rc<Document>,
     /// The document as it was opened, before it may have become the user's own.
     pub origin: Rc<Document>,
+    /// The document that this one has replaced, with its last changes.
+    pub left: Option<Rc<Document>>,
     /// How many documents have been opened.
     pub opened: u32,
     /// Whether the user has changed the code or a note since then.
