@@ -2,7 +2,9 @@
 
 use paxos_sim::simulation::{Command, Millis, Roles};
 use paxos_ui::state::program::{CodeAction, Document, Request, Rewind};
-use paxos_ui::state::{Action, ClusterAction, HandAction, NarrateAction, TimeAction};
+use paxos_ui::state::{
+    Action, ClusterAction, HandAction, NarrateAction, Thing, TimeAction, ViewAction,
+};
 
 use crate::protocol::{catalog, example, paxos, with_code, with_document};
 use crate::user::User;
@@ -396,6 +398,15 @@ fn a_document_that_is_left_has_its_last_edit_and_its_faults() {
     author.code(CodeAction::Open(Document::blank(false).into(), false));
     let user = with_document(Document::clone(author.page.editor.left.as_ref().unwrap()));
     assert_eq!((user.source(), faults(&user)), (edited, 1));
+}
+
+#[test]
+fn an_open_card_stays_open_through_an_edit() {
+    let mut user = paxos();
+    let card = Some(Thing::Process(user.id("A")));
+    user.act(Action::View(ViewAction::Select(card)));
+    user.retype("let round", "let mine; let round");
+    assert_eq!(user.page.stage.selected, card);
 }
 
 #[test]

@@ -14,7 +14,7 @@ use crate::compare::{Comparison, Side};
 use crate::history::{Position, Run};
 use crate::scenario::limits;
 use crate::state::history::OPEN;
-use crate::state::{Action, Mode, NoticeAction, Page, StoryAction, TimeAction};
+use crate::state::{Action, Mode, NoticeAction, Page, StoryAction, Thing, TimeAction};
 
 impl Page {
     /// Starts the task that brings the session in line with the document, if one is due.
@@ -194,6 +194,9 @@ impl Page {
 
     fn on_carried_over(&mut self, run: Run) {
         let whole = self.intended_run();
+        // The same processes are still there, so a card that was opened right after typing stays open.
+        let selected = self.stage.selected;
+        let card = selected.filter(|it| matches!(it, Thing::Process(_)) && run.id() == whole.id());
         if run.id() == whole.id() {
             let length = |it: &Run| {
                 let notes = it
@@ -227,6 +230,7 @@ impl Page {
         (self.notes.shown, self.notes.next_stop) = (None, None);
         self.feedback.live_region = "".into();
         self.on_run_switched();
+        self.stage.selected = card;
     }
 
     fn on_opened(&mut self, index: usize, mut run: Run, lost: Option<String>) {
