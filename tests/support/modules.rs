@@ -187,7 +187,7 @@ fn defined_in<'a>(modules: &'a Modules, module: &[String], path: &[String]) -> O
     }
     let found = modules.get(&at)?;
     match rest.first().and_then(|name| found.imports.get(name)) {
-        Some((path, _)) if at != module => defined_in(modules, &at, path),
+        Some((path, _)) if at != module => defined_in(modules, &at, &[path, &rest[1..]].concat()),
         _ => Some(&found.file),
     }
 }

@@ -16,65 +16,36 @@
 //!
 //! A message is always on its link. `pose` and `traffic` work on rectangles and know no protocol.
 
-pub mod acts;
 pub mod address;
-pub mod area;
-pub mod arrange;
-pub mod barriers;
-pub mod captions;
-pub mod cards;
-#[doc(hidden)]
-pub mod commentary;
-pub mod counts;
-#[doc(hidden)]
-pub mod description;
 pub mod diagram;
-#[doc(hidden)]
-pub mod element;
-mod enclosure;
-#[doc(hidden)]
-pub mod event_reader;
-pub mod events;
-pub mod face;
-pub mod flights;
-pub mod floor;
-pub mod frame;
-pub mod free_place;
-pub mod geometry;
-pub mod hues;
-pub mod lecture;
-pub mod letters;
-pub mod marker;
-pub mod narration;
-#[doc(hidden)]
-pub mod node;
-pub mod note_place;
-pub mod outlines;
-pub mod pace;
-pub mod partial_quorums;
-pub mod pose;
-#[doc(hidden)]
-pub mod profile;
+mod layout;
+mod messages;
+mod model;
+mod network;
 pub(crate) mod protocols;
-pub mod pseudocode;
-pub mod rails;
-pub mod ring;
+mod quorums;
 #[doc(hidden)]
 pub mod scene;
-#[doc(hidden)]
-pub mod seats;
-#[doc(hidden)]
-pub mod style;
-#[doc(hidden)]
-pub mod table;
-pub mod terms;
-pub mod thread;
-pub mod time_scale;
-pub mod title;
-pub mod traffic;
-pub mod wall;
-pub mod wrong_line;
+mod text;
+mod timeline;
 
+// The folders are private, so that each module has one public path.
+#[doc(hidden)]
+pub use layout::seats;
+pub use layout::{
+    area, arrange, captions, cards, face, frame, free_place, geometry, lecture, letters,
+    note_place, ring,
+};
+pub use messages::{flights, marker, pace, pose, traffic};
+pub use model::hues;
+#[doc(hidden)]
+pub use model::{description, element, event_reader, node, profile, style, table};
+pub use network::{barriers, wall};
 pub use protocols::multi::{ledger, log_status, log_table, server};
 #[doc(hidden)]
 pub use protocols::registry;
+pub use quorums::{floor, outlines, partial_quorums, thread};
+#[doc(hidden)]
+pub use text::commentary;
+pub use text::{acts, counts, events, narration, pseudocode, terms, title, wrong_line};
+pub use timeline::{rails, time_scale};

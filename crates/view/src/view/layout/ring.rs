@@ -1,0 +1,143 @@
+//! The layout of a Multi-Paxos cluster: servers in a ring, and clients in a column beside it.
+
+use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place, sine, tidy};
+use crate::simulation::{ProcessSpec, Roles};
+
+use crate::view::cards::Edge;
+use crate::view::geometry::{Point, Shape, within};
+
+/// Room at the edges of the stage, for the leader's crown, the timers and the captions, and the largest size of a
+/// server for which that is enough.
+const ROOMY: (Edge, f64) = ([52.0, 54.0, 68.0, 54.0], 1.1);
+/// The same on a stage that is lower than `LOW`, as in a comparison.
+const COMPACT: (Edge, f64) = ([38.0, 38.0, 42.0, 38.0], 0.7);
+const LOW: f64 = 240.0;
+/// The width and height that a server needs at full size, with its captions.
+const SERVER: (f64, f64) = (104.0, 108.0);
+/// The same for a client.
+const CLIENT: (f64, f64) = (98.0, 66.0);
+/// The most clients in one column.
+const COLUMN: usize = 8;
+
+/// Returns the room at the edges of a stage of this height, and the largest size of a server on it.
+pub(crate) fn room(height: f64) -> (Edge, f64) {
+    if height < LOW { COMPACT } else { ROOMY }
+}
+
+/// How large servers and clients are, as parts of their full size. Many clients never make the servers smaller.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Ring {
+    pub(crate) server: f64,
+    pub(crate) client: f64,
+}
+
+impl Ring {
+    /// Returns the sizes at which none of these processes touches another of its kind.
+    pub(crate) fn of(nodes: &[(Roles, Point)], largest: f64) -> Self {
+        let size = |clients: bool, (wide, high): (f64, f64)| {
+            let kind = || {
+                nodes
+                    .iter()
+                    .filter(move |(roles, _)| roles.client == clients)
+            };
+            let mut size = largest;
+            for (index, (_, one)) in kind().enumerate() {
+                for (_, other) in kind().take(index) {
+                    let apart =
+                        ((one.x - other.x).abs() / wide).max((one.y - other.y).abs() / high);
+                    size = size.min(apart);
+                }
+            }
+            size
+        };
+        // On a narrow stage, clients give way to the captions of the nearest server, and then servers do.
+        let across = |clients: bool| {
+            let kind = nodes
+                .iter()
+                .filter(move |(roles, _)| roles.client == clients);
+            kind.map(|(_, at)| at.x)
+        };
+        let gap = across(false).fold(f64::MAX, f64::min) - across(true).fold(0.0, f64::max);
+        let server = size(false, SERVER)
+            .min((gap - 18.0) / (SERVER.0 / 2.0))
+            .max(0.25);
+        let beside = (gap - SERVER.0 / 2.0 * server - 2.0) / 32.0;
+        Self {
+            server,
+            client: within(size(true, CLIENT).min(beside), 0.5, 1.0),
+        }
+    }
+
+    pub(crate) fn shape(self, roles: Roles) -> Shape {
+        match roles.client {
+            true => Shape::Box(32.0 * self.client, (15.0 * self.client).max(10.0)),
+            false => Shape::Circle(26.0 * self.server),
+        }
+    }
+}
+
+/// Returns where these processes stand unless they were moved. Together they span the whole plane.
+pub fn in_ring(processes: &[ProcessSpec]) -> Vec<Place> {
+    let servers: Vec<ProcessSpec> = processes
+        .iter()
+        .filter(|spec| !spec.roles.client)
+        .cloned()
+        .collect();
+    let clients = processes.len() - servers.len();
+    let columns = clients.div_ceil(COLUMN);
+    let (left, right) = match columns {
+        0 => (100.0, PLANE_WIDTH - 100.0),
+        1 => (290.0, PLANE_WIDTH),
+        _ => (350.0, PLANE_WIDTH),
+    };
+    let servers = match clients {
+        0 => tidy(&servers),
+        _ => open_to_the_left(servers.len()),
+    };
+    let stretched = |of: fn(&Place) -> f64, place: &Place| {
+        let low = servers.iter().map(of).fold(f64::MAX, f64::min);
+        let high = servers.iter().map(of).fold(0.0, f64::max);
+        if high > low {
+            (of(place) - low) / (high - low)
+        } else {
+            0.5
+        }
+    };
+    let (mut server, mut client) = (0, 0);
+    let place = |spec: &ProcessSpec| {
+        let (x, y) = if spec.roles.client {
+            let rows = clients.div_ceil(columns);
+            let (column, row) = (client / rows, client % rows);
+            client += 1;
+            (
+                260.0 * column as f64 / columns as f64,
+                (row as f64 + 0.5) / rows as f64,
+            )
+        } else {
+            let place = &servers[server];
+            server += 1;
+            (
+                left + (right - left) * stretched(|it| it.x, place),
+                stretched(|it| it.y, place),
+            )
+        };
+        Place {
+            x: x.round(),
+            y: (y * PLANE_HEIGHT).round(),
+        }
+    };
+    processes.iter().map(place).collect()
+}
+
+/// Returns a ring with a gap on its left, so that a client's messages pass between the nearest servers.
+fn open_to_the_left(count: usize) -> Vec<Place> {
+    let place = |index: usize| {
+        // The first server is on the right, beside the log.
+        let turn = (index as f64 - ((count + 1) % 2) as f64 / 2.0) / count as f64;
+        Place {
+            x: (PLANE_WIDTH * (1.0 + sine(turn + 0.25))).round(),
+            y: (PLANE_WIDTH * (1.0 + sine(turn))).round(),
+        }
+    };
+    (0..count).map(place).collect()
+}

@@ -1,0 +1,103 @@
+//! The seats of a ring whose membership changes: a replacement takes its predecessor's, so the others stay in place.
+
+use crate::base::ProcessId;
+use crate::scenario::{Place, Scenario, tidy};
+use crate::simulation::{Cluster, ProcessSpec};
+
+use crate::view::arrange::arranged;
+use crate::view::description::Described;
+use crate::view::frame::Frame;
+use crate::view::ring::in_ring;
+
+/// How far toward the middle of the ring a replacement waits, while its predecessor is still there.
+const WAITING: f64 = 0.58;
+
+/// The process whose seat this one has or waits for.
+fn first_holder<P: Described>(cluster: &Cluster<P>, id: ProcessId) -> ProcessId {
+    let replacements = Vec::from_iter(
+        cluster
+            .membership()
+            .into_iter()
+            .flat_map(|all| all.replacements()),
+    );
+    let back = |holder, &(new, old)| if new == holder { old } else { holder };
+    replacements.iter().rev().fold(id, back)
+}
+
+/// The processes that a seat was made for, with their ids.
+fn seats<P: Described>(
+    scenario: &Scenario,
+    cluster: &Cluster<P>,
+) -> (Vec<ProcessId>, Vec<ProcessSpec>) {
+    let ids = cluster.processes().map(|(id, _)| id);
+    let holders = ids.filter(|&id| first_holder(cluster, id) == id);
+    holders
+        .map(|id| (id, scenario.setup.spec(id).clone()))
+        .unzip()
+}
+
+/// Where each process of a cluster is shown. One that the user has moved stays there.
+pub fn places<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<Place> {
+    let mut places = arranged(scenario);
+    if cluster.membership().is_none() {
+        return places;
+    }
+    let (holders, specs) = seats(scenario, cluster);
+    let ring = in_ring(&specs);
+    let servers = || {
+        ring.iter()
+            .zip(&specs)
+            .filter(|(_, spec)| !spec.roles.client)
+    };
+    let middle = |of: fn(&Place) -> f64| {
+        servers().map(|(place, _)| of(place)).sum::<f64>() / servers().count().max(1) as f64
+    };
+    let middle = Place {
+        x: middle(|it| it.x),
+        y: middle(|it| it.y),
+    };
+    let usual = tidy(&scenario.setup.processes);
+    let mut occupants = vec![0.0; holders.len()];
+    for (id, _) in cluster
+        .processes()
+        .filter(|(id, _)| !P::has_left(cluster, *id))
+    {
+        let (index, holder) = (usize::from(id.0), first_holder(cluster, id));
+        let Some(seat) = holders.iter().position(|it| *it == holder) else {
+            continue;
+        };
+        let (Place { x, y }, share) = (ring[seat], WAITING * occupants[seat]);
+        if scenario.places[index] == usual[index] {
+            occupants[seat] += 1.0;
+            places[index] = Place {
+                x: x + (middle.x - x) * share.min(1.0),
+                y: y + (middle.y - y) * share.min(1.0),
+            };
+        }
+    }
+    places
+}
+
+/// The stage of this size for a ring, whose servers are as large as its seats allow.
+pub fn ring_frame<P: Described>(size: Frame, scenario: &Scenario, cluster: &Cluster<P>) -> Frame {
+    match cluster.membership() {
+        Some(_) => size.for_log(&seats(scenario, cluster).1),
+        None => size.for_log(&scenario.setup.processes),
+    }
+}
+
+/// The replacements whose seat is still taken, unless the user has moved them.
+pub fn waiting<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<ProcessId> {
+    let Some(membership) = cluster.membership() else {
+        return Vec::new();
+    };
+    let is_there = |id: &ProcessId| cluster.process(*id).is_some() && !P::has_left(cluster, *id);
+    let waits = |id: &ProcessId| {
+        let (index, holder) = (usize::from(id.0), first_holder(cluster, *id));
+        let mut earlier = (holder.0..id.0).map(ProcessId).filter(is_there);
+        earlier.any(|other| first_holder(cluster, other) == holder)
+            && scenario.places[index] == tidy(&scenario.setup.processes)[index]
+    };
+    let newcomers = membership.replacements().map(|(new, _)| new);
+    newcomers.filter(is_there).filter(waits).collect()
+}

@@ -1,0 +1,137 @@
+//! Where messages rest while playback is paused.
+//!
+//! A message never leaves its link. It slides along it just far enough to clear the nodes and the other messages. Every
+//! message gets a marker first. Each broadcast then gets one label, and a label for every copy if all of them fit.
+
+use crate::view::area::Area;
+use crate::view::geometry::{Point, Way, within};
+
+/// A message that needs a place.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Resting {
+    /// Its link.
+    pub way: Way,
+    /// Half the width and height of its label.
+    pub half: (f64, f64),
+    /// Messages with the same number say the same, so one label can stand for all of them.
+    pub alike: usize,
+    /// Held messages choose first, so that they stay put while others come and go.
+    pub held: bool,
+    /// How far it has traveled, from 0 to 1.
+    pub share: f64,
+}
+
+/// Where a message rests.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Pose {
+    /// Its center.
+    pub at: Point,
+    /// 0 if it shows its label, 1 if it is only a marker.
+    pub below: usize,
+}
+
+/// The offset between stacked messages.
+#[deprecated(note = "messages stay on their links and are no longer stacked")]
+pub const SHIFT: f64 = 4.0;
+
+/// Half the size of a marker.
+pub const SIGN: f64 = 8.0;
+/// A message that has just been sent rests this far along its link, where its siblings have fanned out.
+const SENT: f64 = 0.4;
+/// The number of positions tried on a link.
+const STEPS: i32 = 32;
+/// A resting message stays this share of its link away from both ends.
+const ENDS: f64 = 0.08;
+/// The clearance around a message, which includes its arrowhead.
+const GAP: f64 = 5.0;
+
+struct Layout<'a> {
+    messages: &'a [Resting],
+    taken: &'a [Area],
+    size: (f64, f64),
+    /// What each message covers, and whether that is its label.
+    placed: Vec<Option<(Area, bool)>>,
+}
+
+/// Finds a place for each message on a stage of this size, clear of the `taken` areas where possible.
+pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose> {
+    let mut layout = Layout {
+        messages,
+        taken,
+        size,
+        placed: vec![None; messages.len()],
+    };
+    let with_held = |held| (0..messages.len()).filter(move |&index| messages[index].held == held);
+    let mut groups: Vec<Vec<usize>> = Vec::new();
+    for index in with_held(true).chain(with_held(false)) {
+        layout.place(index, false);
+        let is_alike = |group: &&mut Vec<usize>| messages[group[0]].alike == messages[index].alike;
+        match groups.iter_mut().find(is_alike) {
+            Some(group) => group.push(index),
+            None => groups.push(vec![index]),
+        }
+    }
+    for group in &groups {
+        group.iter().any(|&index| layout.place(index, true));
+    }
+    for group in &groups {
+        let before = layout.placed.clone();
+        if !group.iter().all(|&index| layout.place(index, true)) {
+            layout.placed = before;
+        }
+    }
+    let pose = |(area, labelled): (Area, bool)| Pose {
+        at: area.at,
+        below: usize::from(!labelled),
+    };
+    layout.placed.into_iter().flatten().map(pose).collect()
+}
+
+impl Layout<'_> {
+    /// Moves a message to the nearest free position, and returns whether there is one. If there is none, a label stays
+    /// as it was, and a marker takes the position where it covers the least.
+    fn place(&mut self, index: usize, labelled: bool) -> bool {
+        let message = &self.messages[index];
+        let (w, h) = if labelled { message.half } else { (SIGN, SIGN) };
+        let home = if message.share > 0.0 {
+            within(message.share, ENDS, 1.0 - ENDS)
+        } else {
+            SENT
+        };
+        let mut best: Option<(f64, Area)> = None;
+        for step in 0..=2 * STEPS {
+            // 0, 1, -1, 2, -2, …
+            let offset = if step % 2 == 1 { step + 1 } else { -step } / 2;
+            let share = home + f64::from(offset) / f64::from(STEPS);
+            let at = message.way.at(share);
+            let area = Area { at, w, h };
+            if !(0.0..=1.0).contains(&share) || labelled && !area.is_inside(self.size) {
+                continue;
+            }
+            let covered = self.covered(index, area.grown(GAP));
+            if covered == 0.0 {
+                self.placed[index] = Some((area, labelled));
+                return true;
+            }
+            if !labelled && best.is_none_or(|(least, _)| covered < least) {
+                best = Some((covered, area));
+            }
+        }
+        if let Some((_, area)) = best {
+            self.placed[index] = Some((area, false));
+        }
+        false
+    }
+
+    /// How many square pixels of other things this message would cover.
+    fn covered(&self, index: usize, area: Area) -> f64 {
+        let others = self.placed.iter().enumerate();
+        let others = others
+            .filter_map(|(other, placed)| Some(&placed.as_ref().filter(|_| other != index)?.0));
+        self.taken
+            .iter()
+            .chain(others)
+            .map(|other| area.covers(other))
+            .sum()
+    }
+}

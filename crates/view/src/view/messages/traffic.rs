@@ -1,0 +1,43 @@
+//! Which moving messages show their label in one frame. The others are markers.
+
+use crate::view::area::Area;
+
+/// A label appears only with this much clearance, so that it does not flicker at the edge of an obstacle.
+const CLEARANCE: f64 = 8.0;
+/// It stays while it has this much, which keeps two outlines apart.
+const KEPT: f64 = 4.0;
+
+/// The label of a message where that message is now.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Label {
+    /// What it would cover.
+    pub area: Area,
+    /// The same for all copies of a broadcast.
+    pub group: usize,
+    /// Whether it is shown: in the previous frame before [`choose`], and in this one after it.
+    pub shown: bool,
+}
+
+/// Shows at most one label per group, and none that leaves the stage or covers a `taken` area or another label.
+/// Labels that are already shown have priority.
+pub fn choose(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
+    let mut chosen: Vec<(usize, Label)> = Vec::new();
+    for (was_shown, clearance) in [(true, KEPT), (false, CLEARANCE)] {
+        for (index, label) in labels.iter().enumerate() {
+            let area = label.area.grown(clearance);
+            let is_clear = |other: &Area| area.covers(other) == 0.0;
+            let allows =
+                |(_, other): &(usize, Label)| other.group != label.group && is_clear(&other.area);
+            if label.shown == was_shown
+                && label.area.is_inside(size)
+                && chosen.iter().all(allows)
+                && taken.iter().all(is_clear)
+            {
+                chosen.push((index, *label));
+            }
+        }
+    }
+    for (index, label) in labels.iter_mut().enumerate() {
+        label.shown = chosen.iter().any(|&(other, _)| other == index);
+    }
+}

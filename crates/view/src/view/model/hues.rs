@@ -1,0 +1,54 @@
+//! Which of the colours is whose.
+
+use crate::base::{Ballot, ProcessId, Vote};
+use crate::protocol::AnyMessage;
+use crate::simulation::Setup;
+
+use crate::view::partial_quorums::PartialQuorum;
+
+/// So many colours there are, each with a line pattern of its own.
+pub const HUES: usize = 6;
+
+/// The CSS class of each.
+#[doc(hidden)]
+pub const CLASSES: [&str; HUES] = ["hue-0", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5"];
+
+/// The colours of one run, as numbers below [`HUES`].
+#[derive(Clone, Copy)]
+pub struct Hues<'a>(pub &'a Setup);
+
+impl Hues<'_> {
+    /// That of a proposer, and of its ballots.
+    pub fn of(self, proposer: ProcessId) -> usize {
+        let earlier = self.0.processes.iter().take(usize::from(proposer.0));
+        // Counted among the proposers alone: so the first six have a colour each.
+        let rank = earlier.filter(|spec| spec.roles.proposer).count();
+        rank % HUES
+    }
+
+    /// That of a vote: of its ballot, or of its value if the protocol has no ballots.
+    pub fn of_vote(self, vote: Vote) -> usize {
+        match vote.ballot.is_none() {
+            true => vote.value.0 as usize % HUES,
+            false => self.of(vote.ballot.proposer),
+        }
+    }
+
+    /// That of a message: of its ballot, or of its value if the protocol has no ballots.
+    pub fn of_message(self, message: &AnyMessage) -> usize {
+        let ballot = message.ballot().unwrap_or(Ballot::NONE);
+        match message.value() {
+            Some(value) if ballot.is_none() => self.of_vote(Vote { ballot, value }),
+            _ => self.of(ballot.proposer),
+        }
+    }
+
+    /// That of a quorum: of its ballot, or of its value if there are none.
+    pub fn of_quorum(self, quorum: &PartialQuorum) -> usize {
+        let ballot = quorum.ballot;
+        match quorum.value.filter(|_| ballot.is_none()) {
+            Some(value) => self.of_vote(Vote { ballot, value }),
+            None => self.of(ballot.proposer),
+        }
+    }
+}

@@ -1,0 +1,196 @@
+//! What a protocol offers in the page, as lists and texts that do not depend on the state of a run.
+
+use crate::protocol::Extensions;
+use crate::simulation::{Backoff, Millis, Roles, Setup};
+
+use crate::view::style::Outline;
+
+/// A line of pseudocode: its id, its indentation and its text.
+pub type CodeLine = (&'static str, u8, &'static str);
+
+/// The profile of a built-in protocol.
+#[derive(Clone, Copy)]
+pub struct Profile {
+    /// Its label on the protocol switch. Protocols with the same label share a sandbox.
+    pub sandbox: &'static str,
+    /// The built-in scenario that its sandbox starts with. Without one, it starts with the first lesson's cluster.
+    pub starter: Option<&'static str>,
+    /// A lesson in which breaking a rule changes the outcome.
+    pub example: &'static str,
+    /// How processes are arranged until the user moves them.
+    pub arrangement: Arrangement,
+    /// Whether the page shows the replicated log and its clients beside the stage.
+    pub has_panel: bool,
+    /// The kinds of process that the user can add.
+    pub palette: &'static [(Roles, &'static str)],
+    /// What the user types for a process to propose.
+    pub input: Input,
+    /// The settings of a cluster, besides its quorums and its network.
+    pub settings: fn(&Setup) -> Vec<Setting>,
+    /// The symbols on its stage, with their meanings.
+    pub legend: fn(&Setup) -> Vec<(Symbol, &'static str)>,
+    /// The pseudocode of each role. A rule names the line that it changes.
+    pub code: &'static [(&'static str, &'static [CodeLine])],
+    /// The pseudocode of membership changes and of leases.
+    pub extensions: [&'static [CodeLine]; 2],
+    /// The bounds that the model checker takes.
+    pub bounds: &'static [Bound],
+    /// What its liveness property says.
+    pub liveness: &'static str,
+    /// The retry policy that replaces "none" when a lesson's cluster becomes the user's own.
+    pub backoff: Backoff,
+    /// Why a change of the acceptors starts a new run.
+    pub why_fixed: &'static str,
+}
+
+impl Profile {
+    /// Whether the user can add a process with exactly these roles.
+    pub fn offers(&self, roles: Roles) -> bool {
+        self.palette.iter().any(|(offered, _)| *offered == roles)
+    }
+}
+
+/// How processes are arranged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrangement {
+    /// Cards, in a column for each role.
+    Columns,
+    /// Servers in a ring, with clients beside it.
+    Ring,
+}
+
+/// What the user types for a process to propose.
+#[derive(Clone, Copy)]
+pub struct Input {
+    /// The field's accessible name.
+    pub label: &'static str,
+    /// Its placeholder.
+    pub placeholder: &'static str,
+    /// What the status line says before the first proposal.
+    pub prompt: &'static str,
+    /// The error for an empty field.
+    pub missing: &'static str,
+    /// Checks the syntax of a text. The error is a sentence.
+    pub check: fn(&str) -> Result<(), String>,
+    /// Whether a process takes one input after another. Otherwise it has one value, which it keeps across edits.
+    pub is_sequence: bool,
+}
+
+/// A bound of the model checker that the user can choose.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Bound {
+    /// The number of ballots.
+    Ballots,
+    /// The number of slots.
+    Slots,
+}
+
+/// A symbol in the legend.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Symbol {
+    /// A ring that runs down, with its CSS class.
+    Countdown(&'static str),
+    /// A circle, with its CSS class and radius.
+    Circle(&'static str, u8),
+    /// A message, and whether it is filled.
+    Message(Outline, bool),
+}
+
+/// The timers of a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Timing {
+    /// The interval between a leader's heartbeats, if it sends any.
+    pub heartbeat: Option<Millis>,
+    /// The election or retry timeout.
+    pub timeout: Millis,
+    /// How long clients wait between commands, unless they are paused.
+    pub workload: Option<Millis>,
+}
+
+impl Timing {
+    /// The timers of a setup.
+    pub fn of(setup: &Setup) -> Self {
+        Self {
+            heartbeat: setup.heartbeat,
+            timeout: setup.retry.timeout,
+            workload: setup.workload,
+        }
+    }
+}
+
+/// A choice between numbers.
+#[derive(Clone, Copy)]
+pub struct Setting {
+    /// Its label.
+    pub label: &'static str,
+    /// Its current value, unless it is off.
+    pub value: Option<u32>,
+    /// The values to choose from.
+    pub offered: &'static [u32],
+    /// What follows each number.
+    pub unit: &'static str,
+    /// The text of the option that switches it off, if there is one.
+    pub off: Option<&'static str>,
+    /// What a choice changes.
+    pub target: Target,
+}
+
+/// Writes the chosen value of a setting.
+#[derive(Clone, Copy)]
+pub enum Target {
+    /// One of the timers.
+    Timing(fn(&mut Timing, Option<Millis>)),
+    /// One of the extensions.
+    Extensions(fn(&mut Extensions, Option<u32>)),
+}
+
+impl Setting {
+    /// A duration that cannot be switched off.
+    pub(crate) fn millis(
+        label: &'static str,
+        value: Option<Millis>,
+        offered: &'static [u32],
+        target: Target,
+    ) -> Self {
+        Self {
+            label,
+            value: value.map(|value| value.0 as u32),
+            offered,
+            unit: " ms",
+            off: None,
+            target,
+        }
+    }
+
+    /// How long clients wait between commands, if there are clients.
+    pub fn workload(setup: &Setup) -> Option<Self> {
+        let target = Target::Timing(|it, chosen| it.workload = chosen);
+        let has_clients = setup.processes.iter().any(|spec| spec.roles.client);
+        has_clients.then(|| Self {
+            off: Some("paused"),
+            ..Self::millis(
+                "Client sends after",
+                setup.workload,
+                &[40, 200, 800],
+                target,
+            )
+        })
+    }
+
+    /// The election or retry timeout, if the cluster has one.
+    pub(crate) fn timeout(setup: &Setup) -> Option<Self> {
+        let label = match (setup.heartbeat, setup.retry.backoff) {
+            (Some(_), _) => "Election timeout",
+            (None, Backoff::None) => return None,
+            (None, _) => "Retry timeout",
+        };
+        let target = Target::Timing(|it, chosen| it.timeout = chosen.unwrap_or(it.timeout));
+        let offered = &[150, 300, 600, 1_200];
+        Some(Self::millis(
+            label,
+            Some(setup.retry.timeout),
+            offered,
+            target,
+        ))
+    }
+}

@@ -1,0 +1,75 @@
+//! How a protocol wants its messages and steps to look.
+
+use crate::base::ProcessId;
+use crate::protocol::Kind;
+use crate::simulation::Setup;
+
+use crate::view::hues::Hues;
+
+/// The outline of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outline {
+    /// A pill.
+    Round,
+    /// A rectangle.
+    Square,
+    /// A hexagon, for a rejection.
+    Pointed,
+}
+
+impl Outline {
+    /// The outline of a built-in kind: round for phase 1 and for heartbeats.
+    pub fn of(kind: Kind) -> Self {
+        match kind {
+            Kind::Prepare | Kind::Promise | Kind::Heartbeat | Kind::Grant => Outline::Round,
+            Kind::Nack => Outline::Pointed,
+            _ => Outline::Square,
+        }
+    }
+}
+
+/// What a message looks like.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Style {
+    /// Its kind in lower case, which is also a CSS class.
+    pub kind: &'static str,
+    /// Its outline.
+    pub outline: Outline,
+    /// Its color, below [`HUES`](crate::view::hues::HUES).
+    pub hue: usize,
+    /// Whether it is filled with that color.
+    pub is_filled: bool,
+    /// Whether it answers another message. Equal answers to one process share a label, as a broadcast does.
+    pub is_answer: bool,
+    /// Whether it is drawn small and without a label.
+    pub is_quiet: bool,
+    /// The slot of a replicated log that it concerns.
+    pub slot: Option<u32>,
+}
+
+impl Style {
+    /// The look of a message in a user's protocol. It has its sender's color, and is hollow if that is a proposer.
+    pub fn of_sender(setup: &Setup, from: ProcessId) -> Self {
+        let is_answer = !setup.spec(from).roles.proposer;
+        Self {
+            kind: "message",
+            outline: Outline::Round,
+            hue: Hues(setup).of(from),
+            is_filled: is_answer,
+            is_answer,
+            is_quiet: false,
+            slot: None,
+        }
+    }
+}
+
+/// How prominent a step is in the event list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Weight {
+    /// It has no row.
+    Hidden,
+    /// It changed nothing, and is folded.
+    Routine,
+    /// It has a row of its own.
+    Notable,
+}

@@ -1,0 +1,96 @@
+//! A table with a row for each acceptor, and a column for each ballot or for each slot of a replicated log.
+
+use crate::base::{Phrase, ProcessId};
+
+/// More acceptors than this are counted, and not listed.
+pub const MOST_ROWS: usize = 14;
+
+/// The content of a table. Its back end shortens the texts to fit.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Table {
+    /// The columns, from the left.
+    pub columns: Vec<Column>,
+    /// The rows, from the top.
+    pub rows: Vec<Row>,
+    /// The marks in its cells, with their meanings.
+    pub legend: &'static [(Mark, &'static str)],
+    /// Why a vote is marked as a source.
+    pub source: Option<String>,
+}
+
+/// A ballot or a slot.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Column {
+    /// Identifies it while other columns come and go.
+    pub key: usize,
+    /// Its name.
+    pub title: Phrase,
+    /// The value that its proposer wants or proposes.
+    pub value: Option<String>,
+    /// The proposer's own value, if it adopted another.
+    pub displaced: Option<String>,
+    /// Its progress, such as "1 of 3 votes".
+    pub summary: String,
+    /// Whether it chose a value.
+    pub tone: Tone,
+}
+
+/// How a column or a status line is emphasized.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tone {
+    /// Nothing is decided.
+    #[default]
+    Plain,
+    /// A value is chosen.
+    Chosen,
+    /// Safety is violated.
+    Violation,
+}
+
+/// An acceptor.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Row {
+    /// Its process.
+    pub id: ProcessId,
+    /// Whether it is running.
+    pub is_up: bool,
+    /// A cell for each column.
+    pub cells: Vec<Cell>,
+}
+
+/// What an acceptor did in a ballot, or what it holds in a slot.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Cell {
+    /// Its shape.
+    pub mark: Mark,
+    /// Its color, below [`HUES`](crate::view::hues::HUES).
+    pub hue: Option<usize>,
+    /// The value or command.
+    pub text: String,
+    /// A second line, for rows that have room.
+    pub detail: Phrase,
+    /// Whether this vote explains a ballot's value: a proposer adopted it or should have, or it broke a promise.
+    pub is_source: bool,
+    /// The index of the event in which the acceptor promised or voted, or reported an adopted or ignored vote.
+    pub event: Option<usize>,
+}
+
+/// The shape of a cell.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Mark {
+    /// Nothing is drawn.
+    #[default]
+    Blank,
+    /// A dashed box: an empty slot.
+    Empty,
+    /// A ring: a promise.
+    Ring,
+    /// A pale box: an earlier vote, or a slot's vote that is not known to be chosen.
+    Pale,
+    /// A filled box: an acceptor's latest vote.
+    Filled,
+    /// A pale box with a border: a command that is known to be chosen.
+    Framed,
+    /// A red box: a violation.
+    Wrong,
+}

@@ -1,0 +1,396 @@
+//! The two sides of a split network, and the wall that stands between them.
+
+use crate::base::ProcessId;
+use crate::protocol::Protocol;
+use crate::scenario::sine;
+use crate::simulation::{Cluster, Roles};
+
+use super::enclosure::enclosure;
+use crate::view::area::Area;
+use crate::view::face::round::caption_area;
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, Shape, Way, length};
+
+/// A wall needs so much room to be seen, and has no more than that, in pixels.
+const LEAST: f64 = 4.0;
+const MOST: f64 = 20.0;
+/// The thickness of a wall that winds.
+const WINDING: f64 = 10.0;
+/// The thickness of a wall around one side.
+const ENCLOSING: f64 = 7.0;
+/// It keeps so far away from processes.
+const GAP: f64 = 1.5;
+/// So many directions are tried, of which two are along the edges of the stage.
+const DIRECTIONS: u32 = 12;
+/// A wall that leans must have more room than one that does not.
+const LEANS: f64 = 0.7;
+
+/// What is written across a wall covers so many pieces of it at the most.
+const PIECES: u32 = 12;
+
+/// How a network is split, and what of it is seen.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Split {
+    /// The groups of processes that no message leaves or reaches.
+    pub sides: Vec<Vec<ProcessId>>,
+    /// What stands between two of them, if there is room for it.
+    pub wall: Option<Wall>,
+}
+
+impl Split {
+    /// How the network is split, where processes are drawn like this.
+    pub fn of<P: Protocol>(
+        cluster: &Cluster<P>,
+        figure: impl Fn(ProcessId) -> (Point, Shape),
+        frame: Frame,
+    ) -> Self {
+        let ids: Vec<_> = cluster.processes().map(|(id, _)| id).collect();
+        Self::among(cluster, &ids, figure, frame)
+    }
+
+    /// The same, if only these processes are on the stage.
+    pub(crate) fn among<P: Protocol>(
+        cluster: &Cluster<P>,
+        ids: &[ProcessId],
+        figure: impl Fn(ProcessId) -> (Point, Shape),
+        frame: Frame,
+    ) -> Self {
+        let sides = sides(cluster, ids);
+        let figures = |side: &Vec<ProcessId>| side.iter().map(|&id| figure(id)).collect::<Vec<_>>();
+        let wall = match &sides[..] {
+            // Three sides or more cannot be told apart by one straight wall.
+            [one, other] => straight_wall(&figures(one), &figures(other), frame),
+            _ => None,
+        };
+        Self { sides, wall }
+    }
+
+    /// Whether the wall stands between these two.
+    pub fn parts(&self, one: ProcessId, other: ProcessId) -> bool {
+        let side = self.sides.iter().find(|side| side.contains(&one));
+        side.is_some_and(|side| !side.contains(&other))
+    }
+
+    /// Returns the path and thickness of the wall, if the network is split. Where no straight wall fits, it
+    /// encloses one side of a ring. Failing that, it winds halfway between the nearest processes of different sides.
+    pub fn path(
+        &self,
+        figure: &dyn Fn(ProcessId) -> (Point, Shape),
+        frame: Frame,
+    ) -> Option<(String, f64)> {
+        if let Some(Wall { start, end, thick }) = self.wall {
+            return Some((format!("M{start}L{end}"), thick));
+        }
+        if let [one, other] = &self.sides[..]
+            && frame.has_ring()
+        {
+            let [one, other] =
+                [one, other].map(|side| side.iter().map(|&id| figure(id)).collect::<Vec<_>>());
+            if let Some(path) = enclosure(&one, &other, frame) {
+                return Some((path, ENCLOSING));
+            }
+        }
+        let mut sites = Vec::new();
+        for (side, members) in self.sides.iter().enumerate() {
+            sites.extend(members.iter().map(|&id| (side, figure(id).0)));
+        }
+        // A wide card needs more room beside it than above it.
+        let acceptor = frame.shape(Roles::ACCEPTOR);
+        let stretch = acceptor.half_width() / acceptor.half_height();
+        sites.iter_mut().for_each(|(_, at)| at.x /= stretch);
+        let mut path = String::new();
+        for (index, &(side, one)) in sites.iter().enumerate() {
+            for &(_, other) in sites[..index].iter().filter(|(its, _)| *its != side) {
+                if let Some(ends) = border(one, other, &sites, frame.width + frame.height) {
+                    let [start, end] = ends.map(|at| Point {
+                        x: at.x * stretch,
+                        ..at
+                    });
+                    path += &format!("M{start}L{end}");
+                }
+            }
+        }
+        (self.sides.len() > 1).then_some((path, WINDING))
+    }
+
+    /// At which share of a way it meets the wall, if it does.
+    pub fn crosses(&self, way: &Way) -> Option<f64> {
+        self.wall?.crosses(way)
+    }
+}
+
+/// A wall: a straight line through the stage.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Wall {
+    /// Where it begins.
+    pub start: Point,
+    /// Where it ends.
+    pub end: Point,
+    /// How thick it is.
+    pub thick: f64,
+}
+
+impl Wall {
+    /// Returns at which share of a way it meets the wall, if it does.
+    pub fn crosses(&self, way: &Way) -> Option<f64> {
+        let (dx, dy) = (self.end.x - self.start.x, self.end.y - self.start.y);
+        // On which side of the wall a point is, and how far away, in some unit.
+        let side = |at: Point| (at.x - self.start.x) * dy - (at.y - self.start.y) * dx;
+        let (from, to) = (side(way.start), side(way.end));
+        (from * to < 0.0).then(|| from / (from - to))
+    }
+
+    /// What it covers, in pieces.
+    pub fn areas(&self) -> impl Iterator<Item = Area> {
+        let Self { start, end, thick } = *self;
+        let step = |from: f64, to: f64| (to - from) / f64::from(PIECES);
+        let (dx, dy) = (step(start.x, end.x), step(start.y, end.y));
+        (0..PIECES).map(move |index| {
+            let share = f64::from(index) + 0.5;
+            let at = Point {
+                x: start.x + dx * share,
+                y: start.y + dy * share,
+            };
+            Area {
+                at,
+                w: (dx.abs() + thick) / 2.0,
+                h: (dy.abs() + thick) / 2.0,
+            }
+        })
+    }
+}
+
+/// A straight wall that passes all captions. Only if no enclosure fits either may it cross one.
+fn straight_wall(one: &[(Point, Shape)], other: &[(Point, Shape)], frame: Frame) -> Option<Wall> {
+    let size = (frame.width, frame.height);
+    let with_captions = |side: &[(Point, Shape)]| {
+        let caption = |figure: &(Point, Shape)| match frame.cards() {
+            Some(cards) => cards.caption(*figure),
+            None => frame.has_ring().then(|| caption_area(figure)),
+        };
+        let captions = side.iter().filter_map(caption);
+        let captions = captions.map(|area| (area.at, Shape::Box(area.w, area.h)));
+        Vec::from_iter(side.iter().copied().chain(captions))
+    };
+    wall(&with_captions(one), &with_captions(other), size).or_else(|| {
+        let is_enclosed = frame.has_ring() && enclosure(one, other, frame).is_some();
+        wall(one, other, size).filter(|_| !is_enclosed)
+    })
+}
+
+/// The edge between two cells of the Voronoi diagram of these sites, if they are neighbors, cut off at `far`.
+fn border(one: Point, other: Point, sites: &[(usize, Point)], far: f64) -> Option<[Point; 2]> {
+    let middle = Way {
+        start: one,
+        end: other,
+    }
+    .at(0.5);
+    let apart = length(other.x - one.x, other.y - one.y).max(1e-9);
+    let (dx, dy) = ((one.y - other.y) / apart, (other.x - one.x) / apart);
+    let squared = |at: Point| (at.x - middle.x).powi(2) + (at.y - middle.y).powi(2);
+    let (mut from, mut to) = (-far, far);
+    for &(_, third) in sites.iter().filter(|(_, at)| *at != one && *at != other) {
+        // The point at `t` along the bisector is nearer to `one` than to `third` while `slope * t <= limit`.
+        let slope = 2.0 * (dx * (third.x - middle.x) + dy * (third.y - middle.y));
+        let limit = squared(third) - squared(one);
+        match slope {
+            _ if slope.abs() < 1e-9 && limit < 0.0 => return None,
+            _ if slope.abs() < 1e-9 => {}
+            _ if slope > 0.0 => to = to.min(limit / slope),
+            _ => from = from.max(limit / slope),
+        }
+        if from >= to {
+            return None;
+        }
+    }
+    Some([from, to].map(|t| Point {
+        x: middle.x + dx * t,
+        y: middle.y + dy * t,
+    }))
+}
+
+fn sides<P: Protocol>(cluster: &Cluster<P>, ids: &[ProcessId]) -> Vec<Vec<ProcessId>> {
+    // Where one direction still works, messages come through, and there is no wall.
+    let is_open = |a, b| !(cluster.is_cut(a, b) && cluster.is_cut(b, a));
+    // A client forwards nothing, so it joins no sides. One that reaches every server is on neither.
+    let is_client = |id| cluster.roles(id).client;
+    let joined = |a, b| is_open(a, b) && (!is_client(a) || is_client(b));
+    let (clients, mut left): (Vec<ProcessId>, Vec<ProcessId>) =
+        ids.iter().partition(|&&id| is_client(id));
+    let is_split =
+        !clients.is_empty() && left.iter().any(|&a| left.iter().any(|&b| !is_open(a, b)));
+    let has_side =
+        |client: &ProcessId| !is_split || left.iter().any(|&server| !is_open(*client, server));
+    let clients: Vec<ProcessId> = clients.into_iter().filter(has_side).collect();
+    left.extend(clients);
+    let mut sides = Vec::new();
+    while let Some(first) = left.first().copied() {
+        let mut side = vec![first];
+        left.remove(0);
+        // All that can be reached from the first, by way of the others as well.
+        let mut done = 0;
+        while let Some(&next) = side.get(done) {
+            let (more, rest) = left.iter().partition(|&&other| joined(next, other));
+            side.extend::<Vec<ProcessId>>(more);
+            left = rest;
+            done += 1;
+        }
+        sides.push(side);
+    }
+    sides
+}
+
+/// The wall between two sides on a stage of this size, where there is room for one. It stands where they are
+/// furthest apart.
+fn wall(
+    one: &[(Point, Shape)],
+    other: &[(Point, Shape)],
+    (width, height): (f64, f64),
+) -> Option<Wall> {
+    let walls = (0..DIRECTIONS).filter_map(|index| {
+        // Half a turn has all directions: the other half would give the same lines again.
+        let turn = f64::from(index) / 2.0 / f64::from(DIRECTIONS);
+        let (cos, sin) = (sine(turn + 0.25), sine(turn));
+        let (across, along) = ((cos, sin), (-sin, cos));
+        // Which part of the way across the stage a side takes.
+        let span = |side: &[(Point, Shape)]| {
+            let parts = side.iter().map(|(at, shape)| {
+                let middle = at.x * across.0 + at.y * across.1;
+                let half =
+                    shape.half_width() * across.0.abs() + shape.half_height() * across.1.abs();
+                (middle - half, middle + half)
+            });
+            parts.fold((f64::MAX, f64::MIN), |(low, high), (from, to)| {
+                (low.min(from), high.max(to))
+            })
+        };
+        let (one, other) = (span(one), span(other));
+        // Where the sides overlap, this comes out below zero, and there is no wall in this
+        // direction.
+        let (from, to) = match one.1 <= other.0 {
+            true => (one.1, other.0),
+            false => (other.1, one.0),
+        };
+        let room = to - from;
+        let straight = index * 2 % DIRECTIONS == 0;
+        let middle = (from + to) / 2.0;
+        let foot = Point {
+            x: across.0 * middle,
+            y: across.1 * middle,
+        };
+        let (start, end) = through(foot, along, (width, height))?;
+        let thick = (room - 2.0 * GAP).min(MOST);
+        let worth = if straight { room } else { room * LEANS };
+        (thick >= LEAST).then_some((worth, Wall { start, end, thick }))
+    });
+    let best = walls.max_by(|one, other| one.0.total_cmp(&other.0));
+    best.map(|(_, wall)| wall)
+}
+
+/// Where a line enters and leaves the stage.
+fn through(
+    foot: Point,
+    (dx, dy): (f64, f64),
+    (width, height): (f64, f64),
+) -> Option<(Point, Point)> {
+    let (mut from, mut to) = (f64::MIN, f64::MAX);
+    for (at, by, size) in [(foot.x, dx, width), (foot.y, dy, height)] {
+        // The line runs along these two edges and never meets them.
+        if by.abs() < 1e-9 {
+            if !(0.0..=size).contains(&at) {
+                return None;
+            }
+            continue;
+        }
+        let (one, other) = (-at / by, (size - at) / by);
+        from = from.max(one.min(other));
+        to = to.min(one.max(other));
+    }
+    let at = |away: f64| Point {
+        x: foot.x + dx * away,
+        y: foot.y + dy * away,
+    };
+    (from < to).then(|| (at(from), at(to)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::built_in;
+    use crate::simulation::Millis;
+    use crate::view::arrange::arranged;
+    use crate::view::frame::Frame;
+
+    /// The stage in windows of 1280 by 800, 1440 by 900, 1920 by 1080 and 390 by 844.
+    const STAGES: [(f64, f64); 4] = [
+        (1280.0, 420.0),
+        (1440.0, 500.0),
+        (1920.0, 680.0),
+        (390.0, 430.0),
+    ];
+
+    #[test]
+    fn a_wall_stands_between_the_sides_of_the_library_and_touches_nobody() {
+        for id in ["minority-partition", "quorums-that-do-not-meet"] {
+            let scenario = built_in(id).unwrap();
+            let mut cluster = scenario.cluster().unwrap();
+            cluster.run_until(Millis(1), &mut Vec::new());
+            let sides = sides(&cluster, &Vec::from_iter(scenario.setup.ids()));
+            assert_eq!(sides.len(), 2, "{id}");
+            for size in STAGES {
+                let (processes, places) = (&scenario.setup.processes, &arranged(&scenario));
+                let frame = Frame::new(size.0, size.1).of(processes, places);
+                let figure = |id: &ProcessId| {
+                    let index = usize::from(id.0);
+                    (
+                        frame.point(places[index]),
+                        frame.shape(processes[index].roles),
+                    )
+                };
+                let sides: Vec<Vec<_>> = sides
+                    .iter()
+                    .map(|side| side.iter().map(figure).collect())
+                    .collect();
+                let wall = wall(&sides[0], &sides[1], size);
+                let wall = wall.unwrap_or_else(|| panic!("{id} has no wall on {size:?}"));
+                let (dx, dy) = (wall.end.x - wall.start.x, wall.end.y - wall.start.y);
+                let long = dx.hypot(dy);
+                let away = |(at, shape): &(Point, Shape)| {
+                    let middle = (dy * (at.x - wall.start.x) - dx * (at.y - wall.start.y)) / long;
+                    let half =
+                        (dy.abs() * shape.half_width() + dx.abs() * shape.half_height()) / long;
+                    (middle, middle.abs() - half - wall.thick / 2.0)
+                };
+                assert!(
+                    sides.iter().flatten().all(|figure| away(figure).1 > 0.0),
+                    "{id}: {wall:?}"
+                );
+                let beyond =
+                    |side: &Vec<(Point, Shape)>| side.iter().all(|figure| away(figure).0 > 0.0);
+                assert_ne!(beyond(&sides[0]), beyond(&sides[1]), "{id}: {wall:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn where_the_sides_are_mixed_there_is_no_wall() {
+        let at = |x, y| (Point { x, y }, Shape::Circle(20.0));
+        let one = [at(100.0, 100.0), at(300.0, 300.0)];
+        let other = [at(300.0, 100.0), at(100.0, 300.0)];
+        assert_eq!(wall(&one, &other, (400.0, 400.0)), None);
+    }
+
+    #[test]
+    fn a_way_meets_the_wall_where_it_stands() {
+        let at = |x, y| Point { x, y };
+        let wall = Wall {
+            start: at(0.0, 100.0),
+            end: at(400.0, 100.0),
+            thick: 10.0,
+        };
+        let way = |start, end| wall.crosses(&Way { start, end });
+        assert_eq!(way(at(50.0, 0.0), at(90.0, 400.0)), Some(0.25));
+        assert_eq!(way(at(90.0, 400.0), at(50.0, 0.0)), Some(0.75));
+        assert_eq!(way(at(50.0, 0.0), at(90.0, 80.0)), None);
+    }
+}

@@ -1,0 +1,156 @@
+//! What is on the floor of the stage at one moment: the quorums that grow there, and what is written.
+
+use crate::base::ProcessId;
+use crate::protocol::Protocol;
+use crate::simulation::{Cluster, Names};
+
+use crate::view::area::Area;
+use crate::view::captions;
+use crate::view::face::round::caption_area;
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, Shape};
+use crate::view::outlines::{self, CAPTIONS, Outline, OutlineKind, Tag};
+use crate::view::partial_quorums::{PartialQuorum, in_both, partial_quorums};
+use crate::view::protocols::multi::crowns;
+
+/// The floor of a stage.
+pub struct Floor<'a> {
+    /// Where each process is drawn.
+    pub figures: &'a [(Point, Shape)],
+    /// Those who gather around a ballot.
+    pub partial_quorums: Vec<PartialQuorum>,
+    /// Who stands where two quorums meet.
+    pub in_both: Vec<ProcessId>,
+    /// Where something is written already: messages make room for it.
+    pub written: Vec<Area>,
+    /// Goes through those who voted for two values that are both chosen.
+    pub crack: Option<String>,
+    /// The outlines around the quorums.
+    pub outlines: Vec<Outline>,
+    /// What is written at them.
+    pub tags: Vec<Tag>,
+}
+
+impl<'a> Floor<'a> {
+    /// The floor with all quorums. The stage itself outlines only one.
+    pub fn new(
+        cluster: &Cluster,
+        names: &Names,
+        frame: Frame,
+        figures: &'a [(Point, Shape)],
+    ) -> Self {
+        let mut floor = Self::with_quorum(cluster, names, frame, figures, None);
+        if !frame.has_ring() {
+            let all = partial_quorums(cluster);
+            (floor.outlines, floor.tags) =
+                outlines::outlines(names, &all, figures, frame, &floor.taken());
+            floor.written.extend(floor.tags.iter().map(|tag| tag.area));
+            floor.in_both = in_both(cluster, &all);
+            floor.crack = outlines::crack(&all, figures);
+            floor.partial_quorums = all;
+        }
+        floor
+    }
+
+    /// The floor of a protocol that has no quorums to show.
+    #[doc(hidden)]
+    pub fn without_quorums<P: Protocol>(
+        cluster: &Cluster<P>,
+        frame: Frame,
+        figures: &'a [(Point, Shape)],
+    ) -> Self {
+        let caption = |figure: &(Point, Shape)| match frame.cards() {
+            Some(_) => frame.caption(*figure),
+            None if frame.has_ring() => Some(caption_area(figure)),
+            None => frame.has_captions().then(|| captions_of(figure)),
+        };
+        let down = cluster.processes().filter(|(_, process)| !process.up);
+        let down = down.filter_map(|(id, _)| {
+            Some(frame.cards()?.down_label(*figures.get(usize::from(id.0))?))
+        });
+        Self {
+            figures,
+            partial_quorums: Vec::new(),
+            in_both: Vec::new(),
+            written: figures.iter().filter_map(caption).chain(down).collect(),
+            crack: None,
+            outlines: Vec::new(),
+            tags: Vec::new(),
+        }
+    }
+
+    /// The floor with at most one quorum.
+    pub(crate) fn with_quorum(
+        cluster: &Cluster,
+        names: &Names,
+        frame: Frame,
+        figures: &'a [(Point, Shape)],
+        quorum: Option<PartialQuorum>,
+    ) -> Self {
+        let mut floor = Self::without_quorums(cluster, frame, figures);
+        floor.written.extend(crowns(cluster, figures));
+        if let Some(quorum) = quorum {
+            let kind = match quorum.chosen {
+                false => OutlineKind::Forming,
+                true if quorum.value == cluster.chosen().map(|vote| vote.value) => {
+                    OutlineKind::Chosen
+                }
+                true => OutlineKind::Rival,
+            };
+            let (outline, tag) = outlines::outline(
+                Tag::new(names, &quorum, 0),
+                (&quorum, kind),
+                figures,
+                frame,
+                &floor.taken(),
+            );
+            floor.written.extend(tag.as_ref().map(|tag| tag.area));
+            floor.outlines.extend(outline);
+            floor.tags.extend(tag);
+            floor.partial_quorums.push(quorum);
+        }
+        floor
+    }
+
+    /// Adds an outline around the processes behind a decision. Its label avoids those that are `shared` with another.
+    #[doc(hidden)]
+    pub fn mark(
+        &mut self,
+        frame: Frame,
+        quorum: PartialQuorum,
+        kind: OutlineKind,
+        label: String,
+        shared: &[ProcessId],
+    ) {
+        let (tag, taken) = (Tag::saying(label, self.partial_quorums.len()), self.taken());
+        let mut own = quorum.members.iter().filter(|id| !shared.contains(id));
+        let apart =
+            own.find_map(|id| tag.beside(&[self.figures[usize::from(id.0)]], frame, &taken));
+        let (outline, tag) = outlines::outline(tag, (&quorum, kind), self.figures, frame, &taken);
+        let tag = apart.or(tag);
+        self.written.extend(tag.as_ref().map(|tag| tag.area));
+        self.outlines.extend(outline);
+        self.tags.extend(tag);
+        self.partial_quorums.push(quorum);
+    }
+
+    /// The areas of the processes and of all text.
+    pub(crate) fn taken(&self) -> Vec<Area> {
+        taken(self.figures, &self.written)
+    }
+}
+
+pub(crate) fn taken(figures: &[(Point, Shape)], written: &[Area]) -> Vec<Area> {
+    let nodes = figures.iter().map(|&figure| Area::around(figure));
+    nodes.chain(written.iter().copied()).collect()
+}
+
+/// The first two lines below a process. It seldom has more.
+fn captions_of(&(at, shape): &(Point, Shape)) -> Area {
+    let y = at.y + shape.half_height() + CAPTIONS * 0.8;
+    Area {
+        at: Point { y, ..at },
+        w: captions::CAPTION,
+        h: captions::LINE,
+    }
+}

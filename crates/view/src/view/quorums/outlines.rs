@@ -1,0 +1,365 @@
+//! Outlines around the quorums that form, and what is written at them.
+
+use crate::base::ProcessId;
+use crate::simulation::Names;
+
+use crate::view::area::Area;
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, Shape, Way, hull_path, length, within};
+use crate::view::letters::width;
+use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
+
+/// Room around the members of a quorum, beyond their shapes.
+const ROOM: f64 = 9.0;
+/// Half the width of the band that joins members around a process that is not one.
+const BAND: f64 = 6.0;
+/// A card is so much less at its corners, which are round.
+const CORNER: f64 = 14.0;
+/// An outline keeps so far away from the sides of the stage.
+const EDGE: f64 = 2.0;
+/// How far the captions of an acceptor without a card reach below its shape.
+pub const CAPTIONS: f64 = 30.0;
+/// A quorum of more members than this is told by their marks alone.
+const MANY: usize = 12;
+/// The size of the letters, and half of the height of what is written.
+const LETTERS: f64 = 12.0;
+const HALF_HEIGHT: f64 = 9.0;
+
+/// What is written at a quorum, and where.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Tag {
+    /// Its rectangle.
+    pub area: Area,
+    /// Its words.
+    pub text: String,
+    /// Of which quorum it is, by its position.
+    pub quorum: usize,
+}
+
+/// An outline around the members of a quorum.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Outline {
+    /// Its path.
+    pub path: String,
+    /// Of which quorum it is, by its position.
+    pub quorum: usize,
+    /// What it is.
+    pub kind: OutlineKind,
+}
+
+/// What an outline says.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OutlineKind {
+    /// A quorum forms.
+    Forming,
+    /// It made a value chosen.
+    Chosen,
+    /// It did, and another one made another value chosen: that must never happen.
+    Rival,
+}
+
+/// The outlines around these quorums and what is written at them, where these areas are taken.
+pub fn outlines(
+    names: &Names,
+    all: &[PartialQuorum],
+    figures: &[(Point, Shape)],
+    frame: Frame,
+    taken: &[Area],
+) -> (Vec<Outline>, Vec<Tag>) {
+    // By their values, not by their ballots: a value may be chosen again.
+    let chosen = || all.iter().filter(|quorum| quorum.chosen);
+    let first = chosen().next().and_then(|quorum| quorum.value);
+    let has_rivals = chosen().any(|quorum| quorum.value != first);
+    let (mut drawn, mut tags, mut taken) = (Vec::new(), Vec::new(), taken.to_vec());
+    for (index, quorum) in all.iter().enumerate() {
+        let kind = match quorum.chosen {
+            true if has_rivals => OutlineKind::Rival,
+            true => OutlineKind::Chosen,
+            false => OutlineKind::Forming,
+        };
+        let (outline, tag) = outline(
+            Tag::new(names, quorum, index),
+            (quorum, kind),
+            figures,
+            frame,
+            &taken,
+        );
+        taken.extend(tag.as_ref().map(|tag| tag.area));
+        drawn.extend(outline);
+        tags.extend(tag);
+    }
+    (drawn, tags)
+}
+
+/// The outline of one quorum, and its label if that has room. The path's parts overlap, and their union is one shape.
+pub(crate) fn outline(
+    tag: Tag,
+    (quorum, kind): (&PartialQuorum, OutlineKind),
+    figures: &[(Point, Shape)],
+    frame: Frame,
+    taken: &[Area],
+) -> (Option<Outline>, Option<Tag>) {
+    if !(1..=MANY).contains(&quorum.members.len()) {
+        // No outline could be followed around so many: its proposer carries the count.
+        let has_count = !quorum.chosen && !quorum.members.is_empty();
+        let at = has_count.then(|| above_proposer(quorum, figures, tag.area.w, frame));
+        return (None, at.map(|at| tag.at(at)));
+    }
+    let islands = islands(&quorum.members, figures);
+    let members = islands.concat();
+    let others = figures.iter().filter(|figure| !members.contains(figure));
+    let others = Vec::from_iter(others.map(|&figure| Area::around(figure)));
+    let pockets = islands.iter().map(|island| around(island, frame));
+    let bands = (1..islands.len())
+        .map(|next| band(&islands[..next].concat(), &islands[next], &others, frame));
+    let outline = Outline {
+        path: pockets.chain(bands).collect(),
+        quorum: tag.quorum,
+        kind,
+    };
+    let free = tag.beside(&members, frame, taken);
+    // The status line names the value that is chosen.
+    (Some(outline), free.filter(|_| kind != OutlineKind::Chosen))
+}
+
+/// A band between the nearest members of two groups. It bends as little as it must to pass the `others`.
+fn band(one: &[(Point, Shape)], other: &[(Point, Shape)], others: &[Area], frame: Frame) -> String {
+    let long = |way: &Way| length(way.end.x - way.start.x, way.end.y - way.start.y);
+    let ways = one
+        .iter()
+        .flat_map(|&(start, _)| other.iter().map(move |&(end, _)| Way { start, end }));
+    let Some(straight) = ways.min_by(|a, b| long(a).total_cmp(&long(b))) else {
+        return String::new();
+    };
+    let Way { start, end } = straight;
+    let shifted = |by: f64| {
+        let by = by / long(&straight).max(1.0);
+        let [start, end] = [start, end].map(|at| Point {
+            x: at.x + by * (start.y - end.y),
+            y: at.y + by * (end.x - start.x),
+        });
+        Way { start, end }
+    };
+    let is_clear = |way: &Way| {
+        (0..=16).all(|step| {
+            let at = way.at(f64::from(step) / 16.0);
+            let area = Area {
+                at,
+                w: BAND,
+                h: BAND,
+            };
+            area.is_inside((frame.width, frame.height))
+                && others
+                    .iter()
+                    .all(|other| area.grown(5.0).covers(other) == 0.0)
+        })
+    };
+    let offsets = (0..32).flat_map(|step| [BAND, -BAND].map(|by| by * f64::from(step)));
+    let middle = offsets.map(shifted).find(is_clear).unwrap_or(straight);
+    let corners = [start, middle.start, middle.end, end];
+    let legs = corners.windows(2).filter(|leg| leg[0] != leg[1]);
+    legs.map(|leg| hull_path(leg, BAND)).collect()
+}
+
+impl Tag {
+    /// What is written at this quorum, in the corner of the stage.
+    pub(crate) fn new(names: &Names, quorum: &PartialQuorum, index: usize) -> Self {
+        let text = match quorum.value.filter(|_| quorum.chosen) {
+            Some(value) => format!("{} is chosen", names.value_text(value)),
+            None => words(names, quorum),
+        };
+        Self::saying(text, index)
+    }
+
+    pub(crate) fn saying(text: String, index: usize) -> Self {
+        let area = Area {
+            at: Point { x: 0.0, y: 0.0 },
+            w: width(&text, LETTERS) / 2.0 + 7.0,
+            h: HALF_HEIGHT,
+        };
+        Self {
+            area,
+            text,
+            quorum: index,
+        }
+    }
+
+    /// The tag at a free place above or below these processes, if there is one.
+    pub(crate) fn beside(
+        &self,
+        members: &[(Point, Shape)],
+        frame: Frame,
+        taken: &[Area],
+    ) -> Option<Self> {
+        let mut tried = places(members, self.area.w, frame).map(|at| self.clone().at(at));
+        tried.find(|tag| taken.iter().all(|other| tag.area.covers(other) == 0.0))
+    }
+
+    fn at(mut self, at: Point) -> Self {
+        self.area.at = at;
+        self
+    }
+}
+
+/// Where something of this half width can be written above who asks a quorum.
+fn above_proposer(
+    quorum: &PartialQuorum,
+    figures: &[(Point, Shape)],
+    half: f64,
+    frame: Frame,
+) -> Point {
+    let owner = match quorum.ballot.is_none() {
+        // Without a ballot nobody is known to have asked them: the first of them carries the count.
+        true => quorum.members[0],
+        false => quorum.ballot.proposer,
+    };
+    let (Point { x, y }, shape) = figures[usize::from(owner.0)];
+    Point {
+        x: within(x, half, frame.width - half),
+        y: (y - shape.half_height() - 14.0).max(11.0),
+    }
+}
+
+/// Splits a quorum into groups that can each be outlined without enclosing a process that is not a member.
+pub fn islands(members: &[ProcessId], figures: &[(Point, Shape)]) -> Vec<Vec<(Point, Shape)>> {
+    let others = (0..).map(ProcessId).zip(figures);
+    let others: Vec<Area> = others
+        .filter(|(id, _)| !members.contains(id))
+        .map(|(_, &figure)| Area::around(figure))
+        .collect();
+    let mut islands: Vec<Vec<(Point, Shape)>> = Vec::new();
+    for &ProcessId(id) in members {
+        let figure = figures[usize::from(id)];
+        let takes = |island: &&mut Vec<(Point, Shape)>| {
+            let joined: Vec<Area> = island
+                .iter()
+                .chain([&figure])
+                .map(|&each| Area::around(each))
+                .collect();
+            others.iter().all(|other| is_outside(other, &joined))
+        };
+        match islands.iter_mut().find(takes) {
+            Some(island) => island.push(figure),
+            None => islands.push(vec![figure]),
+        }
+    }
+    islands
+}
+
+/// Whether a line separates a rectangle from the convex hull of some others. A doubtful case counts as inside.
+fn is_outside(other: &Area, hull: &[Area]) -> bool {
+    let separates = |(dx, dy): (f64, f64)| {
+        let middle = |area: &Area| (area.at.x - other.at.x) * dx + (area.at.y - other.at.y) * dy;
+        let reach = |area: &Area| (area.w + other.w) * dx.abs() + (area.h + other.h) * dy.abs();
+        hull.iter().all(|area| middle(area) > reach(area))
+            || hull.iter().all(|area| -middle(area) > reach(area))
+    };
+    let slopes = (-4..=4).map(|step| f64::from(step) / 4.0);
+    slopes
+        .into_iter()
+        .any(|slope| separates((1.0, slope)) || separates((slope, 1.0)))
+}
+
+/// The outline around these nodes.
+fn around(members: &[(Point, Shape)], frame: Frame) -> String {
+    let cards = frame.cards().is_some();
+    let below = match frame.has_captions() && !cards {
+        true => CAPTIONS,
+        false => 0.0,
+    };
+    let corners = members.iter().flat_map(|&(Point { x, y }, shape)| {
+        // The path runs around these points at a distance, which makes the round corners: so they
+        // are the centres of a card's corners, and for a circle its own.
+        let (w, h) = match cards {
+            true => (shape.half_width() - CORNER, shape.half_height() - CORNER),
+            false => (0.0, 0.0),
+        };
+        [(-w, -h), (w, -h), (w, h + below), (-w, h + below)].map(|(dx, dy)| Point {
+            x: x + dx,
+            y: y + dy,
+        })
+    });
+    let corners: Vec<Point> = corners.collect();
+    let radius = match cards {
+        true => CORNER,
+        false => members
+            .iter()
+            .map(|(_, shape)| shape.half_height())
+            .fold(0.0, f64::max),
+    };
+    let radius = radius + ROOM;
+    // On a narrow stage the cards reach its edges, and the line would run outside.
+    let inside = |at: &Point| Point {
+        x: within(at.x, radius + EDGE, frame.width - radius - EDGE),
+        ..*at
+    };
+    let corners: Vec<Point> = corners.iter().map(inside).collect();
+    hull_path(&corners, radius)
+}
+
+/// Where something can be written at an outline: above its highest member or below its lowest, or
+/// beside that.
+fn places(members: &[(Point, Shape)], half: f64, frame: Frame) -> impl Iterator<Item = Point> {
+    let by_height = |a: &&(Point, Shape), b: &&(Point, Shape)| a.0.y.total_cmp(&b.0.y);
+    let top = members.iter().min_by(by_height).copied();
+    let bottom = members.iter().max_by(by_height).copied();
+    let captions = match frame.has_captions() && frame.cards().is_none() {
+        true => CAPTIONS + 1.5 * HALF_HEIGHT,
+        false => 0.0,
+    };
+    let (width, height) = (frame.width, frame.height);
+    let ends = [
+        top.map(|(at, shape)| (at, -shape.half_height() - ROOM - 1.0)),
+        bottom.map(|(at, shape)| (at, shape.half_height() + ROOM + 1.0 + captions)),
+    ];
+    ends.into_iter().flatten().flat_map(move |(at, beyond)| {
+        [0.0, 0.8, -0.8, 1.6, -1.6].map(|aside| Point {
+            x: within(at.x + aside * half, half, width - half),
+            y: within(at.y + beyond, HALF_HEIGHT + 1.0, height - HALF_HEIGHT - 1.0),
+        })
+    })
+}
+
+/// A crack between what two quorums chose, from top to bottom of both.
+pub fn crack(all: &[PartialQuorum], figures: &[(Point, Shape)]) -> Option<String> {
+    let mut chosen = all.iter().filter(|quorum| quorum.chosen);
+    let first = chosen.next()?;
+    let other = chosen.find(|quorum| quorum.value != first.value)?;
+    let members = || first.members.iter().chain(&other.members);
+    let areas = members().map(|&ProcessId(id)| Area::around(figures[usize::from(id)]));
+    let areas: Vec<Area> = areas.collect();
+    let top = areas
+        .iter()
+        .map(|area| area.at.y - area.h)
+        .fold(f64::MAX, f64::min);
+    let bottom = areas
+        .iter()
+        .map(|area| area.at.y + area.h)
+        .fold(0.0, f64::max);
+    let middle = areas.iter().map(|area| area.at.x).sum::<f64>() / areas.len() as f64;
+    const TEETH: usize = 9;
+    let tooth = |index: usize| Point {
+        x: middle + if index.is_multiple_of(2) { -7.0 } else { 7.0 },
+        y: top + (bottom - top) * index as f64 / TEETH as f64,
+    };
+    let points =
+        (0..=TEETH).map(|index| format!("{}{}", if index == 0 { "M" } else { "L" }, tooth(index)));
+    Some(points.collect())
+}
+
+fn words(names: &Names, quorum: &PartialQuorum) -> String {
+    // Without ballots the value tells it from others.
+    let ballot = match quorum.value.filter(|_| quorum.ballot.is_none()) {
+        Some(value) => names.value_text(value),
+        None => names.ballot_text(quorum.ballot),
+    };
+    let (one, many) = match quorum.kind {
+        QuorumKind::Promise => ("promise", "promises"),
+        QuorumKind::Vote => ("vote", "votes"),
+    };
+    match quorum.missing() {
+        0 => format!("{ballot}: quorum of {many}"),
+        1 => format!("{ballot} awaits 1 {one}"),
+        missing => format!("{ballot} awaits {missing} {many}"),
+    }
+}

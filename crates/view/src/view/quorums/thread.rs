@@ -1,0 +1,121 @@
+//! The thread of the argument: a proposer came to ask for its own value and must ask for another one,
+//! because an acceptor that has promised it something had voted before.
+
+use crate::base::{Phrase, ProcessId, Token, phrase};
+use crate::simulation::{Cluster, Names};
+
+use crate::view::area::Area;
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, Shape, Way};
+use crate::view::letters::phrase_width;
+
+pub use crate::view::protocols::single::quorums::{GivesWay, gives_way};
+
+/// The size of the letters, half of the height of the words, and room at their ends.
+const LETTERS: f64 = 13.0;
+const HALF_HEIGHT: f64 = 14.0;
+const ENDS: f64 = 12.0;
+
+/// The thread from the vote to the proposer, with words on it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Thread {
+    /// Its path.
+    pub path: String,
+    /// Where it begins: at the vote.
+    pub start: Point,
+    /// Where its words are.
+    pub area: Area,
+    /// What they are.
+    pub says: Phrase,
+}
+
+/// The nearest place for an area where it is on the stage and covers nothing, or else its own place.
+fn nearest_free(home: Area, taken: &[Area], frame: Frame) -> Area {
+    const STEP: f64 = 8.0;
+    let is_free = |area: &Area| {
+        area.is_inside((frame.width, frame.height))
+            && taken
+                .iter()
+                .all(|other| area.grown(2.0).covers(other) == 0.0)
+    };
+    // Diamonds of growing size around it.
+    let ring =
+        |far: i32| (-far..=far).flat_map(move |dx| [(dx, far - dx.abs()), (dx, dx.abs() - far)]);
+    let moved = |(dx, dy): (i32, i32)| Area {
+        at: Point {
+            x: home.at.x + STEP * f64::from(dx),
+            y: home.at.y + STEP * f64::from(dy),
+        },
+        ..home
+    };
+    (0..50)
+        .flat_map(ring)
+        .map(moved)
+        .find(is_free)
+        .unwrap_or(home)
+}
+
+/// The threads, where these areas are taken; words are found room for before messages are.
+pub fn threads(
+    names: &Names,
+    cluster: &Cluster,
+    frame: Frame,
+    figures: &[(Point, Shape)],
+    taken: &[Area],
+) -> Vec<Thread> {
+    let Some(cards) = frame.cards() else {
+        return Vec::new();
+    };
+    let thread = |found: GivesWay| {
+        let figure = |id: ProcessId| figures[usize::from(id.0)];
+        let (from, to) = (figure(found.acceptor), figure(found.proposer));
+        let words = |names: &Names| {
+            let value = Token::Value(names.value_text(found.vote.value));
+            phrase![
+                names.process(found.acceptor),
+                " voted ",
+                value,
+                " in ",
+                names.ballot(found.vote.ballot)
+            ]
+        };
+        let says = match words(names) {
+            says if phrase_width(&says, LETTERS) < 0.75 * frame.width => says,
+            _ => words(&names.shortened(9)),
+        };
+        let scale = cards.scale;
+        let wide = phrase_width(&says, LETTERS) / 2.0 + ENDS;
+        let home = Way::between(from, to, 0.0).at(0.5);
+        let area = nearest_free(
+            Area {
+                at: home,
+                w: wide * scale,
+                h: HALF_HEIGHT * scale,
+            },
+            taken,
+            frame,
+        );
+        // From the side of the vote that looks towards the proposer, through the words, to its value.
+        let side = |(at, shape): (Point, Shape), towards: Point| {
+            let (w, h) = (shape.half_width(), shape.half_height());
+            match frame.upright() {
+                true => Point {
+                    x: at.x,
+                    y: at.y + h * (towards.y - at.y).signum(),
+                },
+                false => Point {
+                    x: at.x + w * (towards.x - at.x).signum(),
+                    y: at.y + h * 0.4,
+                },
+            }
+        };
+        let (start, end) = (side(from, to.0), side(to, from.0));
+        Thread {
+            path: format!("M{start}L{}L{end}", area.at),
+            start,
+            area,
+            says,
+        }
+    };
+    gives_way(cluster).into_iter().map(thread).collect()
+}

@@ -1,0 +1,27 @@
+//! The captions with which a run narrates itself before and between its notes.
+
+use crate::history::{Run, Stops};
+use crate::simulation::Fact;
+
+use crate::view::description::Described;
+use crate::view::style::Weight;
+
+/// The caption at the cursor, if the run has moved on from the last of the `passed` stops.
+pub fn commentary<P: Described>(run: &Run<P>, stops: &Stops, passed: usize) -> Option<String> {
+    let has_notes = match run.narration() {
+        Some(narration) if narration.notes_only && run.has_notes() => return None,
+        Some(_) => run.has_notes(),
+        None => !run.scenario().notes.is_empty(),
+    };
+    let (passed, ahead) = stops.story.beats.split_at_checked(passed)?;
+    // A note describes a state, which the next step may end. A key event's sentence stays true, and the last note is
+    // the conclusion, so only a key event replaces those.
+    let expires = passed.is_empty() || has_notes && !ahead.is_empty();
+    let is_notable = |fact: &Fact<P>| match fact {
+        Fact::Step { step, .. } => expires && P::weight(step) == Weight::Notable,
+        Fact::TimedOut { .. } => expires,
+        _ => false,
+    };
+    let names = P::names(&run.scenario().setup, run.cluster());
+    run.caption_since(passed.last().map_or(0, |it| it.steps), &names, &is_notable)
+}

@@ -1,0 +1,105 @@
+//! Which events have a row in the log, what it says, and which of those changed nothing.
+
+use crate::base::{Phrase, phrase};
+use crate::history::Run;
+use crate::simulation::{Command, Event, Fact, LossReason, MessageId, Millis, Names, Selector};
+
+use crate::view::description::Described;
+use crate::view::style::Weight;
+
+/// Whether an event has a row: that a message left or came is told by what it led to, a heartbeat by who hears it, and
+/// that a command of the script waits for its message by what it does to it.
+pub fn has_row<P: Described + 'static>(fact: &Fact<P>) -> bool {
+    match fact {
+        Fact::Step { step, .. } => P::weight(step) != Weight::Hidden,
+        _ => !matches!(
+            fact,
+            Fact::Sent(_) | Fact::Delivered(_) | Fact::Waits { .. }
+        ),
+    }
+}
+
+/// The sentence of an event for whoever plays: what the reader did is not said as if the script had
+/// done it.
+pub fn sentence<P: Described + 'static>(
+    names: &Names<P>,
+    run: &Run<P>,
+    event: &Event<P>,
+) -> Phrase {
+    match &event.fact {
+        Fact::Lost {
+            envelope,
+            why: LossReason::ByHand,
+        } if reader_dropped(run, event, envelope.id) => names
+            .travels(envelope)
+            .and(phrase![" is lost: you dropped it"]),
+        fact => names.fact(fact),
+    }
+}
+
+fn reader_dropped<P: Described + 'static>(run: &Run<P>, event: &Event<P>, id: MessageId) -> bool {
+    let message = Selector::Id(id);
+    // With the network in hand an act takes time, and has been done when that is over.
+    let takes = Millis(u64::from(run.cluster().is_in_hand()));
+    // Only what a reader did is among these: the commands of the script are in the scenario.
+    run.commands().any(|(at, command)| {
+        at.time.after(takes) == event.at && *command == Command::Drop { message }
+    })
+}
+
+/// Whether a message arrived and nothing came of it: what it says was known, or came too late. The log
+/// folds these.
+pub fn changed_nothing<P: Described + 'static>(fact: &Fact<P>) -> bool {
+    matches!(fact, Fact::Step { step, .. } if P::weight(step) == Weight::Routine)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use super::*;
+    use crate::scenario::built_in;
+
+    #[test]
+    fn the_reader_is_told_what_they_dropped_and_not_what_the_script_did() {
+        let scenario = Arc::new(built_in("late-proposer").unwrap());
+        let mut run = Run::new(scenario.clone()).unwrap();
+        run.step();
+        let first = run.cluster().under_way().next().unwrap().id;
+        let message = Selector::Id(first);
+        run.apply(Command::Drop { message });
+        while run.step() {}
+        let names = Names::new(&scenario.setup, run.cluster());
+        let events = run.events();
+        let lost = events
+            .iter()
+            .filter(|event| matches!(event.fact, Fact::Lost { .. }));
+        let says: Vec<String> = lost
+            .map(|event| sentence(&names, &run, event).to_string())
+            .collect();
+        assert!(says[0].ends_with(" is lost: you dropped it"), "{says:?}");
+        let others = &says[1..];
+        assert!(
+            others.iter().any(|says| says.ends_with(" is dropped")),
+            "{says:?}"
+        );
+        assert!(!others.iter().any(|says| says.contains("you")), "{says:?}");
+    }
+
+    #[test]
+    fn a_third_promise_and_a_third_vote_change_nothing() {
+        let mut idle = 0;
+        let mut rows = 0;
+        let hello = built_in("hello").unwrap();
+        hello
+            .play(|_, events| {
+                for event in events.iter().filter(|event| has_row(&event.fact)) {
+                    rows += 1;
+                    idle += u32::from(changed_nothing(&event.fact));
+                }
+            })
+            .unwrap();
+        // Two are a quorum: the third promise and the third vote come too late for P, and that for L too.
+        assert_eq!(idle, 3, "of {rows}");
+    }
+}

@@ -1,0 +1,77 @@
+//! What a lesson says once the user has changed its run: what they did, and what has followed from it.
+
+use crate::history::Run;
+use crate::simulation::{Command, Event, Fact, Names};
+use crate::view::description::Described;
+
+use crate::view::events::{changed_nothing, has_row, sentence};
+
+/// Only this many of the latest events are searched, because this runs for every rendering.
+const RECENT: usize = 400;
+
+/// Ends a narration in which nothing has followed from the change yet.
+#[doc(hidden)]
+pub const PRESS_PLAY: &str = "Press Play to continue.";
+
+/// Returns the user's last change, the first loss after it, and the outcome or else the latest event.
+pub fn narrate<P: Described + 'static>(run: &Run<P>) -> String {
+    let names = Names::new(&run.scenario().setup, run.cluster());
+    let done = run
+        .commands()
+        .take_while(|(at, _)| at.steps < run.cursor().steps);
+    let (since, mut text) = match done.last() {
+        Some((at, command)) => (at.time, action(&names, command)),
+        None => Default::default(),
+    };
+    let events = run.events();
+    let recent = events.iter().rev().take(RECENT).take_while(|event| {
+        // What happened in the same millisecond before a crash or restart does not follow from it.
+        let is_action = matches!(event.fact, Fact::Crashed { .. } | Fact::Restarted { .. });
+        event.at > since || event.at == since && !is_action
+    });
+    // The latest comes first.
+    let told: Vec<&Event<P>> = recent
+        .filter(|event| has_row(&event.fact) && !changed_nothing(&event.fact))
+        .collect();
+    let latest = |is: fn(&Fact<P>) -> bool| told.iter().find(|event| is(&event.fact));
+    let loss = told
+        .iter()
+        .rfind(|event| matches!(event.fact, Fact::Lost { .. }));
+    let outcome = latest(|fact| matches!(fact, Fact::Violated { .. }))
+        .or_else(|| latest(|fact| matches!(fact, Fact::Chosen { .. })))
+        .or_else(|| {
+            latest(|fact| matches!(fact, Fact::Step { .. })).filter(|event| event.at > since)
+        });
+    for event in loss.into_iter().chain(outcome) {
+        text += &format!(
+            "{}. ",
+            sentence(&names, run, event)
+                .to_string()
+                .trim_end_matches('.')
+        );
+    }
+    if loss.is_none() && outcome.is_none() && run.next_due().is_some() {
+        text += PRESS_PLAY;
+    }
+    text.trim_end().into()
+}
+
+fn action<P: Described + 'static>(names: &Names<P>, command: &Command) -> String {
+    let who = command
+        .process()
+        .map(|id| names.name(id).to_string())
+        .unwrap_or_default();
+    match command {
+        Command::Crash { .. } => format!("You crashed {who}. "),
+        Command::Restart { .. } => format!("You restarted {who}. "),
+        Command::Clock { speed, .. } => format!("You set {who}’s clock to {speed}% speed. "),
+        Command::Propose { value, .. } => format!(
+            "You gave {who} “{}”. ",
+            crate::simulation::shorten_value(value)
+        ),
+        Command::Partition { .. } => "You partitioned the network. ".into(),
+        // The loss says that the user dropped it.
+        Command::Drop { .. } => String::new(),
+        _ => format!("Your move: {}. ", names.command(command)),
+    }
+}

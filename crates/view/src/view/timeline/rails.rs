@@ -1,0 +1,251 @@
+//! Two futures from one trunk: where the times and lanes of two runs are that are the same up to a moment.
+
+use crate::base::ProcessId;
+use crate::simulation::Millis;
+
+use crate::view::diagram::{Fate, Stroke, end_of, lane};
+use crate::view::geometry::{Point, within};
+use crate::view::time_scale::TimeScale;
+
+/// Room above the lanes of a future for its name.
+const NAME: f64 = 24.0;
+/// Room between the two futures.
+const BETWEEN: f64 = 12.0;
+/// The lowest and the highest lane.
+const LANES: (f64, f64) = (7.0, 26.0);
+/// What the trunk has of the width: enough to be read, and no more than the futures.
+const TRUNK: (f64, f64) = (0.25, 0.5);
+/// What it has if there is no time before the parting: its lanes are still to be seen.
+const STUMP: f64 = 0.06;
+
+/// Where the two are.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Rails {
+    /// What is the same in both.
+    pub trunk: TimeScale,
+    /// What comes after it in each; nothing if they never part.
+    pub futures: Option<[TimeScale; 2]>,
+    /// How high all of it is, in pixels.
+    pub height: f64,
+    /// When the last thing happens.
+    pub end: f64,
+}
+
+/// The area for them, in pixels.
+#[derive(Clone, Copy, Debug)]
+pub struct Room {
+    /// Where time begins and ends.
+    pub sides: (f64, f64),
+    /// Where the first thing can be.
+    pub top: f64,
+    /// Where the last should end. Lanes that would be too low there go on below it.
+    pub bottom: f64,
+}
+
+impl Rails {
+    /// For two runs with so many processes, which part at this time, if they do.
+    pub fn new(room: Room, lanes: [usize; 2], parting: Option<Millis>, end: Millis) -> Self {
+        let (left, right) = room.sides;
+        let end = (end.0 as f64).max(1.0);
+        let whole = |count: usize, high: f64| count.max(1) as f64 * high;
+        let scale = |left, right, start: f64, until: f64, top, down| TimeScale {
+            left,
+            right,
+            start,
+            across: (right - left).max(1.0) / (until - start).max(1.0),
+            top,
+            down,
+        };
+        let high = |free: f64, count: usize| within(free / count.max(1) as f64, LANES.0, LANES.1);
+        let Some(parting) = parting.map(|at| at.0 as f64) else {
+            let down = high(room.bottom - room.top, lanes[0]);
+            return Self {
+                trunk: scale(left, right, 0.0, end, room.top, down),
+                futures: None,
+                height: room.top + whole(lanes[0], down),
+                end,
+            };
+        };
+        let free = room.bottom - room.top - 2.0 * NAME - BETWEEN;
+        let down = high(free, lanes[0] + lanes[1]);
+        // As wide as rails need to part without a kink.
+        let fork = within((right - left) * 0.07, 24.0, 90.0);
+        let share = match parting > 0.0 {
+            true => within(parting / end, TRUNK.0, TRUNK.1),
+            false => STUMP,
+        };
+        let parts = left + (right - left - fork) * share;
+        let first = room.top + NAME;
+        let second = first + whole(lanes[0], down) + BETWEEN + NAME;
+        let height = second + whole(lanes[1], down);
+        let trunk = (room.top + height - whole(lanes[0], down)) / 2.0;
+        let future = |top| scale(parts + fork, right, parting, end, top, down);
+        Self {
+            trunk: scale(left, parts, 0.0, parting, trunk, down),
+            futures: Some([future(first), future(second)]),
+            height,
+            end,
+        }
+    }
+
+    /// Returns where time ends.
+    pub fn right(&self) -> f64 {
+        self.futures
+            .as_ref()
+            .map_or(self.trunk.right, |[future, _]| future.right)
+    }
+
+    /// Returns where a time is: what happens at the parting is after it.
+    pub fn x(&self, time: f64) -> f64 {
+        match &self.futures {
+            Some([future, _]) if time >= future.start => future.x(time).min(future.right),
+            _ => self.trunk.x(time).min(self.trunk.right),
+        }
+    }
+
+    /// Returns which time is there.
+    pub fn time(&self, x: f64) -> f64 {
+        let time = match &self.futures {
+            Some([future, _]) if x > self.trunk.right => future.time(x).max(future.start),
+            _ => self.trunk.time(x),
+        };
+        time.min(self.end)
+    }
+
+    /// Returns the two ends of a message in one of the runs, of whose events so many are the same in both.
+    /// `known` is the lane of its sender in the trunk, in lanes.
+    pub fn ends<M>(
+        &self,
+        side: usize,
+        stroke: &Stroke<M>,
+        same: usize,
+        known: f64,
+    ) -> (Point, Point) {
+        let (time, down) = end_of(stroke);
+        let Some(futures) = &self.futures else {
+            return (
+                at(&self.trunk, stroke.start as f64, lane(stroke.from)),
+                at(&self.trunk, time, down),
+            );
+        };
+        let start = match stroke.sent < same {
+            true => at(&self.trunk, stroke.start as f64, known),
+            false => at(&futures[side], stroke.start as f64, lane(stroke.from)),
+        };
+        let end = match ends_in_trunk(stroke, same) {
+            true => at(&self.trunk, time, down),
+            false => at(&futures[side], time, down),
+        };
+        (start, end)
+    }
+
+    /// Returns the path of the lane of a process from the trunk to its place in a future.
+    pub fn branching(&self, side: usize, known: f64, id: ProcessId) -> String {
+        let Some(futures) = &self.futures else {
+            return String::new();
+        };
+        let from = Point {
+            x: self.trunk.right,
+            y: self.trunk.y(known),
+        };
+        let to = Point {
+            x: futures[side].left,
+            y: futures[side].y(lane(id)),
+        };
+        let middle = (from.x + to.x) / 2.0;
+        let (out, into) = (Point { x: middle, ..from }, Point { x: middle, ..to });
+        format!("M{from}C{out} {into} {to}")
+    }
+}
+
+/// Whether a message ended before the runs part, or was held then and stays so.
+pub fn ends_in_trunk<M>(stroke: &Stroke<M>, same: usize) -> bool {
+    stroke.fate != Fate::Open && stroke.event < same
+}
+
+/// A place in lanes and milliseconds, not beyond the right edge: what is lost may seem to end later.
+fn at(scale: &TimeScale, time: f64, lane: f64) -> Point {
+    Point {
+        x: scale.x(time).min(scale.right),
+        y: scale.y(lane),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::history::Run;
+    use crate::protocol::Mutation;
+    use crate::scenario::built_in;
+    use crate::view::diagram::Diagram;
+    use paxos_scenario::compare::Comparison;
+
+    const ROOM: Room = Room {
+        sides: (60.0, 1_000.0),
+        top: 40.0,
+        bottom: 300.0,
+    };
+
+    #[test]
+    fn each_time_is_found_again_where_it_is_and_time_goes_to_the_right() {
+        for parting in [None, Some(0), Some(10), Some(300), Some(990), Some(1_000)] {
+            let rails = Rails::new(ROOM, [7, 7], parting.map(Millis), Millis(1_000));
+            let mut before = 0.0;
+            for time in 0..=1_000 {
+                let x = rails.x(f64::from(time));
+                assert!(
+                    x >= before && (60.0..=1_000.0).contains(&x),
+                    "{parting:?}, {time}"
+                );
+                assert!(
+                    (rails.time(x) - f64::from(time)).abs() < 0.01,
+                    "{parting:?}, {time}"
+                );
+                before = x;
+            }
+            assert!(rails.height <= 301.0, "{}", rails.height);
+            assert_eq!(rails.time(2_000.0), 1_000.0, "not after the end");
+        }
+    }
+
+    #[test]
+    fn futures_never_share_a_lane_and_many_lanes_make_it_higher() {
+        let rails = Rails::new(ROOM, [25, 26], Some(Millis(500)), Millis(1_000));
+        let [first, second] = rails.futures.unwrap();
+        assert!(first.y(25.0) < second.y(0.0));
+        assert!(rails.height > 300.0 && second.y(26.0) <= rails.height);
+        assert!(rails.trunk.right < first.left);
+    }
+
+    #[test]
+    fn messages_of_the_trunk_are_the_same_and_others_end_in_their_future() {
+        let scenario = built_in("own-value-always").unwrap();
+        let run = Run::new(scenario.into()).unwrap();
+        let both = Comparison::of_rule(&run, Mutation::OwnValueAlways).unwrap();
+        let parting = both.parting.as_ref().unwrap();
+        let size = run.scenario().setup.processes.len();
+        let rails = Rails::new(ROOM, [size; 2], Some(parting.at), both.end);
+        let diagrams = both.sides.each_ref().map(|side| {
+            let mut diagram = Diagram::default();
+            side.run
+                .recorded()
+                .iter()
+                .for_each(|event| diagram.push(event));
+            diagram
+        });
+        let mut crossing = 0;
+        for (one, other) in diagrams[0].strokes().iter().zip(diagrams[1].strokes()) {
+            let [a, b] = [(0, one), (1, other)]
+                .map(|(side, stroke)| rails.ends(side, stroke, parting.event, lane(stroke.from)));
+            match (one.sent < parting.event, ends_in_trunk(one, parting.event)) {
+                (true, true) => assert_eq!(a, b),
+                (true, false) => {
+                    crossing += 1;
+                    assert!(a.0 == b.0 && a.1.y < b.1.y, "{one:?}");
+                }
+                _ => assert!(a.0.y < b.0.y),
+            }
+        }
+        assert!(crossing > 0, "something is on its way when they part");
+    }
+}
