@@ -28,7 +28,7 @@ jobs:
       - uses: actions/cache@v6
         with:
           path: ~/.cache/paxos-playground
-          key: tools-${{ runner.os }}-${{ hashFiles('script/versions', 'script/bootstrap', 'script/npm/**', 'script/pip/*') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('script/setup/versions', 'script/bootstrap', 'script/setup/npm/**', 'script/setup/pip/*') }}
       - run: rustup update stable
       - id: pages
         uses: actions/configure-pages@v6

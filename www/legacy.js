@@ -1,7 +1,7 @@
 // @ts-check
 // Supplies what Firefox lacks before version 121. Only browsers without `:has()` load this file.
 
-/** @type {Record<string, string>} The argument of each `:has()` in the styles, by token. script/lower.mjs fills it in. */
+/** @type {Record<string, string>} The argument of each `:has()` in the styles, by token. script/site/lower.mjs fills it in. */
 const RELATIVES = { /* %HAS% */ };
 
 /**

@@ -30,7 +30,7 @@ jobs:
       - uses: actions/cache@v6
         with:
           path: ~/.cache/paxos-playground
-          key: test-tools-${{ runner.os }}-${{ hashFiles('script/versions', 'script/bootstrap', 'script/npm/**', 'script/pip/*') }}
+          key: test-tools-${{ runner.os }}-${{ hashFiles('script/setup/versions', 'script/bootstrap', 'script/setup/npm/**', 'script/setup/pip/*') }}
       - uses: actions/cache@v6
         with:
           path: |

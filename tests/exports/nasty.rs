@@ -14,7 +14,7 @@ use super::{files, written};
 /// Processes of each cluster: enough for a proposer, acceptors and a learner.
 const SIZE: usize = 5;
 
-/// Clusters in which every name and every value is used, as `script/nasty.mjs` writes them.
+/// Clusters in which every name and every value is used, as `script/checks/nasty.mjs` writes them.
 pub fn nasty() -> Vec<Played> {
     let lists: Value = serde_json::from_str(include_str!("nasty.json")).unwrap();
     let list = |name: &str| -> Vec<String> {

@@ -2,7 +2,7 @@
 // Starts the page's build for programs, which index.html loads if the URL has `code`. It gives that page the code editor
 // and the workers; crates/ui/src/app/program/glue.rs is the other end.
 
-// @ts-expect-error: script/code.mjs makes it from examples/programs.
+// @ts-expect-error: script/site/code.mjs makes it from examples/programs.
 import catalog from 'catalog';
 // @ts-expect-error: wasm-bindgen generates this file during the build.
 import init from '../playground_code.js';

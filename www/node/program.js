@@ -6,9 +6,9 @@ import { embedded } from "../loader.js";
 /** @param {{ default: string }} module */
 const decode = (module) => Buffer.from(module.default, "base64");
 
-// @ts-expect-error: script/node.mjs generates this file during the build.
+// @ts-expect-error: script/site/node.mjs generates this file during the build.
 embedded.program = () => import("./paxos_program_bg.js").then(decode);
-// @ts-expect-error: script/node.mjs generates this file during the build.
+// @ts-expect-error: script/site/node.mjs generates this file during the build.
 embedded.engine = () => import("./quickjs.js").then(decode);
 
 export * from "../program.js";

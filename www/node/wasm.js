@@ -7,7 +7,7 @@ import { embedded } from "../loader.js";
 /** @param {{ default: string }} module */
 const decode = (module) => Buffer.from(module.default, "base64");
 
-// @ts-expect-error: script/node.mjs generates this file during the build.
+// @ts-expect-error: script/site/node.mjs generates this file during the build.
 embedded.core = () => import("./paxos_core_bg.js").then(decode);
-// @ts-expect-error: script/node.mjs generates this file during the build.
+// @ts-expect-error: script/site/node.mjs generates this file during the build.
 embedded.checker = () => import("./paxos_check_bg.js").then(decode);

@@ -171,7 +171,7 @@ impl Host {
     /// Write the list of files anew, as a build does in its end.
     pub fn list(&self) {
         self.later();
-        let script = repository().join("script/offline.mjs");
+        let script = repository().join("script/site/offline.mjs");
         let run = Command::new("node").arg(script).arg(&self.folder).status();
         assert!(run.expect("node is a program").success());
         for name in self.files() {
@@ -184,7 +184,7 @@ impl Host {
     /// Write the data for other sites anew, as a build does that is told this address. What went wrong,
     /// if something did.
     pub fn tell_address(&self, address: &str) -> Result<(), String> {
-        let script = repository().join("script/previews.mjs");
+        let script = repository().join("script/site/previews.mjs");
         let mut command = Command::new("node");
         command.arg(script).arg(&self.folder);
         let run = command.env("PAXOS_URL", address).output();

@@ -68,7 +68,7 @@ fn a_first_visit_is_within_its_budget() {
         files.extend(["index.html", "icon.svg", "sw.js"].map(Into::into));
         files.sort();
         files.dedup();
-        let budget = repository().join("script/budget.mjs");
+        let budget = repository().join("script/site/budget.mjs");
         let run = Command::new("node")
             .arg(budget)
             .arg(built_site())

@@ -1,4 +1,4 @@
-//! The examples, the famous bugs and the course. `script/code.mjs` collects them from `examples/programs`.
+//! The examples, the famous bugs and the course. `script/site/code.mjs` collects them from `examples/programs`.
 
 use std::rc::Rc;
 

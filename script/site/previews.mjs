@@ -1,0 +1,152 @@
+// What other sites show with a link: for each built-in scenario a page of its own, which can be read without
+// JavaScript and leads to the playground, a picture of its run, and a card; and for the playground and the
+// article a card, and the data that name it (Open Graph, and Twitter's).
+//
+// An address there has to be whole, and the site does not know where it will lie: PAXOS_URL says it. Without
+// it the addresses are relative, which some sites understand and some do not.
+//
+// The pictures are the export of the core that was just built. script/env says where resvg and its letters
+// are; without them there are no cards, as with `trunk build` alone, and no page names one.
+//
+// node script/site/previews.mjs [FOLDER]
+
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+
+import { card, diagram, HEIGHT, light, WIDTH } from './card.mjs';
+import { folder } from './folder.mjs';
+import { scenarioPage, quoted } from './scenario-page.mjs';
+
+const PLACE = 'Paxos Playground';
+const source = name => readFileSync(new URL(`../../crates/scenario/src/scenario/${name}`, import.meta.url), 'utf8');
+const read = name => readFileSync(join(folder, name), 'utf8');
+const write = (name, content) => writeFileSync(join(folder, name), content);
+
+/** Where the site will lie, with a slash at its end; null if that is not known. */
+function whereItLies() {
+  const said = process.env.PAXOS_URL;
+  if (!said) return null;
+  const url = URL.canParse(said) ? new URL(said) : null;
+  if (!url || !/^https?:$/.test(url.protocol) || url.search || url.hash) {
+    throw new Error(`PAXOS_URL is ${said}, but must be the URL of the page, as in https://example.org/paxos/`);
+  }
+  return url.href.endsWith('/') ? url : new URL(`${url.href}/`);
+}
+const lies = whereItLies();
+/** The address of a file of the site, from a page that lies `below` its folder. */
+const address = (name, below = './') => lies ? new URL(name, lies).href : below + name;
+
+/** The data about a page that are not there already. */
+function about({ title, text, kind, file, image, below }) {
+  const data = [
+    ['property', 'og:type', kind],
+    ['property', 'og:site_name', PLACE],
+    ['property', 'og:title', title],
+    ['property', 'og:description', text],
+    ...lies ? [['property', 'og:url', address(file, below)]] : [],
+    ...image ? [
+      ['property', 'og:image', address(image, below)],
+      ['property', 'og:image:width', String(WIDTH)],
+      ['property', 'og:image:height', String(HEIGHT)],
+      ['name', 'twitter:card', 'summary_large_image'],
+    ] : [],
+  ];
+  return data.map(([key, name, content]) => `<meta ${key}="${name}" content="${quoted(content)}" />`);
+}
+
+/** Puts the data into a page, after its description. */
+function tell(name, image, kind) {
+  let page = read(name);
+  const find = (what, pattern) => {
+    const found = pattern.exec(page);
+    if (!found) throw new Error(`${name} has no ${what}`);
+    return found;
+  };
+  const plain = text => text.replaceAll('&quot;', '"').replaceAll('&lt;', '<').replaceAll('&amp;', '&');
+  const [, title] = find('title', /<title>([^<]*)<\/title>/);
+  const [description, text] = find('description', /<meta name="description" content="([^"]*)" \/>/);
+  const file = name === 'index.html' ? '' : name;
+  const data = about({ title: plain(title), text: plain(text), kind, file, image });
+  // The order that trunk writes attributes in is its own matter.
+  page = page.replace(/ *<meta (?:property="og:|name="twitter:)[^>]*>\n/g, '');
+  write(name, page.replace(description, () => `${description}\n${data.join('\n')}`));
+  return { title: plain(title), text: plain(text) };
+}
+
+function artist() {
+  const { NPM_BUILD } = process.env;
+  if (!NPM_BUILD) {
+    console.log('Skipping preview cards: resvg and DejaVu were not found in NPM_BUILD, which script/build sets.');
+    return null;
+  }
+  const { Resvg } = createRequire(join(NPM_BUILD, 'package.json'))('@resvg/resvg-js');
+  const letters = ['DejaVuSans', 'DejaVuSans-Bold', 'DejaVuSansCondensed', 'DejaVuSansCondensed-Bold', 'DejaVuSansMono'];
+  const font = {
+    fontFiles: letters.map(name => join(NPM_BUILD, 'node_modules/dejavu-fonts-ttf/ttf', `${name}.ttf`)),
+    loadSystemFonts: false,
+    defaultFontFamily: 'DejaVu Sans',
+    monospaceFamily: 'DejaVu Sans Mono',
+  };
+  // Rendering every card would take a third of each rebuild, and most edits change none.
+  const cache = join(NPM_BUILD, 'cards');
+  mkdirSync(cache, { recursive: true });
+  return svg => {
+    const file = join(cache, createHash('sha256').update(JSON.stringify([font, svg])).digest('hex'));
+    if (!existsSync(file)) {
+      writeFileSync(`${file}.${process.pid}`, new Resvg(svg, { font }).render().asPng());
+      renameSync(`${file}.${process.pid}`, file);
+    }
+    return readFileSync(file);
+  };
+}
+const draw = artist();
+
+/** The built-in scenarios, in their order. */
+const [, listed] = /BUILT_IN[^]*?library!\[([^]*?),?\s*\]/.exec(source('library.rs'));
+const scenarios = JSON.parse(`[${listed}]`).map(id => {
+  const json = source(`library/${id}.json`);
+  return { json, ...JSON.parse(json) };
+});
+
+const built = name => import(pathToFileURL(resolve(folder, name)));
+const [{ load }, core] = await Promise.all([built('core.js'), built('paxos_core.js')]);
+await load();
+
+mkdirSync(join(folder, 'scenario'), { recursive: true });
+for (const [index, scenario] of scenarios.entries()) {
+  const { id, title, summary: text, json } = scenario;
+  const svg = core.picture(json);
+  write(`scenario/${id}.svg`, light(svg));
+  write(`scenario/${id}-still.svg`, core.still(json));
+  const image = draw && `scenario/${id}.png`;
+  if (image) write(image, draw(card({ title, text, picture: diagram(svg) })));
+  const data = about({ title: `${title} · ${PLACE}`, text, kind: 'article', file: `scenario/${id}.html`, image, below: '../' });
+  write(`scenario/${id}.html`, scenarioPage(scenario, data, scenarios[index - 1], scenarios[index + 1]));
+}
+
+// The page asks for a still picture only if there is one.
+write('index.html', read('index.html').replace("['%SCENARIOS%']", JSON.stringify(scenarios.map(({ id }) => id))));
+
+// The article has figures that are in no library.
+for (const [, json] of read('paxos-explained.html').matchAll(/<script type="application\/json">([^]*?)<\/script>/g)) {
+  write(`scenario/${JSON.parse(json).id}.svg`, light(core.picture(json)));
+}
+
+for (const [name, image, kind] of [['index.html', 'preview.png', 'website'], ['paxos-explained.html', 'preview-article.png', 'article'], ['paxos-log.html', 'preview-log.png', 'article']]) {
+  const { title, text } = tell(name, draw && image, kind);
+  // A picture of its own, on the cards' ground.
+  const [, width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(read('preview.svg'));
+  const inside = plainColours(read('preview.svg').replace(/^<svg [^>]*>|<\/svg>\s*$/g, '').replace(/<rect x="\.5"[^>]*>/, ''));
+  if (draw) write(image, draw(card({ title, text, picture: { inside, width: Number(width), height: Number(height), top: 20 } })));
+}
+
+/** The drawing with its light colours in place of their names, which resvg does not know. */
+function plainColours(svg) {
+  const colours = Object.fromEntries([.../svg\{([^}]*)\}/.exec(svg)[1].matchAll(/--(\w+):(#\w+)/g)].map(([, name, colour]) => [name, colour]));
+  return svg
+    .replace(/svg\{[^}]*\}\n?|@media\([^{]*\{svg\{[^}]*\}\}\n?/g, '')
+    .replace(/var\(--(\w+)\)/g, (_, name) => colours[name]);
+}
