@@ -8,9 +8,16 @@ import { videoControls } from './video.js';
 
 /** @typedef {(text: string) => void} Say */
 
-const DESTINATIONS = [['site', 'My own site'], ['readme', 'A README'], ['platform', 'Medium, Substack or dev.to']];
+const DESTINATIONS = [
+  ['site', 'My own site'],
+  ['readme', 'A README'],
+  ['platform', 'Medium, Substack or dev.to'],
+];
 const HOW_TO_TRIM = 'choose Add note, then Start here and End here';
-const WIDTHS = [['Blog', '680px'], ['Phone', '358px']];
+const WIDTHS = [
+  ['Blog', '680px'],
+  ['Phone', '358px'],
+];
 
 /**
  * Runs a task and reports its result or its failure.
@@ -56,7 +63,9 @@ async function download(format) {
  * @param {string} label
  */
 function output(label) {
-  const field = /** @type {HTMLTextAreaElement} */ (make('textarea', { readonly: '', hidden: '', rows: '3', spellcheck: 'false', 'aria-label': label }));
+  const field = /** @type {HTMLTextAreaElement} */ (
+    make('textarea', { readonly: '', hidden: '', rows: '3', spellcheck: 'false', 'aria-label': label })
+  );
   field.addEventListener('focus', () => field.select());
   return { field, show: (/** @type {string} */ text) => Object.assign(field, { value: text, hidden: false }) };
 }
@@ -89,16 +98,27 @@ function site(say, warn) {
   const copy = button('Copy HTML', say, async () => {
     const text = await figure();
     show(text.slice(text.indexOf('<div')));
-    const copied = await navigator.clipboard?.writeText(field.value).then(() => true, () => false);
+    const copied = await navigator.clipboard?.writeText(field.value).then(
+      () => true,
+      () => false,
+    );
     if (!copied) field.focus();
-    return copied ? 'Copied. Paste it into your post on a line of its own.' : 'The browser blocked copying. The HTML is selected, so you can copy it yourself.';
+    return copied
+      ? 'Copied. Paste it into your post on a line of its own.'
+      : 'The browser blocked copying. The HTML is selected, so you can copy it yourself.';
   });
   const previews = WIDTHS.map(([name, width]) => button(`${name} preview`, say, () => preview(width)));
   if (shown().narrated) report(say, () => preview(WIDTHS[0][1], document.querySelector('.narration') !== null));
   return [
     make('p', {}, 'A figure is one small HTML file with captions and controls. It needs no server.'),
-    make('p', {}, 'On WordPress, paste it into a Custom HTML block. If your role or plan does not allow scripts, WordPress prints the figure as text and removes frames: upload a GIF instead, as for Medium.'),
-    make('div', { class: 'actions' }, saveFigure, copy, ...previews), field, stage,
+    make(
+      'p',
+      {},
+      'On WordPress, paste it into a Custom HTML block. If your role or plan does not allow scripts, WordPress prints the figure as text and removes frames: upload a GIF instead, as for Medium.',
+    ),
+    make('div', { class: 'actions' }, saveFigure, copy, ...previews),
+    field,
+    stage,
   ];
 }
 
@@ -110,7 +130,11 @@ function readme(say) {
     show(`![${shown().title.replace(/[[\]\\<]/g, '\\$&')}](${name})`);
     return `${says} Commit it beside your README, and add this line.`;
   });
-  return [make('p', {}, 'An animated SVG plays as an image on GitHub and GitLab, with its captions.'), make('div', { class: 'actions' }, saveSvg), field];
+  return [
+    make('p', {}, 'An animated SVG plays as an image on GitHub and GitLab, with its captions.'),
+    make('div', { class: 'actions' }, saveSvg),
+    field,
+  ];
 }
 
 /**
@@ -127,10 +151,14 @@ function platform(say, closed) {
       return await withFilm(async film => {
         let remark = '';
         const onPlan = (/** @type {number | undefined} */ rate) => {
-          remark = rate ? ` To fit upload limits, it has ${Number(rate.toPrecision(2))} frames per second. For smoother motion, trim the run: ${HOW_TO_TRIM}.` : '';
+          remark = rate
+            ? ` To fit upload limits, it has ${Number(rate.toPrecision(2))} frames per second. For smoother motion, trim the run: ${HOW_TO_TRIM}.`
+            : '';
           say(`Encoding the GIF. Closing this dialog cancels it.${remark}`);
         };
-        const { blob, frames } = await encodeGif(film, closed, onPlan, share => { progress.value = share; });
+        const { blob, frames } = await encodeGif(film, closed, onPlan, share => {
+          progress.value = share;
+        });
         save(`${film.stem}.gif`, blob);
         return `Saved ${film.stem}.gif: ${Math.round(film.duration / 1000)} seconds, ${frames} frames, ${(blob.size / 1e6).toFixed(1)} MB.${remark}`;
       });
@@ -139,39 +167,67 @@ function platform(say, closed) {
       progress.hidden = true;
     }
   });
-  const progress = /** @type {HTMLProgressElement} */ (make('progress', { hidden: '', max: '1', value: '0', 'aria-label': 'GIF' }));
-  gif.addEventListener('click', () => { progress.hidden = false; });
+  const progress = /** @type {HTMLProgressElement} */ (
+    make('progress', { hidden: '', max: '1', value: '0', 'aria-label': 'GIF' })
+  );
+  gif.addEventListener('click', () => {
+    progress.hidden = false;
+  });
   const { controls, stop } = videoControls(say);
   closed.addEventListener('abort', stop);
   const link = isLocal ? 'The link above works only on your computer.' : 'Put the link above in its caption.';
   return [
-    make('p', {}, `These sites allow neither scripts nor frames, and not all accept video. Upload a GIF, which gets a lower frame rate if it would exceed 500 frames or 10 MB. ${link}`),
-    make('div', { class: 'actions' }, gif, progress), controls,
+    make(
+      'p',
+      {},
+      `These sites allow neither scripts nor frames, and not all accept video. Upload a GIF, which gets a lower frame rate if it would exceed 500 frames or 10 MB. ${link}`,
+    ),
+    make('div', { class: 'actions' }, gif, progress),
+    controls,
   ];
 }
 
-customElements.define('paxos-destinations', class extends HTMLElement {
-  #closed = new AbortController();
+customElements.define(
+  'paxos-destinations',
+  class extends HTMLElement {
+    #closed = new AbortController();
 
-  connectedCallback() {
-    const said = make('p', { role: 'status' });
-    const say = (/** @type {string} */ text) => { said.textContent = text; };
-    const warning = make('p', { class: 'advice', 'aria-live': 'polite' });
-    const panes = [site(say, text => { warning.textContent = text; }), readme(say), platform(say, this.#closed.signal)].map(parts => make('div', {}, ...parts));
-    const choose = (/** @type {number} */ chosen) => panes.forEach((pane, index) => { pane.hidden = index !== chosen; });
-    const choices = DESTINATIONS.map(([value, label], index) => {
-      const input = make('input', { type: 'radio', name: 'destination', value, ...index ? {} : { checked: '' } });
-      input.addEventListener('change', () => {
-        choose(index);
-        say('');
+    connectedCallback() {
+      const said = make('p', { role: 'status' });
+      const say = (/** @type {string} */ text) => {
+        said.textContent = text;
+      };
+      const warning = make('p', { class: 'advice', 'aria-live': 'polite' });
+      const panes = [
+        site(say, text => {
+          warning.textContent = text;
+        }),
+        readme(say),
+        platform(say, this.#closed.signal),
+      ].map(parts => make('div', {}, ...parts));
+      const choose = (/** @type {number} */ chosen) =>
+        panes.forEach((pane, index) => {
+          pane.hidden = index !== chosen;
+        });
+      const choices = DESTINATIONS.map(([value, label], index) => {
+        const input = make('input', { type: 'radio', name: 'destination', value, ...(index ? {} : { checked: '' }) });
+        input.addEventListener('change', () => {
+          choose(index);
+          say('');
+        });
+        return make('label', { class: 'check' }, input, make('span', {}, label));
       });
-      return make('label', { class: 'check' }, input, make('span', {}, label));
-    });
-    choose(0);
-    this.replaceChildren(make('fieldset', {}, make('legend', {}, 'Where is the figure going?'), ...choices), warning, said, ...panes);
-  }
+      choose(0);
+      this.replaceChildren(
+        make('fieldset', {}, make('legend', {}, 'Where is the figure going?'), ...choices),
+        warning,
+        said,
+        ...panes,
+      );
+    }
 
-  disconnectedCallback() {
-    this.#closed.abort();
-  }
-});
+    disconnectedCallback() {
+      this.#closed.abort();
+    }
+  },
+);

@@ -7,18 +7,25 @@
  * @param {string} html
  */
 export async function showPreview(place, html) {
-  if (!('adoptedStyleSheets' in document)) throw new Error('this browser cannot show a preview; download the figure and open it');
+  if (!('adoptedStyleSheets' in document))
+    throw new Error('this browser cannot show a preview; download the figure and open it');
   /** @type {CSSStyleSheet[]} */
   const sheets = [];
   // The figure escapes every `<` in a user's text, so these are its own tags.
-  const markup = html.slice(html.indexOf('<div')).replace(' shadowrootmode="open"', '').replace(/<script>.*<\/script>/, '').replace(/<style[^>]*>(.*?)<\/style>/g, (_, rules) => {
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync(rules);
-    sheets.push(sheet);
-    return '';
-  });
+  const markup = html
+    .slice(html.indexOf('<div'))
+    .replace(' shadowrootmode="open"', '')
+    .replace(/<script>.*<\/script>/, '')
+    .replace(/<style[^>]*>(.*?)<\/style>/g, (_, rules) => {
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync(rules);
+      sheets.push(sheet);
+      return '';
+    });
   place.innerHTML = markup.replace(/(<(?:details|pre|mark)\b[^>]*) style="[^"]*"/g, '$1');
   /** @type {HTMLElement} */ (place.firstElementChild).attachShadow({ mode: 'open' }).adoptedStyleSheets = sheets;
   const src = new URL('./controller.js', import.meta.url).href;
-  await new Promise(done => place.append(Object.assign(document.createElement('script'), { src, onload: done, onerror: done })));
+  await new Promise(done =>
+    place.append(Object.assign(document.createElement('script'), { src, onload: done, onerror: done })),
+  );
 }

@@ -6,9 +6,11 @@ import { applyPalette, GIFEncoder, quantize } from 'gifenc';
 import { FRAME, selectFrames } from './gif-frames.js';
 import { paint } from './run-files.js';
 
-const WIDTH = 960, HEIGHT = 540;
+const WIDTH = 960,
+  HEIGHT = 540;
 /** dev.to refuses more frames. The size leaves a margin below its limit of 25 MB. */
-const MAX_FRAMES = 500, MAX_BYTES = 10e6;
+const MAX_FRAMES = 500,
+  MAX_BYTES = 10e6;
 /** The palette is taken from this many moments. */
 const SAMPLES = 6;
 /** The palette entry for a pixel that has not changed. */
@@ -31,7 +33,7 @@ export async function encodeGif(film, signal, onPlan, onProgress) {
     const blob = await encode(film, times, signal, onProgress);
     if (blob.size <= MAX_BYTES) return { blob, frames: times.length };
     // Frames that are further apart differ more, so the size falls more slowly than their number.
-    limit = Math.max(1, Math.floor(0.8 * times.length * MAX_BYTES / blob.size));
+    limit = Math.max(1, Math.floor((0.8 * times.length * MAX_BYTES) / blob.size));
   }
 }
 
@@ -42,7 +44,8 @@ export async function encodeGif(film, signal, onPlan, onProgress) {
  */
 async function findChanges(film, signal) {
   const changes = [0];
-  let before = film.still(0), yielded = performance.now();
+  let before = film.still(0),
+    yielded = performance.now();
   for (let at = FRAME; at < film.duration; at += FRAME) {
     const svg = film.still(at);
     if (svg !== before) changes.push(at);
@@ -71,7 +74,10 @@ async function encode(film, times, signal, onProgress) {
   };
   const samples = new Uint8Array(SAMPLES * WIDTH * HEIGHT * 4);
   for (let index = 0; index < SAMPLES; index += 1) {
-    samples.set(await pixels(film.still(Math.round(film.duration * (index + 1) / SAMPLES))), index * WIDTH * HEIGHT * 4);
+    samples.set(
+      await pixels(film.still(Math.round((film.duration * (index + 1)) / SAMPLES))),
+      index * WIDTH * HEIGHT * 4,
+    );
   }
   const colors = quantize(samples, UNCHANGED);
   const palette = Array.from({ length: 256 }, (_, index) => colors[index] ?? [0, 0, 0]);
@@ -84,9 +90,13 @@ async function encode(film, times, signal, onProgress) {
     const frame = applyPalette(await pixels(film.still(at)), colors);
     const delay = Math.max(FRAME, (times[index + 1] ?? film.duration) - at);
     const last = before;
-    const changes = last ? frame.map((color, pixel) => color === last[pixel] ? UNCHANGED : color) : frame;
+    const changes = last ? frame.map((color, pixel) => (color === last[pixel] ? UNCHANGED : color)) : frame;
     gif.writeFrame(changes, WIDTH, HEIGHT, {
-      palette: last ? undefined : palette, delay, transparent: Boolean(last), transparentIndex: UNCHANGED, dispose: 1,
+      palette: last ? undefined : palette,
+      delay,
+      transparent: Boolean(last),
+      transparentIndex: UNCHANGED,
+      dispose: 1,
     });
     before = frame;
     onProgress((index + 1) / times.length);

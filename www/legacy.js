@@ -2,7 +2,7 @@
 // Supplies what Firefox lacks before version 121. Only browsers without `:has()` load this file.
 
 /** @type {Record<string, string>} The argument of each `:has()` in the styles, by token. script/site/lower.mjs fills it in. */
-const RELATIVES = { /* %HAS% */ };
+const RELATIVES = {/* %HAS% */};
 
 /**
  * Returns the elements that match `:has(relative)`. It starts from the few elements that the argument can match,
@@ -39,8 +39,16 @@ function mark() {
   }
 }
 
-const attributes = [...Object.values(RELATIVES).join().matchAll(/\[([\w-]+)/g)].map(([, name]) => name);
-new MutationObserver(mark).observe(document, { subtree: true, childList: true, attributeFilter: ['class', 'id', ...attributes] });
+const attributes = [
+  ...Object.values(RELATIVES)
+    .join()
+    .matchAll(/\[([\w-]+)/g),
+].map(([, name]) => name);
+new MutationObserver(mark).observe(document, {
+  subtree: true,
+  childList: true,
+  attributeFilter: ['class', 'id', ...attributes],
+});
 mark();
 
 // Module workers need Firefox 114. This classic script is checker.js with its imports.

@@ -19,9 +19,9 @@ export function loader(program, init, wasm) {
     const bytes = embedded[program]?.();
     if (bytes) {
       await init({ module_or_path: await bytes });
-    } else if (wasm.protocol === "file:" && /** @type {any} */ (globalThis).process?.versions?.node) {
+    } else if (wasm.protocol === 'file:' && /** @type {any} */ (globalThis).process?.versions?.node) {
       // Node cannot fetch files. The name is a variable so that no bundler looks for the module.
-      const name = "node:fs/promises";
+      const name = 'node:fs/promises';
       const { readFile } = await import(/* webpackIgnore: true */ /* @vite-ignore */ name);
       await init({ module_or_path: await readFile(wasm) });
     } else {
@@ -35,7 +35,7 @@ export function loader(program, init, wasm) {
     /** @returns {Promise<void>} */
     load() {
       if (broken) return Promise.reject(broken);
-      loading ??= begin().catch((error) => {
+      loading ??= begin().catch(error => {
         loading = undefined;
         throw error;
       });
@@ -54,7 +54,7 @@ export function loader(program, init, wasm) {
         return call();
       } catch (error) {
         if (!(error instanceof WebAssembly.RuntimeError)) throw error;
-        broken = new Error("the WebAssembly core crashed earlier: reload the page");
+        broken = new Error('the WebAssembly core crashed earlier: reload the page');
         throw new Error(`the WebAssembly core crashed: ${error.message}`);
       }
     },
@@ -68,13 +68,13 @@ export function loader(program, init, wasm) {
  */
 export const turn = (() => {
   const { setImmediate } = /** @type {any} */ (globalThis);
-  if (typeof setImmediate === "function") return () => new Promise((resolve) => setImmediate(resolve));
+  if (typeof setImmediate === 'function') return () => new Promise(resolve => setImmediate(resolve));
   const { port1, port2 } = new MessageChannel();
   /** @type {(() => void)[]} Several checks may run at once. */
   const waiting = [];
   port1.onmessage = () => waiting.shift()?.();
   return () =>
-    new Promise((resolve) => {
+    new Promise(resolve => {
       waiting.push(resolve);
       port2.postMessage(null);
     });

@@ -28,7 +28,7 @@ async function compileEngine({ module_or_path: source }) {
   if (source instanceof WebAssembly.Module) return void (quickjs = source);
   const response = source instanceof URL ? await fetch(source) : undefined;
   if (response?.ok === false) throw new Error(`cannot load ${source}: status ${response.status}`);
-  quickjs = await WebAssembly.compile(await response?.arrayBuffer() ?? /** @type {BufferSource} */ (source));
+  quickjs = await WebAssembly.compile((await response?.arrayBuffer()) ?? /** @type {BufferSource} */ (source));
 }
 
 export const core = loader('program', init, new URL('paxos_program_bg.wasm', import.meta.url));
@@ -39,7 +39,8 @@ let nextEngine;
 const load = () => Promise.all([core.load(), engine.load()]);
 
 /** Starts the engine for the next program. An engine runs only one. */
-export const prepareEngine = () => nextEngine ??= load().then(() => startEngine(quickjs, JSON.parse(bindings.engineSetup())));
+export const prepareEngine = () =>
+  (nextEngine ??= load().then(() => startEngine(quickjs, JSON.parse(bindings.engineSetup()))));
 
 export async function takeEngine() {
   const taken = prepareEngine();
@@ -73,7 +74,10 @@ function slice(work) {
     return core.guarded(() => watched.script.runInContext(watched.context, { timeout: STUCK, displayErrors: false }));
   } catch (error) {
     if (/** @type {any} */ (error)?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
-    throw Object.assign(new Error('one step of the program does not end, inside a built-in function. Use smaller numbers and texts'), { isStuck: true });
+    throw Object.assign(
+      new Error('one step of the program does not end, inside a built-in function. Use smaller numbers and texts'),
+      { isStuck: true },
+    );
   }
 }
 
@@ -85,13 +89,14 @@ function slice(work) {
  */
 async function finishSearch(check, caller, begun) {
   const seconds = () => (performance.now() - begun) / 1000;
-  let states = 1_000, reported = -Infinity;
+  let states = 1_000,
+    reported = -Infinity;
   for (;;) {
     if (caller.isStopped()) check.stop();
     const start = performance.now();
     if (slice(() => check.advance(states))) break;
     const now = performance.now();
-    states = Math.max(100, Math.min(2 * states, Math.round(states * SLICE / Math.max(now - start, 1))));
+    states = Math.max(100, Math.min(2 * states, Math.round((states * SLICE) / Math.max(now - start, 1))));
     if (now - reported > REPORT) {
       reported = now;
       caller.onProgress({ ...JSON.parse(check.progress()), seconds: seconds() });
@@ -139,7 +144,11 @@ export async function perform({ kind, name, text, options }, caller) {
   const begun = performance.now();
   const call = await takeEngine();
   const Search = { check: bindings.ProgramCheck, test: bindings.ProgramTest, run: undefined, export: undefined }[kind];
-  let work = slice(() => Search ? new Search(name, text, JSON.stringify(options), call) : new bindings.ProgramRun(name, text, options.seed, options.maxEvents, call));
+  let work = slice(() =>
+    Search
+      ? new Search(name, text, JSON.stringify(options), call)
+      : new bindings.ProgramRun(name, text, options.seed, options.maxEvents, call),
+  );
   try {
     return await (Search ? finishSearch(work, caller, begun) : finishRun(work, caller, options));
   } catch (error) {

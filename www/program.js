@@ -25,7 +25,9 @@ function startWorker(/** @type {boolean} */ isClassic) {
   const { protocol, origin, href } = new URL(import.meta.url);
   // Bundlers replace `import.meta.url` with a `file:` URL, and recognize a worker only in the exact form below.
   if (protocol === 'file:' || origin === globalThis.location?.origin) {
-    const worker = isClassic ? new Worker(href.replace(/[^/]*$/, CLASSIC)) : new Worker(new URL('program-worker.js', import.meta.url), { type: 'module' });
+    const worker = isClassic
+      ? new Worker(href.replace(/[^/]*$/, CLASSIC))
+      : new Worker(new URL('program-worker.js', import.meta.url), { type: 'module' });
     return { worker, end: () => worker.terminate() };
   }
   return isClassic
@@ -60,13 +62,23 @@ function inWorker(job, signal, onProgress, isClassic = false) {
     });
     worker.addEventListener('message', ({ data }) => {
       silence = 0;
-      watchdog ??= setInterval(() => ++silence > SILENCE && reject(new Error('one step of the program does not end, inside a built-in function. Use smaller numbers and texts')), 1_000);
+      watchdog ??= setInterval(
+        () =>
+          ++silence > SILENCE &&
+          reject(
+            new Error(
+              'one step of the program does not end, inside a built-in function. Use smaller numbers and texts',
+            ),
+          ),
+        1_000,
+      );
       try {
         if (data.progress) onProgress(data.progress);
       } catch (error) {
         reject(error);
       }
-      if (data.error) reject(Object.assign(new Error(data.error.message), data.error.line && { line: data.error.line }));
+      if (data.error)
+        reject(Object.assign(new Error(data.error.message), data.error.line && { line: data.error.line }));
       if ('result' in data) resolve(data.result);
     });
     worker.postMessage({ job });
@@ -92,20 +104,30 @@ async function start(kind, program, given, onProgress = () => {}) {
   if (typeof program !== 'string' && (typeof program !== 'object' || program === null)) {
     throw new TypeError('program must be source code, or a scenario with a program field');
   }
-  if (typeof program === 'string' && /^[\w./-]+\.(js|json)$/.test(program)) throw new TypeError('program must be the contents of a file, not its name');
+  if (typeof program === 'string' && /^[\w./-]+\.(js|json)$/.test(program))
+    throw new TypeError('program must be the contents of a file, not its name');
   const isSearch = kind === 'check' || kind === 'test';
   for (const [key, value] of Object.entries(options)) {
     if (value === undefined || (key === 'format' && kind === 'export') || (key === 'property' && isSearch)) continue;
-    if (kind === 'test' && ['maxStates', 'maxMemory', 'shortest'].includes(key)) throw new Error(`${key} is an option of checkProgram, not of testProgram`);
-    if (!isSearch && !['seed', 'maxEvents'].includes(key)) throw new Error(`${key} is not an option; expected seed, maxEvents, name or signal`);
+    if (kind === 'test' && ['maxStates', 'maxMemory', 'shortest'].includes(key))
+      throw new Error(`${key} is an option of checkProgram, not of testProgram`);
+    if (!isSearch && !['seed', 'maxEvents'].includes(key))
+      throw new Error(`${key} is not an option; expected seed, maxEvents, name or signal`);
     if (key === 'shortest') continue;
-    if (!Number.isSafeInteger(value) || value < 0) throw new Error(`${key} is ${String(value)}, but must be a whole number`);
+    if (!Number.isSafeInteger(value) || value < 0)
+      throw new Error(`${key} is ${String(value)}, but must be a whole number`);
   }
-  const job = { kind, name: String(name), text: typeof program === 'string' ? program : JSON.stringify(program), options };
+  const job = {
+    kind,
+    name: String(name),
+    text: typeof program === 'string' ? program : JSON.stringify(program),
+    options,
+  };
   // Node.js has no such workers. A page never falls back to its own thread, which a program could block.
-  const result = typeof Worker === 'function'
-    ? await inWorker(job, signal, onProgress)
-    : await (await import('./program-jobs.js')).perform(job, { isStopped: () => signal?.aborted, onProgress });
+  const result =
+    typeof Worker === 'function'
+      ? await inWorker(job, signal, onProgress)
+      : await (await import('./program-jobs.js')).perform(job, { isStopped: () => signal?.aborted, onProgress });
   if (!isSearch) signal?.throwIfAborted();
   return result;
 }
@@ -135,4 +157,5 @@ export const runProgram = (program, options) => start('run', program, options);
  * @param {string} format
  * @param {Record<string, any>} [options]
  */
-export const exportProgram = (program, format, options) => start('export', program, { ...options, format: String(format) });
+export const exportProgram = (program, format, options) =>
+  start('export', program, { ...options, format: String(format) });

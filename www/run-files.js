@@ -39,7 +39,8 @@ async function loadCore() {
  * @returns {Promise<File[]>}
  */
 export async function exported(format) {
-  const { session, exporter } = shown(), playground = isLocal ? undefined : location.href;
+  const { session, exporter } = shown(),
+    playground = isLocal ? undefined : location.href;
   if (exporter) return exporter.files(format, playground);
   const { guarded, core } = await loadCore();
   return guarded(() => core.export_session(session, format, playground));
@@ -52,7 +53,9 @@ export async function exported(format) {
  */
 export async function withFilm(task, whole = true) {
   const { session, exporter } = shown();
-  const { guarded, core } = exporter ? { guarded: (/** @type {() => any} */ call) => call(), core: undefined } : await loadCore();
+  const { guarded, core } = exporter
+    ? { guarded: (/** @type {() => any} */ call) => call(), core: undefined }
+    : await loadCore();
   const film = exporter?.film(whole) ?? guarded(() => new core.Film(session, whole));
   try {
     const { stem, duration, description } = film;

@@ -1,14 +1,14 @@
 // @ts-check
 // Runs the model checker a slice at a time, so that other tasks get their turn.
 
-import { loader, turn } from "./loader.js";
+import { loader, turn } from './loader.js';
 // @ts-expect-error: wasm-bindgen generates this file during the build.
-import init, { Checker, duel } from "./paxos_check.js";
+import init, { Checker, duel } from './paxos_check.js';
 
 /** How often a check tells how far it is, in milliseconds. */
 const REPORT = 100;
 
-export const { load, guarded, isBroken } = loader("checker", init, new URL("paxos_check_bg.wasm", import.meta.url));
+export const { load, guarded, isBroken } = loader('checker', init, new URL('paxos_check_bg.wasm', import.meta.url));
 
 /**
  * @typedef {(news: object) => void} Tell
@@ -66,7 +66,7 @@ export function search(scenario, options, slice, tell, gather = () => undefined)
     let furthest = { distinct: 0 };
     let states = 1_000;
     /** @param {number} start when the last slice began; the next ones adapt to its duration */
-    const pace = (start) => {
+    const pace = start => {
       const now = performance.now();
       states = Math.max(100, Math.min(1_000_000, Math.round((states * slice) / Math.max(now - start, 1))));
       if (now - told <= REPORT) return;
@@ -87,7 +87,10 @@ export function search(scenario, options, slice, tell, gather = () => undefined)
         asked = true;
         team = gather();
         // Without one it goes on as it is.
-        team?.ready.then(() => (ready = true), () => {});
+        team?.ready.then(
+          () => (ready = true),
+          () => {},
+        );
       }
       if (!ready || !team) continue;
       ready = false;
@@ -104,7 +107,7 @@ export function search(scenario, options, slice, tell, gather = () => undefined)
     tell(guarded(end));
   };
   run()
-    .catch((error) => tell({ error: error instanceof Error ? error.message : String(error) }))
+    .catch(error => tell({ error: error instanceof Error ? error.message : String(error) }))
     .finally(() => {
       team?.end();
       if (!isBroken()) checker?.free();

@@ -2,8 +2,8 @@
 // A worker that team.js starts. It searches one share of the states, a round at a time.
 
 // @ts-expect-error: wasm-bindgen generates this file during the build.
-import { CheckPart } from "./paxos_check.js";
-import { guarded, load } from "./search.js";
+import { CheckPart } from './paxos_check.js';
+import { guarded, load } from './search.js';
 
 /** @type {CheckPart} */
 let part;

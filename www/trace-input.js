@@ -5,7 +5,7 @@
 /** @typedef {Record<string, string | number | boolean | string[] | Record<string, string[]> | undefined>} Options */
 
 /** The flags that take a value and have the name of their option. */
-const VALUED = ["acceptors", "phase1", "phase2", "protocol"];
+const VALUED = ['acceptors', 'phase1', 'phase2', 'protocol'];
 
 /**
  * Returns a file's text as UTF-8, whether it is compressed with gzip, in UTF-16, or both.
@@ -20,7 +20,7 @@ export async function* decoded(chunks) {
   const isLittle = (start[0] === 0xff && start[1] === 0xfe) || (start[0] > 0 && start[1] === 0);
   const isBig = (start[0] === 0xfe && start[1] === 0xff) || (start[0] === 0 && start[1] > 0);
   if (!isLittle && !isBig) return yield* all;
-  const [decoder, encoder] = [new TextDecoder(isLittle ? "utf-16le" : "utf-16be"), new TextEncoder()];
+  const [decoder, encoder] = [new TextDecoder(isLittle ? 'utf-16le' : 'utf-16be'), new TextEncoder()];
   for await (const chunk of all) yield encoder.encode(decoder.decode(chunk, { stream: true }));
 }
 
@@ -54,8 +54,8 @@ async function peek(chunks) {
  * @returns {AsyncGenerator<Uint8Array>}
  */
 async function* gunzipped(chunks) {
-  if (typeof DecompressionStream !== "function") {
-    throw new Error("this browser cannot read gzip files: decompress the trace first");
+  if (typeof DecompressionStream !== 'function') {
+    throw new Error('this browser cannot read gzip files: decompress the trace first');
   }
   const source = chunks[Symbol.asyncIterator]();
   const compressed = new ReadableStream({
@@ -65,10 +65,10 @@ async function* gunzipped(chunks) {
       else controller.enqueue(value);
     },
   });
-  const reader = compressed.pipeThrough(new DecompressionStream("gzip")).getReader();
+  const reader = compressed.pipeThrough(new DecompressionStream('gzip')).getReader();
   for (;;) {
-    const { done, value } = await reader.read().catch((cause) => {
-      throw new Error("the gzip file is damaged, cut off, or several files joined into one", { cause });
+    const { done, value } = await reader.read().catch(cause => {
+      throw new Error('the gzip file is damaged, cut off, or several files joined into one', { cause });
     });
     if (done) return;
     yield value;
@@ -83,9 +83,9 @@ async function* gunzipped(chunks) {
  */
 export function headerFields(options) {
   /** @type {Options} */
-  const all = { ...options, clock: options.sharedClock ? "shared" : undefined };
-  const given = [...VALUED, "variants", "complete", "strict", "clock"].filter((field) => all[field] !== undefined);
-  return given.map((field) => [field, typeof all[field] === "string" ? all[field] : JSON.stringify(all[field])]);
+  const all = { ...options, clock: options.sharedClock ? 'shared' : undefined };
+  const given = [...VALUED, 'variants', 'complete', 'strict', 'clock'].filter(field => all[field] !== undefined);
+  return given.map(field => [field, typeof all[field] === 'string' ? all[field] : JSON.stringify(all[field])]);
 }
 
 /**
@@ -102,20 +102,20 @@ export function readFlags(text) {
   /** @type {Options} */
   const options = { map };
   // Phones turn two hyphens into a dash.
-  for (const flag of text.split(/(?:^|\s)(?:--|—|–)/).filter((part) => part.trim())) {
+  for (const flag of text.split(/(?:^|\s)(?:--|—|–)/).filter(part => part.trim())) {
     const [, name, quoted] = /^([^\s=]*)[\s=]*(.*)$/s.exec(flag.trim()) ?? [];
-    const value = quoted.replace(/^["']|["']$/g, "");
-    if (name === "map") {
-      for (const [ours, ...theirs] of value.split(",").map((pair) => pair.trim().split("="))) {
-        (map[ours] ??= []).push(theirs.join("="));
+    const value = quoted.replace(/^["']|["']$/g, '');
+    if (name === 'map') {
+      for (const [ours, ...theirs] of value.split(',').map(pair => pair.trim().split('='))) {
+        (map[ours] ??= []).push(theirs.join('='));
       }
-    } else if (name === "variant") {
-      variants.push(...value.split(","));
+    } else if (name === 'variant') {
+      variants.push(...value.split(','));
       options.variants = variants;
     } else if (VALUED.includes(name)) {
       options[name] = value;
-    } else if (["complete", "partial", "strict", "shared-clock"].includes(name) && !value) {
-      options[name === "shared-clock" ? "sharedClock" : name] = true;
+    } else if (['complete', 'partial', 'strict', 'shared-clock'].includes(name) && !value) {
+      options[name === 'shared-clock' ? 'sharedClock' : name] = true;
     } else {
       throw new Error(`unknown option "${flag.trim()}"`);
     }

@@ -14,8 +14,15 @@ const median = (/** @type {number[]} */ numbers) => numbers.sort((a, b) => a - b
 for (const bug of JSON.parse(readFileSync('tests/programs/bugs.json', 'utf8'))) {
   const input = readFileSync(`tests/programs/samples/${bug.file}`, 'utf8').replace(bug.replace, bug.with);
   const reports = Array.from({ length: bug.missed ? SEEDS_IF_MISSED : SEEDS }, (_, index) =>
-    JSON.parse(spawnSync(process.argv[2], ['test', '-', '--json', '--seed', String(index + 1)], { input, encoding: 'utf8' }).stdout));
-  const found = reports.filter(it => it.verdict === 'violated' && it.property === bug.violates), lengths = found.map(it => it.steps);
+    JSON.parse(
+      spawnSync(process.argv[2], ['test', '-', '--json', '--seed', String(index + 1)], { input, encoding: 'utf8' })
+        .stdout,
+    ),
+  );
+  const found = reports.filter(it => it.verdict === 'violated' && it.property === bug.violates),
+    lengths = found.map(it => it.steps);
   const steps = median(reports.map(it => it.activity.steps));
-  console.log(`${bug.name}: found ${found.length} of ${reports.length}, steps ${steps}, length ${median(lengths)}, longest ${Math.max(0, ...lengths)}`);
+  console.log(
+    `${bug.name}: found ${found.length} of ${reports.length}, steps ${steps}, length ${median(lengths)}, longest ${Math.max(0, ...lengths)}`,
+  );
 }

@@ -124,7 +124,11 @@ const STRAIN = `${HELPERS}
   })();`;
 
 /** Edits of Raft that the search finds within a few thousand steps. */
-const BUGS = [['isFree && isUpToDate', 'isFree'], [' && isFree', ''], ['if (!results.has(command.id)) ', '']];
+const BUGS = [
+  ['isFree && isUpToDate', 'isFree'],
+  [' && isFree', ''],
+  ['if (!results.has(command.id)) ', ''],
+];
 
 const PLANT = `${HELPERS}
   (async () => {
@@ -179,7 +183,10 @@ try {
     // A narrow window shows the code in place of the stage.
     await ask('POST', `${window}/window/rect`, { width: 1280, height: 800 });
     await ask('POST', `${window}/timeouts`, { script: 240_000 });
-    await ask('POST', `${window}/goog/cdp/execute`, { cmd: 'Page.addScriptToEvaluateOnNewDocument', params: { source: INSTRUMENT } });
+    await ask('POST', `${window}/goog/cdp/execute`, {
+      cmd: 'Page.addScriptToEvaluateOnNewDocument',
+      params: { source: INSTRUMENT },
+    });
     await ask('POST', `${window}/url`, { url: `${address}?code=paxos` });
     const { verdicts, reds, frames } = await run(window, MEASURE);
     print('from the last keystroke to the first verdict', verdicts);
@@ -195,12 +202,18 @@ try {
   await inWindow(async (/** @type {string} */ window) => {
     await ask('POST', `${window}/window/rect`, { width: 1280, height: 800 });
     await ask('POST', `${window}/timeouts`, { script: 600_000 });
-    await ask('POST', `${window}/goog/cdp/execute`, { cmd: 'Page.addScriptToEvaluateOnNewDocument', params: { source: INSTRUMENT } });
+    await ask('POST', `${window}/goog/cdp/execute`, {
+      cmd: 'Page.addScriptToEvaluateOnNewDocument',
+      params: { source: INSTRUMENT },
+    });
     await ask('POST', `${window}/url`, { url: `${address}?code=raft` });
     for (const minute of [2, 10, 20]) {
       const { frames, slots } = await run(window, chaos(minute));
       await ask('POST', `${window}/goog/cdp/execute`, { cmd: 'HeapProfiler.collectGarbage', params: {} });
-      print(`script time per frame, Raft with chaos in minute ${minute} (${slots} slots, ${Math.round(memory('--type=renderer') / 1e6)} MB)`, frames);
+      print(
+        `script time per frame, Raft with chaos in minute ${minute} (${slots} slots, ${Math.round(memory('--type=renderer') / 1e6)} MB)`,
+        frames,
+      );
     }
   });
 } finally {

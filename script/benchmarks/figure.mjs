@@ -19,7 +19,8 @@ function figure(id) {
   return /** @type {string} */ (cluster.export('html')[0].text);
 }
 
-for (const id of ['hello', 'late-proposer', 'duel', 'log-election']) console.log(`${id}, gzip: ${gzipSync(figure(id), { level: 9 }).length} bytes`);
+for (const id of ['hello', 'late-proposer', 'duel', 'log-election'])
+  console.log(`${id}, gzip: ${gzipSync(figure(id), { level: 9 }).length} bytes`);
 
 const largest = figure('duel').split('\n')[1];
 const blog = createServer((request, response) => {
@@ -44,11 +45,19 @@ async function scriptTime(window) {
 try {
   await inWindow(async (/** @type {string} */ window) => {
     await cdp(window, 'Network.enable');
-    await cdp(window, 'Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 });
+    await cdp(window, 'Network.emulateNetworkConditions', {
+      offline: false,
+      latency: 150,
+      downloadThroughput: 200_000,
+      uploadThroughput: 94_000,
+    });
     await ask('POST', `${window}/url`, { url: `http://127.0.0.1:${port}/` });
-    const playing = await run(window, `const done = arguments[0];
+    const playing = await run(
+      window,
+      `const done = arguments[0];
       const look = () => ${FIRST}.getAnimations()[0]?.playState === 'running' ? done(performance.now()) : requestAnimationFrame(look);
-      look();`);
+      look();`,
+    );
     console.log(`duel at 1.6 Mbit/s and 150 ms latency, until it plays: ${playing.toFixed(0)} ms`);
   });
   await inWindow(async (/** @type {string} */ window) => {
@@ -59,7 +68,9 @@ try {
     await pause(1000);
     const before = await scriptTime(window);
     await pause(4000);
-    console.log(`script time in 4 s of ten figures, one paused and nine out of view: ${(await scriptTime(window) - before).toFixed(1)} ms`);
+    console.log(
+      `script time in 4 s of ten figures, one paused and nine out of view: ${((await scriptTime(window)) - before).toFixed(1)} ms`,
+    );
   });
 } finally {
   blog.close();

@@ -16,13 +16,18 @@ export function measure(command, args) {
   let bytes = 0;
   const watch = setInterval(() => {
     try {
-      bytes = Math.max(bytes, 1024 * Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))?.[1] ?? 0));
+      bytes = Math.max(
+        bytes,
+        1024 * Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))?.[1] ?? 0),
+      );
     } catch {
       clearInterval(watch);
     }
   }, 10);
-  return new Promise(resolve => child.on('exit', status => {
-    clearInterval(watch);
-    resolve({ seconds: (performance.now() - start) / 1000, bytes, status });
-  }));
+  return new Promise(resolve =>
+    child.on('exit', status => {
+      clearInterval(watch);
+      resolve({ seconds: (performance.now() - start) / 1000, bytes, status });
+    }),
+  );
 }

@@ -29,7 +29,10 @@ function result(/** @type {string} */ source, /** @type {string[]} */ ...args) {
 }
 
 /** Prints the median rate of three runs. */
-async function printRate(/** @type {string} */ what, /** @type {() => Promise<{ steps: number, seconds: number }>} */ once) {
+async function printRate(
+  /** @type {string} */ what,
+  /** @type {() => Promise<{ steps: number, seconds: number }>} */ once,
+) {
   const { steps, seconds } = await median(once);
   console.log(`${what}: ${Math.round(steps / seconds / 100) * 100} steps/s`);
 }
@@ -45,13 +48,27 @@ async function median(once) {
 
 try {
   for (const proposals of [2, 3]) {
-    const { seconds, bytes, status } = await median(() => measure(process.argv[2], ['check', FILE, '--proposals', String(proposals)]));
+    const { seconds, bytes, status } = await median(() =>
+      measure(process.argv[2], ['check', FILE, '--proposals', String(proposals)]),
+    );
     if (status !== 0) throw new Error(`the check exits with ${status}`);
     console.log(`${proposals} proposals, natively: ${seconds.toFixed(2)} s, ${Math.round(bytes / 1e6)} MB`);
   }
   const hasTest = result(RAFT, 'test', '--steps', '1') !== undefined;
   await printRate('Raft with stored state, natively', async () => {
-    const { calls, seconds } = result(STORED_RAFT, 'check', '--proposers', '3', '--proposals', '6', '--property', 'agreement', '--max-states', '40000', ...hasTest ? ['--steps', '1'] : []);
+    const { calls, seconds } = result(
+      STORED_RAFT,
+      'check',
+      '--proposers',
+      '3',
+      '--proposals',
+      '6',
+      '--property',
+      'agreement',
+      '--max-states',
+      '40000',
+      ...(hasTest ? ['--steps', '1'] : []),
+    );
     return { steps: calls, seconds };
   });
   if (hasTest) {
@@ -63,18 +80,28 @@ try {
   await inWindow(async (/** @type {string} */ window) => {
     await ask('POST', `${window}/url`, { url: `${address}paxos-explained.css` });
     for (const proposals of [2, 3]) {
-      const { seconds, verdict } = await median(() => run(window, `const done = arguments[0], begun = performance.now();
+      const { seconds, verdict } = await median(() =>
+        run(
+          window,
+          `const done = arguments[0], begun = performance.now();
         import('${address}program.js')
           .then(({ checkProgram }) => checkProgram(${JSON.stringify(readFileSync(FILE, 'utf8'))}, { proposals: ${proposals} }))
-          .then(({ verdict }) => done({ verdict, seconds: (performance.now() - begun) / 1000 }), error => done({ verdict: String(error) }));`));
+          .then(({ verdict }) => done({ verdict, seconds: (performance.now() - begun) / 1000 }), error => done({ verdict: String(error) }));`,
+        ),
+      );
       if (verdict !== 'holds') throw new Error(verdict);
       console.log(`${proposals} proposals, in a tab: ${seconds.toFixed(2)} s`);
     }
     if (!hasTest) return;
-    await printRate('Raft with live state, in a tab', () => run(window, `const done = arguments[0];
+    await printRate('Raft with live state, in a tab', () =>
+      run(
+        window,
+        `const done = arguments[0];
       import('${address}program.js')
         .then(({ testProgram }) => testProgram(${JSON.stringify(RAFT)}, { steps: ${STEPS} }))
-        .then(({ activity, seconds }) => done({ steps: activity.steps, seconds }));`));
+        .then(({ activity, seconds }) => done({ steps: activity.steps, seconds }));`,
+      ),
+    );
   });
 } finally {
   close();

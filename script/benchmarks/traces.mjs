@@ -20,21 +20,38 @@ const by = (nodes, line) => Array.from(nodes, node => ({ node, ...line }));
  * @type {Record<string, [string, (n: number) => object[]]>}
  */
 const SHAPES = {
-  'one leader, many slots': ['multi-paxos', n => n === 1
-    ? by('ABC', { step: 'promise', ballot: [1, 'A'], votes: [] })
-    : by('ABC', { step: 'accept', ballot: [1, 'A'], slot: n, value: `set x ${n}` })],
-  'a new ballot for each slot': ['multi-paxos', n => [
-    ...by('AB', { step: 'promise', ballot: n }),
-    ...by('AB', { step: 'accept', ballot: n, slot: n, value: n })]],
-  'many ballots, one decision': ['paxos', n => [
-    ...by('AB', { step: 'promise', ballot: [n, 'P'], vote: n === 1 ? null : { ballot: [n - 1, 'P'], value: 'x' } }),
-    ...by('AB', { step: 'accept', ballot: [n, 'P'], value: 'x' })]],
-  'many keys, with timestamps': ['paxos', n => [
-    ...by('AB', { step: 'promise', ballot: [1, 'P'], vote: null }),
-    ...by('AB', { step: 'accept', ballot: [1, 'P'], value: `value ${n}` }),
-    ...by('L', { step: 'learn', value: `value ${n}` })].map(line => ({ t: new Date(n).toISOString(), key: `k${n}`, ...line }))],
+  'one leader, many slots': [
+    'multi-paxos',
+    n =>
+      n === 1
+        ? by('ABC', { step: 'promise', ballot: [1, 'A'], votes: [] })
+        : by('ABC', { step: 'accept', ballot: [1, 'A'], slot: n, value: `set x ${n}` }),
+  ],
+  'a new ballot for each slot': [
+    'multi-paxos',
+    n => [...by('AB', { step: 'promise', ballot: n }), ...by('AB', { step: 'accept', ballot: n, slot: n, value: n })],
+  ],
+  'many ballots, one decision': [
+    'paxos',
+    n => [
+      ...by('AB', { step: 'promise', ballot: [n, 'P'], vote: n === 1 ? null : { ballot: [n - 1, 'P'], value: 'x' } }),
+      ...by('AB', { step: 'accept', ballot: [n, 'P'], value: 'x' }),
+    ],
+  ],
+  'many keys, with timestamps': [
+    'paxos',
+    n =>
+      [
+        ...by('AB', { step: 'promise', ballot: [1, 'P'], vote: null }),
+        ...by('AB', { step: 'accept', ballot: [1, 'P'], value: `value ${n}` }),
+        ...by('L', { step: 'learn', value: `value ${n}` }),
+      ].map(line => ({ t: new Date(n).toISOString(), key: `k${n}`, ...line })),
+  ],
   'a new key, ballot and value in every line': ['paxos', n => by('A', { step: 'accept', key: n, ballot: n, value: n })],
-  'the same, in random order': ['paxos', n => [n * 2_654_435_761 % 2 ** 32].flatMap(m => by('A', { step: 'accept', key: m, ballot: m, value: m }))],
+  'the same, in random order': [
+    'paxos',
+    n => [(n * 2_654_435_761) % 2 ** 32].flatMap(m => by('A', { step: 'accept', key: m, ballot: m, value: m })),
+  ],
 };
 
 const folder = mkdtempSync(join(tmpdir(), 'paxos-traces-'));

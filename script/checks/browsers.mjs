@@ -17,29 +17,41 @@ const esbuild = createRequire(join(NPM_BUILD, 'package.json'))('esbuild');
 const data = createRequire(join(NPM_TEST, 'package.json'))('@mdn/browser-compat-data');
 
 /** Newer features that the site may use, by the reason why. */
-const ALLOWED = new Set(Object.values({
-  'www/legacy.js supplies it': 'has',
-  'only the look differs without it': `scrollbar-color scrollbar-gutter scrollbar-width text-wrap hanging-punctuation
+const ALLOWED = new Set(
+  Object.values({
+    'www/legacy.js supplies it': 'has',
+    'only the look differs without it': `scrollbar-color scrollbar-gutter scrollbar-width text-wrap hanging-punctuation
     overflow-anchor forced-color-adjust print-color-adjust:exact -webkit-touch-callout break-after:avoid page
     font-family:ui-monospace`,
-  'the code tests for it first': 'adoptedStyleSheets replaceSync DecompressionStream isReloadNavigation saveData setImmediate',
-  'video export tests for VideoEncoder first': `VideoEncoder isConfigSupported EncodedVideoChunk EncodedAudioChunk
+    'the code tests for it first':
+      'adoptedStyleSheets replaceSync DecompressionStream isReloadNavigation saveData setImmediate',
+    'video export tests for VideoEncoder first': `VideoEncoder isConfigSupported EncodedVideoChunk EncodedAudioChunk
     OffscreenCanvas VideoFrame fullRange copyTo codedWidth codedHeight colorSpace transferToFixedLength aspectRatio
     frameRate encodeQueueSize resize`,
-  'an old feature has the same name': 'colorScheme error grow mediaType pause setStatus',
-  'the bindings of QuickJS supply it': 'dispose',
-  'only Node.js runs it': 'createContext',
-  'Mediabunny has a field of that name': 'sampleCount',
-}).flatMap(names => names.split(/\s+/)));
+    'an old feature has the same name': 'colorScheme error grow mediaType pause setStatus',
+    'the bindings of QuickJS supply it': 'dispose',
+    'only Node.js runs it': 'createContext',
+    'Mediabunny has a field of that name': 'sampleCount',
+  }).flatMap(names => names.split(/\s+/)),
+);
 
 /** CodeMirror tests for the new ones among these names, and the others are its own. */
-const IN_CODEMIRROR = new Set(`editContext updateSelection targetTouches getComposedRanges updateRangeStart updateRangeEnd rangeStart
+const IN_CODEMIRROR = new Set(
+  `editContext updateSelection targetTouches getComposedRanges updateRangeStart updateRangeEnd rangeStart
   rangeEnd updateCharacterBounds getTextFormats underlineStyle underlineThickness updateSelectionBounds updateText isInputPending
   timeRemaining captureStackTrace requestIdleCallback cancelIdleCallback minWidth minHeight marginLeft marginRight marginTop
-  marginBottom getViewport addElement closedBy isError getName move`.split(/\s+/));
+  marginBottom getViewport addElement closedBy isError getName move`.split(/\s+/),
+);
 
 /** The WebAssembly extensions that all of the oldest browsers have. */
-const WASM = ['bulk-memory', 'multivalue', 'mutable-globals', 'nontrapping-float-to-int', 'reference-types', 'sign-ext'];
+const WASM = [
+  'bulk-memory',
+  'multivalue',
+  'mutable-globals',
+  'nontrapping-float-to-int',
+  'reference-types',
+  'sign-ext',
+];
 
 /**
  * @typedef {{ version_added: string | false, version_removed?: string, flags?: unknown }} Support
@@ -51,9 +63,14 @@ const WASM = ['bulk-memory', 'multivalue', 'mutable-globals', 'nontrapping-float
  * @param {Feature} feature
  */
 function isSupported({ __compat }) {
-  return Object.entries(OLDEST).every(([browser, oldest]) => [__compat?.support[browser] ?? []].flat().some(
-    ({ version_added: added, version_removed: removed = 'Infinity', flags }) =>
-      added && !flags && Number(added.replace('≤', '')) <= oldest && Number(removed) > oldest));
+  return Object.entries(OLDEST).every(([browser, oldest]) =>
+    [__compat?.support[browser] ?? []]
+      .flat()
+      .some(
+        ({ version_added: added, version_removed: removed = 'Infinity', flags }) =>
+          added && !flags && Number(added.replace('≤', '')) <= oldest && Number(removed) > oldest,
+      ),
+  );
 }
 
 /**
@@ -61,14 +78,20 @@ function isSupported({ __compat }) {
  * @param {Record<string, Feature>[]} groups
  */
 function tooNew(...groups) {
-  const all = groups.flatMap(group => Object.entries(group)).filter(([, feature]) => feature.__compat)
+  const all = groups
+    .flatMap(group => Object.entries(group))
+    .filter(([, feature]) => feature.__compat)
     .map(([name, feature]) => ({ name: name.replace(/_static$/, ''), supported: isSupported(feature) }));
   const names = new Set(all.map(({ name }) => name));
   for (const { name, supported } of all) if (supported) names.delete(name);
   return names;
 }
 
-const { api, css, javascript: { builtins } } = data;
+const {
+  api,
+  css,
+  javascript: { builtins },
+} = data;
 const GLOBALS = tooNew(api, builtins);
 const MEMBERS = tooNew(api, ...Object.values(api), builtins, ...Object.values(builtins));
 const BUILT_IN_MEMBERS = tooNew(...Object.values(builtins));
@@ -77,11 +100,15 @@ const FUNCTIONS = tooNew(css.types, ...Object.values(css.types), css.selectors);
 const SELECTORS = tooNew(css.selectors);
 const RULES = tooNew(css['at-rules']);
 // The data lists these units by family, not by name.
-const UNITS = new Set([...tooNew(css.types.length), ...['dv', 'sv', 'lv', 'cq'].flatMap(family => [`${family}h`, `${family}w`])]);
+const UNITS = new Set([
+  ...tooNew(css.types.length),
+  ...['dv', 'sv', 'lv', 'cq'].flatMap(family => [`${family}h`, `${family}w`]),
+]);
 const KEYWORDS = new Map(Object.entries(css.properties).map(([name, values]) => [name, tooNew(values)]));
 
 /** @type {(text: string, pattern: RegExp, names?: Set<string>) => string[]} */
-const used = (text, pattern, names) => [...text.matchAll(pattern)].map(([, name]) => name).filter(name => names?.has(name));
+const used = (text, pattern, names) =>
+  [...text.matchAll(pattern)].map(([, name]) => name).filter(name => names?.has(name));
 
 /** @param {string} source */
 function inStyle(source) {
@@ -89,11 +116,15 @@ function inStyle(source) {
   const style = source.replace(/@supports[^{]*\{(?:[^{}]*\{[^{}]*\})*\s*\}/g, '');
   const declarations = [...style.matchAll(/[{;]\s*([\w-]+)\s*:([^;{}]*)(?=[;}])/g)];
   return [
-    ...declarations.flatMap(([, property, value]) => PROPERTIES.has(property) ? [property] : [
-      ...used(value, /(?<![\w-])([a-z][\w-]*)/g, KEYWORDS.get(property)).map(keyword => `${property}:${keyword}`),
-      ...used(value, /([\w-]+)\(/g, FUNCTIONS),
-      ...used(value, /\b\d+([a-z]+)\b/g, UNITS),
-    ]),
+    ...declarations.flatMap(([, property, value]) =>
+      PROPERTIES.has(property)
+        ? [property]
+        : [
+            ...used(value, /(?<![\w-])([a-z][\w-]*)/g, KEYWORDS.get(property)).map(keyword => `${property}:${keyword}`),
+            ...used(value, /([\w-]+)\(/g, FUNCTIONS),
+            ...used(value, /\b\d+([a-z]+)\b/g, UNITS),
+          ],
+    ),
     ...used(style, /:([\w-]+)(?=[^;{}]*\{)/g, SELECTORS),
     ...used(style, /@([\w-]+)/g, RULES),
   ];
@@ -107,8 +138,8 @@ function inScript(script) {
   const compiled = target => esbuild.transformSync(script, { target, supported, minifyWhitespace: true }).code;
   const code = compiled('esnext');
   return [
-    ...code === compiled(TARGET) ? [] : ['syntax that esbuild would lower'],
-    ...code.match(/\(\?<[=!]/g) ?? [],
+    ...(code === compiled(TARGET) ? [] : ['syntax that esbuild would lower']),
+    ...(code.match(/\(\?<[=!]/g) ?? []),
     ...used(code, /\bnew ([A-Z]\w+)/g, GLOBALS),
     ...used(code, /\b([A-Z]\w+)\./g, GLOBALS),
     ...used(code, /\.([a-z]+[A-Z]\w+)/g, MEMBERS),
@@ -131,17 +162,24 @@ function inFile(file) {
   const text = readFileSync(file, 'utf8');
   if (file.endsWith('.css')) return inStyle(text);
   if (file.endsWith('.js')) return inScript(text);
-  return [...text.matchAll(/<(script|style)\b(?![^>]*json)[^>]*>([^]*?)<\/\1>/g)]
-    .flatMap(([, tag, inside]) => tag === 'style' ? inStyle(inside) : inScript(inside));
+  return [...text.matchAll(/<(script|style)\b(?![^>]*json)[^>]*>([^]*?)<\/\1>/g)].flatMap(([, tag, inside]) =>
+    tag === 'style' ? inStyle(inside) : inScript(inside),
+  );
 }
 
-const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-  .filter(name => /\.(css|html|js|svg|wasm)$/.test(name) && !name.startsWith('node/'));
+const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+  name => /\.(css|html|js|svg|wasm)$/.test(name) && !name.startsWith('node/'),
+);
 for (const name of names) {
-  const features = new Set(inFile(join(folder, name)).filter(feature => !ALLOWED.has(feature) && !(name === 'code.js' && IN_CODEMIRROR.has(feature))));
+  const features = new Set(
+    inFile(join(folder, name)).filter(
+      feature => !ALLOWED.has(feature) && !(name === 'code.js' && IN_CODEMIRROR.has(feature)),
+    ),
+  );
   if (features.size === 0) continue;
   console.error(`error: ${name} uses what one of ${TARGET.join(', ')} lacks: ${[...features].join(', ')}`);
   process.exitCode = 1;
 }
-if (process.exitCode) console.error('Avoid each feature, or give it a fallback and add it to ALLOWED in script/checks/browsers.mjs.');
+if (process.exitCode)
+  console.error('Avoid each feature, or give it a fallback and add it to ALLOWED in script/checks/browsers.mjs.');
 else console.log(`ok    ${names.length} files need nothing newer than ${TARGET.join(', ')}`);

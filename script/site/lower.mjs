@@ -57,7 +57,10 @@ function lower(require) {
   }
 
   const legacy = join(folder, 'legacy.js');
-  writeFileSync(legacy, readFileSync(legacy, 'utf8').replace('{ /* %HAS% */ }', () => JSON.stringify(relatives)));
+  writeFileSync(
+    legacy,
+    readFileSync(legacy, 'utf8').replace('{/* %HAS% */}', () => JSON.stringify(relatives)),
+  );
 
   require('esbuild').buildSync({
     entryPoints: [join(folder, 'checker.js')],
@@ -72,4 +75,5 @@ function lower(require) {
 
 const { NPM_BUILD } = process.env;
 if (NPM_BUILD) lower(createRequire(join(NPM_BUILD, 'package.json')));
-else console.log('Skipping support for older browsers: its tools were not found in NPM_BUILD, which script/build sets.');
+else
+  console.log('Skipping support for older browsers: its tools were not found in NPM_BUILD, which script/build sets.');

@@ -1,28 +1,28 @@
 // Replays the module calls of each release against the installed package. See docs/upgrading.md.
 
-import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import test from "node:test";
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'node:test';
 
-import * as paxos from "paxos-playground";
-import { check } from "paxos-playground/check";
-import { checkProgram, runProgram } from "paxos-playground/program";
+import * as paxos from 'paxos-playground';
+import { check } from 'paxos-playground/check';
+import { checkProgram, runProgram } from 'paxos-playground/program';
 
-const fixtures = join(process.env.PAXOS_REPOSITORY, "tests/compat");
+const fixtures = join(process.env.PAXOS_REPOSITORY, 'tests/compat');
 
 /** Added fields pass; removed fields and changed values fail. tests/compat/matching.rs explains the notation. */
 function assertCompatible(recorded, actual, path) {
-  if (recorded === "<string>" || recorded === "<number>") {
+  if (recorded === '<string>' || recorded === '<number>') {
     assert.equal(`<${typeof actual}>`, recorded, `${path} was a ${recorded} and is now ${actual}`);
-  } else if (recorded === null || typeof recorded !== "object") {
+  } else if (recorded === null || typeof recorded !== 'object') {
     assert.equal(actual, recorded, `${path} was ${recorded} and is now ${actual}`);
   } else {
-    assert.ok(actual !== null && typeof actual === "object", `${path} is now ${actual}`);
-    const length = Array.isArray(recorded) ? recorded.length : recorded["<length>"];
+    assert.ok(actual !== null && typeof actual === 'object', `${path} is now ${actual}`);
+    const length = Array.isArray(recorded) ? recorded.length : recorded['<length>'];
     assertCompatible(length, Array.isArray(actual) ? actual.length : undefined, `${path}.length`);
     for (const [key, value] of Object.entries(recorded)) {
-      if (key !== "<length>") assertCompatible(value, actual[key], `${path}.${key}`);
+      if (key !== '<length>') assertCompatible(value, actual[key], `${path}.${key}`);
     }
   }
 }
@@ -31,68 +31,74 @@ function assertCompatible(recorded, actual, path) {
 async function loadElement() {
   const registry = new Map();
   const dom = {
-    customElements: { get: (name) => registry.get(name), define: (name, type) => registry.set(name, type) },
+    customElements: { get: name => registry.get(name), define: (name, type) => registry.set(name, type) },
     document: { scripts: [] },
     HTMLElement: class {},
   };
   Object.assign(globalThis, dom);
-  await import("paxos-playground/embed");
+  await import('paxos-playground/embed');
   for (const name of Object.keys(dom)) delete globalThis[name];
-  return registry.get("paxos-playground");
+  return registry.get('paxos-playground');
 }
 
 const Element = await loadElement();
 
-test("only additions and rewording are compatible", () => {
-  const recorded = { at: null, text: "<string>", by: { "<length>": 2, 1: "B" } };
-  const actual = { at: null, text: "reworded", by: ["A", "B"], added: 1 };
-  assertCompatible(recorded, actual, "");
-  for (const change of [{ at: undefined }, { text: 1 }, { by: ["A", "C"] }, { by: ["A", "B", "C"] }]) {
-    assert.throws(() => assertCompatible(recorded, { ...actual, ...change }, ""), assert.AssertionError);
+test('only additions and rewording are compatible', () => {
+  const recorded = { at: null, text: '<string>', by: { '<length>': 2, 1: 'B' } };
+  const actual = { at: null, text: 'reworded', by: ['A', 'B'], added: 1 };
+  assertCompatible(recorded, actual, '');
+  for (const change of [{ at: undefined }, { text: 1 }, { by: ['A', 'C'] }, { by: ['A', 'B', 'C'] }]) {
+    assert.throws(() => assertCompatible(recorded, { ...actual, ...change }, ''), assert.AssertionError);
   }
 });
 
-test("check keeps its own entry point", () => {
+test('check keeps its own entry point', () => {
   assert.equal(check, paxos.check);
 });
 
-for (const release of ["1fe3534", "3deb79d", "1187049"]) {
-  const read = (file) => readFileSync(join(fixtures, release, file), "utf8");
+for (const release of ['1fe3534', '3deb79d', '1187049']) {
+  const read = file => readFileSync(join(fixtures, release, file), 'utf8');
 
   test(`module calls of ${release} return the same results`, async () => {
     let cluster;
     const invoke = (call, args) => {
-      if (call === "check" || call === "conform") return paxos[call](...args);
-      if (call !== "new") return cluster[call](...args);
+      if (call === 'check' || call === 'conform') return paxos[call](...args);
+      if (call !== 'new') return cluster[call](...args);
       cluster = new paxos.Cluster(...args);
       return cluster.state();
     };
-    for (const [index, line] of read("module.jsonl").trim().split("\n").entries()) {
+    for (const [index, line] of read('module.jsonl').trim().split('\n').entries()) {
       const { call, args, expect } = JSON.parse(line);
-      const inputs = args.map((arg) => (arg?.file ? read(arg.file) : arg));
+      const inputs = args.map(arg => (arg?.file ? read(arg.file) : arg));
       const path = `module.jsonl:${index + 1}: ${call}()`;
       if (expect.throws) {
         await assert.rejects(async () => invoke(call, inputs), { name: expect.throws }, path);
       } else {
         const result = invoke(call, inputs);
-        assert.equal(result instanceof Promise, "resolves" in expect, `${path} changed between sync and async`);
+        assert.equal(result instanceof Promise, 'resolves' in expect, `${path} changed between sync and async`);
         assertCompatible(expect, { returns: result, resolves: await result }, path);
       }
     }
   });
 }
 
-for (const release of ["1fe3534", "3deb79d", "1187049", "03d36b2c"]) {
+for (const release of ['1fe3534', '3deb79d', '1187049', '03d36b2c']) {
   test(`the element keeps the attributes and methods of ${release}`, () => {
-    const { attributes, methods } = JSON.parse(readFileSync(join(fixtures, release, "element.json"), "utf8"));
+    const { attributes, methods } = JSON.parse(readFileSync(join(fixtures, release, 'element.json'), 'utf8'));
     for (const name of attributes) assert.ok(Element.observedAttributes.includes(name), name);
-    for (const name of methods) assert.equal(typeof Element.prototype[name], "function", name);
+    for (const name of methods) assert.equal(typeof Element.prototype[name], 'function', name);
   });
 }
 
-test("the program file of 03d36b2c gives the same run and verdict", async () => {
-  const read = (file) => readFileSync(join(fixtures, "03d36b2c/files", file), "utf8");
-  const [{ file, run: { status: _ran, ...run }, check: { status: _checked, ...verdict } }] = JSON.parse(read("expected.json"));
-  assertCompatible(run, (await runProgram(read(file))).end, "runProgram()");
-  assertCompatible(verdict, await checkProgram(read(file)), "checkProgram()");
+test('the program file of 03d36b2c gives the same run and verdict', async () => {
+  const read = file => readFileSync(join(fixtures, '03d36b2c/files', file), 'utf8');
+  const [
+    {
+      file,
+      run: { status: _ran, ...run },
+      check: { status: _checked, ...verdict },
+    },
+  ] = JSON.parse(read('expected.json'));
+  assertCompatible(run, (await runProgram(read(file))).end, 'runProgram()');
+  assertCompatible(verdict, await checkProgram(read(file)), 'checkProgram()');
 });

@@ -13,13 +13,21 @@ export const CONTRACT = [
   ['acceptors', '', 'The names of all acceptors, as an array.'],
   ['learners', '', 'The names of all learners, as an array.'],
   ['disk', '', 'An object that survives a crash. A restart resets everything else.'],
-  ['call', '(to, "Name", ...args)', 'Sends a message, and returns a promise of its handler’s result. It may never settle.'],
+  [
+    'call',
+    '(to, "Name", ...args)',
+    'Sends a message, and returns a promise of its handler’s result. It may never settle.',
+  ],
   ['servers', '', 'The names of all servers. A program that uses it runs on servers that have every role.'],
   ['request', '(command)', 'You define it in place of propose, for a log. A client’s command calls it.'],
   ['commit', '(key, value)', 'States a fact, such as a slot’s command. All calls with one key must agree.'],
   ['apply', '(store, command)', 'Executes a command on a plain object, and returns its result.'],
   ['reply', '(command, result)', 'Answers the client. Replies must be linearizable.'],
-  ['status', '()', 'You may define it, for the picture of a log. It returns { role, term, log: [{ term, command }] }, and changes nothing.'],
+  [
+    'status',
+    '()',
+    'You may define it, for the picture of a log. It returns { role, term, log: [{ term, command }] }, and changes nothing.',
+  ],
   ['assert', '(condition, text)', 'An invariant of your own.'],
   ['console.log', '(...values)', 'Adds a line to the description of the step.'],
 ];

@@ -3,8 +3,17 @@
 
 // @ts-expect-error: these packages are installed only for the build.
 import { autocompletion, completeFromList, ifNotIn } from '@codemirror/autocomplete';
-// @ts-expect-error
-import { defaultKeymap, history, historyField, isolateHistory, redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
+import {
+  defaultKeymap,
+  history,
+  historyField,
+  isolateHistory,
+  redo,
+  redoDepth,
+  undo,
+  undoDepth,
+  // @ts-expect-error
+} from '@codemirror/commands';
 // @ts-expect-error
 import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript';
 // @ts-expect-error
@@ -34,7 +43,9 @@ export function mountStylesIn(/** @type {CSSStyleSheet} */ sheet) {
         try {
           sheet.insertRule(rule, index);
           index += 1;
-        } catch { /* The rule is for another browser. */ }
+        } catch {
+          /* The rule is for another browser. */
+        }
       }
     }
   };
@@ -54,7 +65,9 @@ function layer(/** @type {boolean} */ survivesEdits) {
   });
   return { set, field };
 }
-const marks = layer(false), problems = layer(true), changes = layer(true);
+const marks = layer(false),
+  problems = layer(true),
+  changes = layer(true);
 
 class ProblemWidget extends WidgetType {
   constructor(/** @type {string} */ message) {
@@ -64,21 +77,31 @@ class ProblemWidget extends WidgetType {
 
   toDOM() {
     const node = Object.assign(document.createElement('div'), { className: 'problem' });
-    const quoted = (/** @type {string} */ textContent) => Object.assign(document.createElement('code'), { textContent });
-    node.append(...this.message.split('`').map((text, index) => index % 2 ? quoted(text) : text));
+    const quoted = (/** @type {string} */ textContent) =>
+      Object.assign(document.createElement('code'), { textContent });
+    node.append(...this.message.split('`').map((text, index) => (index % 2 ? quoted(text) : text)));
     return node;
   }
 }
 
-const names = CONTRACT.filter(([name]) => name !== 'receiveName')
-  .map(([label, detail, info]) => ({ label, detail, info, boost: 1 }));
+const names = CONTRACT.filter(([name]) => name !== 'receiveName').map(([label, detail, info]) => ({
+  label,
+  detail,
+  info,
+  boost: 1,
+}));
 
 /** Completes the name of a message in `send`, and the handler of a message that is sent. */
 function completeMessages(/** @type {any} */ context) {
   const source = String(context.state.doc);
   const found = (/** @type {RegExp} */ pattern) => [...new Set([...source.matchAll(pattern)].map(([, name]) => name))];
-  const handled = found(/\breceive([A-Z]\w*)\s*[(=]/g), word = context.matchBefore(/\w*/);
-  const offer = (/** @type {string[]} */ labels) => ({ from: word.from, options: labels.map(label => ({ label })), validFor: /^\w*$/ });
+  const handled = found(/\breceive([A-Z]\w*)\s*[(=]/g),
+    word = context.matchBefore(/\w*/);
+  const offer = (/** @type {string[]} */ labels) => ({
+    from: word.from,
+    options: labels.map(label => ({ label })),
+    validFor: /^\w*$/,
+  });
   if (context.matchBefore(/send\([^,]+,\s*["']\w*/)) return offer(handled);
   const unhandled = found(/send\([^,]+,\s*["'](\w+)/g).filter(name => !handled.includes(name));
   return context.matchBefore(/function \w+/) && offer(unhandled.map(name => `receive${name}`));
@@ -96,8 +119,14 @@ export class Editor {
   #revealed;
 
   constructor() {
-    const sources = [completeMessages, localCompletionSource,
-      ifNotIn(['String', 'TemplateString', 'LineComment', 'BlockComment', 'PropertyName', '.', '?.', 'VariableDefinition'], completeFromList(names))];
+    const sources = [
+      completeMessages,
+      localCompletionSource,
+      ifNotIn(
+        ['String', 'TemplateString', 'LineComment', 'BlockComment', 'PropertyName', '.', '?.', 'VariableDefinition'],
+        completeFromList(names),
+      ),
+    ];
     // The page decides whether Undo is for the code or for the run.
     const keys = { 'Mod-Enter': 'run', 'Mod-z': 'undo', 'Mod-y': 'redo', 'Mod-Shift-z': 'redo' };
     const onUpdate = (/** @type {any} */ { docChanged, state, transactions }) => {
@@ -107,18 +136,34 @@ export class Editor {
       if (cause) this.#reportHistory();
     };
     this.extensions = [
-      lineNumbers(), history(), indentOnInput(), bracketMatching(), EditorView.lineWrapping,
-      javascriptLanguage, syntaxHighlighting(classHighlighter), changes.field, marks.field, problems.field,
-      sources.map(autocomplete => javascriptLanguage.data.of({ autocomplete })), autocompletion({ icons: false }),
+      lineNumbers(),
+      history(),
+      indentOnInput(),
+      bracketMatching(),
+      EditorView.lineWrapping,
+      javascriptLanguage,
+      syntaxHighlighting(classHighlighter),
+      changes.field,
+      marks.field,
+      problems.field,
+      sources.map(autocomplete => javascriptLanguage.data.of({ autocomplete })),
+      autocompletion({ icons: false }),
       // Tab is not bound, so it leaves the editor.
-      keymap.of([...Object.entries(keys).map(([key, name]) => ({ key, run: () => (this.#onKey(name), true) })), ...defaultKeymap]),
+      keymap.of([
+        ...Object.entries(keys).map(([key, name]) => ({ key, run: () => (this.#onKey(name), true) })),
+        ...defaultKeymap,
+      ]),
       EditorView.contentAttributes.of({ 'aria-label': 'Code', tabindex: '0' }),
       // The page opens a dropped file as a document of its own.
-      EditorView.domEventHandlers({ drop: (/** @type {DragEvent} */ event) => Boolean(event.dataTransfer?.files.length) }),
+      EditorView.domEventHandlers({
+        drop: (/** @type {DragEvent} */ event) => Boolean(event.dataTransfer?.files.length),
+      }),
       EditorView.updateListener.of(onUpdate),
     ];
     this.view = new EditorView();
-    new ResizeObserver(() => requestAnimationFrame(() => this.#wanted && this.reveal(this.#wanted))).observe(this.view.dom);
+    new ResizeObserver(() => requestAnimationFrame(() => this.#wanted && this.reveal(this.#wanted))).observe(
+      this.view.dom,
+    );
     addEventListener('pagehide', () => this.#keepHistory());
   }
 
@@ -153,18 +198,23 @@ export class Editor {
     if (this.#id === undefined || undoDepth(state) + redoDepth(state) === 0) return;
     try {
       sessionStorage.setItem(UNDO + this.#id, JSON.stringify(state.toJSON({ history: historyField })));
-    } catch { /* The code itself is saved elsewhere. */ }
+    } catch {
+      /* The code itself is saved elsewhere. */
+    }
   }
 
   /** Shows another document, with the undo history that it had in this tab. */
   open(/** @type {string} */ id, /** @type {string} */ doc) {
-    const { extensions, view } = this, scrollTop = (this.#id ?? id) === id ? view.scrollDOM.scrollTop : 0;
+    const { extensions, view } = this,
+      scrollTop = (this.#id ?? id) === id ? view.scrollDOM.scrollTop : 0;
     let state;
     this.#keepHistory();
     try {
       const snapshot = JSON.parse(sessionStorage.getItem(UNDO + id) ?? '{}');
       if (snapshot.doc === doc) state = EditorState.fromJSON(snapshot, { extensions }, { history: historyField });
-    } catch { /* It starts a new history. */ }
+    } catch {
+      /* It starts a new history. */
+    }
     [this.#id, this.#revealed] = [id, undefined];
     view.setState(state ?? EditorState.create({ doc, extensions }));
     view.scrollDOM.scrollTop = scrollTop;
@@ -178,7 +228,10 @@ export class Editor {
   /** Replaces the code, as an edit that can be undone. */
   replace(/** @type {string} */ insert) {
     if (insert === String(this.view.state.doc)) return;
-    this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert }, annotations: isolateHistory.of('full') });
+    this.view.dispatch({
+      changes: { from: 0, to: this.view.state.doc.length, insert },
+      annotations: isolateHistory.of('full'),
+    });
   }
 
   undo() {
@@ -197,7 +250,8 @@ export class Editor {
 
   /** The lines of the statement that starts on a line. */
   statement(/** @type {number} */ number) {
-    const { state } = this.view, first = this.line(number);
+    const { state } = this.view,
+      first = this.line(number);
     const start = first.from + Math.max(0, first.text.search(/\S/));
     let node = (ensureSyntaxTree(state, state.doc.length, 20) ?? syntaxTree(state)).resolveInner(start, 1);
     while (node.parent?.parent && node.parent.from >= first.from) node = node.parent;
@@ -206,14 +260,20 @@ export class Editor {
   }
 
   #lines(/** @type {string} */ name, /** @type {(number | null | undefined)[]} */ numbers) {
-    return numbers.flatMap(number => number ? [Decoration.line({ class: name }).range(this.line(number).from)] : []);
+    return numbers.flatMap(number => (number ? [Decoration.line({ class: name }).range(this.line(number).from)] : []));
   }
 
   /** Highlights the lines of a step, given as the JSON of `Marks` in crates/ui/src/state/program/editor.rs. */
   mark(/** @type {string} */ json) {
-    const { handler, cause, calls, failure } = JSON.parse(json), first = failure ?? handler ?? cause;
+    const { handler, cause, calls, failure } = JSON.parse(json),
+      first = failure ?? handler ?? cause;
     const running = handler ? this.statement(handler).map(line => line.number) : [];
-    const lines = [this.#lines('runs', running), this.#lines('caused', [cause]), this.#lines('calls', calls), this.#lines('fails', [failure])];
+    const lines = [
+      this.#lines('runs', running),
+      this.#lines('caused', [cause]),
+      this.#lines('calls', calls),
+      this.#lines('fails', [failure]),
+    ];
     this.view.dispatch({ effects: marks.set.of(lines.flat()) });
     // A replay after an edit must not scroll the code away from the caret.
     if (first && !this.view.hasFocus) this.reveal(first);
@@ -228,22 +288,33 @@ export class Editor {
 
   /** Scrolls the statement that starts on a line into view. Its layout is read together with CodeMirror's own. */
   reveal(/** @type {number} */ number) {
-    const { view } = this, { scrollDOM } = view;
+    const { view } = this,
+      { scrollDOM } = view;
     const read = () => {
-      const lines = this.statement(number), height = scrollDOM.clientHeight;
-      const top = view.lineBlockAt(lines[0].from).top - 24, bottom = view.lineBlockAt(lines[lines.length - 1].from).bottom + 24;
+      const lines = this.statement(number),
+        height = scrollDOM.clientHeight;
+      const top = view.lineBlockAt(lines[0].from).top - 24,
+        bottom = view.lineBlockAt(lines[lines.length - 1].from).bottom + 24;
       if (height > 0) this.#wanted = undefined;
       // The verdict below may still grow, so a line stays clear of the lower edge.
       return Math.min(top, Math.max(scrollDOM.scrollTop, bottom - 0.8 * height));
     };
     this.#wanted = this.#revealed = number;
     // CodeMirror's own scrolling would also scroll the page around an embed.
-    view.requestMeasure({ key: this, read, write: (/** @type {number} */ top) => { scrollDOM.scrollTop = top; } });
+    view.requestMeasure({
+      key: this,
+      read,
+      write: (/** @type {number} */ top) => {
+        scrollDOM.scrollTop = top;
+      },
+    });
   }
 
   /** Shows an error below its line, or removes the one that is shown. */
   showProblem(/** @type {number | undefined} */ number, /** @type {string} */ message) {
     const widget = Decoration.widget({ widget: new ProblemWidget(message), block: true, side: 1 });
-    this.view.dispatch({ effects: problems.set.of(number ? [...this.#lines('fails', [number]), widget.range(this.line(number).to)] : []) });
+    this.view.dispatch({
+      effects: problems.set.of(number ? [...this.#lines('fails', [number]), widget.range(this.line(number).to)] : []),
+    });
   }
 }

@@ -16,20 +16,25 @@ const LARGE = 64 << 20;
 /** @typedef {(result: string | Error) => void} Done */
 
 function provide(/** @type {Editor} */ editor) {
-  const steps = new Remote(), searches = new Remote();
+  const steps = new Remote(),
+    searches = new Remote();
   const paxosCode = {
     catalog: () => JSON.stringify(catalog),
     contract: () => JSON.stringify(CONTRACT),
     editor: () => editor,
     step(/** @type {boolean} */ isFirst, /** @type {string[]} */ requests, /** @type {Done} */ done) {
       // The prefix is `STOPPED` in crates/program/src/engine.rs.
-      steps.call('step', [isFirst, requests]).then(done, error => done(error.isStopped ? new Error(`stopped: ${error.message}`) : error));
+      steps
+        .call('step', [isFirst, requests])
+        .then(done, error => done(error.isStopped ? new Error(`stopped: ${error.message}`) : error));
     },
     search(/** @type {string} */ job, /** @type {(json: string) => void} */ onProgress, /** @type {Done} */ done) {
-      searches.call('job', [JSON.parse(job)], progress => onProgress(JSON.stringify(progress))).then(report => {
-        if (report?.bytes > LARGE) searches.restart();
-        done(JSON.stringify(report ?? null));
-      }, done);
+      searches
+        .call('job', [JSON.parse(job)], progress => onProgress(JSON.stringify(progress)))
+        .then(report => {
+          if (report?.bytes > LARGE) searches.restart();
+          done(JSON.stringify(report ?? null));
+        }, done);
     },
     stopSearch: () => searches.cancel(),
   };
@@ -38,14 +43,22 @@ function provide(/** @type {Editor} */ editor) {
 
 /** The code that the URL names, if it is at hand without the page. */
 async function previewed() {
-  const query = new URLSearchParams(location.search), id = query.get('code') || catalog.examples[0].id;
+  const query = new URLSearchParams(location.search),
+    id = query.get('code') || catalog.examples[0].id;
   if (query.get('embed') === 'inline') return undefined;
   if (id !== 'link') {
     const saved = parent === window && JSON.parse(localStorage.getItem(`paxos-code:${id}`) ?? '{}').source;
     return saved || catalog.examples.find((/** @type {{ id: string }} */ it) => it.id === id)?.source;
   }
-  const bytes = Uint8Array.from(atob(location.hash.slice('#js.1'.length, 9_000).replaceAll('-', '+').replaceAll('_', '/')), it => it.charCodeAt(0));
-  const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')).pipeThrough(new TextDecoderStream()).getReader();
+  const bytes = Uint8Array.from(
+    atob(location.hash.slice('#js.1'.length, 9_000).replaceAll('-', '+').replaceAll('_', '/')),
+    it => it.charCodeAt(0),
+  );
+  const reader = new Blob([bytes])
+    .stream()
+    .pipeThrough(new DecompressionStream('deflate-raw'))
+    .pipeThrough(new TextDecoderStream())
+    .getReader();
   // With a `Response`, Firefox would report a damaged link in the console.
   let json = '';
   for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) json += chunk.value;
@@ -54,10 +67,15 @@ async function previewed() {
 }
 
 async function showPreview(/** @type {Editor} */ editor) {
-  const source = await previewed().catch(() => undefined), playground = document.getElementById('playground');
+  const source = await previewed().catch(() => undefined),
+    playground = document.getElementById('playground');
   if (typeof source !== 'string' || !playground) return;
   const listing = Object.assign(document.createElement('div'), { className: 'listing early' });
-  const status = Object.assign(document.createElement('p'), { className: 'early', role: 'status', textContent: 'The playground is loading…' });
+  const status = Object.assign(document.createElement('p'), {
+    className: 'early',
+    role: 'status',
+    textContent: 'The playground is loading…',
+  });
   editor.preview(source.slice(0, 100_000));
   editor.mount(listing);
   document.getElementById('front')?.setAttribute('hidden', '');
@@ -69,7 +87,9 @@ async function cacheForOffline() {
   try {
     const { active, waiting } = await navigator.serviceWorker.ready;
     for (const worker of [active, waiting]) worker?.postMessage('editor');
-  } catch { /* Without a service worker, the page needs the network. */ }
+  } catch {
+    /* Without a service worker, the page needs the network. */
+  }
 }
 
 export default async function start() {

@@ -80,15 +80,20 @@ export class Remote {
     clearInterval(this.#watchdog);
     this.#watchdog = setInterval(() => {
       if (this.#pending.size === 0) clearInterval(this.#watchdog);
-      else if (++silence > SILENCE) this.restart(Infinity, 'one step of the program does not end, inside a built-in function. Use smaller numbers and texts');
+      else if (++silence > SILENCE)
+        this.restart(
+          Infinity,
+          'one step of the program does not end, inside a built-in function. Use smaller numbers and texts',
+        );
     }, 1_000);
   }
 
   #start() {
     if (this.#worker) return this.#worker;
-    const worker = this.#worker = new Worker('./code-worker.js');
+    const worker = (this.#worker = new Worker('./code-worker.js'));
     const fail = (/** @type {{ message: string }} */ { message }) =>
-      worker === this.#worker && this.restart(Infinity, `the engine has failed (${message || 'it did not load'}). Press Check to try again`);
+      worker === this.#worker &&
+      this.restart(Infinity, `the engine has failed (${message || 'it did not load'}). Press Check to try again`);
     Promise.all(modules()).then(modules => worker.postMessage({ modules }), fail);
     worker.addEventListener('error', fail);
     worker.addEventListener('message', ({ data: { id, progress, result, error, isBroken } }) => {

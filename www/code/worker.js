@@ -20,12 +20,16 @@ const methods = {
     return requests.reduce((_reply, request) => engine(request), '');
   },
 
-  job: (id, /** @type {import('../program-jobs.js').Job} */ job) => id <= stopped ? undefined
-    : perform(job, { isStopped: () => id <= stopped, onProgress: progress => postMessage({ id, progress }) }),
+  job: (id, /** @type {import('../program-jobs.js').Job} */ job) =>
+    id <= stopped
+      ? undefined
+      : perform(job, { isStopped: () => id <= stopped, onProgress: progress => postMessage({ id, progress }) }),
 };
 
 /** @type {Promise<WebAssembly.Module[]>} */
-const modules = new Promise(resolve => addEventListener('message', ({ data }) => data.modules && resolve(data.modules)));
+const modules = new Promise(resolve =>
+  addEventListener('message', ({ data }) => data.modules && resolve(data.modules)),
+);
 Object.assign(embedded, { program: async () => (await modules)[0], engine: async () => (await modules)[1] });
 
 let queue = Promise.resolve();

@@ -1,6 +1,6 @@
 // @ts-check
 // `paxos-playground/check` in Node.js.
 
-import "./wasm.js";
+import './wasm.js';
 
-export * from "../check.js";
+export * from '../check.js';

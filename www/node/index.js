@@ -1,6 +1,6 @@
 // @ts-check
 // `paxos-playground` in Node.js.
 
-import "./wasm.js";
+import './wasm.js';
 
-export * from "../paxos_playground.js";
+export * from '../paxos_playground.js';

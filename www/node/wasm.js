@@ -2,12 +2,12 @@
 // Gives the loader both WebAssembly programs as JavaScript modules. A bundler that builds for a server, as Next.js does
 // to prerender, replaces the URL of a `.wasm` file with a public path that the server cannot read.
 
-import { embedded } from "../loader.js";
+import { embedded } from '../loader.js';
 
 /** @param {{ default: string }} module */
-const decode = (module) => Buffer.from(module.default, "base64");
+const decode = module => Buffer.from(module.default, 'base64');
 
 // @ts-expect-error: script/site/node.mjs generates this file during the build.
-embedded.core = () => import("./paxos_core_bg.js").then(decode);
+embedded.core = () => import('./paxos_core_bg.js').then(decode);
 // @ts-expect-error: script/site/node.mjs generates this file during the build.
-embedded.checker = () => import("./paxos_check_bg.js").then(decode);
+embedded.checker = () => import('./paxos_check_bg.js').then(decode);

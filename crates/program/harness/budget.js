@@ -61,7 +61,7 @@ export function lineOf(error = new Error()) {
  * @returns {never}
  */
 export function refuse(message, line = lineOf()) {
-  throw usage.refusal ??= new Refusal(message, line);
+  throw (usage.refusal ??= new Refusal(message, line));
 }
 
 /**
@@ -71,7 +71,7 @@ export function refuse(message, line = lineOf()) {
  * @returns {never}
  */
 export function needLiveState(cause, line = lineOf()) {
-  throw usage.refusal ??= Object.assign(new Refusal(cause, line), { needsLiveState: true });
+  throw (usage.refusal ??= Object.assign(new Refusal(cause, line), { needsLiveState: true }));
 }
 
 export function countPromise() {
@@ -86,7 +86,10 @@ export function countPromise() {
 export function countIteration(line) {
   usage.loopLine = line;
   if (++usage.iterations <= ITERATIONS) return;
-  refuse(`this loop does not end within ${ITERATIONS} iterations. Nothing arrives while it runs: return and continue in another handler, or \`await\` a \`call\` or a timer`, line);
+  refuse(
+    `this loop does not end within ${ITERATIONS} iterations. Nothing arrives while it runs: return and continue in another handler, or \`await\` a \`call\` or a timer`,
+    line,
+  );
 }
 
 /**
@@ -105,7 +108,9 @@ export function noteThrow(line, value) {
  */
 export function countElements(count) {
   if (!(count > 0) || (usage.elements += +count) <= ELEMENTS) return;
-  refuse(`this call creates or visits more than ${ELEMENTS} array elements or characters. Keep only the data that the protocol needs`);
+  refuse(
+    `this call creates or visits more than ${ELEMENTS} array elements or characters. Keep only the data that the protocol needs`,
+  );
 }
 
 /**
@@ -119,7 +124,13 @@ export function refuseIfExhausted(error, line) {
     refuse('the recursion is too deep. Give it a base case, or use a loop', lineOf(error) ?? line);
   }
   // The engine throws null if it has no memory left for an error.
-  if (error === null || /^(InternalError: (out of memory|string too long)|RangeError: invalid string length)/.test(message)) {
-    refuse('the program ran out of memory. Keep only the data that the protocol needs', usage.loopLine ?? lineOf(error) ?? line);
+  if (
+    error === null ||
+    /^(InternalError: (out of memory|string too long)|RangeError: invalid string length)/.test(message)
+  ) {
+    refuse(
+      'the program ran out of memory. Keep only the data that the protocol needs',
+      usage.loopLine ?? lineOf(error) ?? line,
+    );
   }
 }

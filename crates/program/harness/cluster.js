@@ -30,9 +30,12 @@ export const cluster = {
  */
 export function listHandlers({ bindings, entry, traits }, lines) {
   const start = bindings.findIndex(({ name }) => name === entry);
-  const handlers = cluster.handlers = /** @type {Handler[]} */ ([{ name: entry, message: null, line: lines.get(start) ?? 1, binding: start }]);
+  const handlers = (cluster.handlers = /** @type {Handler[]} */ ([
+    { name: entry, message: null, line: lines.get(start) ?? 1, binding: start },
+  ]));
   for (const [binding, line] of lines) {
-    const { name } = bindings[binding], message = name.slice('receive'.length);
+    const { name } = bindings[binding],
+      message = name.slice('receive'.length);
     if (binding !== start) cluster.receivers.set(message, handlers.push({ name, message, line, binding }) - 1);
   }
   for (const handler of traits.usesCall ? handlers.slice(1) : []) {
@@ -49,7 +52,8 @@ export function listHandlers({ bindings, entry, traits }, lines) {
  * @returns {never}
  */
 export function refuseUnhandled({ bindings }, name, line) {
-  if (bindings.some(binding => binding.name === `receive${name}`)) refuse(`\`receive${name}\` must be a function`, line);
+  if (bindings.some(binding => binding.name === `receive${name}`))
+    refuse(`\`receive${name}\` must be a function`, line);
   step.reply.unhandled = [name, bindings.map(binding => binding.name)];
   refuse(`the message ${show(name)} has no handler`, line);
 }
@@ -70,7 +74,9 @@ export function recipients(to) {
     const found = cluster.indices.get(names[index]);
     if (found === undefined) {
       const groups = step.process.program.traits.usesServers ? '`servers`' : '`proposers`, `acceptors`, `learners`';
-      refuse(`there is no process ${show(names[index])}. Send to ${groups}, one of their names (${[...cluster.indices.keys()].join(', ')}), or, in a handler of a message, \`sender\``);
+      refuse(
+        `there is no process ${show(names[index])}. Send to ${groups}, one of their names (${[...cluster.indices.keys()].join(', ')}), or, in a handler of a message, \`sender\``,
+      );
     }
     list += index ? `,${found}` : found;
   }

@@ -27,13 +27,16 @@ export const [UNDEFINED, NUMBER, BIGINT, PINNED, REPEATED, OBJECT, ARRAY, SET, M
  */
 
 /** @returns {Layouts} */
-export const builtInLayouts = () => new Map(/** @type {[unknown, Layout][]} */ ([
-  [Object.prototype, { tag: OBJECT, name: 0 }],
-  [null, { tag: OBJECT, name: 'null' }],
-  [Array.prototype, { tag: ARRAY, name: 0 }],
-  [Set.prototype, { tag: SET, name: 0 }],
-  [Map.prototype, { tag: MAP, name: 0 }],
-]));
+export const builtInLayouts = () =>
+  new Map(
+    /** @type {[unknown, Layout][]} */ ([
+      [Object.prototype, { tag: OBJECT, name: 0 }],
+      [null, { tag: OBJECT, name: 'null' }],
+      [Array.prototype, { tag: ARRAY, name: 0 }],
+      [Set.prototype, { tag: SET, name: 0 }],
+      [Map.prototype, { tag: MAP, name: 0 }],
+    ]),
+  );
 
 /** Why a value cannot be encoded. */
 export class Unstorable {
@@ -49,9 +52,15 @@ export class Unstorable {
 
 /** @param {any} value */
 export function unstorable(value) {
-  if (typeof value === 'function') return new Unstorable('holds a function, which cannot be copied or stored. Use plain data');
-  const what = typeof value === 'symbol' ? 'a symbol' : `an object of type ${value[Symbol.toStringTag] ?? (className(value) || 'unknown')}`;
-  return new Unstorable(`holds ${what}, which cannot be copied or stored. Use plain data, arrays, Set, Map, or instances of top-level classes without private fields`);
+  if (typeof value === 'function')
+    return new Unstorable('holds a function, which cannot be copied or stored. Use plain data');
+  const what =
+    typeof value === 'symbol'
+      ? 'a symbol'
+      : `an object of type ${value[Symbol.toStringTag] ?? (className(value) || 'unknown')}`;
+  return new Unstorable(
+    `holds ${what}, which cannot be copied or stored. Use plain data, arrays, Set, Map, or instances of top-level classes without private fields`,
+  );
 }
 
 /**
@@ -63,7 +72,8 @@ function sorted(items) {
   // Most collections are still in the order in which they were restored.
   let index = 1;
   const type = typeof list[0];
-  if (type === 'string' || type === 'number') while (index < list.length && typeof list[index] === type && list[index - 1] < list[index]) index++;
+  if (type === 'string' || type === 'number')
+    while (index < list.length && typeof list[index] === type && list[index - 1] < list[index]) index++;
   if (index >= list.length) return list;
   return sort.call(list, compare);
 }
@@ -96,14 +106,18 @@ export class Encoder {
       case 'number':
         if (value - value === 0 && (value !== 0 || 1 / value > 0)) return value;
         return [NUMBER, value === 0 ? '-0' : String(value)];
-      case 'boolean': return value;
-      case 'undefined': return [UNDEFINED];
-      case 'bigint': return [BIGINT, this.value(String(value), depth)];
+      case 'boolean':
+        return value;
+      case 'undefined':
+        return [UNDEFINED];
+      case 'bigint':
+        return [BIGINT, this.value(String(value), depth)];
     }
     if (value === null) return null;
     const pinned = this.pins.get(value);
     if (pinned) return pinned;
-    const { seen } = this, index = seen.get(value);
+    const { seen } = this,
+      index = seen.get(value);
     if (index !== undefined) return [REPEATED, index];
     const layout = this.layouts.get(getPrototypeOf(value));
     if (!layout) throw unstorable(value);
@@ -120,11 +134,12 @@ export class Encoder {
     if (depth > DEPTH) throw new Unstorable(`is nested more than ${DEPTH} levels deep. Use an array`, true);
     /** @type {unknown[]} */
     const out = [tag, name, 0];
-    const isSorted = (this.format.ordered >> tag & 1) === 0;
+    const isSorted = ((this.format.ordered >> tag) & 1) === 0;
     let names = keys(object);
     this.charge(tag >= SET ? object.size : names.length);
     if (tag >= SET) {
-      const inserted = (tag === SET ? setKeys : mapKeys).call(object), items = isSorted ? sorted(inserted) : [...inserted];
+      const inserted = (tag === SET ? setKeys : mapKeys).call(object),
+        items = isSorted ? sorted(inserted) : [...inserted];
       for (let index = 0; index < items.length; index++) {
         const item = items[index];
         out.push(typeof item === 'string' && item.length < SHORT ? item : this.value(item, depth));
@@ -149,14 +164,19 @@ export class Encoder {
     for (let index = 0; index < names.length; index++) {
       out.push(this.value(names[index], depth), this.value(object[names[index]], depth));
     }
-    if (this.format.usesSymbols && Object.getOwnPropertySymbols(object).length) throw new Unstorable('has a symbol as a key, which cannot be stored. Use a string');
+    if (this.format.usesSymbols && Object.getOwnPropertySymbols(object).length)
+      throw new Unstorable('has a symbol as a key, which cannot be stored. Use a string');
     return out;
   }
 
   /** @param {number} count */
   charge(count) {
     this.size += count;
-    if (this.size > this.format.size) throw new Unstorable(`is too large: the limit is ${this.format.size} values and characters. Keep only the data that the protocol needs`, true);
+    if (this.size > this.format.size)
+      throw new Unstorable(
+        `is too large: the limit is ${this.format.size} values and characters. Keep only the data that the protocol needs`,
+        true,
+      );
   }
 }
 
@@ -186,9 +206,12 @@ export class Decoder {
       if (tag === REPEATED) return this.seen[json[1]];
       return tag === NUMBER ? Number(json[1]) : tag === BIGINT ? BigInt(json[1]) : undefined;
     }
-    const object = /** @type {any} */ (tag === SET ? new Set() : tag === MAP ? new Map() : tag === ARRAY ? [] : json[1] === 'null' ? create(null) : {});
+    const object = /** @type {any} */ (
+      tag === SET ? new Set() : tag === MAP ? new Map() : tag === ARRAY ? [] : json[1] === 'null' ? create(null) : {}
+    );
     this.seen.push(object);
-    for (let index = this.items(object, json); index < json.length; index += 2) object[json[index]] = this.value(json[index + 1]);
+    for (let index = this.items(object, json); index < json.length; index += 2)
+      object[json[index]] = this.value(json[index + 1]);
     // The class comes last, so that its setters and overridden methods do not run.
     if (json[1] && json[1] !== 'null') this.setClass(object, json[1]);
     return json[2] < 0 ? freeze(object) : object;
@@ -200,7 +223,8 @@ export class Decoder {
    * @param {any[]} json
    */
   items(object, json) {
-    const tag = json[0], end = 3 + (json[2] < 0 ? ~json[2] : json[2]);
+    const tag = json[0],
+      end = 3 + (json[2] < 0 ? ~json[2] : json[2]);
     for (let index = 3; index < end; index++) {
       const item = typeof json[index] === 'object' ? this.value(json[index]) : json[index];
       if (tag === SET) object.add(item);
@@ -216,19 +240,25 @@ export class Decoder {
    * @param {any[]} json
    */
   refill(object, json) {
-    const tag = json[0], isSubclass = tag !== OBJECT && json[1], prototype = isSubclass && getPrototypeOf(object);
+    const tag = json[0],
+      isSubclass = tag !== OBJECT && json[1],
+      prototype = isSubclass && getPrototypeOf(object);
     this.refilled.push(object);
     if (isSubclass) setPrototypeOf(object, (tag === SET ? Set : tag === MAP ? Map : Array).prototype);
     if (tag === ARRAY) object.length = 0;
     else if (tag !== OBJECT) object.clear();
-    const names = keys(object), start = this.items(object, json);
+    const names = keys(object),
+      start = this.items(object, json);
     let hasSameKeys = start + 2 * names.length === json.length;
-    for (let index = 0; hasSameKeys && index < names.length; index++) hasSameKeys = names[index] === json[start + 2 * index];
+    for (let index = 0; hasSameKeys && index < names.length; index++)
+      hasSameKeys = names[index] === json[start + 2 * index];
     const isRebuilt = !hasSameKeys && Object.isExtensible(object);
     if (isRebuilt) for (const name of names) delete object[name];
     for (let index = start; index < json.length; index += 2) {
-      const key = json[index], value = this.value(json[index + 1]);
-      if (isRebuilt && tag !== ARRAY) defineProperty(object, key, { value, writable: true, enumerable: true, configurable: true });
+      const key = json[index],
+        value = this.value(json[index + 1]);
+      if (isRebuilt && tag !== ARRAY)
+        defineProperty(object, key, { value, writable: true, enumerable: true, configurable: true });
       else object[key] = value;
     }
     if (isSubclass) setPrototypeOf(object, prototype);

@@ -14,17 +14,37 @@ import { resolve } from './scopes.js';
 
 /** The names that a program cannot declare, and those that its own declaration hides. */
 const RESERVED = ['me', 'sender', 'proposers', 'acceptors', 'learners', 'disk', 'send', 'learn'];
-const PROVIDED = ['assert', 'console', 'structuredClone', 'servers', 'call', 'commit', 'reply', 'apply', 'setTimeout', 'setInterval', 'clearTimeout', 'clearInterval'];
+const PROVIDED = [
+  'assert',
+  'console',
+  'structuredClone',
+  'servers',
+  'call',
+  'commit',
+  'reply',
+  'apply',
+  'setTimeout',
+  'setInterval',
+  'clearTimeout',
+  'clearInterval',
+];
 
 const TYPE_ALIAS = /^\s*(export\s+)?type\s+\w+\s*[=<]/;
 const GENERICS = /\w<[\w\s[\]<>,|{}:;?"']+>\s*([({=;]|$)/;
-const TYPE_SYNTAX = /^\s*(export\s+)?(interface|enum|declare|abstract|namespace|private|public|protected|readonly)\b|\b(implements|as|satisfies)\s+\w|\((private|public|readonly)\s/;
+const TYPE_SYNTAX =
+  /^\s*(export\s+)?(interface|enum|declare|abstract|namespace|private|public|protected|readonly)\b|\b(implements|as|satisfies)\s+\w|\((private|public|readonly)\s/;
 const ANNOTATION = /^(\??:\s*(number|string|boolean|void|any|unknown|null|[A-Z{[])|![.;)])/;
 
 /** Whether most lines start with the number after that of the line before. */
 function hasLineNumbers(/** @type {string} */ source) {
-  const numbers = source.split('\n').filter(line => line.trim()).map(line => parseInt(line));
-  return numbers.filter((number, index) => number > numbers[index - 1] && number <= numbers[index - 1] + 3).length >= Math.max(numbers.length / 2, 1);
+  const numbers = source
+    .split('\n')
+    .filter(line => line.trim())
+    .map(line => parseInt(line));
+  return (
+    numbers.filter((number, index) => number > numbers[index - 1] && number <= numbers[index - 1] + 3).length >=
+    Math.max(numbers.length / 2, 1)
+  );
 }
 
 /**
@@ -47,14 +67,18 @@ function parseProgram(source) {
     if (!loc) refuse('the code is nested too deeply. Split it into functions', 1);
     const [text, rest] = [source.split('\n')[loc.line - 1], source.slice(pos).replace(/^\?(?=:)/, '')];
     const cause = message.replace(/ \(\d+:\d+\)$/, '');
-    if (hasLineNumbers(source)) refuse('the lines start with line numbers, which are not part of the code. Copy it again without them', loc.line);
-    if (/\bawait\b/.test(cause)) refuse('`await` works only inside an `async` function. Write `async function`', loc.line);
+    if (hasLineNumbers(source))
+      refuse('the lines start with line numbers, which are not part of the code. Copy it again without them', loc.line);
+    if (/\bawait\b/.test(cause))
+      refuse('`await` works only inside an `async` function. Write `async function`', loc.line);
     if (TYPE_ALIAS.test(text)) refuseTypeScript('Remove this `type` alias', loc.line);
     if (TYPE_SYNTAX.test(text) || ANNOTATION.test(rest) || /\w\?$/.test(source.slice(0, pos))) {
       refuseTypeScript('Remove the types: write `let n = 0` for `let n: number = 0`', loc.line);
     }
     if (GENERICS.test(text)) refuseTypeScript(WITHOUT_GENERICS, loc.line);
-    const where = rest.trim() ? `at \`${rest.trim().split('\n')[0].slice(0, 24)}\`` : 'at the end of the file. Check that every bracket is closed';
+    const where = rest.trim()
+      ? `at \`${rest.trim().split('\n')[0].slice(0, 24)}\``
+      : 'at the end of the file. Check that every bracket is closed';
     refuse(`syntax error: ${cause} ${where}`, loc.line);
   }
 }
@@ -78,13 +102,15 @@ function checkSyntax(node) {
   if (node.type === 'PrivateIdentifier') return `\`#${node.name}\` is private, so it cannot be stored`;
   if ((node.property?.name ?? node.property?.value) === '__proto__') return '`__proto__` is an ordinary key here';
   if (node.type === 'TaggedTemplateExpression') return 'the strings of a tagged template cannot be stored';
-  if (node.type === 'Property' && node.kind !== 'init') return `an object literal with \`${node.kind}\` cannot be stored`;
+  if (node.type === 'Property' && node.kind !== 'init')
+    return `an object literal with \`${node.kind}\` cannot be stored`;
   return undefined;
 }
 
 /** Whether a node is a text or a key that names one of the values that the exhaustive search proposes. */
 function namesValue(/** @type {import('./scopes.js').Node} */ { type, value, key, property, computed }) {
-  const text = type === 'Literal' ? value : type === 'TemplateElement' ? value.cooked : !computed && (key ?? property)?.name;
+  const text =
+    type === 'Literal' ? value : type === 'TemplateElement' ? value.cooked : !computed && (key ?? property)?.name;
   return typeof text === 'string' && /(^|[^a-zA-Z])[w-z]+([^a-zA-Z]|$)/.test(text);
 }
 
@@ -94,13 +120,20 @@ function namesValue(/** @type {import('./scopes.js').Node} */ { type, value, key
  */
 function checkNames({ bindings, free }) {
   for (const { name, line } of bindings) {
-    if (RESERVED.includes(name)) refuse(`\`${name}\` is provided to every program. Remove this declaration, or rename it`, line);
+    if (RESERVED.includes(name))
+      refuse(`\`${name}\` is provided to every program. Remove this declaration, or rename it`, line);
   }
-  for (const { node: { name, loc }, isWrite } of free) {
+  for (const {
+    node: { name, loc },
+    isWrite,
+  } of free) {
     const why = whyUnavailable(name);
     if (why) refuse(why, loc.start.line);
     if (isWrite && [...RESERVED, ...PROVIDED].includes(name)) {
-      refuse(`\`${name}\` cannot be assigned. ${name === 'disk' ? 'Write `disk.name = value`' : 'Use a variable of your own'}`, loc.start.line);
+      refuse(
+        `\`${name}\` cannot be assigned. ${name === 'disk' ? 'Write `disk.name = value`' : 'Use a variable of your own'}`,
+        loc.start.line,
+      );
     }
   }
 }
@@ -129,9 +162,11 @@ function traitsOf({ bindings, free }, entry) {
 /** @param {string} source */
 export function compile(source) {
   const tree = parseProgram(source);
-  const names = resolve(tree), { bindings, free } = names;
+  const names = resolve(tree),
+    { bindings, free } = names;
   /** @type {{ cause: string, line: number } | undefined} Why the exhaustive search cannot run the program. */
-  let unstorable, mentionsValues = false;
+  let unstorable,
+    mentionsValues = false;
   const { text, functions, sent, isAsync, hasObjectRest } = instrument(source, tree, names, node => {
     const cause = checkSyntax(node);
     mentionsValues ||= namesValue(node);
@@ -141,17 +176,24 @@ export function compile(source) {
   const find = (/** @type {string[]} */ ...wanted) => free.find(({ node }) => wanted.includes(node.name))?.node;
   const declared = (/** @type {string} */ wanted) => bindings.find(({ name }) => name === wanted);
   // A program may have a `request` of its own beside `propose`, or the other way around.
-  const request = declared('request'), entry = request && (find('reply') || !declared('propose')) ? 'request' : 'propose';
+  const request = declared('request'),
+    entry = request && (find('reply') || !declared('propose')) ? 'request' : 'propose';
   const hidden = find('Proxy', 'Reflect');
   if (hidden) unstorable ??= { cause: `\`${hidden.name}\` can hide state`, line: hidden.loc.start.line };
-  if (request && entry === 'request') unstorable = { cause: 'the program takes commands from clients', line: request.line };
+  if (request && entry === 'request')
+    unstorable = { cause: 'the program takes commands from clients', line: request.line };
 
   const variables = bindings.filter(binding => binding.isAssigned);
   const list = (/** @type {Binding[]} */ some) => some.map(({ name }) => name).join();
-  const isConstructor = (/** @type {string} */ name) => /^[A-Z]/.test(name) || source.includes(`new ${name}`) || source.includes(`${name}.prototype`);
-  const hoisted = bindings.filter(({ kind, name }) => kind === 'function' && isConstructor(name)).map(({ name }) => `__paxos.noteClass("${name}", ${name});`);
+  const isConstructor = (/** @type {string} */ name) =>
+    /^[A-Z]/.test(name) || source.includes(`new ${name}`) || source.includes(`${name}.prototype`);
+  const hoisted = bindings
+    .filter(({ kind, name }) => kind === 'function' && isConstructor(name))
+    .map(({ name }) => `__paxos.noteClass("${name}", ${name});`);
   const assignments = variables.map(({ name }, index) => `${name} = __paxosValues[${index}];`);
-  const cases = bindings.map(({ name }, index) => name === entry || name.startsWith('receive') ? `case ${index}: return ${name};` : '');
+  const cases = bindings.map(({ name }, index) =>
+    name === entry || name.startsWith('receive') ? `case ${index}: return ${name};` : '',
+  );
   const parameters = [...RESERVED, ...PROVIDED].filter(name => name !== 'disk');
   /** @type {(hooks: object, usage: object, contract: object, disk: object) => Scope} */
   const run = evaluate(
@@ -160,7 +202,15 @@ export function compile(source) {
       set: __paxosValues => { ${assignments.join('')} }, setSender: __paxosSender => { sender = __paxosSender; } }; } })`,
   );
   return {
-    run, bindings, variables, functions, sent, entry, unstorable, hasObjectRest, mentionsValues,
+    run,
+    bindings,
+    variables,
+    functions,
+    sent,
+    entry,
+    unstorable,
+    hasObjectRest,
+    mentionsValues,
     traits: traitsOf(names, entry),
     isAsync: isAsync || Boolean(find('Promise', 'call', 'queueMicrotask')),
     usesSymbols: Boolean(find('Symbol')),

@@ -18,7 +18,8 @@ const LOG_LINES = 100;
 
 /** The running process, for a feature that the exhaustive search does not have. */
 function live(/** @type {string} */ feature) {
-  if (step.isDescribing && feature !== 'Date') refuse(`it cannot use \`${feature}\`, because it only describes the server`);
+  if (step.isDescribing && feature !== 'Date')
+    refuse(`it cannot use \`${feature}\`, because it only describes the server`);
   return step.isStored ? needLiveState(`the program uses \`${feature}\``) : /** @type {LiveProcess} */ (step.process);
 }
 
@@ -35,11 +36,20 @@ function checkStarted(/** @type {string} */ verb) {
  * @param {number | null} id of the call that it makes or answers
  */
 export function post(to, handler, args, id) {
-  const list = recipients(to), { process } = step, name = cluster.handlers[handler].message ?? '';
-  const packed = step.isStored ? stringify(process.copy(args, `the message "${name}"`)) : /** @type {LiveProcess} */ (process).pack(args, name);
-  const details = step.isDetailed ? wellFormed([show(args).slice(1, -1), args.map(arg => show(arg, true)).join(' '), lineOf() ?? null]) : 'null';
+  const list = recipients(to),
+    { process } = step,
+    name = cluster.handlers[handler].message ?? '';
+  const packed = step.isStored
+    ? stringify(process.copy(args, `the message "${name}"`))
+    : /** @type {LiveProcess} */ (process).pack(args, name);
+  const details = step.isDetailed
+    ? wellFormed([show(args).slice(1, -1), args.map(arg => show(arg, true)).join(' '), lineOf() ?? null])
+    : 'null';
   step.sends += `${step.sends && ','}[[${list}],${handler},${packed},${id},${details}]`;
-  if (step.sent > MESSAGES) refuse(`a handler can send at most ${MESSAGES} messages. Send each one once: the network duplicates them by itself`);
+  if (step.sent > MESSAGES)
+    refuse(
+      `a handler can send at most ${MESSAGES} messages. Send each one once: the network duplicates them by itself`,
+    );
 }
 
 /** The handler of a message that `send` or `call` has got. */
@@ -47,20 +57,27 @@ function receiver(/** @type {string} */ verb, /** @type {unknown} */ to, /** @ty
   const handler = cluster.receivers.get(name);
   if (handler && !step.isStarting && !step.isDescribing) return handler;
   checkStarted(verb);
-  if (cluster.receivers.has(to) && !cluster.indices.has(to)) refuse(`the recipient comes first. Write \`${verb}(to, ${show(to)}, ...args)\``);
-  if (typeof name !== 'string') refuse(`the name of a message must be a string, but is ${show(name)}. Write \`${verb}(to, "Prepare", n)\``);
+  if (cluster.receivers.has(to) && !cluster.indices.has(to))
+    refuse(`the recipient comes first. Write \`${verb}(to, ${show(to)}, ...args)\``);
+  if (typeof name !== 'string')
+    refuse(`the name of a message must be a string, but is ${show(name)}. Write \`${verb}(to, "Prepare", n)\``);
   return refuseUnhandled(step.process.program, name);
 }
 
 /** A learned or committed value, with its text and its line. */
-const decision = (/** @type {unknown} */ value, /** @type {string} */ json) => [json, step.isDetailed ? show(value) : '', (step.isDetailed && lineOf()) || null];
+const decision = (/** @type {unknown} */ value, /** @type {string} */ json) => [
+  json,
+  step.isDetailed ? show(value) : '',
+  (step.isDetailed && lineOf()) || null,
+];
 
 /** An encoding that is equal for equal values. */
-const canonical = (/** @type {unknown} */ value, /** @type {string} */ what) => stringify(step.process.copy(value, what, 0));
+const canonical = (/** @type {unknown} */ value, /** @type {string} */ what) =>
+  stringify(step.process.copy(value, what, 0));
 
 const log = (/** @type {unknown[]} */ ...parts) => {
   if (!step.isDetailed || (step.reply.logs ??= []).length === LOG_LINES) return;
-  step.reply.logs.push(parts.map(part => typeof part === 'string' ? part : show(part)).join(' '));
+  step.reply.logs.push(parts.map(part => (typeof part === 'string' ? part : show(part))).join(' '));
 };
 
 function assert(/** @type {unknown} */ condition, /** @type {unknown} */ text = '') {
@@ -78,23 +95,29 @@ export const contract = {
     post(to, receiver('send', to, name), args, null);
   },
   call(/** @type {unknown} */ to, /** @type {unknown} */ name, /** @type {unknown[]} */ ...args) {
-    const handler = receiver('call', to, name), process = live('call'), id = process.nextCall++;
+    const handler = receiver('call', to, name),
+      process = live('call'),
+      id = process.nextCall++;
     post(to, handler, args, id);
     const line = step.isDetailed ? lineOf() : undefined;
     return new Promise(resolve => void process.calls.set(id, { resolve, line }));
   },
   learn(/** @type {unknown} */ value, /** @type {unknown} */ second) {
     checkStarted('learn');
-    if ((step.reply.learns ??= []).length === MESSAGES) refuse(`a handler can call \`learn\` at most ${MESSAGES} times`);
+    if ((step.reply.learns ??= []).length === MESSAGES)
+      refuse(`a handler can call \`learn\` at most ${MESSAGES} times`);
     step.reply.learns.push(decision(value, canonical(value, 'the learned value')));
     if (second !== undefined && step.isDetailed) step.reply.learnsPairs = true;
   },
   commit(/** @type {unknown} */ key, /** @type {unknown} */ value) {
     live('commit');
     if ((typeof key !== 'string' && !Number.isFinite(key)) || arguments.length < 2) {
-      refuse(`\`commit\` needs a slot number or a text, and then a value, but has got ${show(key)}. Write \`commit(slot, command)\``);
+      refuse(
+        `\`commit\` needs a slot number or a text, and then a value, but has got ${show(key)}. Write \`commit(slot, command)\``,
+      );
     }
-    if ((step.reply.commits ??= []).length === COMMITS) refuse(`a handler can call \`commit\` at most ${COMMITS} times`);
+    if ((step.reply.commits ??= []).length === COMMITS)
+      refuse(`a handler can call \`commit\` at most ${COMMITS} times`);
     // The monitor compares plain JSON whatever the order of its keys.
     const json = isPlain([value]) ? stringify(value) : `#${canonical(value, 'the committed value')}`;
     usage.elements += json.length;
@@ -102,7 +125,8 @@ export const contract = {
   },
   reply(/** @type {any} */ command, /** @type {any} */ result) {
     live('reply');
-    if (!Number.isSafeInteger(command?.id)) refuse(`\`reply\` needs the command that \`request\` has got, with its \`id\`, but has got ${show(command)}`);
+    if (!Number.isSafeInteger(command?.id))
+      refuse(`\`reply\` needs the command that \`request\` has got, with its \`id\`, but has got ${show(command)}`);
     const isNumber = Number.isSafeInteger(result);
     if (command.op === 'get' && !isNumber && result !== null && result !== undefined) {
       refuse(`the result of a get must be a whole number or null, as \`apply\` returns it, but is ${show(result)}`);
@@ -110,9 +134,11 @@ export const contract = {
     (step.reply.replies ??= []).push([command.id, isNumber ? result : null, isNumber || result === null]);
   },
   apply(/** @type {any} */ store, /** @type {any} */ command) {
-    if (typeof store !== 'object' || store === null) throw new TypeError(`the store must be an object, but is ${show(store)}`);
+    if (typeof store !== 'object' || store === null)
+      throw new TypeError(`the store must be an object, but is ${show(store)}`);
     if (command === null) return null;
-    const { op, key, value } = command, isMap = store instanceof Map;
+    const { op, key, value } = command,
+      isMap = store instanceof Map;
     const now = (isMap ? store.get(key) : Object.hasOwn(store, key) ? store[key] : null) ?? null;
     if (op === 'get' || (op === 'cas' && now !== command.expected)) return now;
     if (op !== 'set' && op !== 'add' && op !== 'cas') throw new TypeError(`${show(command)} is not a command`);
@@ -127,31 +153,47 @@ export const contract = {
     return step.process.paste(step.process.copy(value, 'the argument of `structuredClone`', ALL_ORDERED));
   },
   console: { log, debug: log, info: log, warn: log, error: log, table: log, assert },
-  setTimeout: (/** @type {unknown} */ callback, /** @type {unknown} */ delay, /** @type {unknown[]} */ ...args) => live('setTimeout').setTimer(callback, delay, args, false),
-  setInterval: (/** @type {unknown} */ callback, /** @type {unknown} */ delay, /** @type {unknown[]} */ ...args) => live('setInterval').setTimer(callback, delay, args, true),
+  setTimeout: (/** @type {unknown} */ callback, /** @type {unknown} */ delay, /** @type {unknown[]} */ ...args) =>
+    live('setTimeout').setTimer(callback, delay, args, false),
+  setInterval: (/** @type {unknown} */ callback, /** @type {unknown} */ delay, /** @type {unknown[]} */ ...args) =>
+    live('setInterval').setTimer(callback, delay, args, true),
   clearTimeout: clearTimer,
   clearInterval: clearTimer,
 };
 
 /** Makes `Math.random` follow the seed, and returns the globals that read the run's clock. */
 export function virtualClock() {
-  const NativeDate = Date, now = () => live('Date') && step.clock;
+  const NativeDate = Date,
+    now = () => live('Date') && step.clock;
   Math.random = () => live('Math.random').random();
   // The engine's own dates would reveal the host's time zone.
   class VirtualDate {
     static name = 'Date';
     static now = now;
-    constructor(time = now()) { this.time = Number(time); }
-    getTime() { return this.time; }
-    valueOf() { return this.time; }
-    toISOString() { return new NativeDate(this.time).toISOString(); }
-    toJSON() { return this.toISOString(); }
-    toString() { return this.toISOString(); }
+    constructor(time = now()) {
+      this.time = Number(time);
+    }
+    getTime() {
+      return this.time;
+    }
+    valueOf() {
+      return this.time;
+    }
+    toISOString() {
+      return new NativeDate(this.time).toISOString();
+    }
+    toJSON() {
+      return this.toISOString();
+    }
+    toString() {
+      return this.toISOString();
+    }
   }
   for (const name of Object.getOwnPropertyNames(NativeDate.prototype).filter(it => /^([gs]etUTC|setTime$)/.test(it))) {
     for (const alias of [name, name.replace('UTC', '')]) {
       /** @type {any} */ (VirtualDate.prototype)[alias] = function (/** @type {number[]} */ ...args) {
-        const date = /** @type {any} */ (new NativeDate(this.time)), result = date[name](...args);
+        const date = /** @type {any} */ (new NativeDate(this.time)),
+          result = date[name](...args);
         this.time = date.getTime();
         return result;
       };

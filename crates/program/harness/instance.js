@@ -8,7 +8,18 @@
 import { needLiveState, Refusal, usage } from './budget.js';
 import { ARRAY, builtInLayouts, Decoder, Encoder, OBJECT, PINNED, Unstorable, unstorable } from './codec.js';
 import { Process } from './process.js';
-import { boundParts, defineProperty, freeze, getPrototypeOf, intrinsics, isObject, keys, ownKeys, properties, stringify } from './realm.js';
+import {
+  boundParts,
+  defineProperty,
+  freeze,
+  getPrototypeOf,
+  intrinsics,
+  isObject,
+  keys,
+  ownKeys,
+  properties,
+  stringify,
+} from './realm.js';
 import { show } from './show.js';
 
 /**
@@ -43,7 +54,8 @@ export class Instance extends Process {
    * @param {object} contract whose arrays of names a handler may keep
    */
   pin(contract) {
-    const { receivers } = this, shared = this.classLayouts();
+    const { receivers } = this,
+      shared = this.classLayouts();
     /** @type {Map<any, Origin>} */
     const found = new Map();
     const [pinned, prototypes] = [new Set(), new Set()];
@@ -59,20 +71,27 @@ export class Instance extends Process {
     for (const [name, value] of Object.entries(contract)) if (Array.isArray(value)) reach(value, name, 1, true);
     receivers.forEach((receiver, index) => reach(receiver, `this${index || ''}`, 1, true));
 
-    const isConstant = (/** @type {any} */ object) => object instanceof RegExp || (Object.isFrozen(object) && !(object instanceof Set || object instanceof Map));
+    const isConstant = (/** @type {any} */ object) =>
+      object instanceof RegExp || (Object.isFrozen(object) && !(object instanceof Set || object instanceof Map));
     for (const [object, { name, line }] of found) {
       if (!isObject(object) || intrinsics.has(object)) continue;
       const isFunction = typeof object === 'function';
       const captured = isFunction ? this.info(object)?.captured : undefined;
       if (captured) {
-        needLiveState(`\`${captured.name}\` is hidden in the closure of \`${name}\`, so it cannot be stored`, captured.line);
+        needLiveState(
+          `\`${captured.name}\` is hidden in the closure of \`${name}\`, so it cannot be stored`,
+          captured.line,
+        );
       }
       const [parent, isFixed] = [getPrototypeOf(object), isConstant(object)];
       if (isFixed) pinned.add(object);
-      for (const [key, value] of properties(object)) reach(value, `${name}.${key}`, line, isFixed || (isFunction && key === 'prototype'));
+      for (const [key, value] of properties(object))
+        reach(value, `${name}.${key}`, line, isFixed || (isFunction && key === 'prototype'));
       if (isFunction && isObject(object.prototype)) prototypes.add(object.prototype);
-      for (const [index, part] of (boundParts.get(object) ?? []).entries()) reach(part, `${name}.bound${index}`, line, true);
-      if (!prototypes.has(object) && (object instanceof Set || object instanceof Map)) for (const item of [...object.entries()].flat()) reach(item, `${name}[…]`, line, false);
+      for (const [index, part] of (boundParts.get(object) ?? []).entries())
+        reach(part, `${name}.bound${index}`, line, true);
+      if (!prototypes.has(object) && (object instanceof Set || object instanceof Map))
+        for (const item of [...object.entries()].flat()) reach(item, `${name}[…]`, line, false);
       if (!parent || intrinsics.has(parent)) continue;
       prototypes.add(parent);
       this.nested.add(name);
@@ -84,7 +103,8 @@ export class Instance extends Process {
       while (base && !intrinsics.has(base)) base = getPrototypeOf(base);
       const tag = prototypes.has(prototype) && !intrinsics.has(prototype) && this.layouts.get(base)?.tag;
       if (!tag) continue;
-      const unique = shared.get(prototype)?.name || (this.prototypes.has(name) ? `${name}${this.prototypes.size}` : name);
+      const unique =
+        shared.get(prototype)?.name || (this.prototypes.has(name) ? `${name}${this.prototypes.size}` : name);
       this.prototypes.set(unique, prototype);
       this.layouts.set(prototype, { tag, name: unique });
     }
@@ -94,7 +114,8 @@ export class Instance extends Process {
       if (!isObject(object) || intrinsics.has(object)) continue;
       const isCode = typeof object === 'function' || prototypes.has(object);
       const layout = isCode ? { tag: OBJECT, name: /** @type {0} */ (0) } : this.layouts.get(getPrototypeOf(object));
-      if (!layout && !(object instanceof RegExp)) needLiveState(`\`${origin.name}\` ${unstorable(object).cause}`, origin.line);
+      if (!layout && !(object instanceof RegExp))
+        needLiveState(`\`${origin.name}\` ${unstorable(object).cause}`, origin.line);
       if (object instanceof RegExp && (object.global || object.sticky)) {
         needLiveState(`\`${origin.name}\` remembers its last match, which cannot be stored`, origin.line);
       }
@@ -105,7 +126,12 @@ export class Instance extends Process {
       // Only enumerable properties, such as static fields, are state.
       for (const key of layout.tag === ARRAY ? [] : ownKeys(object)) {
         const descriptor = Object.getOwnPropertyDescriptor(object, key);
-        if (!descriptor?.enumerable) defineProperty(object, key, descriptor?.writable ? { writable: false, configurable: false } : { configurable: false });
+        if (!descriptor?.enumerable)
+          defineProperty(
+            object,
+            key,
+            descriptor?.writable ? { writable: false, configurable: false } : { configurable: false },
+          );
       }
       this.mutable.push({ object, layout, isExtensible: Object.isExtensible(object), ...origin });
     }
@@ -113,15 +139,22 @@ export class Instance extends Process {
 
   /** Everything that restoring does not replace. Instances with the same shape can restore each other's state. */
   shape() {
-    const encoder = new Encoder(this.layouts, this.pinCodes, this.format), values = this.scope.all();
+    const encoder = new Encoder(this.layouts, this.pinCodes, this.format),
+      values = this.scope.all();
     const constant = (/** @type {unknown} */ value) => encoder.value(value, 0);
     const pins = this.pins.map(object => {
       if (!isObject(object) || intrinsics.has(object)) return show(object);
-      const text = typeof object === 'function' ? isObject.toString.call(object) : object instanceof RegExp ? String(object) : '';
-      const fixed = Object.isFrozen(object) ? properties(object).map(([key, value]) => [key, this.pinCodes.get(value) ?? show(value)]) : [];
+      const text =
+        typeof object === 'function' ? isObject.toString.call(object) : object instanceof RegExp ? String(object) : '';
+      const fixed = Object.isFrozen(object)
+        ? properties(object).map(([key, value]) => [key, this.pinCodes.get(value) ?? show(value)])
+        : [];
       return [text, this.layouts.get(getPrototypeOf(object)) ?? 0, fixed, (boundParts.get(object) ?? []).map(constant)];
     });
-    return stringify([pins, this.program.bindings.map(({ isAssigned }, index) => isAssigned || constant(values[index]))]);
+    return stringify([
+      pins,
+      this.program.bindings.map(({ isAssigned }, index) => isAssigned || constant(values[index])),
+    ]);
   }
 
   /**
@@ -130,7 +163,9 @@ export class Instance extends Process {
    */
   save(after) {
     const encoder = new Encoder(this.layouts, this.pinCodes, this.stateFormat);
-    const state = this.scope.get(), { mutable } = this, count = state.length;
+    const state = this.scope.get(),
+      { mutable } = this,
+      count = state.length;
     let index = 0;
     try {
       for (; index < count; index++) {
@@ -141,7 +176,8 @@ export class Instance extends Process {
       }
       for (; index < count + mutable.length; index++) {
         const { object, layout, isExtensible } = mutable[index - count];
-        if (isExtensible && !Object.isExtensible(object)) throw new Unstorable('is frozen or sealed, which cannot be stored for a constant');
+        if (isExtensible && !Object.isExtensible(object))
+          throw new Unstorable('is frozen or sealed, which cannot be stored for a constant');
         state.push(encoder.contents(object, layout, 0));
         encoder.charge(0);
       }
@@ -151,7 +187,7 @@ export class Instance extends Process {
       const refusal = new Refusal(`after ${after}, \`${name}\` ${error.cause}`, name === 'disk' ? undefined : line);
       refusal.needsLiveState = true;
       if (error.isOversized) refusal.oversized = name;
-      throw usage.refusal ??= refusal;
+      throw (usage.refusal ??= refusal);
     }
     return stringify(state);
   }
@@ -162,12 +198,15 @@ export class Instance extends Process {
    * @param {string | null} sender
    */
   restore(state, sender) {
-    const decoder = new Decoder(this.setClass, this.pins), count = this.program.variables.length, values = [];
+    const decoder = new Decoder(this.setClass, this.pins),
+      count = this.program.variables.length,
+      values = [];
     for (let index = 0; index < count; index++) {
       const json = state[index];
       values[index] = typeof json === 'object' ? decoder.value(json) : json;
     }
-    for (let index = count; index < state.length; index++) decoder.refill(this.mutable[index - count].object, state[index]);
+    for (let index = count; index < state.length; index++)
+      decoder.refill(this.mutable[index - count].object, state[index]);
     this.scope.set(values);
     this.setSender(sender);
     return decoder;

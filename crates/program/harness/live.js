@@ -13,8 +13,12 @@ const { ceil, imul } = Math;
 
 /** What `setTimeout` returns. It shows no fields, so that a new one is not a change of a variable. */
 class Timer {
-  ref() { return this; }
-  unref() { return this; }
+  ref() {
+    return this;
+  }
+  unref() {
+    return this;
+  }
 }
 
 /**
@@ -48,7 +52,8 @@ function arePlain(values, depth) {
       if (typeof value !== 'string' && typeof value !== 'boolean') return false;
     } else if (value !== null) {
       if (depth > 16 || visited.size === visited.add(value).size) return false;
-      const prototype = getPrototypeOf(value), parts = ownValues(value);
+      const prototype = getPrototypeOf(value),
+        parts = ownValues(value);
       if (prototype === ARRAYS ? parts.length !== value.length : prototype !== OBJECTS) return false;
       if (!arePlain(parts, depth + 1)) return false;
     }
@@ -108,10 +113,10 @@ export class LiveProcess extends Process {
 
   /** A number from 0 up to 1: a Weyl sequence through MurmurHash3's finalizer. */
   random() {
-    let bits = this.seed = this.seed + 0x9e3779b9 | 0;
-    bits = imul(bits ^ bits >>> 16, 0x85ebca6b);
-    bits = imul(bits ^ bits >>> 13, 0xc2b2ae35);
-    return ((bits ^ bits >>> 16) >>> 0) / 2 ** 32;
+    let bits = (this.seed = (this.seed + 0x9e3779b9) | 0);
+    bits = imul(bits ^ (bits >>> 16), 0x85ebca6b);
+    bits = imul(bits ^ (bits >>> 13), 0xc2b2ae35);
+    return ((bits ^ (bits >>> 16)) >>> 0) / 2 ** 32;
   }
 
   /**
@@ -121,19 +126,37 @@ export class LiveProcess extends Process {
    * @param {boolean} repeats
    */
   setTimer(callback, delay, args, repeats) {
-    if (typeof callback !== 'function') refuse('a timer needs a function. Write `setTimeout(() => retry(), 100)`, not `setTimeout(retry(), 100)`');
-    if (this.timers.length === TIMERS) refuse(`a process can have at most ${TIMERS} timers. Clear those that it no longer needs`);
-    const wanted = Number(delay), isDelayed = wanted >= 1, undelayed = isDelayed ? 0 : this.undelayed + 1;
+    if (typeof callback !== 'function')
+      refuse('a timer needs a function. Write `setTimeout(() => retry(), 100)`, not `setTimeout(retry(), 100)`');
+    if (this.timers.length === TIMERS)
+      refuse(`a process can have at most ${TIMERS} timers. Clear those that it no longer needs`);
+    const wanted = Number(delay),
+      isDelayed = wanted >= 1,
+      undelayed = isDelayed ? 0 : this.undelayed + 1;
     // As in Node.js, a timer takes at least a millisecond.
     const after = isDelayed ? (wanted < 2 ** 31 ? ceil(wanted) : 2 ** 31) : 1;
-    const handle = new Timer(), line = step.isDetailed ? lineOf() : undefined;
-    this.schedule({ handle, due: step.clock + after, every: repeats ? after : undefined, callback, args, sender: this.sender, undelayed, line });
+    const handle = new Timer(),
+      line = step.isDetailed ? lineOf() : undefined;
+    this.schedule({
+      handle,
+      due: step.clock + after,
+      every: repeats ? after : undefined,
+      callback,
+      args,
+      sender: this.sender,
+      undelayed,
+      line,
+    });
     return handle;
   }
 
   /** @param {Pending} timer */
   schedule(timer) {
-    if (timer.undelayed > UNDELAYED) refuse(`timers without a delay follow one another more than ${UNDELAYED} times. Give them a delay`, lineOf() ?? this.info(timer.callback)?.line);
+    if (timer.undelayed > UNDELAYED)
+      refuse(
+        `timers without a delay follow one another more than ${UNDELAYED} times. Give them a delay`,
+        lineOf() ?? this.info(timer.callback)?.line,
+      );
     const { timers } = this;
     let index = timers.length;
     for (; index > 0 && timers[index - 1].due > timer.due; index--) timers[index] = timers[index - 1];
@@ -143,7 +166,8 @@ export class LiveProcess extends Process {
   /** @param {unknown} handle */
   clearTimer(handle) {
     const { timers } = this;
-    for (let index = 0; index < timers.length; index++) if (timers[index].handle === handle) return this.removeTimer(index);
+    for (let index = 0; index < timers.length; index++)
+      if (timers[index].handle === handle) return this.removeTimer(index);
   }
 
   /** @param {number} first */
@@ -155,7 +179,8 @@ export class LiveProcess extends Process {
 
   /** Runs the earliest timer. */
   fire() {
-    const timer = this.timers[0], { callback, every } = timer;
+    const timer = this.timers[0],
+      { callback, every } = timer;
     this.removeTimer(0);
     this.undelayed = timer.undelayed;
     if (every) this.schedule({ ...timer, due: step.clock + every, undelayed: timer.undelayed && timer.undelayed + 1 });
@@ -177,7 +202,7 @@ export class LiveProcess extends Process {
     const call = this.calls.get(id);
     if (!call) return;
     this.calls.delete(id);
-    if (call.line) step.reply.callback = ['', step.line = call.line];
+    if (call.line) step.reply.callback = ['', (step.line = call.line)];
     call.resolve(result);
   }
 }

@@ -33,14 +33,19 @@ const handlerLines = new Map();
 
 /** Runs the program's code in a live process. */
 function enter(/** @type {number} */ slot, /** @type {number} */ clock) {
-  const process = running = step.process = slots[slot];
+  const process = (running = step.process = slots[slot]);
   step.clock = clock;
   process.undelayed = 0;
   return process;
 }
 
 /** Answers a call with its handler's result, once there is one. */
-function answerCall(/** @type {any} */ result, /** @type {number} */ handler, /** @type {string} */ caller, /** @type {number} */ id) {
+function answerCall(
+  /** @type {any} */ result,
+  /** @type {number} */ handler,
+  /** @type {string} */ caller,
+  /** @type {number} */ id,
+) {
   const respond = (/** @type {unknown} */ value) => post(caller, handler, [value], id);
   if (typeof result?.then === 'function') result.then(respond);
   else respond(result);
@@ -54,7 +59,10 @@ const operations = {
     harden(contract);
     step.reply.traits = program.traits;
     if (!program.traits.hasEntry && !program.traits.usesTimers) {
-      refuse('the program has no `propose`. Add a top-level `function propose(value) { … }`, or `function request(command) { … }` for a log. With a class, let it call your instance', 1);
+      refuse(
+        'the program has no `propose`. Add a top-level `function propose(value) { … }`, or `function request(command) { … }` for a log. With a class, let it call your instance',
+        1,
+      );
     }
   },
 
@@ -69,7 +77,8 @@ const operations = {
 
   /** Notes the handlers of a process that has started. Variables such as `received` only look like handlers. */
   findHandlers(/** @type {number} */ slot) {
-    const process = slots[slot], values = process.scope.all();
+    const process = slots[slot],
+      values = process.scope.all();
     program.bindings.forEach(({ name, line }, index) => {
       const isHandler = (name === program.entry || /^receive./.test(name)) && typeof values[index] === 'function';
       if (isHandler && !handlerLines.has(index)) handlerLines.set(index, process.info(values[index])?.line ?? line);
@@ -79,13 +88,28 @@ const operations = {
   listHandlers() {
     listHandlers(program, handlerLines);
     const { name, binding } = cluster.handlers[0];
-    if (binding >= 0 && !handlerLines.has(binding)) refuse(`\`${name}\` is not a function. Write \`function ${name}(…) { … }\``, program.bindings[binding].line);
-    for (const sent of program.sent) if (!cluster.receivers.has(sent.name)) refuseUnhandled(program, sent.name, sent.line);
-    step.reply.handlers = cluster.handlers.map(it => [it.name, it.message, it.line, it.binding < 0, [...program.bindings[it.binding]?.assigns ?? []]]);
+    if (binding >= 0 && !handlerLines.has(binding))
+      refuse(`\`${name}\` is not a function. Write \`function ${name}(…) { … }\``, program.bindings[binding].line);
+    for (const sent of program.sent)
+      if (!cluster.receivers.has(sent.name)) refuseUnhandled(program, sent.name, sent.line);
+    step.reply.handlers = cluster.handlers.map(it => [
+      it.name,
+      it.message,
+      it.line,
+      it.binding < 0,
+      [...(program.bindings[it.binding]?.assigns ?? [])],
+    ]);
   },
 
   /** Runs the file in a slot. */
-  start(/** @type {number} */ slot, /** @type {number} */ clock, /** @type {number} */ process, /** @type {number} */ seed, /** @type {number} */ restarts, /** @type {unknown} */ disk) {
+  start(
+    /** @type {number} */ slot,
+    /** @type {number} */ clock,
+    /** @type {number} */ process,
+    /** @type {number} */ seed,
+    /** @type {number} */ restarts,
+    /** @type {unknown} */ disk,
+  ) {
     slots[slot] = new LiveProcess(program, seed, restarts);
     enter(slot, clock).boot(contracts[process], disk);
   },
@@ -96,13 +120,23 @@ const operations = {
   },
 
   /** Calls `propose`, `request` or the handler of a message, or settles a call. */
-  handle(/** @type {number} */ slot, /** @type {number} */ clock, /** @type {number} */ index, /** @type {string | null} */ sender, /** @type {unknown} */ json, /** @type {number | undefined} */ id) {
-    const process = enter(slot, clock), args = process.unpack(json), { name, line, binding, result } = cluster.handlers[index];
+  handle(
+    /** @type {number} */ slot,
+    /** @type {number} */ clock,
+    /** @type {number} */ index,
+    /** @type {string | null} */ sender,
+    /** @type {unknown} */ json,
+    /** @type {number | undefined} */ id,
+  ) {
+    const process = enter(slot, clock),
+      args = process.unpack(json),
+      { name, line, binding, result } = cluster.handlers[index];
     step.line = line;
     process.setSender(sender);
     if (binding < 0) return process.settle(Number(id), args[0]);
     const handler = process.scope.handler(binding);
-    if (typeof handler !== 'function') refuse(`\`${name}\` is ${show(handler)} on this process, but must be a function`, line);
+    if (typeof handler !== 'function')
+      refuse(`\`${name}\` is ${show(handler)} on this process, but must be a function`, line);
     const returned = invoke(handler, undefined, args);
     if (id !== undefined) answerCall(returned, Number(result), String(sender), id);
   },
@@ -114,7 +148,8 @@ const operations = {
 function describeProcess(/** @type {LiveProcess} */ process) {
   if (program.isAsync) takeRejections().forEach(fail);
   if (!step.isDetailed || step.reply.failure) return;
-  const variables = listVariables(process, process.nested, step.isStarting), status = readStatus(process, variables);
+  const variables = listVariables(process, process.nested, step.isStarting),
+    status = readStatus(process, variables);
   Object.assign(step.reply, { variables, status });
 }
 
@@ -128,7 +163,9 @@ function attempt(/** @type {Function} */ part, /** @type {unknown[]} */ args) {
       fail(error);
     }
   } catch (error) {
-    usage.refusal ??= Object.assign(new Refusal(`the program cannot be loaded or stored (${error})`, lineOf(error)), { needsLiveState: step.isStored });
+    usage.refusal ??= Object.assign(new Refusal(`the program cannot be loaded or stored (${error})`, lineOf(error)), {
+      needsLiveState: step.isStored,
+    });
   }
 }
 

@@ -9,7 +9,8 @@ import { step } from './step.js';
 
 const { keys: ownNames } = Object;
 export const { apply: invoke } = Reflect;
-const { exec } = RegExp.prototype, PROPOSED = /[w-z]/;
+const { exec } = RegExp.prototype,
+  PROPOSED = /[w-z]/;
 
 /**
  * Runs `before` with the receiver and the arguments of each call of a method.
@@ -58,7 +59,8 @@ export function noteComparison(operand) {
   if (typeof operand === 'number' || !usage.iterated) return operand;
   // An object converts itself to any text that it likes.
   if (Array.isArray(operand)) operand.forEach(noteComparison);
-  else if (typeof operand === 'string' ? invoke(exec, PROPOSED, [operand]) : typeof operand === 'object' && operand) step.reply.comparesValues = true;
+  else if (typeof operand === 'string' ? invoke(exec, PROPOSED, [operand]) : typeof operand === 'object' && operand)
+    step.reply.comparesValues = true;
   return operand;
 }
 
@@ -68,7 +70,8 @@ function meterCollections() {
     if (!constantTime.includes(name)) intercept(Array.prototype, name, array => countElements(array.length));
   }
   intercept(Array, 'from', (_, [items]) => countElements(items?.length));
-  for (const name of ['sort', 'toSorted']) intercept(Array.prototype, name, (array, [order]) => order || noteComparison(array));
+  for (const name of ['sort', 'toSorted'])
+    intercept(Array.prototype, name, (array, [order]) => order || noteComparison(array));
 
   const keyed = ['constructor', 'size', 'add', 'clear', 'delete', 'get', 'has', 'set'];
   for (const { prototype } of [Set, Map]) {
@@ -94,13 +97,16 @@ function meterText() {
     intercept(String.prototype, name, (text, [needle]) => countElements(text.length * (1 + (needle?.length >> 4))));
   }
   const noteTexts = (/** @type {unknown} */ receiver, /** @type {unknown[]} */ args) => {
-    if (usage.iterated) noteComparison([receiver, ...args].filter(it => typeof it === 'string' || it instanceof String));
+    if (usage.iterated)
+      noteComparison([receiver, ...args].filter(it => typeof it === 'string' || it instanceof String));
   };
-  for (const name of Object.getOwnPropertyNames(String.prototype)) if (name !== 'constructor') intercept(String.prototype, name, noteTexts);
+  for (const name of Object.getOwnPropertyNames(String.prototype))
+    if (name !== 'constructor') intercept(String.prototype, name, noteTexts);
   intercept(RegExp.prototype, 'exec', noteTexts);
   for (const owner of [globalThis, Number]) intercept(owner, 'parseInt', noteTexts);
 
-  const { stringify: write } = JSON, { toString: digits } = BigInt.prototype;
+  const { stringify: write } = JSON,
+    { toString: digits } = BigInt.prototype;
   intercept(JSON, 'parse', (_, [text]) => countElements(text?.length));
   JSON.stringify = (/** @type {any} */ value, /** @type {any} */ replacer, /** @type {any} */ space) => {
     noteDeepIteration(value);
@@ -115,7 +121,9 @@ function meterText() {
 export function meterBuiltIns() {
   meterCollections();
   meterText();
-  const hidesState = (/** @type {string} */ name) => step.isStored && needLiveState(`\`Object.${name}\` can hide state`);
-  for (const name of ['defineProperty', 'defineProperties', 'setPrototypeOf']) intercept(Object, name, () => hidesState(name));
+  const hidesState = (/** @type {string} */ name) =>
+    step.isStored && needLiveState(`\`Object.${name}\` can hide state`);
+  for (const name of ['defineProperty', 'defineProperties', 'setPrototypeOf'])
+    intercept(Object, name, () => hidesState(name));
   intercept(Object, 'create', (_, [, descriptors]) => descriptors && hidesState('defineProperties'));
 }

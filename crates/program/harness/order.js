@@ -16,18 +16,25 @@ const ORDERS = 48;
  * @typedef {{ index: number, tag: number, size: number }} Seen a container, by its place among those of the state
  */
 
-const tagOf = (/** @type {unknown} */ container) => container instanceof Set ? SET : container instanceof Map ? MAP : OBJECT;
+const tagOf = (/** @type {unknown} */ container) =>
+  container instanceof Set ? SET : container instanceof Map ? MAP : OBJECT;
 /** @type {(n: number) => number} */
-const factorial = n => n > ORDERS ? Infinity : n > 1 ? n * factorial(n - 1) : 1;
+const factorial = n => (n > ORDERS ? Infinity : n > 1 ? n * factorial(n - 1) : 1);
 
 /** The entries whose order can vary. The keys of an object that are array indices always come first, in ascending order. */
-const entriesOf = (/** @type {any} */ container) => Array.isArray(container) ? []
-  : tagOf(container) === OBJECT ? keys(container).filter(key => !/^(0|[1-9]\d{0,8})$/.test(key)).map(key => [key, container[key]])
-    : [...container.entries()];
+const entriesOf = (/** @type {any} */ container) =>
+  Array.isArray(container)
+    ? []
+    : tagOf(container) === OBJECT
+      ? keys(container)
+          .filter(key => !/^(0|[1-9]\d{0,8})$/.test(key))
+          .map(key => [key, container[key]])
+      : [...container.entries()];
 
 /** Refills a container in the order with this number. */
 function permute(/** @type {any} */ container, /** @type {number} */ number) {
-  const tag = tagOf(container), left = entriesOf(container);
+  const tag = tagOf(container),
+    left = entriesOf(container);
   for (let rest = number; left.length; rest = Math.floor(rest / (left.length + 1))) {
     const [[key, value]] = left.splice(rest % left.length, 1);
     if (tag === OBJECT) {
@@ -56,7 +63,10 @@ function summary(/** @type {Attempt} */ { result: { state, learns, failure }, se
  * @param {number} ordered the kinds that are not sorted
  */
 export const iteratedKinds = (recovered, iterated, ordered) =>
-  recovered.filter(it => iterated.has(it) && !Array.isArray(it)).map(tagOf).reduce((bits, tag) => bits | 1 << tag, 0) & ~ordered;
+  recovered
+    .filter(it => iterated.has(it) && !Array.isArray(it))
+    .map(tagOf)
+    .reduce((bits, tag) => bits | (1 << tag), 0) & ~ordered;
 
 /**
  * The kinds of sorted container whose order matters to a step, as a bit for each tag.
@@ -67,14 +77,18 @@ export const iteratedKinds = (recovered, iterated, ordered) =>
  */
 export function orderDependence(first, ordered, restore, run) {
   const indices = (/** @type {Attempt} */ { containers, iterated }) =>
-    containers.flat().flatMap((container, index) => iterated.has(container) && (ordered >> tagOf(container) & 1) === 0 ? [index] : []);
+    containers
+      .flat()
+      .flatMap((container, index) =>
+        iterated.has(container) && ((ordered >> tagOf(container)) & 1) === 0 ? [index] : [],
+      );
   const iterated = first.iterated.size ? indices(first) : [];
   if (iterated.length === 0) return 0;
   const before = restore().flat();
   /** @type {(index: number) => Seen} */
   const describe = index => ({ index, tag: tagOf(before[index]), size: entriesOf(before[index]).length });
   const varied = iterated.map(describe).filter(({ size }) => size > 1);
-  const kinds = varied.reduce((bits, { tag }) => bits | 1 << tag, 0);
+  const kinds = varied.reduce((bits, { tag }) => bits | (1 << tag), 0);
   const orders = varied.reduce((product, { size }) => product * factorial(size), 1);
   if (orders > ORDERS || varied.some(({ index }) => !Object.isExtensible(before[index]))) return kinds;
   const expected = orders > 1 && summary(first);
@@ -87,7 +101,11 @@ export function orderDependence(first, ordered, restore, run) {
     }
     const other = run(containers);
     // Another order may lead the step to further containers, whose own orders are not tried.
-    if (summary(other) !== expected || indices(other).some(index => !iterated.includes(index) && describe(index).size > 1)) return kinds;
+    if (
+      summary(other) !== expected ||
+      indices(other).some(index => !iterated.includes(index) && describe(index).size > 1)
+    )
+      return kinds;
   }
   return 0;
 }

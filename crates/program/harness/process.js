@@ -17,12 +17,19 @@ export const ALL_ORDERED = ~0;
 
 /** What the instrumented program calls. */
 const hooks = {
-  countIteration, noteAwait, noteCatch, noteComparison, noteIteration, noteThrow, watch,
+  countIteration,
+  noteAwait,
+  noteCatch,
+  noteComparison,
+  noteIteration,
+  noteThrow,
+  watch,
   noteClass(/** @type {string} */ name, /** @type {Function} */ declared) {
     const { process } = step;
     process.classes.push([name, declared]);
     process.knownLayouts = undefined;
-    for (const [object, wanted] of process.classless) if (wanted === `${name}.prototype`) setPrototypeOf(object, declared.prototype);
+    for (const [object, wanted] of process.classless)
+      if (wanted === `${name}.prototype`) setPrototypeOf(object, declared.prototype);
   },
   noteReceiver(/** @type {() => unknown} */ receiver, /** @type {Function} */ arrow) {
     if (step.isStarting) step.process.receivers.push(receiver);
@@ -92,13 +99,14 @@ export class Process {
 
   /** @param {string | null} sender */
   setSender(sender) {
-    this.scope.setSender(this.sender = sender);
+    this.scope.setSender((this.sender = sender));
   }
 
   /** How instances of the built-in containers and of the file's classes are encoded. Every process has these. */
   classLayouts() {
     if (this.knownLayouts) return this.knownLayouts;
-    const builtIn = builtInLayouts(), layouts = this.knownLayouts = builtInLayouts();
+    const builtIn = builtInLayouts(),
+      layouts = (this.knownLayouts = builtInLayouts());
     for (const [name, { prototype }] of this.classes) {
       let base = prototype;
       while (base && !builtIn.has(base)) base = getPrototypeOf(base);
@@ -131,7 +139,8 @@ export class Process {
     if (typeof value === 'string' && value.length < 100) return value;
     try {
       const format = ordered === this.format.ordered ? this.format : { ...this.format, ordered };
-      const encoder = new Encoder(this.classLayouts(), NO_PINS, format), json = encoder.value(value, 0);
+      const encoder = new Encoder(this.classLayouts(), NO_PINS, format),
+        json = encoder.value(value, 0);
       encoder.charge(0);
       usage.elements += encoder.size;
       return json;

@@ -4,7 +4,9 @@
 import { countPromise, needLiveState } from './budget.js';
 import { step } from './step.js';
 
-const NativePromise = Promise, { then } = Promise.prototype, { construct } = Reflect;
+const NativePromise = Promise,
+  { then } = Promise.prototype,
+  { construct } = Reflect;
 /** @type {WeakSet<object>} */
 const handled = new WeakSet();
 /** @type {[promise: object, reason: unknown][]} */
@@ -32,7 +34,11 @@ export function noteAwait(value) {
 }
 
 /** The reasons of the unhandled rejections since the last call. */
-export const takeRejections = () => rejected.splice(0).filter(([promise]) => !handled.has(promise)).map(([, reason]) => reason);
+export const takeRejections = () =>
+  rejected
+    .splice(0)
+    .filter(([promise]) => !handled.has(promise))
+    .map(([, reason]) => reason);
 
 /** Returns the globals that create promises. */
 export function trackPromises() {
@@ -44,7 +50,9 @@ export function trackPromises() {
   };
   /** @type {any} */
   const tracked = function Promise(/** @type {Function} */ executor) {
-    return new.target === tracked ? watch(new native(executor)) : construct(native, [executor], /** @type {any} */ (new.target));
+    return new.target === tracked
+      ? watch(new native(executor))
+      : construct(native, [executor], /** @type {any} */ (new.target));
   };
   tracked.prototype = native.prototype;
   for (const name of ['all', 'allSettled', 'any', 'race', 'reject', 'resolve']) {
@@ -55,5 +63,8 @@ export function trackPromises() {
     watch(parts.promise);
     return parts;
   };
-  return { Promise: tracked, queueMicrotask: (/** @type {() => void} */ task) => void tracked.resolve().then(() => void task()) };
+  return {
+    Promise: tracked,
+    queueMicrotask: (/** @type {() => void} */ task) => void tracked.resolve().then(() => void task()),
+  };
 }

@@ -5,14 +5,24 @@ import { refuse } from './budget.js';
 import { meterBuiltIns } from './meter.js';
 import { standardizeSorting } from './sorting.js';
 
-export const { create, defineProperty, freeze, getOwnPropertyDescriptor, getPrototypeOf, keys, setPrototypeOf, values: ownValues } = Object;
+export const {
+  create,
+  defineProperty,
+  freeze,
+  getOwnPropertyDescriptor,
+  getPrototypeOf,
+  keys,
+  setPrototypeOf,
+  values: ownValues,
+} = Object;
 export const { ownKeys } = Reflect;
 export const { sort } = Array.prototype;
 export const { parse, stringify } = JSON;
 // oxlint-disable-next-line no-eval -- this runs inside QuickJS, and is how the program is compiled.
 export const evaluate = globalThis.eval;
 
-const KEPT = `Array BigInt Boolean Date Error AggregateError Infinity Iterator JSON Map Math NaN Number Object Promise Proxy
+const KEPT =
+  `Array BigInt Boolean Date Error AggregateError Infinity Iterator JSON Map Math NaN Number Object Promise Proxy
   RangeError ReferenceError Reflect RegExp Set String Symbol SyntaxError TypeError WeakMap WeakSet isFinite isNaN parseFloat
   parseInt performance queueMicrotask undefined`.split(/\s+/);
 
@@ -22,7 +32,10 @@ const UNAVAILABLE = [
   ['Intl', 'there are no locales. Compare texts with `<` or `localeCompare`'],
   ['crypto', 'a run must be repeatable. Write `Math.random()`, which follows the seed'],
   ['setImmediate', 'write `setTimeout(callback, 1)`'],
-  ['require module exports', 'a program is one file without imports or exports. Declare `propose` and the handlers at the top level'],
+  [
+    'require module exports',
+    'a program is one file without imports or exports. Declare `propose` and the handlers at the top level',
+  ],
   ['fetch XMLHttpRequest WebSocket', 'there is no network. Write `send(to, "Name", ...args)`'],
   ['localStorage sessionStorage indexedDB', 'there is no such storage. Write `disk.name = value`'],
   ['globalThis window self global document process', 'there is no host environment. Use top-level variables'],
@@ -71,7 +84,9 @@ function allowOverride(prototype, key) {
   const inherited = prototype[key];
   defineProperty(prototype, key, {
     get: () => inherited,
-    set(value) { defineProperty(this, key, { value, writable: true, enumerable: true, configurable: true }); },
+    set(value) {
+      defineProperty(this, key, { value, writable: true, enumerable: true, configurable: true });
+    },
   });
   return inherited;
 }
@@ -99,7 +114,16 @@ export function lockDown(globals) {
   delete realm.Array.fromAsync;
   for (const name of ['__proto__', '__defineGetter__', '__defineSetter__']) delete realm.Object.prototype[name];
   for (const name of ['prepareStackTrace', 'stackTraceLimit']) delete realm.Error[name];
-  const functionKinds = [() => {}, function* () { yield; }, async () => {}, async function* () { yield; }].map(getPrototypeOf);
+  const functionKinds = [
+    () => {},
+    function* () {
+      yield;
+    },
+    async () => {},
+    async function* () {
+      yield;
+    },
+  ].map(getPrototypeOf);
   for (const prototype of functionKinds) defineProperty(prototype, 'constructor', { value: unavailable('Function') });
 
   const { bind } = Function.prototype;
@@ -114,8 +138,17 @@ export function lockDown(globals) {
   for (const key of ownKeys(realm)) if (!KEPT.includes(String(key))) delete realm[key];
   const inherited = [
     ...ownKeys(Object.prototype).map(key => allowOverride(Object.prototype, key)),
-    ...[Error, AggregateError, RangeError, TypeError].flatMap(({ prototype }) => ['name', 'message'].map(key => allowOverride(prototype, key))),
+    ...[Error, AggregateError, RangeError, TypeError].flatMap(({ prototype }) =>
+      ['name', 'message'].map(key => allowOverride(prototype, key)),
+    ),
   ];
-  const iterators = [[].values(), new Map().keys(), new Set().keys(), ''[Symbol.iterator](), ''.matchAll(/./g), realm.Iterator.from([]).drop(0)];
+  const iterators = [
+    [].values(),
+    new Map().keys(),
+    new Set().keys(),
+    ''[Symbol.iterator](),
+    ''.matchAll(/./g),
+    realm.Iterator.from([]).drop(0),
+  ];
   [realm, ...inherited, ...functionKinds, ...iterators.map(getPrototypeOf)].forEach(harden);
 }

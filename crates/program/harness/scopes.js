@@ -14,7 +14,10 @@ export const isFunction = node => /^(Arrow)?Function(Declaration|Expression)$/.t
 /** @param {Node} node */
 export const isClass = node => /^Class(Declaration|Expression)$/.test(node.type);
 /** @param {Node} node */
-const opensScope = node => isFunction(node) || isClass(node) || /^(Program|BlockStatement|StaticBlock|For(In|Of)?Statement|SwitchStatement|CatchClause)$/.test(node.type);
+const opensScope = node =>
+  isFunction(node) ||
+  isClass(node) ||
+  /^(Program|BlockStatement|StaticBlock|For(In|Of)?Statement|SwitchStatement|CatchClause)$/.test(node.type);
 
 /**
  * The nodes directly below a node, in source order.
@@ -22,7 +25,10 @@ const opensScope = node => isFunction(node) || isClass(node) || /^(Program|Block
  * @returns {Node[]}
  */
 export function children(node) {
-  return Object.values(node).flat().filter(child => typeof child?.type === 'string').sort((a, b) => a.start - b.start);
+  return Object.values(node)
+    .flat()
+    .filter(child => typeof child?.type === 'string')
+    .sort((a, b) => a.start - b.start);
 }
 
 /**
@@ -32,12 +38,18 @@ export function children(node) {
  */
 function targets(pattern) {
   switch (pattern?.type) {
-    case 'Identifier': return [pattern];
-    case 'ObjectPattern': return pattern.properties.flatMap((/** @type {Node} */ part) => targets(part.value ?? part));
-    case 'ArrayPattern': return pattern.elements.flatMap(targets);
-    case 'RestElement': return targets(pattern.argument);
-    case 'AssignmentPattern': return targets(pattern.left);
-    default: return [];
+    case 'Identifier':
+      return [pattern];
+    case 'ObjectPattern':
+      return pattern.properties.flatMap((/** @type {Node} */ part) => targets(part.value ?? part));
+    case 'ArrayPattern':
+      return pattern.elements.flatMap(targets);
+    case 'RestElement':
+      return targets(pattern.argument);
+    case 'AssignmentPattern':
+      return targets(pattern.left);
+    default:
+      return [];
   }
 }
 
@@ -75,11 +87,13 @@ export function resolve(tree) {
     if (isFunction(node) || isClass(node)) {
       if (node.type.endsWith('Declaration')) declare(outer, node.id, isClass(node) ? 'class' : 'function');
       else declare(scope, node.id, 'self');
-      if (node.type.startsWith('Function')) declare(scope, { type: 'Identifier', name: 'arguments', loc: node.loc }, 'var');
+      if (node.type.startsWith('Function'))
+        declare(scope, { type: 'Identifier', name: 'arguments', loc: node.loc }, 'var');
       for (const parameter of node.params ?? []) declare(scope, parameter, 'let');
     } else if (node.type === 'VariableDeclarator') {
       let owner = scope;
-      while (parent.kind === 'var' && owner.parent && !isFunction(owner.node) && owner.node.type !== 'StaticBlock') owner = owner.parent;
+      while (parent.kind === 'var' && owner.parent && !isFunction(owner.node) && owner.node.type !== 'StaticBlock')
+        owner = owner.parent;
       declare(owner, node.id, parent.kind);
     } else if (node.type === 'CatchClause') {
       declare(scope, node.param, 'let');

@@ -31,12 +31,14 @@ export function className(object) {
 export function compare(a, b) {
   const type = typeof a;
   if (type !== typeof b) return type < typeof b ? -1 : 1;
-  if (type !== 'string' && type !== 'bigint' && (type !== 'number' || Number.isNaN(a - b))) [a, b] = [show(a, false, inOrder), show(b, false, inOrder)];
+  if (type !== 'string' && type !== 'bigint' && (type !== 'number' || Number.isNaN(a - b)))
+    [a, b] = [show(a, false, inOrder), show(b, false, inOrder)];
   return a < b ? -1 : Number(a > b);
 }
 
 /** Sorts texts, by their leading numbers if they have any. */
-const inOrder = (/** @type {string[]} */ texts) => texts.sort((a, b) => parseFloat(a) - parseFloat(b) || (a < b ? -1 : Number(a > b)));
+const inOrder = (/** @type {string[]} */ texts) =>
+  texts.sort((a, b) => parseFloat(a) - parseFloat(b) || (a < b ? -1 : Number(a > b)));
 
 /**
  * @param {unknown} root
@@ -49,11 +51,17 @@ export function show(root, isBrief = false, arrange = items => items, abridges =
   let parts = 0;
   /** @type {unknown[]} */
   const enclosing = [];
-  const label = (/** @type {string} */ key) => isBrief && !/^(\d+|[A-Z])$/.test(key) ? '' : `${/^[\w$]+$/.test(key) ? key : stringify(key)}: `;
+  const label = (/** @type {string} */ key) =>
+    isBrief && !/^(\d+|[A-Z])$/.test(key) ? '' : `${/^[\w$]+$/.test(key) ? key : stringify(key)}: `;
   /** @type {(items: any[], writeItem: (item: any) => string) => string[]} */
-  const each = (items, writeItem) => abridges && items.length > MANY
-    ? [...items.slice(0, FIRST).map(writeItem), `… ${items.length - FIRST - LAST} more …`, ...items.slice(-LAST).map(writeItem)]
-    : items.map(writeItem);
+  const each = (items, writeItem) =>
+    abridges && items.length > MANY
+      ? [
+          ...items.slice(0, FIRST).map(writeItem),
+          `… ${items.length - FIRST - LAST} more …`,
+          ...items.slice(-LAST).map(writeItem),
+        ]
+      : items.map(writeItem);
   /** @type {(value: any) => string} */
   const write = value => {
     if (typeof value === 'string') return isBrief && value ? value : stringify(value);
@@ -63,16 +71,23 @@ export function show(root, isBrief = false, arrange = items => items, abridges =
     if (++parts > PARTS || enclosing.length > 16 || enclosing.includes(value)) return '…';
     enclosing.push(value);
     const names = keys(value);
-    const isCommand = names.length < 6 && /^id,op,key,value(,expected)?$/.test(names.join()) && ['get', 'set', 'add', 'cas'].includes(own(value, 'op'));
+    const isCommand =
+      names.length < 6 &&
+      /^id,op,key,value(,expected)?$/.test(names.join()) &&
+      ['get', 'set', 'add', 'cas'].includes(own(value, 'op'));
     const isList = Array.isArray(value) && names.length === value.length;
     const items = [
-      ...value instanceof Set ? arrange(each([...value], write)) : [],
-      ...value instanceof Map ? arrange(each([...value], ([key, item]) => `${write(key)} => ${write(item)}`)) : [],
-      ...isList ? each(value, write) : arrange(each(names, key => label(key) + write(own(value, key)))),
+      ...(value instanceof Set ? arrange(each([...value], write)) : []),
+      ...(value instanceof Map ? arrange(each([...value], ([key, item]) => `${write(key)} => ${write(item)}`)) : []),
+      ...(isList ? each(value, write) : arrange(each(names, key => label(key) + write(own(value, key))))),
     ];
     enclosing.pop();
     if (isCommand) {
-      const words = ['op', 'key', 'expected', 'value'].map(key => own(value, key)).filter(it => it !== null && it !== undefined).map(it => typeof it === 'string' ? it : write(it)).join(' ');
+      const words = ['op', 'key', 'expected', 'value']
+        .map(key => own(value, key))
+        .filter(it => it !== null && it !== undefined)
+        .map(it => (typeof it === 'string' ? it : write(it)))
+        .join(' ');
       return isBrief ? words : `<#${write(own(value, 'id'))} ${words}>`;
     }
     if (isBrief) return enclosing.length || !items.length ? `(${items.join(' ')})` : items.join(' ');

@@ -3,7 +3,11 @@
 
 import { refuse } from './budget.js';
 
-const { sort: nativeSort, toSorted: nativeToSorted, includes: hasItem } = /** @type {Record<string, Function>} */ (/** @type {unknown} */ (Array.prototype));
+const {
+  sort: nativeSort,
+  toSorted: nativeToSorted,
+  includes: hasItem,
+} = /** @type {Record<string, Function>} */ (/** @type {unknown} */ (Array.prototype));
 
 /** The characters of ASCII that come before the digits in Unicode's default collation, in that order. */
 const PUNCTUATION = '\t\n\v\f\r _-,;:!?.\'"()[]{}@*/\\&#%`^+<=>|~$';
@@ -27,7 +31,8 @@ function sortLikeV8(array, order) {
   if (count < 2) return array;
   const isDescending = order(array[1], array[0]) < 0;
   while (run < count && order(array[run], array[run - 1]) < 0 === isDescending) run++;
-  for (let low = 0, high = run - 1; isDescending && low < high; low++, high--) [array[low], array[high]] = [array[high], array[low]];
+  for (let low = 0, high = run - 1; isDescending && low < high; low++, high--)
+    [array[low], array[high]] = [array[high], array[low]];
   for (; run < count; run++) {
     const item = array[run];
     let low = 0;
@@ -42,12 +47,14 @@ function sortLikeV8(array, order) {
   return array;
 }
 
-const isShortSort = (/** @type {unknown} */ array, /** @type {unknown} */ order) => typeof order === 'function' && Array.isArray(array) && array.length < MERGED;
+const isShortSort = (/** @type {unknown} */ array, /** @type {unknown} */ order) =>
+  typeof order === 'function' && Array.isArray(array) && array.length < MERGED;
 
 /** A text whose code units are in the order of collation: by its letters, and then with lowercase first. */
 function collationKey(/** @type {string} */ text, /** @type {boolean} */ isNumeric) {
   const padded = isNumeric ? text.replace(/\d+/g, digits => digits.padStart(DIGITS, '0')) : text;
-  const rank = (/** @type {string} */ mark) => PUNCTUATION.includes(mark) ? String.fromCharCode(1 + PUNCTUATION.indexOf(mark)) : mark;
+  const rank = (/** @type {string} */ mark) =>
+    PUNCTUATION.includes(mark) ? String.fromCharCode(1 + PUNCTUATION.indexOf(mark)) : mark;
   return `${padded.toLowerCase().replace(/[^\da-z]/g, rank)}\0${padded.replace(/[^A-Z]/g, '0')}`;
 }
 
@@ -59,7 +66,11 @@ export function standardizeSorting() {
   arrays.toSorted = function (/** @type {any} */ order) {
     return isShortSort(this, order) ? sortLikeV8([...this], order) : nativeToSorted.call(this, order);
   };
-  texts.localeCompare = function (/** @type {unknown} */ other, /** @type {unknown} */ _locales, { numeric = false, ...options } = {}) {
+  texts.localeCompare = function (
+    /** @type {unknown} */ other,
+    /** @type {unknown} */ _locales,
+    { numeric = false, ...options } = {},
+  ) {
     for (const name in options) refuse(`\`localeCompare\` has only the option \`numeric\`. Remove \`${name}\``);
     const [a, b] = [collationKey(`${this}`, numeric), collationKey(`${other}`, numeric)];
     return a < b ? -1 : Number(a > b);

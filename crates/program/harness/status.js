@@ -40,7 +40,8 @@ function describeStatus(/** @type {any} */ status) {
     refuse('it cannot be `async`');
   }
   if (!isObject(status) || !['role', 'term', 'ballot', 'log'].some(key => key in status)) reject('its result', status);
-  const { role = '', log } = status, entries = [];
+  const { role = '', log } = status,
+    entries = [];
   if (typeof role !== 'string') reject('`role`', role);
   if (log !== undefined && (!Array.isArray(log) || log.length > 2 ** 31)) reject('`log`', log);
   // Many implementations start with a placeholder, so that an entry's index is its slot.
@@ -51,7 +52,14 @@ function describeStatus(/** @type {any} */ status) {
     else if (!isObject(entry) || !('command' in entry)) reject(`\`log[${index}]\``, entry);
     else entries.push([termOf(entry), brief(entry.command ?? 'no-op')]);
   }
-  return { role: brief(role || ' ').trim().toLowerCase(), term: termOf(status), length: log && log.length - first, entries };
+  return {
+    role: brief(role || ' ')
+      .trim()
+      .toLowerCase(),
+    term: termOf(status),
+    length: log && log.length - first,
+    entries,
+  };
 }
 
 /**
@@ -60,23 +68,30 @@ function describeStatus(/** @type {any} */ status) {
  * @param {string[][]} variables those of the process
  */
 export function readStatus(process, variables) {
-  const { bindings, entry } = process.program, index = bindings.findIndex(it => it.name === 'status');
+  const { bindings, entry } = process.program,
+    index = bindings.findIndex(it => it.name === 'status');
   const status = entry === 'request' && process.scope.all()[index];
   // A function with parameters has another purpose.
   if (typeof status !== 'function' || status.length > 0) return undefined;
-  const saved = { ...usage }, { reply } = step;
+  const saved = { ...usage },
+    { reply } = step;
   step.reply = {};
   step.isDescribing = true;
   try {
     if (retired.has(process)) return retired.get(process);
-    const described = describeStatus(invoke(status, undefined, [])), count = (callCounts.get(process) ?? 0) + 1;
+    const described = describeStatus(invoke(status, undefined, [])),
+      count = (callCounts.get(process) ?? 0) + 1;
     callCounts.set(process, count);
-    const changed = count <= WATCHED && listVariables(process, process.nested).find((it, at) => it[1] !== variables[at]?.[1]);
-    return changed ? refuse(`it changes \`${changed[0]}\`, so this run may differ from those of the tests`, bindings[index].line) : described;
+    const changed =
+      count <= WATCHED && listVariables(process, process.nested).find((it, at) => it[1] !== variables[at]?.[1]);
+    return changed
+      ? refuse(`it changes \`${changed[0]}\`, so this run may differ from those of the tests`, bindings[index].line)
+      : described;
   } catch (error) {
     const refusal = usage.refusal ?? (error instanceof Refusal ? error : undefined);
-    const message = refusal?.message ?? `it throws ${error instanceof Error ? `${error.name}: ${error.message}` : show(error)}`;
-    const line = refusal ? refusal.line : usage.thrown?.line ?? lineOf(error);
+    const message =
+      refusal?.message ?? `it throws ${error instanceof Error ? `${error.name}: ${error.message}` : show(error)}`;
+    const line = refusal ? refusal.line : (usage.thrown?.line ?? lineOf(error));
     const failed = { error: [message.slice(0, 300), line ?? bindings[index].line] };
     if (usage.refusal) retired.set(process, failed);
     return failed;

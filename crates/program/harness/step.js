@@ -47,7 +47,9 @@ export function clearReply() {
  */
 export function wellFormed(value) {
   const json = stringify(value);
-  return includes.call(json, '\\ud') ? json.replace(/\\(?:\\|(ud[89a-f]..))/g, (whole, half) => half ? '\ufffd' : whole) : json;
+  return includes.call(json, '\\ud')
+    ? json.replace(/\\(?:\\|(ud[89a-f]..))/g, (whole, half) => (half ? '\ufffd' : whole))
+    : json;
 }
 
 /** Whether an error's text says that the program has tried to change something frozen. */
@@ -58,7 +60,8 @@ const isFrozenError = (/** @type {string} */ text) => /read-only|not extensible|
  * @param {unknown} error
  */
 export function noteCatch(error) {
-  if (step.isStored && error instanceof TypeError && isFrozenError(error.message)) needLiveState('it catches the error of changing a function or another frozen object', lineOf(error));
+  if (step.isStored && error instanceof TypeError && isFrozenError(error.message))
+    needLiveState('it catches the error of changing a function or another frozen object', lineOf(error));
   return error;
 }
 

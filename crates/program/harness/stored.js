@@ -29,7 +29,8 @@ export function storedOperations(program, contracts) {
     step.isStored = true;
     if (program.unstorable) needLiveState(program.unstorable.cause, program.unstorable.line);
     // A rest pattern copies an object in its order without a hook.
-    const instance = new Instance(program, ordered | Number(program.hasObjectRest) << OBJECT), iterated = new Set();
+    const instance = new Instance(program, ordered | (Number(program.hasObjectRest) << OBJECT)),
+      iterated = new Set();
     usage.iterated = iterated;
     try {
       instance.boot(contracts[process], disk);
@@ -51,11 +52,11 @@ export function storedOperations(program, contracts) {
     if (!instance) {
       if (instances.size === INSTANCES) instances.clear();
       // This code has run before, so it succeeds, and its output is already recorded.
-      instances.set(id, instance = /** @type {Instance} */ (boot(process, ordered, disk)));
+      instances.set(id, (instance = /** @type {Instance} */ (boot(process, ordered, disk))));
       clearReply();
       resetUsage();
     }
-    return step.process = instance;
+    return (step.process = instance);
   }
 
   return {
@@ -72,18 +73,28 @@ export function storedOperations(program, contracts) {
       step.reply.state = stringify(instance.copy(instance.disk, '`disk`'));
     },
 
-    storedCall(/** @type {Boot} */ key, /** @type {unknown[]} */ state, /** @type {number} */ index, /** @type {string | null} */ sender, /** @type {unknown} */ json) {
-      const instance = instanceOf(key), { name, line, binding } = cluster.handlers[index];
+    storedCall(
+      /** @type {Boot} */ key,
+      /** @type {unknown[]} */ state,
+      /** @type {number} */ index,
+      /** @type {string | null} */ sender,
+      /** @type {unknown} */ json,
+    ) {
+      const instance = instanceOf(key),
+        { name, line, binding } = cluster.handlers[index];
       /** @type {unknown[]} */
       let args = [];
       const restore = () => {
-        const { seen, refilled } = instance.restore(state, sender), message = new Decoder(instance.setClass, []);
+        const { seen, refilled } = instance.restore(state, sender),
+          message = new Decoder(instance.setClass, []);
         args = sender === null ? [json] : message.value(json);
         return [seen, refilled, message.seen];
       };
       const run = (/** @type {unknown[][]} */ containers) => {
-        const handler = instance.scope.handler(binding), iterated = new Set();
-        if (typeof handler !== 'function') refuse(`\`${name}\` is ${show(handler)} on this process, but must be a function`, line);
+        const handler = instance.scope.handler(binding),
+          iterated = new Set();
+        if (typeof handler !== 'function')
+          refuse(`\`${name}\` is ${show(handler)} on this process, but must be a function`, line);
         clearReply();
         const result = step.reply;
         step.line = line;

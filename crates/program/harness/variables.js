@@ -5,8 +5,10 @@ import { boundParts, getPrototypeOf, intrinsics, isObject, keys } from './realm.
 import { className, own, show } from './show.js';
 
 /** @param {any} value */
-const isRecord = value => isObject(value) && !intrinsics.has(value)
-  && ![Array, Set, Map, Promise, RegExp, Date].some(kind => value instanceof kind);
+const isRecord = value =>
+  isObject(value) &&
+  !intrinsics.has(value) &&
+  ![Array, Set, Map, Promise, RegExp, Date].some(kind => value instanceof kind);
 
 /**
  * The name, text and brief text of each variable.
@@ -17,29 +19,36 @@ const isRecord = value => isObject(value) && !intrinsics.has(value)
 export function listVariables({ program, scope, disk, receivers, privateFields }, nested, findsNested = false) {
   /** @type {[name: string, text: string, brief: string][]} */
   const rows = [];
-  const values = scope.all(), listed = new Set(), isLog = program.entry === 'request';
+  const values = scope.all(),
+    listed = new Set(),
+    isLog = program.entry === 'request';
   // Prototypes and the receivers of bound and arrow functions have no variable of their own.
   /** @type {[name: string | undefined, value: any][]} */
   const hidden = receivers.map(receiver => [undefined, receiver]);
   const constants = new Set(values.filter((_, index) => !program.bindings[index].isAssigned));
   const fieldsOf = (/** @type {object} */ object) => [
-    ...keys(object).sort().map(key => [key, own(object, key)]),
+    ...keys(object)
+      .sort()
+      .map(key => [key, own(object, key)]),
     ...privateFields.filter(([, isIn]) => isIn(object)).map(([key, , read]) => [key, read(object)]),
   ];
   /** @type {(name: string, value: any, isFixed: boolean) => void} */
   const add = (name, value, isFixed) => {
     if (isFixed && typeof value === 'function' && intrinsics.has(value)) return;
-    if (!isFixed || !isRecord(value)) return void rows.push([name, show(value, false, undefined, isLog), show(value, true, undefined, isLog)]);
+    if (!isFixed || !isRecord(value))
+      return void rows.push([name, show(value, false, undefined, isLog), show(value, true, undefined, isLog)]);
     if (listed.has(value)) return;
     listed.add(value);
     for (const [key, field] of fieldsOf(value)) {
       if (field === disk) continue;
       const path = `${name}.${key}`;
-      if (findsNested && isRecord(field) && !intrinsics.has(getPrototypeOf(field)) && fieldsOf(field).length) nested.add(path);
+      if (findsNested && isRecord(field) && !intrinsics.has(getPrototypeOf(field)) && fieldsOf(field).length)
+        nested.add(path);
       // A restart rebuilds the objects on the disk, so they must be listed alike whatever refers to them.
       add(path, field, value !== disk && (typeof field === 'function' || constants.has(field) || nested.has(path)));
     }
-    if (typeof value === 'function') hidden.push([`${name}.prototype`, own(value, 'prototype')], [undefined, boundParts.get(value)?.[1]]);
+    if (typeof value === 'function')
+      hidden.push([`${name}.prototype`, own(value, 'prototype')], [undefined, boundParts.get(value)?.[1]]);
   };
   program.bindings.forEach(({ name, isAssigned }, index) => add(name, values[index], !isAssigned));
   add('disk', disk, true);

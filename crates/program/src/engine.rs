@@ -45,8 +45,13 @@ pub fn harness() -> String {
         include_str!("../harness/main.js"),
     ];
     // The modules share one scope, so the engine needs no module loader.
+    let mut in_import = false;
     let lines = MODULES.iter().flat_map(|module| module.lines());
-    let lines = lines.filter(|line| !line.starts_with("import "));
+    let lines = lines.filter(|line| {
+        let is_import = in_import || line.starts_with("import ");
+        in_import = is_import && !line.ends_with(';');
+        !is_import
+    });
     let body = Vec::from_iter(lines.map(|line| line.trim_start_matches("export "))).join("\n");
     let parser = include_str!("../vendor/acorn.js");
     format!("(function () {{ 'use strict';\n{parser}\n{body}\nreturn answer; }})()")

@@ -11,7 +11,7 @@ const ROOT = 'paxos_playground';
 const FORMAT = 57;
 
 /** @param {Json} item */
-export const isHidden = (item) => item.attrs.some((/** @type {Json} */ attr) => attr.other === '#[doc(hidden)]');
+export const isHidden = item => item.attrs.some((/** @type {Json} */ attr) => attr.other === '#[doc(hidden)]');
 
 /**
  * Returns the variant and the contents of one of rustdoc's enums.
@@ -19,7 +19,7 @@ export const isHidden = (item) => item.attrs.some((/** @type {Json} */ attr) => 
  * @param {Json} value
  * @returns {[string, Json]}
  */
-export const variantOf = (value) => (typeof value === 'string' ? [value, null] : Object.entries(value)[0]);
+export const variantOf = value => (typeof value === 'string' ? [value, null] : Object.entries(value)[0]);
 
 /** @param {Json} summary */
 const keyOf = ({ kind, path }) => `${kind} ${path.join('::')}`;
@@ -34,14 +34,15 @@ export class Workspace {
 
   /** @param {string} folder */
   constructor(folder) {
-    for (const file of readdirSync(folder).filter((name) => name.endsWith('.json'))) {
+    for (const file of readdirSync(folder).filter(name => name.endsWith('.json'))) {
       const crate = JSON.parse(readFileSync(join(folder, file), 'utf8'));
       if (crate.format_version !== FORMAT) {
         throw new Error(`${file} has format ${crate.format_version}, but must have ${FORMAT}: use Rust 1.95`);
       }
       this.crates.set(crate.index[crate.root].name, crate);
       for (const [id, summary] of Object.entries(crate.paths)) {
-        if (summary.crate_id === 0 && crate.index[id]) this.definitions.set(keyOf(summary), { crate, item: crate.index[id] });
+        if (summary.crate_id === 0 && crate.index[id])
+          this.definitions.set(keyOf(summary), { crate, item: crate.index[id] });
       }
     }
     const crate = this.crates.get(ROOT);

@@ -12,7 +12,7 @@ export const UNNAMED = '<unnamed>';
  * @param {string[]} items
  * @returns {string} `<a, b>`, or nothing for an empty list.
  */
-export const angled = (items) => (items.length > 0 ? `<${items.join(', ')}>` : '');
+export const angled = items => (items.length > 0 ? `<${items.join(', ')}>` : '');
 
 export class Syntax {
   /**
@@ -84,7 +84,7 @@ export class Syntax {
 
   /** @param {Json[]} types */
   types(types) {
-    return types.map((type) => this.type(type)).join(', ');
+    return types.map(type => this.type(type)).join(', ');
   }
 
   /**
@@ -117,9 +117,11 @@ export class Syntax {
     /** @type {{ args: Json[], constraints: Json[] }} */
     const { args: given, constraints } = args?.angle_bracketed ?? { args: [], constraints: [] };
     return angled([
-      ...given.map((arg) => (arg.type ? this.type(arg.type) : (arg.const?.expr ?? this.lifetime(arg.lifetime)))),
+      ...given.map(arg => (arg.type ? this.type(arg.type) : (arg.const?.expr ?? this.lifetime(arg.lifetime)))),
       ...constraints.map(({ name, binding }) =>
-        binding.equality ? `${name} = ${this.type(binding.equality.type)}` : `${name}: ${this.bounds(binding.constraint)}`,
+        binding.equality
+          ? `${name} = ${this.type(binding.equality.type)}`
+          : `${name}: ${this.bounds(binding.constraint)}`,
       ),
       ...more,
     ]);
@@ -141,7 +143,8 @@ export class Syntax {
    */
   bounds(bounds) {
     const print = (/** @type {Json} */ bound) => {
-      if (bound.use) return `use<${bound.use.map((/** @type {Json} */ it) => it.param ?? this.lifetime(it.lifetime)).join(', ')}>`;
+      if (bound.use)
+        return `use<${bound.use.map((/** @type {Json} */ it) => it.param ?? this.lifetime(it.lifetime)).join(', ')}>`;
       return bound.outlives ? this.lifetime(bound.outlives) : this.trait(bound.trait_bound);
     };
     return bounds.map(print).join(' + ');
@@ -154,7 +157,9 @@ export class Syntax {
    * @returns {{ params: string[], names: string[], where: string }}
    */
   generics(...scopes) {
-    const all = scopes.flatMap(({ params }) => params).filter(({ name, kind }) => name !== "'_" && !kind.type?.is_synthetic);
+    const all = scopes
+      .flatMap(({ params }) => params)
+      .filter(({ name, kind }) => name !== "'_" && !kind.type?.is_synthetic);
     const sorted = [...all.filter(({ kind }) => kind.lifetime), ...all.filter(({ kind }) => !kind.lifetime)];
     const params = sorted.map(({ name, kind }) => {
       if (kind.const) return `const ${name}: ${this.type(kind.const.type)}`;
@@ -162,7 +167,7 @@ export class Syntax {
       return bounds ? `${name}: ${bounds}` : name;
     });
     const predicates = scopes
-      .flatMap((scope) => scope.where_predicates)
+      .flatMap(scope => scope.where_predicates)
       .map(({ bound_predicate: its, lifetime_predicate: other }) =>
         its
           ? `${this.binder(its.generic_params)}${this.type(its.type)}: ${this.bounds(its.bounds)}`

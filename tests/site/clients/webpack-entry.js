@@ -1,3 +1,3 @@
-import { report } from "./program.js";
+import { report } from './program.js';
 
 window.report = report;

@@ -10,8 +10,13 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   if (template) root.append(template.content);
   /** @type {(selector: string) => any[]} */
   const all = selector => [...root.querySelectorAll(selector)];
-  const [[section], [back, play, next], [slider], [count], [captions]] =
-    ['section', 'button', 'input', '.count', '.captions'].map(all);
+  const [[section], [back, play, next], [slider], [count], [captions]] = [
+    'section',
+    'button',
+    'input',
+    '.count',
+    '.captions',
+  ].map(all);
   // The playground's preview adopts the style sheets.
   const dark = all('style')[1] ?? root.adoptedStyleSheets[1];
   const duration = Number(host.getAttribute('data-duration'));
@@ -39,20 +44,26 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   captions.replaceChildren(...lines.map(line => line.caption));
 
   // While the figure plays, it was at `time` when the clock showed `since`, and it pauses at `goal`.
-  let time = 0, since = 0, goal = 0, timer = 0, isVisible = false, hasStarted = false;
+  let time = 0,
+    since = 0,
+    goal = 0,
+    timer = 0,
+    isVisible = false,
+    hasStarted = false;
   /** @type {typeof lines[number] | undefined} */
   let current;
-  const now = () => since ? Math.min(goal, time + performance.now() - since) : time;
+  const now = () => (since ? Math.min(goal, time + performance.now() - since) : time);
   /** @type {(at: number) => number} */
   const stopAt = at => stops.filter(stop => at >= stop.from).length - 1;
   /** @type {(at: number) => number} */
   const restAfter = at => stops.find(stop => stop.rest > at)?.rest ?? duration;
 
   // With reduced motion, the picture jumps from stop to stop.
-  const shown = () => !since || !reduced.matches || now() >= duration ? now() : stops[stopAt(now())]?.rest ?? 0;
+  const shown = () => (!since || !reduced.matches || now() >= duration ? now() : (stops[stopAt(now())]?.rest ?? 0));
 
   const pose = () => {
-    const moves = since ? !reduced.matches : false, at = shown();
+    const moves = since ? !reduced.matches : false,
+      at = shown();
     for (const animation of root.getAnimations()) {
       if (moves) animation.play();
       else animation.pause();
@@ -65,18 +76,22 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   const follow = caption => {
     const listing = host.nextElementSibling?.querySelector('.paxos-code:scope > pre');
     if (!listing) return;
-    const rows = [...listing.querySelectorAll('span')], named = rows[Number(/\b[Ll]ine (\d+)/.exec(caption)?.[1]) - 1];
+    const rows = [...listing.querySelectorAll('span')],
+      named = rows[Number(/\b[Ll]ine (\d+)/.exec(caption)?.[1]) - 1];
     for (const row of rows) row.style.background = row === named ? '#58f4' : '';
     const target = named ?? (listing.scrollTop ? null : listing.querySelector('mark'));
     if (target) listing.scrollTop += target.getBoundingClientRect().top - listing.getBoundingClientRect().top - 48;
   };
 
   const show = () => {
-    const at = now(), index = stopAt(at), label = `${index + 1 || '-'} / ${stops.length}`;
+    const at = now(),
+      index = stopAt(at),
+      label = `${index + 1 || '-'} / ${stops.length}`;
     slider.value = at;
     back.setAttribute('aria-disabled', !at);
     next.setAttribute('aria-disabled', at >= duration);
-    const picture = shown(), line = lines.filter(({ from }) => picture >= from).pop();
+    const picture = shown(),
+      line = lines.filter(({ from }) => picture >= from).pop();
     if (line !== current) {
       current?.caption.setAttribute('aria-hidden', 'true');
       line?.caption.removeAttribute('aria-hidden');
@@ -84,7 +99,10 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
       follow(line?.caption.textContent ?? '');
     }
     // A note is about its own moment, so it fades if nothing replaces it after the run has moved on.
-    captions.classList.toggle('gone', line === stops[index] ? at > (stops[index + 1] ? stops[index]?.until + 2500 : duration) : false);
+    captions.classList.toggle(
+      'gone',
+      line === stops[index] ? at > (stops[index + 1] ? stops[index]?.until + 2500 : duration) : false,
+    );
     if (count.textContent === label) return;
     count.textContent = label;
     slider.setAttribute('aria-valuetext', index === -1 ? 'Start' : `Note ${index + 1} of ${stops.length}`);
@@ -111,13 +129,14 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   const forward = () => {
     // A second press does not wait for the first one.
     const at = time >= goal || goal >= duration ? now() : goal;
-    const stop = stops[stopAt(at)], to = restAfter(stop ? Math.max(at, stop.rest) : at);
+    const stop = stops[stopAt(at)],
+      to = restAfter(stop ? Math.max(at, stop.rest) : at);
     go(reduced.matches ? to : Math.max(at, stop?.until ?? 0), to);
   };
   const backward = () => go(stops[stopAt(now()) - 1]?.rest ?? 0);
   next.onclick = forward;
   back.onclick = backward;
-  play.onclick = () => goal > time ? go(now()) : go(duration > time ? time : 0, duration);
+  play.onclick = () => (goal > time ? go(now()) : go(duration > time ? time : 0, duration));
   slider.max = duration;
   slider.oninput = () => go(Number(slider.value));
   // Books and slide decks turn the page on the keys that operate these controls.
@@ -167,13 +186,16 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   // The other layout has animations of its own.
   new ResizeObserver(resume).observe(section);
   document.addEventListener('visibilitychange', resume);
-  new IntersectionObserver(entries => {
-    const { isIntersecting, intersectionRatio } = entries[entries.length - 1];
-    isVisible = isIntersecting;
-    if (!(0.5 > intersectionRatio || hasStarted || reduced.matches)) {
-      hasStarted = true;
-      if (!goal) goal = duration;
-    }
-    resume();
-  }, { threshold: [0, 0.5] }).observe(host);
+  new IntersectionObserver(
+    entries => {
+      const { isIntersecting, intersectionRatio } = entries[entries.length - 1];
+      isVisible = isIntersecting;
+      if (!(0.5 > intersectionRatio || hasStarted || reduced.matches)) {
+        hasStarted = true;
+        if (!goal) goal = duration;
+      }
+      resume();
+    },
+    { threshold: [0, 0.5] },
+  ).observe(host);
 }
