@@ -18,12 +18,12 @@ async function scores(path, ...more) {
   const { categories, audits } = JSON.parse(stdout);
   const all = ['performance', 'accessibility', 'best-practices', 'seo'].map(it => Math.round(categories[it].score * 100));
   const seen = ['largest-contentful-paint', 'total-blocking-time', 'cumulative-layout-shift'].map(it => audits[it].displayValue);
-  return `${all.join(' ')}   largest thing seen ${seen[0]}, blocked ${seen[1]}, shift ${seen[2]}`;
+  return `${all.join(' ')}   LCP ${seen[0]}, TBT ${seen[1]}, CLS ${seen[2]}`;
 }
 
 try {
   for (let time = 0; time < TIMES; time += 1) console.log(`phone    ${await scores('')}`);
-  console.log(`desk     ${await scores('', '--preset=desktop')}`);
+  console.log(`desktop  ${await scores('', '--preset=desktop')}`);
   console.log(`article  ${await scores('paxos-explained.html', '--preset=desktop')}`);
 } finally {
   close();

@@ -29,10 +29,10 @@ const LINES = {
     [/^ *(\d+) +(\d+) +(\d+) +(\S+) +(\d+) \| +(\d+) +(\d+) \| +([\d.]+) +([\d.]+) +([\d.]+)/,
       ([, a, v, b, property, count, states, depth, seconds, rate, bytes]) =>
         row(`${a}, ${v}, ${b}: ${grouped(states)} states, depth ${depth}, ${property}, ${threads(count)}`,
-          { seconds, 'million states/s': rate, 'bytes a state': bytes })],
+          { seconds, 'million states/s': rate, 'bytes/state': bytes })],
     [/^ *(lease|reconfiguration) \| +(\d+) +\| +([\d.]+) +([\d.]+) +([\d.]+)/,
       ([, model, states, seconds, rate, bytes]) =>
-        row(`${model}: ${grouped(states)} states`, { seconds, 'million states/s': rate, 'bytes a state': bytes })],
+        row(`${model}: ${grouped(states)} states`, { seconds, 'million states/s': rate, 'bytes/state': bytes })],
     [/^ *(a plain search|Multi-Paxos|stateright) \| +(\d+) +\| +([\d.]+) +([\d.]+)/,
       ([, who, states, seconds, rate]) => row(`${who}: ${grouped(states)} states`, { seconds, 'million states/s': rate })],
   ],
@@ -79,7 +79,7 @@ const LINES = {
   tab: [
     [/^(\S+) +(\d+) +(\d+) \| +([\d.]+) +([\d.]+) +([\d.]+)/,
       ([, property, states, depth, seconds, rate, bytes]) => row(`${property}: ${grouped(states)} states, depth ${depth}`,
-        { seconds, 'million states/s': rate, 'bytes a state': bytes })],
+        { seconds, 'million states/s': rate, 'bytes/state': bytes })],
     [/^(playing[ a-z]*): +([\d.]+) frames\/s, between frames: median ([\d.]+) ms, p95 ([\d.]+) ms, longest ([\d.]+) ms/,
       ([, what, frames, median, p95, longest]) => row(what, { 'frames/s': frames, 'median, ms': median, 'p95, ms': p95, 'longest, ms': longest })],
   ],
@@ -101,9 +101,9 @@ const LINES = {
   bugs: [[/^(.+): found (\d+ of \d+), steps (\d+), length (\d+), longest (\d+)$/, ([, bug, found, steps, length, longest]) =>
     row(`\`${bug}\``, { found, 'median steps': grouped(steps), ...!found.startsWith('0') && { 'median length': length, longest } })]],
   lighthouse: [
-    [/^(phone|desk|article) +(\d+) (\d+) (\d+) (\d+) +largest thing seen ([\d.]+)\s*s, blocked ([\d.,]+)\s*ms, shift ([\d.]+)/,
+    [/^(phone|desktop|article) +(\d+) (\d+) (\d+) (\d+) +LCP ([\d.]+)\s*s, TBT ([\d.,]+)\s*ms, CLS ([\d.]+)/,
       ([, what, performance, accessibility, practices, seo, largest, blocked, shift]) => row(what, {
-        performance, accessibility, 'best practices': practices, SEO: seo, 'largest thing, s': largest, 'blocked, ms': blocked, 'layout shift': shift,
+        performance, accessibility, 'best practices': practices, SEO: seo, 'LCP, s': largest, 'TBT, ms': blocked, CLS: shift,
       })],
   ],
 };
