@@ -11,7 +11,7 @@ use crate::app::widgets::dialog::hidden_dialog;
 use crate::app::import::validator::{FLAGS, Source, TYPED, judge, last};
 
 /// A log in which an acceptor hides its vote.
-const SAMPLE: &str = include_str!("../../../../../tests/conform/cases/hides.jsonl");
+const SAMPLE: &str = include_str!("../../../samples/hidden-vote.jsonl");
 
 /// The dialog. The library opens it.
 pub fn bring(page: &Page, dispatch: &Dispatch) -> Html {
