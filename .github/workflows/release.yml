@@ -1,0 +1,76 @@
+# Builds the site, the npm package and the command from a tag, and attaches them to a draft release.
+# CONTRIBUTING.md has the steps before and after.
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  site:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # script/test and the installation from Git read the history.
+          fetch-depth: 0
+          persist-credentials: false
+      - run: script/release notes "$GITHUB_REF_NAME"
+      - run: rustup update stable
+      - run: script/test
+      - run: script/release site
+      - run: script/test-install
+      - uses: actions/upload-artifact@v7
+        with:
+          name: site
+          path: target/release-files/*
+          if-no-files-found: error
+
+  command:
+    strategy:
+      matrix:
+        # script/third-party/notices.mjs lists the same platforms.
+        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-latest, macos-15-intel, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: rustup update stable --no-self-update
+      - run: script/release command
+      - uses: actions/upload-artifact@v7
+        with:
+          name: command-${{ matrix.os }}
+          path: target/release-files/*
+          if-no-files-found: error
+
+  draft:
+    needs: [site, command]
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
+        with:
+          path: files
+          merge-multiple: true
+      - run: sha256sum -- * >../SHA256SUMS
+        working-directory: files
+      - run: |
+          script/release notes "$GITHUB_REF_NAME" >notes.md
+          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file notes.md files/* SHA256SUMS
+        env:
+          GH_TOKEN: ${{ github.token }}
