@@ -1,4 +1,4 @@
-//! What a check or a test covers.
+//! The options of a check or a test (cluster size, proposals, crashes, property), their defaults and their validation.
 
 use paxos_sim::simulation::{Command, ProcessSpec};
 use serde::Deserialize;
@@ -9,10 +9,10 @@ use crate::property::Property;
 use crate::reply::Traits;
 use crate::words::{count, list};
 
-/// The most processes of a check or a test.
+/// The maximum number of processes in a check or a test.
 pub const PROCESSES: usize = 16;
 
-/// The bounds of a check or a test, and its property. Whatever is not given comes from the scenario, or has a default.
+/// The bounds of a check or a test, and its property. An omitted bound comes from the scenario, or has a default.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
@@ -23,20 +23,20 @@ pub struct Bounds {
     pub proposers: Option<u32>,
     /// The number of learners; by default 1 in a check and 2 in a test.
     pub learners: Option<u32>,
-    /// The calls of `propose` in all. By default, a check tries 2 and then 3, and a test varies them.
+    /// The total number of calls of `propose`. By default, a check tries 2 and then 3, and a test varies the number.
     pub proposals: Option<u32>,
-    /// The crashes in all, each with its restart. By default a check has none, and a test has some if the program uses
-    /// `disk`.
+    /// The total number of crashes, each followed by a restart. By default a check has none, and a test has some if the
+    /// program uses `disk`.
     pub crashes: Option<u32>,
     /// A property's name, or `all`. By default, every property except `progress`.
     pub property: Option<String>,
-    /// The most states. Giving it lifts the budgets that end the check of an unbounded program.
+    /// The maximum number of states. Setting it lifts the default budgets that end the check of an unbounded program.
     pub max_states: Option<u64>,
-    /// The most memory, in MiB.
+    /// The memory limit, in MiB.
     pub max_memory: Option<u64>,
     /// The number of servers of a program that uses them; 3 by default.
     pub servers: Option<u32>,
-    /// The steps of all random runs together; 500,000 by default.
+    /// The total number of steps in all random runs; 500,000 by default.
     pub steps: Option<u64>,
     /// The seed of the random runs; 1 by default.
     pub seed: Option<u64>,
@@ -60,16 +60,17 @@ pub struct Bounds {
     pub steady_state: bool,
 }
 
-/// The runs that must satisfy agreement. The exhaustive search tells only `never` from the others.
+/// The runs that must satisfy agreement. Early exercises of the course demand it only of easy runs. The exhaustive
+/// search treats every variant except `Never` as `Always`.
 #[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Eq)]
 #[serde(rename_all = "camelCase")]
 pub enum AgreementIn {
     #[default]
     Always,
     Never,
-    /// Those in which at most one call of `propose` reaches a majority of the acceptors.
+    /// Runs in which at most one call of `propose` reaches a majority of the acceptors.
     OneMajority,
-    /// Those in which no message arrives that was sent before the latest call of `propose`.
+    /// Runs in which no message arrives that was sent before the latest call of `propose`.
     NoOverlap,
 }
 
@@ -80,7 +81,7 @@ pub struct Plan {
     pub proposals: Vec<u32>,
     pub crashes: u32,
     pub properties: Vec<Property>,
-    /// What a passing report calls them.
+    /// The property name that the report shows if no property is violated.
     pub property: &'static str,
 }
 
@@ -104,7 +105,7 @@ fn within(
 }
 
 impl Bounds {
-    /// The plan of a check.
+    /// Validates the bounds and fills in their defaults.
     pub(crate) fn plan(&self, file: &ProgramFile, traits: Traits) -> Result<Plan, ProgramError> {
         let (property, mut properties) = self.properties()?;
         if property == Property::Linearizability.name() && !traits.takes_requests {
@@ -154,7 +155,7 @@ impl Bounds {
         })
     }
 
-    /// The processes, with so many learners unless the user has chosen.
+    /// Returns the cluster to check. `learners` is the default number of learners.
     pub(crate) fn processes(
         &self,
         file: &ProgramFile,
@@ -251,7 +252,7 @@ impl Bounds {
     }
 }
 
-/// How many processes are acceptors, proposers and learners.
+/// Returns the numbers of acceptors, proposers and learners.
 pub fn role_counts(processes: &[ProcessSpec]) -> [usize; 3] {
     ["acceptor", "proposer", "learner"].map(|role| {
         let have = processes
@@ -261,7 +262,7 @@ pub fn role_counts(processes: &[ProcessSpec]) -> [usize; 3] {
     })
 }
 
-/// The processes in words.
+/// Describes a cluster, as in “3 acceptors, 2 proposers and 1 learner”.
 pub fn scope(processes: &[ProcessSpec], traits: Traits) -> String {
     if traits.uses_servers {
         return count(processes.len() as u64, "server", "servers");

@@ -5,17 +5,17 @@ use std::ops::Range;
 
 use similar::{Algorithm, DiffTag, capture_diff_slices};
 
-/// Comparing more differing lines than this would take long, so they count as one change.
+/// Diffing more lines than this would take long, so they count as one change.
 const LINES: usize = 600;
 
-/// Lines of the old version that lines of the new one replace, counted from 0. Either may be empty.
+/// A range of old lines and the new lines that replace it, counted from 0. Either range may be empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hunk {
     pub old: Range<usize>,
     pub new: Range<usize>,
 }
 
-/// A line without its indentation and its comment. What could be the rest of a string is not taken for a comment.
+/// Strips a line's indentation and trailing comment. A `//` that could be inside a string is left in place.
 pub fn code_of(line: &str) -> &str {
     let is_outside_strings = |code: &str| {
         ['"', '\'', '`']
@@ -29,7 +29,7 @@ pub fn code_of(line: &str) -> &str {
         .trim()
 }
 
-/// The indices and the texts of the lines that have code.
+/// Returns the indices and the texts of the lines that have code.
 fn code_lines(source: &str) -> (Vec<usize>, Vec<&str>) {
     let mut is_in_comment = false;
     let lines = source.lines().map(|mut line| {
@@ -42,7 +42,7 @@ fn code_lines(source: &str) -> (Vec<usize>, Vec<&str>) {
     lines.enumerate().filter(|it| !it.1.is_empty()).unzip()
 }
 
-/// Whether a version is another program rather than an edit: most lines of each are not in the other.
+/// Returns whether `new` is another program rather than an edit of `old`: most lines of each are not in the other.
 pub fn is_rewrite(old: &str, new: &str) -> bool {
     let [old, new] = [old, new].map(|it| BTreeSet::from_iter(code_lines(it).1));
     let (shared, most) = (old.intersection(&new).count(), old.len().max(new.len()));
@@ -50,7 +50,7 @@ pub fn is_rewrite(old: &str, new: &str) -> bool {
     most > 8 && 2 * shared < old.len().min(new.len())
 }
 
-/// The changes from one version to another, apart from indentation, blank lines and comments.
+/// Returns the changes from one version to another, ignoring indentation, blank lines and comments.
 pub fn hunks(old: &str, new: &str) -> Vec<Hunk> {
     let [(old_indices, old), (new_indices, new)] = [old, new].map(code_lines);
     let start = old.iter().zip(&new).take_while(|(a, b)| a == b).count();

@@ -1,25 +1,25 @@
 //! The JavaScript engine: QuickJS-ng, linked natively or supplied by `www/program-engine.js`.
 
-/// The most bytes that the engine allocates.
+/// The engine's memory limit, in bytes.
 pub const MEMORY: usize = 32 << 20;
 
 /// How often the engine may poll for an interrupt during one request. It polls once per 10,000 calls and jumps.
 pub const INTERRUPTS: u32 = 500;
 
-/// Starts the error of an engine that its host has ended, and is followed by the cause.
+/// The prefix of the error message when the host has stopped an engine. The cause follows it.
 pub const STOPPED: &str = "stopped: ";
 
 /// An engine that has evaluated [`harness`].
 pub trait Engine {
-    /// Calls the harness's function. If its reply is empty, this runs the engine's pending jobs, and returns the reply
-    /// to an empty request.
+    /// Calls the harness's function. If its reply is empty, this runs the engine's pending promise jobs, and returns
+    /// the reply to an empty request.
     ///
     /// # Errors
-    /// With the exception's message, if the engine has stopped the call.
+    /// Returns the exception's message if the engine has stopped the call.
     fn call(&self, request: &str) -> Result<String, String>;
 }
 
-/// The script that every engine runs. It evaluates to a function from a string to a string.
+/// Returns the script that every engine runs. It evaluates to a function from a request string to a reply string.
 pub fn harness() -> String {
     const MODULES: [&str; 21] = [
         include_str!("../harness/budget.js"),
@@ -44,7 +44,7 @@ pub fn harness() -> String {
         include_str!("../harness/stored.js"),
         include_str!("../harness/main.js"),
     ];
-    // The modules share one scope, so the engine needs no module loader.
+    // The modules are concatenated into one scope, without imports and exports, so the engine needs no module loader.
     let mut in_import = false;
     let lines = MODULES.iter().flat_map(|module| module.lines());
     let lines = lines.filter(|line| {
@@ -73,17 +73,18 @@ mod native {
 
     const STACK: usize = 512 << 10;
 
-    /// For each engine, twice the number of its finished calls, and one more during a call.
+    /// A counter for each engine, incremented when a call starts and when it ends. An odd value means that a call is
+    /// running.
     static PULSES: Mutex<Vec<Weak<AtomicU64>>> = Mutex::new(Vec::new());
 
-    /// Notices an engine that stays inside one call, which a built-in function can do without polling for interrupts.
+    /// Detects an engine that stays inside one call, which a built-in function can do without polling for interrupts.
     #[doc(hidden)]
     #[derive(Default)]
     pub struct Watchdog(Vec<(Weak<AtomicU64>, u64, u32)>);
 
     impl Watchdog {
-        /// Looks at every engine. Returns for how many looks in a row one has been in the same call, which unlike a time
-        /// does not grow while the machine sleeps.
+        /// Samples every engine, and returns the largest number of consecutive samples for which one has been in the
+        /// same call. Unlike elapsed time, that count does not grow while the machine sleeps.
         pub fn look(&mut self) -> u32 {
             let pulses = PULSES.lock().unwrap_or_else(PoisonError::into_inner);
             let busy = pulses.iter().filter_map(|pulse| {
@@ -153,7 +154,7 @@ mod native {
                 if !reply.is_empty() {
                     return Ok(reply);
                 }
-                // A job fails only if the engine stops it. The others must not be left for the next step.
+                // A promise job fails only if the engine stops it. The remaining jobs must not leak into the next step.
                 let mut stopped = None;
                 while let Err(error) = js.drain_jobs() {
                     stopped = Some(error.to_string());

@@ -1,4 +1,4 @@
-//! Why a program or its scenario is rejected.
+//! The error for a program or a scenario that is rejected.
 
 use std::fmt;
 
@@ -27,7 +27,7 @@ pub struct ProgramError {
 }
 
 impl ProgramError {
-    /// Whether the program would run in its usual cluster, but not in this one.
+    /// Returns whether the program would run in its default cluster, but not in this one.
     #[doc(hidden)]
     pub fn needs_other_cluster(&self) -> bool {
         [NEEDS_SERVERS, NEEDS_REQUEST].contains(&&*self.cause)

@@ -1,4 +1,5 @@
-//! Writes the notes of a counterexample: what is unusual in it, where an edit first matters, and what goes wrong.
+//! Writes the notes that narrate a counterexample: what is unusual in it, where an edit first matters, and what goes
+//! wrong.
 
 mod events;
 mod headings;
@@ -20,13 +21,13 @@ use headings::{CHOICE, DIFFERENCE, FIXED, OPENING, SPREAD, VIOLATION};
 pub use headings::{RETRIES, SLOW, is_generated};
 use remarks::{decision, log_milestone, remark, second_choice};
 
-/// The most remarks on messages and crashes.
+/// The maximum number of notes about late messages, duplicates and crashes.
 const REMARKS: usize = 8;
 
-/// A run with so many notes by its author gets only the essential ones besides.
+/// A run with at least this many notes by its author gets only the essential generated notes.
 const NARRATED: usize = 4;
 
-/// What a violation of a property means, as a sentence.
+/// Returns a sentence that says what a violation of a property means.
 pub fn headline(property: Property, program: &Program) -> &'static str {
     match property {
         Property::Agreement if program.traits.takes_requests || !program.traits.uses_learn => {
@@ -42,8 +43,8 @@ pub fn headline(property: Property, program: &Program) -> &'static str {
     }
 }
 
-/// The notes for a counterexample that is played to its end, with those of its author. `passed` is the same schedule
-/// with an earlier version of the code.
+/// Returns the narration of a counterexample: generated notes, followed by those of its author. `passed` is the same
+/// schedule run with an earlier version of the code, which did not violate the property.
 pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
     let property = violated_by(run.scenario())?;
     let mut narration = run.narration().cloned().unwrap_or_default();
@@ -82,7 +83,8 @@ pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
     let mut notes = vec![note(EventNote::default(), OPENING, text)];
     let parting = passed.and_then(|passed| Some((passed, Parting::of(passed, &run)?.event)));
     let monitor = run.cluster().observer();
-    // The edit explains more, where there is one.
+    // The hue of the second value that is learned, to note where it is proposed. After an edit, the notes about the
+    // edit explain more.
     let second = monitor
         .second
         .as_ref()
@@ -105,7 +107,7 @@ pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
             notes.push(note(here(), SPREAD, text));
         } else if let Some((title, text)) = remark(&run, before).filter(|_| remarks < REMARKS) {
             remarks += 1;
-            // The latest event's sentence would name the violation, which has a note of its own.
+            // After a violation, the event's own sentence would name it, but the violation has a note of its own.
             let text = match run.cluster().observer().violations.is_empty() {
                 true => format!("{} {text}", here().text),
                 false => text,
@@ -139,7 +141,7 @@ fn note(mut note: EventNote, title: &str, text: String) -> EventNote {
     note
 }
 
-/// When two versions of the code first send or learn something else in the same schedule.
+/// Returns the time at which two versions of the code first send or learn different things in the same schedule.
 pub fn first_change(runs: [&Played; 2]) -> Option<Millis> {
     let [old, new] = runs.map(|run| {
         let steps = run.recorded().iter().filter_map(|event| {
@@ -157,7 +159,7 @@ pub fn first_change(runs: [&Played; 2]) -> Option<Millis> {
         .min()
 }
 
-/// Both versions of the message that the last step has delivered, if the edit has changed what it says.
+/// Describes both versions of the message that the last step has delivered, if the edit has changed its contents.
 fn changed_message(passed: &Played, run: &Played) -> Option<String> {
     let new = run
         .events()
@@ -178,7 +180,7 @@ fn changed_message(passed: &Played, run: &Played) -> Option<String> {
         .then(|| format!("{to} receives {new} from {from}. Without the edit, it receives {old}."))
 }
 
-/// What a step has sent and decided, or that it has failed.
+/// Describes what a step has sent and decided, or that it has failed.
 fn outputs(step: &Step) -> String {
     let sent = step
         .messages
@@ -202,7 +204,7 @@ fn outputs(step: &Step) -> String {
         .unwrap_or("sends and learns nothing".into())
 }
 
-/// The lines and the states of both versions at the first event that differs.
+/// Describes the edited lines, and the states of both versions, at the first event that differs.
 fn difference(passed: &Played, run: &Played, event: usize) -> Option<String> {
     let (process, step) = step_of(run.recorded().get(event)?)?;
     let mut passed = passed.clone();

@@ -16,12 +16,12 @@ impl Playback {
     /// Exports the run so far, in a format that `paxos export --as` knows.
     ///
     /// # Errors
-    /// If the format is unknown or needs Paxos's own variables, or the run is too long for it.
+    /// Fails if the format is unknown or needs the variables of built-in Paxos, or if the run is too long for it.
     pub fn export(&self, format: &str) -> Result<ExportFile, ProgramError> {
         self.export_with_link(format, None)
     }
 
-    /// The same, and a figure links to the live run at this URL.
+    /// Like [`Playback::export`], but an HTML figure also links to the live run at `url`.
     #[doc(hidden)]
     pub fn export_with_link(
         &self,
@@ -41,7 +41,8 @@ impl Playback {
     }
 }
 
-/// Exports what a run has recorded. A figure marks the edits since the code `passed`. `scenario` writes the scenario file.
+/// Exports a recorded run. An HTML figure marks the edits since `passed`, the last code that passed its check.
+/// `scenario` returns the scenario file, for that format.
 pub fn export(
     run: &Run<Programmed>,
     format: &str,

@@ -19,10 +19,10 @@ use crate::protocol::kind_of;
 use crate::reply::Traits;
 use crate::source;
 
-/// The most processes that run a program.
+/// The maximum number of processes that run a program.
 const PROCESSES: usize = 64;
 
-/// The fields of a scenario that describe Paxos's own rules.
+/// The scenario fields that configure the built-in protocols, and are errors in a program's scenario.
 pub const BUILT_IN_ONLY: [&str; 7] = [
     "protocol",
     "quorum",
@@ -44,7 +44,7 @@ pub const SERVER: Roles = Roles {
     client: false,
 };
 
-/// When a program with timers stops by itself if it has not finished, in milliseconds.
+/// The time limit of the default scenario for a program with timers, in milliseconds.
 const UNTIL: u64 = 10_000;
 
 /// What a scenario expects. `Some(None)` expects no value.
@@ -58,10 +58,10 @@ pub struct Expect {
 /// A program's source, and the scenario that it runs in.
 #[derive(Clone, Debug)]
 pub struct ProgramFile {
-    /// What errors call the program.
+    /// The program's name in error messages.
     pub(crate) name: String,
     pub(crate) source: String,
-    /// The scenario, in which messages do not have their kinds yet.
+    /// The scenario. Its script's message kinds are placeholders until [`ProgramFile::resolved`] maps them to handlers.
     pub(crate) scenario: Scenario,
     pub(crate) expect: Expect,
     pub(crate) narration: Option<Narration>,
@@ -72,11 +72,11 @@ pub struct ProgramFile {
 }
 
 impl ProgramFile {
-    /// Reads a program, or a scenario that has one. By itself, a program gets three acceptors, a learner, and two
-    /// proposers that compete.
+    /// Reads a program, or a scenario that has one. A program without a scenario gets three acceptors, a learner, and
+    /// two competing proposers.
     ///
     /// # Errors
-    /// If the text is too long, or the scenario is invalid. The program is not parsed yet.
+    /// Fails if the text is too long or the scenario is invalid. The program itself is not parsed yet.
     pub fn parse(name: &str, text: &str) -> Result<Self, ProgramError> {
         let error = |why: ScenarioError| ProgramError::new(name, None, why);
         let limit = if is_json(text) {
@@ -94,7 +94,7 @@ impl ProgramFile {
         Self::alone(name, &source::clean(text), Traits::default())
     }
 
-    /// A source that is code, whatever it looks like.
+    /// Reads JavaScript source, even if it looks like JSON.
     pub(crate) fn of_source(source: &str) -> Result<Self, ProgramError> {
         match source.len() > source::LIMIT {
             true => Err(ProgramError::new(
@@ -106,7 +106,7 @@ impl ProgramFile {
         }
     }
 
-    /// A program in the scenario that it gets by itself.
+    /// Creates a file with the default scenario for a program with these traits.
     fn alone(name: &str, source: &str, traits: Traits) -> Result<Self, ProgramError> {
         let mut processes = match traits.uses_servers {
             true => servers(3),
@@ -156,7 +156,7 @@ impl ProgramFile {
         })
     }
 
-    /// The file with the scenario that suits its program, unless the user has written one.
+    /// Returns the file with the default scenario for `traits`, unless the user has written a scenario.
     pub(crate) fn suited(&self, traits: Traits) -> Result<Self, ProgramError> {
         if self.has_scenario {
             return Ok(self.clone());
@@ -174,12 +174,12 @@ impl ProgramFile {
     /// Loads the program for the scenario's processes.
     ///
     /// # Errors
-    /// If the program breaks the contract, or its top-level code fails.
+    /// Fails if the program breaks the contract, or its top-level code throws.
     pub fn load(&self, engine: Box<dyn Engine>) -> Result<Rc<Program>, ProgramError> {
         self.load_for(None, engine).map(Rc::new)
     }
 
-    /// The same for other processes, if they are given.
+    /// Like [`ProgramFile::load`], but for `processes` if they are given.
     pub(crate) fn load_for(
         &self,
         processes: Option<&[ProcessSpec]>,
@@ -209,7 +209,7 @@ impl ProgramFile {
         Program::load(&self.name, &self.source, engine, cluster)
     }
 
-    /// The scenario, with the messages in its script resolved to those of the loaded program.
+    /// Returns the scenario, with the message names in its script resolved to the loaded program's handlers.
     pub(crate) fn resolved(&self, program: &Program) -> Result<Scenario, ProgramError> {
         let file = Self::read(&self.name, self.text.clone(), Some(program));
         let name = self.name.trim_end_matches(" (program)");
@@ -224,7 +224,7 @@ impl ProgramFile {
         Ok(scenario)
     }
 
-    /// The scenario's JSON, with the current seed.
+    /// Returns the scenario's JSON, with the current seed.
     pub(crate) fn to_json(&self) -> String {
         let text = self.text.trim_start_matches('\u{feff}');
         let Ok(Value::Object(mut fields)) = serde_json::from_str(text) else {
@@ -250,7 +250,7 @@ impl ProgramFile {
         let expect = expect.transpose()?.unwrap_or_default();
         let mut plain = tree.clone();
         if let Json::Object(fields) = &mut plain.json {
-            // The simulator has clients only for a log.
+            // The scenario parser accepts clients only with Multi-Paxos.
             if fields
                 .iter()
                 .any(|(name, it)| name == "processes" && mentions_client(it))
@@ -288,7 +288,7 @@ fn mentions_client(node: &Node) -> bool {
     }
 }
 
-/// A program is a string, or a list of its lines.
+/// Reads the `program` field: a string, or a list of lines.
 fn read_source(field: &Field) -> Read<String> {
     let mut lines = Vec::new();
     if field.is_list() {
@@ -324,7 +324,8 @@ fn read_expect(field: &Field) -> Read<Expect> {
     })
 }
 
-/// Replaces the name of each message in a script with the [`Kind`] that stands for it. Without a program, any name passes.
+/// Replaces each message name in a script with the [`Kind`] that stands for its handler. Without a loaded program,
+/// every name is accepted.
 fn translate_kinds(node: &mut Node, text: &str, program: Option<&Program>) -> Read<()> {
     let fields = match &mut node.json {
         Json::List(items) => {
@@ -360,7 +361,7 @@ fn translate_kinds(node: &mut Node, text: &str, program: Option<&Program>) -> Re
     Ok(())
 }
 
-/// Refuses what a scenario can have only with a built-in protocol.
+/// Rejects the scenario features that only the built-in protocols support.
 pub fn check_supported(scenario: &Scenario) -> Result<(), String> {
     use paxos_sim::simulation::Command;
     let setup = &scenario.setup;
@@ -396,13 +397,13 @@ pub fn check_supported(scenario: &Scenario) -> Result<(), String> {
     Ok(())
 }
 
-/// Whether there are servers, and nothing else except clients.
+/// Returns whether the cluster has at least one server, and nothing but servers and clients.
 pub fn are_servers(processes: &[ProcessSpec]) -> bool {
     let mut running = processes.iter().filter(|it| !it.roles.client).peekable();
     running.peek().is_some() && running.all(|it| it.roles == SERVER)
 }
 
-/// So many servers, with their usual names.
+/// Returns `count` servers, named A, B, C and so on.
 pub fn servers(count: u32) -> Vec<ProcessSpec> {
     let acceptors = cluster(0, count, 0).into_iter();
     acceptors
@@ -413,7 +414,7 @@ pub fn servers(count: u32) -> Vec<ProcessSpec> {
         .collect()
 }
 
-/// So many proposers, acceptors and learners, with their usual names.
+/// Returns proposers, acceptors and learners, named from P, A and L.
 pub fn cluster(proposers: u32, acceptors: u32, learners: u32) -> Vec<ProcessSpec> {
     let groups = [
         ('P', proposers, Roles::PROPOSER),
@@ -431,7 +432,7 @@ pub fn cluster(proposers: u32, acceptors: u32, learners: u32) -> Vec<ProcessSpec
     groups.into_iter().flat_map(group).collect()
 }
 
-/// A scenario file with one item of each list on a line. Without `processes`, one of the fields must have them.
+/// Writes a scenario file, with one list item per line. If `processes` is empty, `fields` must include them.
 pub fn write(processes: &[ProcessSpec], source: &str, fields: &[(&str, Value)]) -> String {
     let process =
         |it: &ProcessSpec| json!({"id": &*it.name, "roles": Vec::from_iter(it.roles.names())});

@@ -12,11 +12,11 @@ use paxos_sim::base::ProcessId;
 use crate::error::ProgramError;
 use crate::reply::Effects;
 
-/// A process after the steps that lead to this entry of the tree.
+/// An entry of the tree. It identifies the state of a process by the steps that lead to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry(usize);
 
-/// A request to the engine after an entry. A start has none before it.
+/// An edge of the tree: the parent entry, and the request to the engine. A start request has no parent.
 pub type Key = (Option<Entry>, String);
 
 pub type Stepped = Result<(Entry, Rc<Effects>), ProgramError>;
@@ -43,8 +43,8 @@ impl History {
         }
     }
 
-    /// The requests that bring the live instance of a process to an entry. Its next request leaves that entry, so it is
-    /// forgotten.
+    /// Returns the requests that bring the live instance of a process to `entry`. The caller is about to step that
+    /// instance, so its recorded position is dropped.
     pub fn path(&mut self, process: ProcessId, entry: Option<Entry>) -> Vec<String> {
         let live = self.live.remove(&process);
         let key = |entry: Entry| self.steps.get_index(entry.0).expect("it was numbered").0;
@@ -55,7 +55,7 @@ impl History {
         path
     }
 
-    /// Forgets where the live instances are, because their engine is gone.
+    /// Forgets the positions of all live instances, after their engine has been replaced.
     pub fn forget_instances(&mut self) {
         self.live.clear();
     }

@@ -1,4 +1,4 @@
-//! The requests for steps of processes whose state stays in the engine.
+//! Builds the requests to the harness for *live* processes, whose state stays in the JavaScript engine.
 
 use paxos_sim::base::{ProcessId, Value};
 use paxos_sim::protocol::multi::Request;
@@ -6,15 +6,15 @@ use rand_core::Rng as _;
 use rand_pcg::Pcg32;
 use serde_json::json;
 
-/// In manual delivery, a process that gets the same proposal again gets it at least this many milliseconds later.
+/// In manual delivery, a repeated proposal advances its process's clock by at least this many milliseconds.
 pub const RETRY: u64 = 300;
 
-/// Where the engine keeps a live process. The simulator and the tests each have their own.
+/// The index under which the engine holds a live process. The simulator uses odd indices and the tests even ones.
 #[derive(Clone, Copy)]
 pub struct Slot {
     pub process: ProcessId,
     pub index: u16,
-    /// Whether its steps also have texts, lines, log output and variables.
+    /// Whether the harness also reports each step's texts, source lines, log output and variables.
     is_detailed: bool,
 }
 
@@ -35,7 +35,7 @@ impl Slot {
         }
     }
 
-    /// The request for a call. `names` has the name of each process as JSON.
+    /// Returns the request for a call. `names` has the name of each process as JSON.
     pub fn request(self, clock: u64, call: Call, names: &[String]) -> String {
         let Self {
             process,
@@ -67,13 +67,13 @@ impl Slot {
         }
     }
 
-    /// The request for what survives a crash.
+    /// Returns the request for the process's `disk`, which survives a crash.
     pub fn disk_request(self) -> String {
         format!(r#"["disk",false,{}]"#, self.index)
     }
 }
 
-/// What makes a live process take a step.
+/// An input that makes a live process take a step.
 #[derive(Clone, Copy)]
 pub enum Call<'a> {
     /// Runs the top-level code with an encoded disk.
@@ -102,12 +102,12 @@ impl Call<'_> {
     }
 }
 
-/// The id that a program sees of a command.
+/// Returns the id under which the program sees a command.
 pub fn command_id(value: Value) -> i64 {
     i64::from(value.0) + 1
 }
 
-/// The encoded argument of `request`.
+/// Returns the JSON arguments for the program's `request` handler.
 pub fn command_args(id: i64, request: &Request) -> String {
     let key = json!(request.key());
     let (op, rest) = match request {

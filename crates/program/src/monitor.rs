@@ -31,15 +31,16 @@ pub struct Violation {
 pub struct Command {
     pub text: Arc<str>,
     request: Request,
-    /// Without a client, it was given directly to a server, and a call of `reply` answers it.
+    /// The client that sent the command. Without one, it was given directly to a server, and a call of `reply` answers
+    /// it.
     pub client: Option<ProcessId>,
-    /// The ranks of its start and of its answer among those of all commands.
+    /// The logical time (see `Monitor::ticks`) at which the command started. `answered` has that of its answer.
     asked: u32,
     pub answered: Option<(u32, Answer)>,
 }
 
 impl Command {
-    /// The command with this id, and its result.
+    /// Describes the command and its result.
     pub fn outcome(&self, id: i64) -> String {
         let result = match self.answered {
             Some((_, Answer::Number(number))) => format!("returned {}", serde_json::json!(number)),
@@ -50,37 +51,37 @@ impl Command {
     }
 }
 
-/// What has been proposed, learned, committed and answered. A crash erases none of it.
+/// The safety monitor's record of everything proposed, learned, committed and answered. A crash erases none of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Monitor {
     /// The proposed values, as JSON.
     proposed: BTreeSet<String>,
     /// The first value that any process has learned.
     pub first: Option<(ProcessId, Learned)>,
-    /// The first value that differs from it.
+    /// The first learned value that differs from `first`.
     pub second: Option<Learned>,
     /// The first value that each process has learned.
     pub learned: BTreeMap<ProcessId, Learned>,
     /// The first value that any process has committed for each key.
     pub committed: BTreeMap<String, (ProcessId, Learned)>,
-    /// The slots among those keys.
+    /// The keys of `committed` that are slot numbers.
     pub slots: Slots,
     /// The first commit that contradicts another: its key, its process and its value.
     pub conflict: Option<(String, ProcessId, Learned)>,
-    /// The id of the first command whose answer no order explains.
+    /// The id of the first command whose answer violates linearizability.
     pub wrong_reply: Option<i64>,
     /// The commands by their ids.
     pub commands: BTreeMap<i64, Command>,
-    /// How many commands have started or been answered.
+    /// A logical clock, which advances whenever a command starts or is answered.
     ticks: u32,
-    /// Whether the search for an order of the commands has run out of budget.
+    /// Whether the linearizability search has run out of budget.
     is_order_unknown: bool,
-    /// Whether `learn` has got a second argument.
+    /// Whether `learn` has been called with a second argument.
     pub learns_pairs: bool,
     /// The time of the latest step.
     pub clock: u64,
     pub violations: Vec<Violation>,
-    /// The simulator keeps these two for its pictures.
+    /// `values` and `support` are recorded only in the simulator, for drawing.
     pub values: Values,
     pub support: Support,
 }
@@ -91,7 +92,7 @@ impl Monitor {
             .insert(serde_json::Value::from(value).to_string());
     }
 
-    /// Notes the start of a command, unless this is a retry.
+    /// Records the start of a command, unless this is a retry.
     pub fn ask(&mut self, id: i64, text: &Arc<str>, request: &Request, client: Option<ProcessId>) {
         self.ticks += 1;
         self.commands.entry(id).or_insert_with(|| Command {
@@ -103,7 +104,7 @@ impl Monitor {
         });
     }
 
-    /// Notes the answer to a command, unless it has one.
+    /// Records the answer to a command, unless it already has one.
     pub fn answer(
         &mut self,
         Response {
@@ -136,7 +137,7 @@ impl Monitor {
         }
     }
 
-    /// The verdict on the answers so far.
+    /// Returns the linearizability verdict for the answers so far.
     pub fn linearizability(&self) -> Linearizability {
         if self
             .violations
@@ -157,7 +158,7 @@ impl Monitor {
         }
     }
 
-    /// The commands as their clients have seen them, in the order of their ids.
+    /// Returns the commands as their clients have seen them, in the order of their ids.
     pub fn operations(&self) -> Vec<Operation> {
         let operations = self
             .commands
@@ -282,7 +283,7 @@ impl Monitor {
     }
 }
 
-/// A key of `commit` in a sentence.
+/// Describes a key of `commit`: “slot 3” for a number, and otherwise the quoted text.
 pub fn describe_key(key: &str) -> String {
     match key.parse::<i64>() {
         Ok(slot) => format!("slot {slot}"),
@@ -290,7 +291,7 @@ pub fn describe_key(key: &str) -> String {
     }
 }
 
-/// Whether two texts are equal, or are JSON that differs only in the order of keys.
+/// Returns whether two texts are equal, or are JSON that differs only in the order of keys.
 fn is_same_json(one: &str, other: &str) -> bool {
     let parse = |text| serde_json::from_str::<serde_json::Value>(text).ok();
     one == other || parse(one).is_some_and(|value| Some(value) == parse(other))

@@ -1,4 +1,4 @@
-//! How a program's processes and messages are drawn.
+//! Describes a program's processes and messages to the drawing code, by implementing [`Described`].
 
 mod clients;
 mod ring;
@@ -34,14 +34,14 @@ pub use table::log_table;
 pub use variables::used_variables;
 use variables::{BRIEF, LONG, value, vote};
 
-/// The most variables on a card.
+/// The maximum number of variables on a process's card.
 const ROWS: usize = 5;
 
 fn is_log(setup: &Setup) -> bool {
     profile(setup.protocol).arrangement == Arrangement::Ring
 }
 
-/// A field's name without that of its object, unless it is very short or another of the variables has it too.
+/// Shortens `object.field` to `field`, unless that is very short or another variable in `all` has the same field name.
 fn short_name<'a>(name: &'a str, all: &[&Variable]) -> &'a str {
     let last = |name: &str| name.rfind('.').map_or(0, |it| it + 1);
     let field = &name[last(name)..];
@@ -52,7 +52,7 @@ fn short_name<'a>(name: &'a str, all: &[&Variable]) -> &'a str {
     }
 }
 
-/// Whether a run that is played to its end still violates a property.
+/// Returns whether a run that has been played to its end still violates a property.
 pub fn still_violates(cluster: &Cluster<Programmed>, property: Property) -> bool {
     let monitor = cluster.observer();
     let is_uninformed = |(id, it): (ProcessId, &Process<Programmed>)| {
@@ -68,14 +68,14 @@ pub fn still_violates(cluster: &Cluster<Programmed>, property: Property) -> bool
     }
 }
 
-/// The liveness property that a counterexample violates, once it has reached its end unchanged.
+/// Returns the liveness property that a counterexample violates, once it has been played to its end without changes.
 fn stall(cluster: &Cluster<Programmed>) -> Option<Property> {
     let (property, length) = cluster.config().counterexample?;
     let is_over = cluster.now().0 as usize == length && cluster.planned().next().is_none();
     Some(property).filter(|it| it.is_liveness() && is_over && still_violates(cluster, *it))
 }
 
-/// What holds for the whole cluster, in a few words, unless nothing is decided.
+/// Returns the cluster's status line and its tone, or `None` if nothing is decided or violated.
 pub fn outcome(cluster: &Cluster<Programmed>) -> Option<(String, Tone)> {
     let monitor = cluster.observer();
     if let Some(property) = stall(cluster).filter(|_| monitor.violations.is_empty()) {
@@ -133,8 +133,8 @@ pub fn outcome(cluster: &Cluster<Programmed>) -> Option<(String, Tone)> {
 }
 
 impl Described for Programmed {
-    /// The slots of a card have the variables, then the proposal, and then the learned value. The variables that have
-    /// no room follow.
+    /// The fields are, in order: the variables that fit on the card, the proposal, the learned value, and the remaining
+    /// variables.
     fn describe_node(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Node {
         let (Moment { cluster, .. }, node) = (moment, &process.node);
         if is_log(moment.setup) {
@@ -156,12 +156,13 @@ impl Described for Programmed {
         };
         let mut fields = Vec::from_iter(variables.iter().map(field));
         let room = usize::from(moment.extra_rows.of(roles)) + 2 * usize::from(roles.acceptor);
-        // An acceptor's value matters most, so it takes the last row if its own has no room.
+        // An acceptor's accepted value matters most. If its variable does not fit on the card, it replaces the last one
+        // that does.
         let with_value = fields.iter().position(|it| it.tint != Tint::Nobody);
         if let Some(index) = with_value.filter(|&it| roles.acceptor && it >= room) {
             fields.swap(index, room - 1);
         }
-        // A proposer's last row has the variable that changed last, among those that have no row of their own.
+        // A proposer's last row shows the most recently changed variable among those without a row of their own.
         if !roles.acceptor && (1..fields.len()).contains(&room) {
             let age = |index: &usize| {
                 node.changed
@@ -258,8 +259,9 @@ impl Described for Programmed {
         }
     }
 
-    /// An unchanged counterexample shows only the messages that its script still needs. If an edit has fixed it, the
-    /// others appear at its end, where the user can go on. A log has too many of them, so they wait for the next action.
+    /// While a counterexample plays unchanged, only the messages that its script still needs are drawn. If an edit has
+    /// fixed the violation, the other messages appear at the end, where the user can go on. A replicated log has too
+    /// many, so they appear only after the user's next action.
     fn is_drawn(cluster: &Cluster<Self>, envelope: &Envelope<Message>) -> bool {
         let is_about = |command: &Command| {
             [Selector::Id(envelope.id), Selector::Nth(Nth::of(envelope))]
@@ -274,7 +276,8 @@ impl Described for Programmed {
             && !property.is_liveness()
             && cluster.observer().violations.is_empty()
             && !cluster.config().program.traits.takes_requests;
-        // Each action takes one unit of time.
+        // In manual delivery, each action takes one unit of time, so this sum differs only if the user has added an
+        // action.
         is_fixed
             || cluster.now().0 as usize + left != length
             || cluster.planned().any(|(.., command)| is_about(command))
@@ -332,7 +335,7 @@ impl Described for Programmed {
         is_log(setup).then(|| Box::new(table::Log) as _)
     }
 
-    /// A register, for one, has clients but no slots.
+    /// Not every program with clients has a log: a replicated register has no slots.
     fn has_table(cluster: &Cluster<Self>) -> bool {
         let has_log = |it: &Process<Self>| {
             it.node

@@ -1,4 +1,4 @@
-//! Runs a program's scenario in the simulator, and judges it by its expectations.
+//! Runs a program's scenario in the simulator, and checks the result against the scenario's expectations.
 
 mod liveness;
 
@@ -45,7 +45,7 @@ pub struct Record {
     /// The value that a handler has learned.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub learned: Option<String>,
-    /// The keys and values that it has committed.
+    /// The keys and values that a handler has committed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub committed: BTreeMap<String, String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -69,9 +69,9 @@ struct Flight {
 pub struct Violated {
     /// The property.
     pub invariant: Property,
-    /// When it was first violated.
+    /// The time of the first violation.
     pub at: u64,
-    /// What happened.
+    /// What happened, as a sentence.
     pub text: String,
     /// The line that threw or asserted.
     pub line: Option<u32>,
@@ -89,10 +89,10 @@ struct Knowledge {
 #[non_exhaustive]
 pub struct Answered {
     command: String,
-    /// Whether it has an answer.
+    /// Whether the command has an answer.
     pub answered: bool,
     result: Option<i64>,
-    /// Both as a clause.
+    /// The command and its result, as a clause.
     pub text: String,
 }
 
@@ -134,13 +134,13 @@ pub struct Summary {
     pub linearizability: Option<&'static str>,
     /// The violated properties, in order.
     pub violations: Vec<Violated>,
-    /// When more would have happened.
+    /// The time of the next event, if the run ended before it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next: Option<u64>,
-    /// The limit that came before the end.
+    /// A description of the limit that cut the run short.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<String>,
-    /// The commands whose message was never sent.
+    /// The script's commands that never ran, because the message that they name was never sent.
     pub never_sent: Vec<String>,
     /// The expectations that the run has failed.
     pub missed: Vec<String>,
@@ -160,13 +160,13 @@ pub struct Playback {
 }
 
 impl Playback {
-    /// The most events of a run, unless the caller sets another limit.
+    /// The default limit on the events of a run.
     pub const EVENTS: u64 = 100_000;
 
-    /// A run at time 0 of a program that [`ProgramFile::load`] has loaded.
+    /// Starts a run of a program that [`ProgramFile::load`] has loaded.
     ///
     /// # Errors
-    /// If the script names a message that the program does not have.
+    /// Fails if the script names a message that the program does not have.
     pub fn new(
         file: ProgramFile,
         program: Rc<Program>,
@@ -185,10 +185,10 @@ impl Playback {
         })
     }
 
-    /// Runs the next step and returns its events, or nothing once the run has ended or reached its limit.
+    /// Runs the next step and returns its events, or `None` once the run has ended or reached its limit.
     ///
     /// # Errors
-    /// If a handler exceeds a budget or breaks the contract.
+    /// Fails if a handler exceeds a budget or breaks the contract.
     pub fn step(&mut self) -> Result<Option<Vec<Record>>, ProgramError> {
         let mut records = Vec::new();
         if !std::mem::replace(&mut self.has_started, true) {
@@ -241,7 +241,7 @@ impl Playback {
     /// Runs to the end or to the limit.
     ///
     /// # Errors
-    /// As [`Playback::step`].
+    /// Fails like [`Playback::step`].
     pub fn finish(&mut self) -> Result<Summary, ProgramError> {
         while self.step()?.is_some() {}
         Ok(self.summary())
@@ -254,8 +254,8 @@ impl Playback {
             && !self.has_finished()
     }
 
-    /// Timers may never end, so a program by itself stops once every command is answered, or once every learner has
-    /// learned and no message is in flight.
+    /// Returns whether a program with timers, which may never stop firing, has finished its default scenario: every
+    /// command is answered, or every learner has learned and no message is in flight.
     fn has_finished(&self) -> bool {
         let (cluster, traits) = (self.run.cluster(), self.program.traits);
         if self.file.has_scenario || !traits.uses_timers || cluster.planned().next().is_some() {
@@ -321,7 +321,7 @@ impl Playback {
         };
         let mut logs = Vec::new();
         match fact {
-            // The monitor's own sentence follows the step.
+            // `step` adds its own record for each violation, with the monitor's sentence.
             Fact::Violated { .. } => return Ok(()),
             Fact::Step { process, step } => {
                 step.error.clone().map_or(Ok(()), Err)?;
@@ -350,7 +350,7 @@ impl Playback {
         Ok(())
     }
 
-    /// How the run has ended.
+    /// Summarizes the run so far, and checks it against the scenario's expectations.
     pub fn summary(&self) -> Summary {
         let (cluster, scenario, expect) =
             (self.run.cluster(), self.run.scenario(), &self.file.expect);

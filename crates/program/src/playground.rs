@@ -1,4 +1,4 @@
-//! What the page needs to run a program as one more protocol.
+//! The functions that the page needs to run a program like a built-in protocol.
 
 use std::rc::Rc;
 
@@ -24,7 +24,7 @@ pub use crate::picture::{Clients, log_table, outcome, reaches_majority, used_var
 pub use crate::protocol::{Cause, Message, Programmed, Step, start_run, violated_by};
 pub use crate::remote::{Batch, Remote, Request};
 
-/// An engine that accepts any program and is never asked for a step.
+/// A stub engine that accepts any program. It is never asked for a step.
 struct Idle;
 
 impl Engine for Idle {
@@ -33,7 +33,7 @@ impl Engine for Idle {
     }
 }
 
-/// A run without processes or code, for a page that has not loaded a program yet.
+/// Returns a run without processes or code, for a page that has not loaded a program yet.
 pub fn empty_run() -> Run<Programmed> {
     let program = Program::load("", "", Box::new(Idle), |_| Ok(Vec::new()));
     let run =
@@ -42,26 +42,26 @@ pub fn empty_run() -> Run<Programmed> {
 }
 
 impl ProgramFile {
-    /// The program's code.
+    /// Returns the program's code.
     #[doc(hidden)]
     pub fn source(&self) -> &str {
         &self.source
     }
 
-    /// Whether the scenario is a counterexample.
+    /// Returns whether the scenario is a counterexample.
     #[doc(hidden)]
     pub fn expects_violation(&self) -> bool {
         self.expect.violation.is_some()
     }
 
-    /// The scenario, if the file has one. Its messages do not have their kinds yet.
+    /// Returns the scenario, if the user wrote one. The message kinds in its script are still placeholders.
     #[doc(hidden)]
     pub fn written_scenario(&self) -> Option<&Scenario> {
         self.has_scenario.then_some(&self.scenario)
     }
 
-    /// The file's run with a program, which may be another version of its own. Entries of the script that name a message
-    /// which that program does not have are left out.
+    /// Starts the file's scenario with `program`, which may be an edited version of the file's own. Script entries that
+    /// name a message unknown to `program` are dropped.
     #[doc(hidden)]
     pub fn start(&self, program: &Rc<Program>) -> Result<Run<Programmed>, ProgramError> {
         let mut file = self.suited(program.traits)?;
@@ -86,12 +86,13 @@ impl ProgramFile {
     }
 }
 
-/// A file with these processes and no script, for a check.
+/// Returns a scenario file with these processes and no script, for a check.
 pub fn cluster_file(source: &str, processes: &[ProcessSpec]) -> String {
     write(processes, source, &[])
 }
 
-/// Makes a command for one version of a program name the same message in another. Returns `false` if that has none.
+/// Rewrites a command for the program `old` so that it names the same message in `new`. Returns `false` if `new` has no
+/// such message.
 pub fn translate(command: &mut Command, old: &Program, new: &Program) -> bool {
     let Some(Selector::Nth(nth)) = command.message() else {
         return true;
@@ -102,7 +103,7 @@ pub fn translate(command: &mut Command, old: &Program, new: &Program) -> bool {
         .is_some()
 }
 
-/// Reads a command as a script has it, for a run of a program. `fields` is a JSON object.
+/// Parses a script command for a program's run. `fields` is a JSON object.
 pub fn command(run: &Run<Programmed>, name: &str, fields: &str) -> Result<Command, String> {
     let (mut fields, program): (Value, _) = (
         serde_json::from_str(fields).unwrap_or_default(),
@@ -125,7 +126,7 @@ fn message_name(program: &Program, kind: Kind) -> Option<&str> {
     program.handlers.get(kind as usize + 1)?.message()
 }
 
-/// The shown branch of a run as a scenario file, with its program and its notes.
+/// Returns the current branch of a run as a scenario file, with its program and its notes.
 pub fn scenario_file(run: &Run<Programmed>) -> Result<String, ProgramError> {
     let mut whole = run.clone();
     let mut scenario = Scenario::clone(run.scenario());
@@ -184,12 +185,12 @@ pub fn scenario_file(run: &Run<Programmed>) -> Result<String, ProgramError> {
     );
     let fields = Vec::from_iter(fields.iter().map(|(name, it)| (&**name, it.clone())));
     let text = write(&[], &program.source, &fields);
-    // A file that cannot be opened is no copy.
+    // Fail now rather than save a file that cannot be opened.
     ProgramFile::parse("the scenario", &text)?.resolved(program)?;
     Ok(text)
 }
 
-/// The processes and the messages of each run that are not the same in the other.
+/// Returns, for each of two runs, the processes and the messages that differ from the other run.
 pub fn differing([one, other]: [&Run<Programmed>; 2]) -> [Vec<About>; 2] {
     let differing = |here: &Cluster<Programmed>, there: &Cluster<Programmed>| {
         let state = |cluster: &Cluster<Programmed>, id: ProcessId| {
@@ -214,10 +215,10 @@ pub fn differing([one, other]: [&Run<Programmed>; 2]) -> [Vec<About>; 2] {
     ]
 }
 
-/// Checks a client's command as the user has typed it.
+/// Validates a client command that the user has typed.
 ///
 /// # Errors
-/// A sentence that says what is wrong with it.
+/// Returns a sentence that says what is wrong with it.
 pub fn check_command(text: &str) -> Result<(), String> {
     let request = paxos_sim::protocol::multi::Request::parse(text);
     request.map(drop).map_err(|why| format!("This {why}."))

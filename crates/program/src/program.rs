@@ -1,4 +1,5 @@
-//! A loaded program. `harness/main.js` answers its requests.
+//! A loaded program: the Rust side of the harness. It sends requests to the engine, where `harness/main.js` answers
+//! them.
 
 use std::cell::{OnceCell, RefCell};
 use std::fmt;
@@ -15,10 +16,10 @@ use crate::live::{Call, Slot};
 use crate::reply::{Effects, Failure, Handler, Reply, Traits};
 use crate::stored_state::{Boots, State};
 
-/// The most that the messages of a program's runs may add up to on the page, in MiB.
+/// The limit on the total size of the messages in a program's runs on the page, in MiB.
 const TRAFFIC: usize = 64;
 
-/// A request whose reply the history keeps.
+/// A request to the engine whose reply is recorded in the [`History`].
 #[derive(Clone)]
 pub(crate) struct Query {
     pub process: ProcessId,
@@ -30,7 +31,7 @@ pub(crate) struct Query {
 /// Passes queries to an engine on another thread.
 pub(crate) trait Outbox {
     fn post(&self, query: Query);
-    /// Whether a reply is missing.
+    /// Returns whether a query is waiting for its reply.
     fn is_waiting(&self) -> bool;
 }
 
@@ -41,15 +42,16 @@ pub struct Program {
     pub(crate) processes: Vec<ProcessSpec>,
     /// The name of each process as JSON.
     quoted_names: Vec<String>,
-    /// `propose` or `request`, and then one for each kind of message. A client's request and its reply come last.
+    /// The handlers: `propose` or `request`, and then one for each kind of message. A client's request and its reply
+    /// come last.
     pub(crate) handlers: Vec<Handler>,
     pub(crate) source: Rc<str>,
     pub(crate) history: RefCell<History>,
-    /// For each set of roles, the variables that its cards show.
+    /// For each set of roles, the variables that its cards show. `find_rows` gets them from a sample run.
     pub(crate) rows: OnceCell<Vec<(Roles, Vec<String>)>>,
-    /// The roles of the senders and the recipients in the same sample.
+    /// The roles of the senders and the recipients in that sample run.
     pub(crate) links: OnceCell<Vec<[Roles; 2]>>,
-    /// Takes the steps that are not known yet, if the engine is on another thread.
+    /// Receives the steps that are not in the history yet, if the engine is on another thread.
     pub(crate) outbox: Option<Box<dyn Outbox>>,
     pub(crate) boots: RefCell<Boots>,
     pub(crate) initial: OnceCell<Vec<State>>,
@@ -57,7 +59,7 @@ pub struct Program {
 }
 
 impl Program {
-    /// The index of the handler for a message that a script names. Case matters only between two such handlers.
+    /// Returns the index of the handler for a message name. Case is ignored, unless it distinguishes two handlers.
     pub(crate) fn receiver(&self, message: &str) -> Option<usize> {
         let names = || self.handlers.iter().map(Handler::message);
         let is_similar = |name: &str| name.eq_ignore_ascii_case(message);
@@ -65,7 +67,7 @@ impl Program {
         exact.or_else(|| names().position(|name| name.is_some_and(is_similar)))
     }
 
-    /// Loads a program for the processes that `cluster` chooses for it.
+    /// Loads a program. `cluster` chooses its processes, given its traits.
     pub(crate) fn load(
         file: &str,
         source: &str,
@@ -142,71 +144,71 @@ impl Program {
         Ok(())
     }
 
-    /// The error for top-level code that fails when a process first starts.
+    /// Returns the error for top-level code that fails when a process first starts.
     pub(crate) fn start_error(&self, id: ProcessId, failure: Option<Failure>) -> ProgramError {
         let (text, line) = failure.map_or((String::new(), 1), |it| (it.text, it.line));
         let cause = format!("the top-level code fails on {}: {text}", self.name(id));
         ProgramError::new(&self.file, Some(line), cause)
     }
 
-    /// Its code.
+    /// Returns the program's code.
     #[doc(hidden)]
     pub fn source(&self) -> &Rc<str> {
         &self.source
     }
 
-    /// Whether it has `propose` or `request`.
+    /// Returns whether the program defines `propose` or `request`.
     #[doc(hidden)]
     pub fn has_entry(&self) -> bool {
         self.traits.has_entry
     }
 
-    /// Whether it has `request` in place of `propose`.
+    /// Returns whether the program defines `request` in place of `propose`.
     #[doc(hidden)]
     pub fn takes_requests(&self) -> bool {
         self.traits.takes_requests
     }
 
-    /// Whether it sets timers, so that its runs may never end.
+    /// Returns whether the program sets timers, in which case its runs may never end.
     #[doc(hidden)]
     pub fn uses_timers(&self) -> bool {
         self.traits.uses_timers
     }
 
-    /// Whether it stores anything that survives a crash.
+    /// Returns whether the program stores anything that survives a crash.
     #[doc(hidden)]
     pub fn uses_disk(&self) -> bool {
         self.traits.uses_disk
     }
 
-    /// Whether it needs processes that have every role.
+    /// Returns whether the program needs processes that have every role.
     #[doc(hidden)]
     pub fn uses_servers(&self) -> bool {
         self.traits.uses_servers
     }
 
-    /// The processes.
+    /// Returns the ids of all processes.
     pub fn ids(&self) -> impl Iterator<Item = ProcessId> + use<> {
         (0..self.processes.len() as u16).map(ProcessId)
     }
 
-    /// The roles of a process.
+    /// Returns the roles of a process.
     pub fn roles(&self, id: ProcessId) -> Roles {
         self.processes[usize::from(id.0)].roles
     }
 
-    /// The name of a process.
+    /// Returns the name of a process.
     #[doc(hidden)]
     pub fn name(&self, id: ProcessId) -> &str {
         &self.processes[usize::from(id.0)].name
     }
 
-    /// The processes that have a role.
+    /// Returns the processes whose roles satisfy a predicate.
     pub(crate) fn having(&self, role: impl Fn(Roles) -> bool) -> Vec<ProcessId> {
         self.ids().filter(|id| role(self.roles(*id))).collect()
     }
 
-    /// The line at which an error in a call is reported if it has none of its own.
+    /// Returns the line to report for an error in a call, if the error has no line of its own.
     fn line_of(&self, call: Call) -> u32 {
         match call {
             Call::Handle { handler, .. } => self.handlers[handler].line,
@@ -223,7 +225,7 @@ impl Program {
         Ok(self.ask(&request, line)?.effects(line))
     }
 
-    /// Runs one step of a process at an entry of its history, or its start without one.
+    /// Runs one step of a process from an entry of its history. Without an entry, the step is the process's start.
     pub(crate) fn advance(
         &self,
         process: ProcessId,
@@ -249,7 +251,7 @@ impl Program {
             .unwrap_or_else(|| Err(self.unanswered()))
     }
 
-    /// The encoded disk of a process at an entry of its history.
+    /// Returns the encoded disk of a process at an entry of its history.
     pub(crate) fn disk_at(
         &self,
         process: ProcessId,
@@ -271,7 +273,7 @@ impl Program {
         ProgramError::new(&self.file, None, "the engine has not answered yet")
     }
 
-    /// Records the reply to a query, unless another thread has to compute it.
+    /// Runs a query and records its reply, or posts it to the outbox if the engine is on another thread.
     fn run(&self, query: &Query) {
         if let Some(outbox) = &self.outbox {
             return outbox.post(query.clone());
@@ -285,14 +287,14 @@ impl Program {
         );
     }
 
-    /// The requests of which the last one answers a query.
+    /// Returns the requests that bring the live process to the query's entry, followed by the query's own request.
     pub(crate) fn requests(&self, Query { process, key, .. }: &Query) -> Vec<String> {
         let mut requests = self.history.borrow_mut().path(*process, key.0);
         requests.push(key.1.clone());
         requests
     }
 
-    /// Records what the engine has replied to those requests.
+    /// Records the engine's reply to the last of [`Program::requests`].
     pub(crate) fn record(
         &self,
         Query { process, key, line }: &Query,
@@ -315,7 +317,7 @@ impl Program {
         }
     }
 
-    /// Limits what a step costs the page, which replays it on the thread that draws.
+    /// Limits the size of a step's effects on the page, which replays them on its main thread.
     fn bounded(
         &self,
         effects: Effects,
@@ -334,7 +336,7 @@ impl Program {
         Ok(effects.abridged())
     }
 
-    /// Sends a request. An error without a line of its own gets this one.
+    /// Sends a request to the engine. `line` is reported for an error that has no line of its own.
     pub(crate) fn ask(&self, request: &str, line: u32) -> Result<Reply, ProgramError> {
         self.read(self.engine.call(request), line)
     }
@@ -370,7 +372,7 @@ impl Program {
     }
 }
 
-/// What to do about a message without a handler.
+/// Suggests a fix for a message without a handler, given the program's top-level names.
 fn suggest_handler(name: &str, declared: &[String]) -> String {
     let typed = shorten(name.trim_start_matches("receive"), 40);
     let wanted = format!("receive{typed}");
@@ -403,7 +405,7 @@ impl fmt::Debug for Program {
     }
 }
 
-/// States of one loaded program mean nothing to another.
+/// Programs are compared by identity, because the states of one loaded program mean nothing to another.
 impl PartialEq for Program {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)

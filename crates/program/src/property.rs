@@ -1,4 +1,4 @@
-//! What a program is checked for.
+//! The properties that a program is checked for.
 
 use serde::Serialize;
 
@@ -24,7 +24,7 @@ pub enum Property {
 }
 
 impl Property {
-    /// All properties, starting with those of safety.
+    /// All properties, starting with the safety properties.
     pub const ALL: &[Self] = &[
         Self::Agreement,
         Self::Validity,
@@ -35,7 +35,7 @@ impl Property {
         Self::Progress,
     ];
 
-    /// Its name in options, files and reports.
+    /// Returns the property's name in options, files and reports.
     pub fn name(self) -> &'static str {
         match self {
             Self::Agreement => "agreement",
@@ -48,13 +48,13 @@ impl Property {
         }
     }
 
-    /// Whether it demands that something happens. A violation of any other property outranks it.
+    /// Returns whether this is a liveness property. A violation of any other property outranks it.
     #[doc(hidden)]
     pub fn is_liveness(self) -> bool {
         matches!(self, Self::Termination | Self::Progress)
     }
 
-    /// What it demands.
+    /// Returns a sentence that defines the property.
     pub fn meaning(self) -> &'static str {
         match self {
             Self::Agreement => {

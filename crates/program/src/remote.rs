@@ -1,9 +1,9 @@
-//! Programs whose engine is on another thread, so that no program can block the caller's.
+//! Runs programs whose engine is on another thread, so that no program can block the page.
 //!
-//! The caller's thread has the [history](crate::history) of each program, which answers every step that is known. For any
-//! other step the program notes a [`Request`] and fails, and its runs record nothing until that request is taken. The
-//! caller has an engine answer it, and tries again. The other thread runs one engine at a time and knows nothing else: a
-//! [`Batch`] has all that the engine needs.
+//! The page's thread has the [history](crate::history) of each program, which answers every known step. For any other
+//! step, the program records a missing [`Request`] and fails, and its runs do not advance. The caller takes the
+//! request, has the engine answer it, and tries again. The engine's thread has no state beyond one engine: each
+//! [`Batch`] contains everything that it needs.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -16,12 +16,12 @@ use crate::file::ProgramFile;
 use crate::program::{Outbox, Program, Query};
 use crate::protocol::find_rows;
 
-/// How many of the latest programs stay loaded, besides those that runs refer to.
+/// How many recent programs stay loaded, besides those that runs refer to.
 const RECENT: usize = 4;
 
 /// Requests for an engine. The reply to the last one, or else the first error, answers the batch.
 pub struct Batch {
-    /// Whether they need a new engine.
+    /// Whether the requests need a fresh engine.
     pub is_first: bool,
     /// The requests, in order.
     pub requests: Vec<String>,
@@ -35,15 +35,15 @@ enum Need {
     Step(Query),
 }
 
-/// An instance, with its program once that is loaded.
+/// A recently used instance, with its program once that is loaded.
 type Recent = (Rc<Instance>, Option<Rc<Program>>);
 
-/// A source for a cluster, while it loads and afterward.
+/// One program's source for one cluster, during and after loading.
 struct Instance {
     source: Rc<str>,
-    /// Without any, the program gets its usual cluster.
+    /// The cluster, or `None` for the program's default cluster.
     processes: Option<Vec<ProcessSpec>>,
-    /// The requests that load it, and their replies so far.
+    /// The requests that load the program, and their replies so far.
     transcript: RefCell<Vec<(String, Result<String, String>)>>,
     program: RefCell<Weak<Program>>,
     missing: Weak<RefCell<Option<Request>>>,
@@ -71,7 +71,7 @@ impl Outbox for Rc<Instance> {
     }
 }
 
-/// Answers the requests of loading from the transcript, in their order.
+/// An [`Engine`] that answers the loading requests from the instance's transcript, in order.
 struct Replay(Rc<Instance>, Cell<usize>);
 
 impl Engine for Replay {
@@ -89,11 +89,11 @@ impl Engine for Replay {
     }
 }
 
-/// Loads programs, and turns what they need into batches.
+/// Loads programs, and turns their missing requests into batches for the engine.
 #[derive(Default)]
 pub struct Remote {
     missing: Rc<RefCell<Option<Request>>>,
-    /// The latest last.
+    /// The recently used programs, most recent last.
     recent: RefCell<Vec<Recent>>,
     /// The request whose batch has no answer yet.
     sent: RefCell<Option<Request>>,
@@ -102,8 +102,8 @@ pub struct Remote {
 }
 
 impl Remote {
-    /// Loads a program for these processes, or else for its usual ones. The result counts only if no request is missing
-    /// afterward.
+    /// Loads a program for these processes, or else for its default cluster. The result is valid only if no request is
+    /// missing afterward.
     pub fn load(
         &self,
         source: &Rc<str>,
@@ -149,22 +149,22 @@ impl Remote {
         Ok(program)
     }
 
-    /// Whether a request is missing.
+    /// Returns whether a program is waiting for a request to be answered.
     pub fn is_missing(&self) -> bool {
         self.missing.borrow().is_some()
     }
 
-    /// Takes the first request that was missing since the last call.
+    /// Takes the first request that has been missing since the last call.
     pub fn take_missing(&self) -> Option<Request> {
         self.missing.take()
     }
 
-    /// Whether a batch has no answer yet.
+    /// Returns whether a batch has no answer yet.
     pub fn is_busy(&self) -> bool {
         self.sent.borrow().is_some()
     }
 
-    /// The batch for a request, unless another one has no answer yet.
+    /// Returns the batch for a request, or `None` if another batch has no answer yet.
     pub fn send(&self, request: Request) -> Option<Batch> {
         let Request(instance, need) = Some(&request).filter(|_| !self.is_busy())?;
         let is_first = !self
@@ -189,7 +189,7 @@ impl Remote {
         Some(Batch { is_first, requests })
     }
 
-    /// Takes the answer to the last batch.
+    /// Records the answer to the last batch.
     pub fn receive(&self, reply: Result<String, String>) {
         // An engine that has been stopped may be in any state.
         if reply.is_err() {

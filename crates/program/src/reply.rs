@@ -10,14 +10,14 @@ use serde_json::value::RawValue;
 use crate::property::Property;
 use crate::status::Status;
 
-/// The most characters of an abridged text.
+/// The maximum length of an abridged text, in characters.
 const LONGEST: usize = 5_000;
 
-/// What a program's source says about it.
+/// The parts of the contract that a program's source defines or mentions.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Traits {
-    /// Whether it has `propose` or `request`. Otherwise only its timers make it run.
+    /// Whether the program defines `propose` or `request`. Otherwise only its timers make it run.
     pub has_entry: bool,
     pub takes_requests: bool,
     pub uses_servers: bool,
@@ -29,26 +29,27 @@ pub struct Traits {
 }
 
 impl Traits {
-    /// Whether it mentions `learn`, `commit` or `reply`. Otherwise only its assertions judge it.
+    /// Returns whether the program mentions `learn`, `commit` or `reply`. Otherwise only its own assertions can fail
+    /// it.
     pub fn decides(self) -> bool {
         self.uses_learn || self.uses_commit || self.uses_reply
     }
 }
 
-/// What receives an input: `propose` or `request`, a message's function, or the promise of a call.
+/// The code that receives an input: `propose` or `request`, a message's `receive…` function, or the promise of a
+/// `call`.
 #[derive(Debug, Deserialize, PartialEq, Eq)]
 pub struct Handler {
-    /// The function's name, or that of the message whose result it receives.
+    /// The function's name, or for a `call`'s promise, the name of the message that was called.
     pub name: String,
     pub message: Option<String>,
     pub line: u32,
     pub is_result: bool,
-    /// The top-level variables that its own code assigns.
+    /// The top-level variables that the function's own code assigns.
     pub assigns: Vec<String>,
 }
 
 impl Handler {
-    /// The name of the message that it receives.
     pub fn message(&self) -> Option<&str> {
         self.message.as_deref()
     }
@@ -57,9 +58,9 @@ impl Handler {
 /// A message's handler, as an index into the program's handlers, and its encoded arguments.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Payload {
-    /// The handler.
+    /// The index of the handler.
     pub handler: usize,
-    /// The arguments.
+    /// The encoded arguments.
     pub args: Rc<str>,
 }
 
@@ -68,9 +69,9 @@ pub struct Payload {
 pub struct Sent {
     pub to: ProcessId,
     pub payload: Payload,
-    /// The arguments as text, in a detailed step.
+    /// The arguments as text, in a detailed step. Steps are detailed in the simulator, but not in a test or a search.
     pub text: String,
-    /// The same for pictures.
+    /// The arguments as shorter text, for the stage.
     pub brief: String,
     /// The line of the `send`, in a detailed step.
     pub line: Option<u32>,
@@ -79,16 +80,16 @@ pub struct Sent {
 /// A value that a step has learned or committed.
 #[derive(Clone, Debug, Deserialize, PartialEq, Eq)]
 pub struct Learned {
-    /// Its encoding, which for a string is its JSON.
+    /// The value's encoding, which for a string is its JSON.
     pub json: String,
-    /// Its text, in a detailed step.
+    /// The value as text, in a detailed step.
     pub text: String,
     /// The line of the call, in a detailed step.
     pub line: Option<u32>,
 }
 
 impl Learned {
-    /// A string is itself, and any other value is its text.
+    /// Returns a string's contents, or the text of any other value.
     pub fn value(&self) -> String {
         serde_json::from_str(&self.json).unwrap_or_else(|_| self.text.clone())
     }
@@ -102,7 +103,7 @@ pub struct Failure {
     pub line: u32,
 }
 
-/// A variable, and its value as text in full and for pictures.
+/// A variable and its value, as full text and as shorter text for the stage.
 #[derive(Clone, Debug, Deserialize, PartialEq, Eq)]
 pub struct Variable {
     pub name: String,
@@ -123,13 +124,13 @@ pub struct Response {
     pub has_result: bool,
 }
 
-/// What a step has done. One that fails has no effect except its log lines.
+/// The effects of one step. A step that fails has none except its log lines.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Effects {
     /// The messages, in the order in which they were sent.
     pub sends: Vec<Sent>,
     pub learns: Vec<Learned>,
-    /// The keys and values of its calls of `commit`.
+    /// The keys and values passed to `commit`.
     pub commits: Vec<(String, Learned)>,
     pub replies: Vec<Response>,
     /// The output of `console.log`, in a detailed step.
@@ -137,22 +138,22 @@ pub struct Effects {
     pub failure: Option<Failure>,
     /// When the process's earliest timer is due.
     pub due: Option<u64>,
-    /// Whether it has reached an `assert`.
+    /// Whether the step has reached an `assert`.
     pub asserts: bool,
-    /// Whether it has passed a second argument to `learn`, in a detailed step.
+    /// Whether the step has passed a second argument to `learn`, in a detailed step.
     pub learns_pairs: bool,
-    /// How many ordinary steps its work is worth.
+    /// The step's work, in units of an ordinary step.
     pub cost: u64,
     /// The name and line of a timer's function, or the line of the `call` that it settles, in a detailed step.
     pub callback: Option<(String, u32)>,
     /// The variables after a detailed step of a live process.
     pub variables: Rc<[Rc<Variable>]>,
-    /// What `status()` has returned after such a step.
+    /// The result of `status()` after a detailed step of a live process.
     pub status: Option<Rc<Status>>,
 }
 
 impl Effects {
-    /// Shares the memory of what is the same as after the previous step. Most steps change little or nothing.
+    /// Shares the allocations of whatever is unchanged since the previous step. Most steps change little or nothing.
     pub fn share_unchanged(&mut self, before: &Self) {
         if self.status == before.status {
             self.status.clone_from(&before.status);
@@ -171,7 +172,7 @@ impl Effects {
         self.variables = self.variables.iter().map(shared).collect();
     }
 
-    /// The same with the middle of each very long text left out. The encoded values stay whole.
+    /// Removes the middle of each very long text. The encoded values stay whole.
     pub fn abridged(mut self) -> Self {
         let variables = Rc::make_mut(&mut self.variables).iter_mut();
         let mut variables = Vec::from_iter(variables.map(Rc::make_mut));
@@ -198,12 +199,12 @@ impl Effects {
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Reply {
-    /// A stored state, or a disk.
+    /// An encoded stored state, or an encoded disk.
     pub state: Option<String>,
     pub shape: String,
-    /// The kinds of container whose order has decided a stored step.
+    /// Bit mask of the kinds of container whose iteration order has affected a stored step.
     pub depends_on_order: u32,
-    /// Whether a stored step has compared a proposed value with something.
+    /// Whether a stored step has inspected a proposed value.
     pub compares_values: bool,
     pub variables: Vec<Variable>,
     pub traits: Traits,
@@ -232,7 +233,7 @@ struct Broadcast<'a> {
     handler: usize,
     #[serde(borrow)]
     args: &'a RawValue,
-    /// The id of the call that it makes or answers.
+    /// The id of the `call` that the message makes or answers.
     call: Option<u64>,
     /// The arguments as text, in full and in brief, and the line that sends them.
     details: Option<(String, String, Option<u32>)>,
@@ -271,7 +272,7 @@ impl Reply {
             details,
         } in broadcasts
         {
-            // The id follows the arguments in the request that delivers them.
+            // The request that delivers the message expects the call's id after the arguments.
             let args = call.map_or_else(
                 || args.get().into(),
                 |id| format!("{},{id}", args.get()).into(),
@@ -289,7 +290,7 @@ impl Reply {
         Ok(reply)
     }
 
-    /// The effects of a step whose code starts in this line.
+    /// Returns the step's effects. `line` is where its code starts, for a failure without a line of its own.
     pub fn effects(self, line: u32) -> Effects {
         let line = self.callback.as_ref().map_or(line, |(_, line)| *line);
         let mut effects = Effects {

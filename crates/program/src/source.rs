@@ -1,9 +1,9 @@
-//! Removes what surrounds a program's code, without changing its line numbers.
+//! Removes what surrounds a pasted program's code, without changing its line numbers.
 
-/// The most bytes of a program.
+/// The maximum size of a program, in bytes.
 pub const LIMIT: usize = 64_000;
 
-/// The code without a byte order mark, carriage returns, a `#!` line or Markdown fences.
+/// Returns the code without a byte order mark, carriage returns, a `#!` line or Markdown fences.
 pub fn clean(text: &str) -> String {
     let text = text.trim_start_matches('\u{feff}');
     let text = text.replace("\r\n", "\n").replace('\r', "\n");

@@ -9,14 +9,14 @@ use serde::Deserialize;
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Eq)]
 #[serde(default)]
 pub struct Status {
-    /// In lower case.
+    /// The role, in lowercase.
     pub role: String,
     pub term: String,
-    /// The length of the log, if it has returned one.
+    /// The length of the log, if `status()` has returned a log.
     pub length: Option<u32>,
     /// The last entries of the log.
     entries: Vec<Option<LogEntry>>,
-    /// Why the rest is empty, and the line at fault.
+    /// If `status()` has failed, the error and its line. The other fields are then empty.
     pub error: Option<(String, u32)>,
 }
 
@@ -32,19 +32,19 @@ impl Status {
         self.role == "leader"
     }
 
-    /// The entry in a slot, unless the slot is empty or is too far from the end of the log.
+    /// Returns the entry in a slot, or `None` if the slot is empty or older than the reported entries.
     pub fn entry(&self, slot: u32) -> Option<&LogEntry> {
         let later = self.length?.checked_sub(slot)? as usize;
         self.entries.iter().rev().nth(later)?.as_ref()
     }
 
-    /// Whether a slot is before the entries that are described.
+    /// Returns whether a slot is older than the reported entries.
     pub fn omits(&self, slot: u32) -> bool {
         slot as usize + self.entries.len() <= self.length.unwrap_or(0) as usize
     }
 }
 
-/// The color of a term. Consecutive terms differ, and term 0 has none.
+/// Returns the hue (color index) of a term. Consecutive terms differ, and term 0 has none.
 pub fn hue_of(term: &str) -> Option<usize> {
     let number: u64 = term
         .parse()
@@ -55,7 +55,7 @@ pub fn hue_of(term: &str) -> Option<usize> {
 /// A set of slots that is small while it has no gaps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Slots {
-    /// It has every slot up to this one.
+    /// The set contains every slot up to and including this one.
     pub prefix: u32,
     later: BTreeSet<u32>,
 }
@@ -79,7 +79,7 @@ impl Slots {
     }
 }
 
-/// The slot that a key of `commit` names.
+/// Parses a key of `commit` as a slot number.
 pub fn slot_of(key: &str) -> Option<u32> {
     key.parse().ok().filter(|it| (1..1 << 31).contains(it))
 }

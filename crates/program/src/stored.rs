@@ -35,7 +35,8 @@ pub struct Outcome {
     pub failure: Option<Failure>,
     pub(crate) asserts: bool,
     pub(crate) cost: u64,
-    /// The kinds of container whose order has decided the step, although the state does not keep it.
+    /// Bit mask of the kinds of container whose iteration order has affected the step, although the state does not
+    /// preserve it.
     pub(crate) depends_on_order: u32,
     pub(crate) compares_values: bool,
 }
@@ -59,12 +60,13 @@ impl Outcome {
 }
 
 impl Program {
-    /// The state of a process that has taken no step. If it cannot be stored, [`Program::step`] says why.
+    /// Returns the state of a process that has taken no step. If it cannot be stored, [`Program::step`] says why.
     pub fn initial(&self, id: ProcessId) -> &State {
         &self.initial.get_or_init(|| self.initial_states(0))[usize::from(id.0)]
     }
 
-    /// The same for every process, in a search that keeps the order of these kinds of container.
+    /// Returns the initial state of every process. `ordered` is a bit mask of the kinds of container whose order the
+    /// states preserve.
     pub(crate) fn initial_states(&self, ordered: u32) -> Vec<State> {
         let state = |id| {
             let started = self
@@ -87,10 +89,10 @@ impl Program {
         self.ids().map(state).collect()
     }
 
-    /// Runs one step. A detailed one also has texts, lines and log output.
+    /// Runs one step. A detailed step also reports texts, lines and log output.
     ///
     /// # Errors
-    /// If the step exceeds a budget or breaks the contract, or its state cannot be stored.
+    /// Fails if the step exceeds a budget or breaks the contract, or if its state cannot be stored.
     pub fn step(
         &self,
         state: &State,
@@ -120,7 +122,7 @@ impl Program {
         ))
     }
 
-    /// The name and text of each variable.
+    /// Returns the name and text of each variable.
     pub(crate) fn variables(&self, state: &State) -> Result<Vec<Variable>, ProgramError> {
         let request = format!(r#"["storedVariables",false,{}]"#, self.locate(state)?);
         Ok(self.ask(&request, 1)?.variables)
@@ -149,7 +151,7 @@ impl Program {
         ))
     }
 
-    /// Runs the top-level code. There is no state if it fails.
+    /// Runs the top-level code. Returns no state if that code fails.
     fn boot(
         &self,
         id: ProcessId,
@@ -172,7 +174,7 @@ impl Program {
         Ok((state, reply))
     }
 
-    /// The two arguments of a request that say which state it is about.
+    /// Returns the two request arguments that identify a state: its boot, and its JSON.
     fn locate(&self, state: &State) -> Result<String, ProgramError> {
         match &self.boots.borrow()[state.boot as usize] {
             Ok(boot) => Ok([boot, ",", &state.json].concat()),

@@ -1,4 +1,4 @@
-//! The stored state of a process.
+//! A process's state as JSON, which the exhaustive search stores and compares.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use crate::error::ProgramError;
 /// The variables and the disk of one process. Equal states behave alike.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// The run of the top-level code that the state belongs to, as an index into the program's boots.
+    /// The *boot* (run of the top-level code) that the state descends from, as an index into the program's [`Boots`].
     pub(crate) boot: u32,
     pub(crate) json: Rc<str>,
 }
@@ -21,6 +21,6 @@ impl State {
     }
 }
 
-/// For each process, set of ordered containers and result of the top-level code: the request that reproduces that
-/// result, or why it cannot be stored.
+/// The distinct boots. Each key is a process, a mask of ordered containers, and the shape of the top-level code's
+/// result. Each value is the request that reproduces that result, or why it cannot be stored.
 pub type Boots = IndexMap<(ProcessId, u32, String), Result<String, ProgramError>>;

@@ -1,4 +1,5 @@
-//! Finds the processes behind a learned value: those whose matching messages the learner has received.
+//! Infers the quorum behind a learned value, for drawing: the processes whose matching messages the learner has
+//! received.
 
 use std::collections::VecDeque;
 
@@ -9,10 +10,10 @@ use crate::reply::Learned;
 /// How many of the latest deliveries are remembered.
 const RECENT: usize = 256;
 
-/// What matching messages share: their handler, the hue of their value, and the number that they start with.
+/// The key by which messages match: their handler, the hue of their value, and their first argument if it is a number.
 pub type Topic = (usize, Option<usize>, Option<i64>);
 
-/// A value that is learned, and the processes that have led to that.
+/// A learned value, and the processes whose messages led to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decision {
     pub value: Learned,
@@ -37,7 +38,7 @@ fn remember<T>(list: &mut VecDeque<T>, item: T) {
 }
 
 impl Support {
-    /// The processes from which one has received a message with a matching topic.
+    /// Returns the processes from which `process` has received a message with a matching topic.
     fn senders(&self, process: ProcessId, matches: impl Fn(Topic) -> bool) -> Vec<ProcessId> {
         let matching = self
             .received
@@ -49,7 +50,7 @@ impl Support {
         senders
     }
 
-    /// Notes that a process has handled a message, and what it has sent and learned as a result.
+    /// Records that a process has handled a message, and what it has sent and learned as a result.
     pub fn see(
         &mut self,
         process: ProcessId,

@@ -12,7 +12,7 @@ use crate::program::Program;
 pub struct Values(Rc<[(String, usize)]>);
 
 impl Values {
-    /// With one more proposal. A value has the hue of its proposer, unless that is taken.
+    /// Returns the values with one more proposal. A value has the hue of its proposer, unless that is taken.
     pub fn with(&self, program: &Program, proposer: ProcessId, value: &str) -> Self {
         let (json, proposers) = (
             serde_json::Value::from(value).to_string(),
@@ -34,7 +34,7 @@ impl Values {
         )
     }
 
-    /// The hue of the first value that a text mentions.
+    /// Returns the hue of the first value that a text mentions.
     pub fn hue(&self, text: &str) -> Option<usize> {
         let found = self
             .0

@@ -1,11 +1,11 @@
-//! Lists and counts in sentences.
+//! Formats counts, lists and commands for sentences.
 
-/// Such as "1 crash" or "2 crashes".
+/// Formats a count, as in “1 crash” or “2 crashes”.
 pub fn count(number: u64, one: &str, several: &str) -> String {
     format!("{number} {}", if number == 1 { one } else { several })
 }
 
-/// Such as "a, b and c".
+/// Formats a list, as in “a, b and c”.
 pub fn list(items: &[impl AsRef<str>]) -> String {
     let items = Vec::from_iter(items.iter().map(AsRef::as_ref));
     match items.split_last() {
@@ -15,15 +15,15 @@ pub fn list(items: &[impl AsRef<str>]) -> String {
     }
 }
 
-/// A command with the id that the program sees, as `harness/show.js` writes it.
+/// Formats a command with its id, as `harness/show.js` does: `<#3 set x 1>`.
 pub fn command(id: i64, text: &str) -> String {
     format!("<#{id} {}>", without_number(text))
 }
 
-/// A command without the number that tells it from an equal one.
+/// Strips the `#n` suffix that distinguishes otherwise equal commands.
 pub fn without_number(text: &str) -> &str {
     text.split('#').next().unwrap_or(text).trim()
 }
 
-/// The most characters of a value in a sentence.
+/// The maximum length of a value in a sentence, in characters.
 pub const SHOWN: usize = 120;

@@ -7,7 +7,7 @@ use hashbrown::HashSet;
 
 use super::machine::{CRASH, Halt, Machine};
 
-/// The most outcomes that are compared. Any number is sound.
+/// The maximum number of outcomes that are compared. Any limit is sound.
 const OUTCOMES: usize = 200;
 
 /// A process after a sequence of deliveries.
@@ -15,16 +15,17 @@ const OUTCOMES: usize = 200;
 pub struct Outcome {
     pub state: u32,
     pub learned: u32,
-    /// Sorted.
+    /// The ids of the messages that the process has sent, sorted.
     pub sent: Vec<u32>,
     pub path: Vec<u32>,
 }
 
 impl Outcome {
-    /// The outcome after one more delivery, unless that fails, learns or changes nothing.
+    /// Returns the outcome after one more delivery, or `None` if the delivery fails, learns a new value or changes
+    /// nothing.
     fn after(&self, machine: &mut Machine, input: u32) -> Result<Option<Self>, Halt> {
         let effect = match machine.step(self.state, input) {
-            // The search itself meets this error, and knows what to make of it.
+            // The main search also takes this step, and handles the error.
             Err(Halt::Rejected(_)) => return Ok(None),
             result => result?,
         };
@@ -43,7 +44,7 @@ impl Outcome {
         Ok(Some(next))
     }
 
-    /// Adds every delivery that only sends, such as one that is answered with a rejection.
+    /// Adds every delivery that sends without changing the state, such as one that is answered with a rejection.
     pub fn saturated(mut self, machine: &mut Machine, inputs: &[u32]) -> Result<Self, Halt> {
         for &input in inputs.iter().filter(|input| **input < CRASH) {
             if let Some(next) = self
@@ -56,7 +57,7 @@ impl Outcome {
         Ok(self)
     }
 
-    /// This outcome and those that further deliveries reach, the nearest first.
+    /// Returns this outcome and those that further deliveries reach, in breadth-first order.
     pub fn reachable(self, machine: &mut Machine, inputs: &[u32]) -> Result<Vec<Self>, Halt> {
         let (mut all, mut seen, mut index) = (vec![self], HashSet::new(), 0);
         while index < all.len() && all.len() < OUTCOMES {
@@ -74,7 +75,8 @@ impl Outcome {
         Ok(all)
     }
 
-    /// Whether this outcome is a node's row with the same or more messages.
+    /// Returns whether this outcome has the state of `row`, a row of `Space::nodes`, and has sent at least its
+    /// messages.
     pub fn dominates(&self, row: &[u32]) -> bool {
         [self.state, self.learned] == row[..2]
             && row[2..]

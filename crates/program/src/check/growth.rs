@@ -1,7 +1,9 @@
-//! Looks for a run in which a process sends ever new messages, as proposers do that retry by themselves.
+//! Detects unbounded growth: a run in which a process keeps sending new messages, as a proposer does that retries with
+//! ever higher ballots.
 //!
-//! A search by distance never gets deep enough to see that. This one is greedy: whenever a process has sent more
-//! versions of one message to one recipient than any before, it starts again from there.
+//! A *version* of a message is one combination of its arguments. A breadth-first search never gets deep enough to see
+//! many versions. This search is greedy: whenever a process has sent a record number of versions of one message to one
+//! recipient, it restarts from that state.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -12,13 +14,13 @@ use super::machine::{Halt, PROPOSE};
 use super::search::{Rules, Search};
 use super::space::Space;
 
-/// So many versions, beyond those that the proposals explain, count as unbounded.
+/// More versions than this, beyond those that the proposals explain, count as unbounded growth.
 const VERSIONS: usize = 6;
-/// The most states in the search for the next version.
+/// The maximum number of states in the search for the next version.
 const STATES: u64 = 30_000;
 
-/// How far a run has got. Every proposer's versions count, because they take turns in a duel. Of the other processes only
-/// the foremost counts, so that the search does not wait for all replies.
+/// Scores a state by its number of message versions. Every proposer counts, because proposers take turns in a duel. Of
+/// the other processes only the one with the most versions counts, so that the search does not wait for all replies.
 fn score(space: &Space, nodes: &[u32]) -> usize {
     let others = space
         .machine
@@ -30,7 +32,7 @@ fn score(space: &Space, nodes: &[u32]) -> usize {
     space.attempts(nodes) + others.max().unwrap_or(0)
 }
 
-/// The nodes after every proposer has proposed once, as far as the bound allows.
+/// Returns the state after each proposer has proposed once, up to `proposals` in total.
 fn start(space: &mut Space, proposals: u32) -> Result<Vec<u32>, Halt> {
     let mut nodes =
         Vec::from_iter((0..space.processes() as u32).map(|state| space.node((state, 0), &[])));
@@ -49,7 +51,7 @@ fn start(space: &mut Space, proposals: u32) -> Result<Vec<u32>, Halt> {
     Ok(nodes)
 }
 
-/// What grows without bound, if this search finds such a run.
+/// Returns a description of what grows without bound, if the search finds such a run.
 pub fn find(space: &mut Space, proposals: u32) -> Result<Option<String>, Halt> {
     let rules = Rules {
         active: u32::MAX,

@@ -16,22 +16,24 @@ use crate::reply::Variable;
 use crate::stored::Input;
 use crate::stored_state::State;
 
-/// The work of so many live steps counts as one more call.
+/// A slow handler call costs one extra call for each `SLOW` units of the work that the harness reports.
 const SLOW: usize = 4;
 
-/// The inputs that are not messages. Any other input is an index into [`Machine::messages`].
+/// `PROPOSE` and `CRASH` are the two inputs that are not messages. Any other input is an index into
+/// [`Machine::messages`].
 pub const PROPOSE: u32 = u32::MAX;
 pub const CRASH: u32 = u32::MAX - 1;
 
-/// Why a computation has not finished. It has changed nothing that would make starting it again wrong.
+/// Why a computation has not finished. It is always safe to start the computation again.
 #[derive(Debug)]
 pub enum Halt {
-    /// The current slice has no engine calls left.
+    /// The current time slice has no engine calls left.
     Pause,
-    /// It has exceeded a budget of its own.
+    /// The computation has exceeded its own budget.
     Limit,
     Rejected(ProgramError),
-    /// A step depends on the order within these kinds of container, so the state must keep it.
+    /// A step depends on the iteration order of these kinds of container (a bit mask), so the stored state must
+    /// preserve that order.
     NeedsOrder(u32),
 }
 
@@ -48,7 +50,7 @@ pub struct Effect {
     pub state: u32,
     /// The messages, in the order in which they were sent.
     pub sends: Box<[u32]>,
-    /// The learned values. Those of the proposers come first, in their order, counted from 1.
+    /// The ids of the learned values. The proposers' values have the ids from 1, in the order of the proposers.
     pub learns: Box<[u32]>,
     pub failure: Option<Property>,
 }
@@ -58,10 +60,10 @@ pub struct Machine {
     pub proposers: Vec<ProcessId>,
     /// The value of each proposer, in their order.
     pub proposals: Vec<Arc<str>>,
-    /// Whether a step has compared a proposed value with something, so that it may matter who has which.
+    /// Whether a step has inspected a proposed value, in which case it may matter which proposer has which value.
     pub compares_values: bool,
     pub has_asserted: bool,
-    /// The engine's calls, with slow ones counting as several.
+    /// The number of engine calls, with a slow call counting as several.
     pub cost: u64,
     pub messages: IndexSet<Message, DefaultHashBuilder>,
     states: IndexMap<State, ProcessId, DefaultHashBuilder>,
@@ -73,11 +75,11 @@ pub struct Machine {
 }
 
 impl Machine {
-    /// A machine whose states keep the order of these kinds of container.
+    /// Creates a machine. `ordered` is a bit mask of the kinds of container whose order the states preserve.
     pub fn new(program: Rc<Program>, proposals: Vec<Arc<str>>, ordered: u32) -> Self {
         let proposers = program.having(|roles| roles.proposer);
         Self {
-            // The initial state of each process has the process's number.
+            // The id of each process's initial state is the id of that process.
             states: program
                 .initial_states(ordered)
                 .into_iter()
@@ -100,7 +102,7 @@ impl Machine {
         }
     }
 
-    /// How many calls the engine has answered.
+    /// Returns the number of engine calls so far.
     pub fn calls(&self) -> u64 {
         self.effects.len() as u64
     }
@@ -109,7 +111,7 @@ impl Machine {
         self.states.len() as u32
     }
 
-    /// The place of a process among the proposers.
+    /// Returns the index of a process among the proposers.
     pub fn rank(&self, process: ProcessId) -> usize {
         self.proposers
             .iter()
@@ -172,7 +174,7 @@ impl Machine {
         Ok(effect)
     }
 
-    /// The variable that has the most values among these states, if any has several.
+    /// Returns the name of the variable with the most distinct values among these states, if it has more than two.
     pub fn most_varied(&self, states: impl IntoIterator<Item = u32>) -> Option<String> {
         let mut values = IndexMap::<_, BTreeSet<String>>::new();
         for id in states {
@@ -181,7 +183,7 @@ impl Machine {
                 values.entry((*process, name)).or_default().insert(text);
             }
         }
-        // Of equals, the one that is declared first is the likeliest cause.
+        // In a tie, the variable that is declared first is the likeliest cause.
         let ((_, name), texts) = values
             .into_iter()
             .rev()

@@ -1,5 +1,5 @@
-//! A check tests first, which finds most bugs within a second, and then searches exhaustively. If that search cannot
-//! finish, the tests go on.
+//! The phases of a check: a short random test, which finds most bugs within a second, and then the exhaustive search.
+//! If that search cannot finish, more random tests follow.
 
 use std::rc::Rc;
 
@@ -17,7 +17,7 @@ use crate::program::Program;
 use crate::property::Property;
 use crate::test::{Activity, Limits, Test};
 
-/// The steps of the first tests, with up to two proposals and with more.
+/// The step budget of the first test, for up to two proposals and for more.
 const FIRST_STEPS: [u64; 2] = [1_000, 30_000];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub struct Check {
     pub(super) limits: Limits,
     bounds: Bounds,
     phase: Phase,
-    /// What the exhaustive search has found, once live state has confirmed it.
+    /// The exhaustive search's counterexample, once a replay on live state has confirmed it.
     pub(super) shortest: Option<Counterexample>,
 }
 
@@ -58,7 +58,7 @@ impl Check {
         let (traits, program) = (program.traits, Rc::new(program));
         let plan = bounds.plan(&file, traits)?;
         let limits = Limits::of_check(&bounds, &plan, traits);
-        // The exhaustive search judges liveness exactly, if it can run.
+        // Liveness is left to the exhaustive search, which decides it exactly.
         let mut first = limits.clone();
         first.properties.retain(|it| !it.is_liveness());
         first.steps =
@@ -119,7 +119,8 @@ impl Check {
         Ok(())
     }
 
-    /// Replays what the search has found on live state. Stored state is stricter in a few ways: functions are frozen.
+    /// Replays the search's violation on live state. Stored state is stricter in a few ways (functions are frozen, for
+    /// example), so a violation that does not recur is reported as unsupported.
     pub(super) fn confirm(&mut self) -> Result<(), ProgramError> {
         let search = &mut self.search;
         let (found, stall) = (search.found.take(), search.stall.take());
@@ -147,7 +148,7 @@ impl Check {
         Ok(())
     }
 
-    /// Ends the check where it is.
+    /// Stops the check. Its report then covers the work so far.
     pub fn stop(&mut self) {
         if self.phase == Phase::Ended {
             return;
@@ -157,8 +158,8 @@ impl Check {
         (self.search.limit, self.phase) = (Some(Limit::Stopped), Phase::Ended);
     }
 
-    /// The property that is violated, as soon as one is. The check may go on to look for a shorter counterexample, or for
-    /// a violation of safety, which outranks one of liveness.
+    /// Returns the violated property, as soon as there is one. The check may go on to look for a shorter
+    /// counterexample, or for a safety violation, which outranks a liveness violation.
     pub fn found(&self) -> Option<Property> {
         let search = &self.search;
         let searched = search
@@ -175,12 +176,12 @@ impl Check {
         all.min_by_key(|it| it.is_liveness())
     }
 
-    /// What the random runs have done so far.
+    /// Returns the statistics of the random runs so far.
     pub fn activity(&self) -> Activity {
         self.test.activity()
     }
 
-    /// The figures of the exhaustive search so far.
+    /// Returns the statistics of the exhaustive search so far.
     pub fn progress(&self) -> Progress {
         self.search.progress()
     }

@@ -16,16 +16,17 @@ use super::table::Table;
 use super::task::{Finding, Stall, Task, Violation};
 use crate::property::Property;
 
-/// The most deliveries after each retry of an attempt in order.
+/// The maximum number of deliveries after each retry in [`Stall::attempt`].
 const DELIVERIES: usize = 200;
-/// The most states of the search for another attempt.
+/// The maximum number of states in the search for another delivery order, after the in-order attempt has failed.
 const STATES: u64 = 500_000;
 
 pub struct Recovery {
     search: Search,
-    /// Each proposer with each largest minority.
+    /// Every combination of a proposer and a largest minority of acceptors that is down.
     cases: Vec<Stall>,
-    /// The combinations of a case and closures that have been judged, and those of a case and states that recover.
+    /// Two memo tables: `judged` has the closures already tried with each case, and `recovers` the process states from
+    /// which each case is known to recover.
     judged: Table,
     recovers: Table,
     best: Option<(Finding, Stall)>,
@@ -36,7 +37,8 @@ impl Stall {
         self.active >> id.0 & 1 == 1
     }
 
-    /// Retries from these states, and delivers all messages in order. Returns the steps, and whether a value is learned.
+    /// Lets the proposer retry from these process states, and delivers all messages in the order in which they were
+    /// sent. Returns the steps, and whether a value is learned.
     pub fn attempt(&self, machine: &mut Machine, states: &[u32]) -> Result<(Trace, bool), Halt> {
         let (mut states, mut trace) = (states.to_vec(), Trace::new());
         for _ in 0..self.retries {
@@ -130,7 +132,7 @@ impl Recovery {
         }
     }
 
-    /// Tries a case from every state that the active processes can reach silently.
+    /// Tries the case at `index` from every state that the active processes can reach by silent deliveries.
     fn judge(&mut self, index: usize, visit: &Visit, space: &mut Space) -> Result<(), Halt> {
         let case = &self.cases[index];
         let active = Vec::from_iter(visit.closures.iter().filter(|(id, _)| case.is_active(*id)));
@@ -143,7 +145,7 @@ impl Recovery {
         if self.judged.find(&key).is_some() {
             return Ok(());
         }
-        // A process that is not active keeps its initial state, which has its number.
+        // An inactive process keeps its initial state, whose id is the process's id.
         let mut row = Vec::from_iter((0..space.processes() as u32).chain([index as u32]));
         let mut tails = Vec::new();
         for mut choice in 0..active

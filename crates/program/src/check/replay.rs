@@ -9,7 +9,7 @@ use super::task::Violation;
 use crate::counterexample::{Act, Move, Schedule, stall_words};
 use crate::property::Property;
 
-/// The moves of a trace from these states, which it updates. A process that is not up takes no step.
+/// Converts a trace to moves, and updates `states` along the way. A process that is down takes no step.
 fn follow(
     machine: &mut Machine,
     states: &mut [u32],
@@ -37,7 +37,8 @@ fn follow(
     Ok(moves)
 }
 
-/// The values that a trace learns, and its failures. `None` if it delivers a message that has not been sent.
+/// Returns the values that a trace learns and the failures that it causes, or `None` if it delivers a message that has
+/// not been sent.
 fn results(
     machine: &mut Machine,
     trace: &[(ProcessId, u32)],
@@ -56,7 +57,8 @@ fn results(
     Some((learned, failures))
 }
 
-/// Removes the steps that a violation does not need. The greedy search delivers whatever makes a process send more.
+/// Removes the steps that a violation does not need. The greedy search adds many, because it makes every delivery that
+/// sends a message.
 pub fn prune(machine: &mut Machine, found: &mut Violation) {
     // The other properties also depend on when a value is learned.
     if !matches!(

@@ -19,40 +19,40 @@ pub struct Report {
     pub verdict: &'static str,
     /// The violated property, or else the one that was asked for.
     pub property: &'static str,
-    /// The states of all searches.
+    /// The number of distinct states, summed over all searches.
     pub distinct: u64,
-    /// Their transitions.
+    /// The number of transitions, summed over all searches.
     pub generated: u64,
-    /// The states on the longest path that the last search has taken.
+    /// The number of states on the longest path that the last search has taken.
     pub depth: u32,
-    /// If the check is incomplete, the length up to which it has tried every run of its last search.
+    /// If the check is incomplete, the last search has tried every run of up to this many steps.
     pub within: Option<u32>,
-    /// The states that were found and not expanded.
+    /// The number of states that were found but not expanded.
     pub frontier: u64,
-    /// The calls that the engine has answered.
+    /// The number of calls to the JavaScript engine.
     pub calls: u64,
     /// The length of the counterexample.
     pub steps: Option<usize>,
     /// How long the check took.
     pub seconds: f64,
-    /// An estimate of the most memory in use.
+    /// An estimate of the peak memory, in bytes.
     pub bytes: u64,
     /// The counterexample. It is a shortest one unless there is a `limit`.
     pub trace: Vec<TraceStep>,
     /// For `progress`, the first steps of the retries that fail.
     pub retries: Vec<TraceStep>,
-    /// What goes wrong at its end.
+    /// What goes wrong at the end of the counterexample, as a sentence.
     pub cause: Option<String>,
     stuck: Option<()>,
     /// `stopped`, `max-states`, `max-memory`, `max-calls`, `growth`, `recovery`, `unsupported` or `shortening`.
     pub limit: Option<&'static str>,
-    /// The limit as a clause.
+    /// The reason for `limit`, as a clause.
     #[serde(rename = "limitSays")]
     pub limit_says: Option<String>,
     symmetry: &'static str,
-    /// Why a pass proves nothing, if that is so.
+    /// Why a passing check proves nothing, if it is vacuous.
     pub vacuous: Option<String>,
-    /// Whether that reason is a lone learner that keeps its first value.
+    /// Whether the check is vacuous because its only learner keeps its first value.
     #[serde(rename = "needsSecondLearner")]
     needs_second_learner: bool,
     /// The random runs.
@@ -70,38 +70,38 @@ pub struct Report {
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Tests {
-    /// Whether they have all run, have achieved something, and have found no violation.
+    /// Whether the runs have finished, are not vacuous, and have found no violation.
     pub passed: bool,
-    /// What they have done.
+    /// The statistics of the runs.
     pub activity: Activity,
-    /// The same as a clause.
+    /// The statistics as a clause.
     pub says: String,
-    /// Why they show nothing, if that is so.
+    /// Why the runs prove nothing, if they are vacuous.
     pub vacuous: Option<&'static str>,
 }
 
-/// What was checked.
+/// The scope of a check.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct About {
     protocol: &'static str,
-    /// The file.
+    /// The name of the program's file.
     pub program: String,
     acceptors: usize,
     proposers: usize,
     learners: usize,
-    /// The proposals of the last search.
+    /// The number of proposals in the last search.
     pub proposals: u32,
     crashes: u32,
-    /// The processes in words.
+    /// A description of the cluster.
     pub scope: String,
-    /// Each search that has passed, in words.
+    /// A description of each search that has passed.
     pub covered: Vec<String>,
-    /// What the check leaves out.
+    /// Sentences about what the check leaves out.
     pub says: Vec<String>,
-    /// Always empty.
+    /// Always `None`. The field exists because the built-in checkers' reports have it.
     pub warning: Option<String>,
-    /// Whether the program mentions `learn`, `commit` or `reply`. Otherwise only its assertions judge it.
+    /// Whether the program mentions `learn`, `commit` or `reply`. Otherwise only its own assertions can fail it.
     pub decides: bool,
 }
 
@@ -134,10 +134,10 @@ impl Vacuity {
 }
 
 impl Check {
-    /// The result of a check that has ended.
+    /// Returns the result of a check that has ended.
     ///
     /// # Errors
-    /// If the counterexample cannot be replayed.
+    /// Fails if the counterexample cannot be replayed.
     pub fn report(&mut self, seconds: f64) -> Result<Report, ProgramError> {
         self.confirm()?;
         let search = &self.search;
@@ -198,14 +198,14 @@ impl Check {
             report.advice = search.advice(vacuity);
             return Ok(report);
         };
-        // A random run has other values, so it can break bounds that the search has passed.
+        // Random runs propose other values, so they can fail within bounds that the search has passed.
         report.about.covered.retain(|_| is_shortest);
         if !is_shortest && limit.is_none() {
             (report.limit, report.limit_says) =
                 Some(search.describe_limit(Limit::Shortening)).unzip();
         }
         if is_shortest && found.property.is_liveness() {
-            // The searches after it were about safety.
+            // The searches that followed the liveness violation checked only safety.
             report.about.proposals = search.stall_proposals;
             if search.limit != Some(Limit::Stopped) {
                 (report.limit, report.limit_says) = (None, None);
@@ -275,7 +275,7 @@ impl Exhaustive {
         }
     }
 
-    /// Each search that has passed, in words.
+    /// Describes each search that has passed.
     fn covered(&self) -> Vec<String> {
         let (crashes, decides) = (
             self.plan.crashes,
@@ -352,7 +352,7 @@ impl Exhaustive {
         }
     }
 
-    /// Why a pass would prove nothing, if that is so.
+    /// Returns why a passing check would prove nothing, if it is vacuous.
     fn vacuity(&self) -> Option<Vacuity> {
         let machine = &self.space.machine;
         let program = &machine.program;

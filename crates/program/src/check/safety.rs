@@ -1,4 +1,4 @@
-//! Agreement, validity, exceptions and assertions.
+//! The search for violations of the safety properties: agreement, validity, exceptions and assertions.
 
 use paxos_checker::checker::Progress;
 use paxos_sim::base::ProcessId;

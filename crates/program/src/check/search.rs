@@ -10,19 +10,19 @@ use super::space::{Closure, Move, Space};
 use super::table::Table;
 use crate::bounds::PROCESSES;
 
-/// The steps of a run: who takes each, and its input.
+/// The steps of a run, each as a process and its input.
 pub type Trace = Vec<(ProcessId, u32)>;
 
-/// What may happen. Sets of processes are bit masks.
+/// The bounds of a search. Sets of processes are bit masks.
 #[derive(Clone, Copy)]
 pub struct Rules {
     /// The processes that take steps.
     pub active: u32,
-    /// Those that may propose.
+    /// The processes that may propose.
     pub proposers: u32,
     pub proposals: u32,
     pub crashes: u32,
-    /// If there is such a bound, states with more [`Space::attempts`] are left out.
+    /// If set, the search skips states whose [`Space::attempts`] exceed this bound.
     pub attempts: Option<usize>,
     /// Whether moves send as much as possible, as [`dominance`](super::dominance) explains.
     pub is_greedy: bool,
@@ -32,7 +32,7 @@ pub struct Rules {
 pub struct Visit {
     pub id: u32,
     pub cost: u32,
-    /// The values that have been proposed, as a bit for each proposer's rank.
+    /// Bit set of the proposers that have proposed, indexed by `Machine::rank`.
     pub proposed: u32,
     pub closures: Vec<(ProcessId, Rc<Closure>)>,
 }
@@ -40,7 +40,8 @@ pub struct Visit {
 /// Dijkstra's algorithm with a queue for each distance.
 pub struct Search {
     rules: Rules,
-    /// Rows of a node for each process, and then the proposals, the crashes and [`Visit::proposed`] in a byte each.
+    /// One row per cluster state: the node id of each process, and then a word that packs the number of proposals, the
+    /// number of crashes and [`Visit::proposed`] into a byte each.
     states: Table,
     costs: Vec<u32>,
     parents: Vec<u32>,
@@ -52,7 +53,7 @@ pub struct Search {
 }
 
 impl Search {
-    /// A search from these nodes, with no proposal or crash used.
+    /// Starts a search from these nodes, with no proposal or crash used yet.
     pub fn new(nodes: &[u32], rules: Rules) -> Self {
         let mut states = Table::default();
         states.add(&[nodes, &[0]].concat());
@@ -69,7 +70,7 @@ impl Search {
         }
     }
 
-    /// A search of the whole cluster from its initial state.
+    /// Starts a search from the cluster's initial state.
     pub fn from_start(space: &mut Space, rules: Rules) -> Self {
         let nodes =
             Vec::from_iter((0..space.processes() as u32).map(|state| space.node((state, 0), &[])));
@@ -83,14 +84,14 @@ impl Search {
             .map_or(&[], |(_, nodes)| nodes)
     }
 
-    /// The nearest state that has not been expanded.
+    /// Returns the nearest state that has not been expanded.
     pub fn peek(&mut self, space: &mut Space) -> Result<Option<Visit>, Halt> {
         while let Some(queue) = self.queues.get_mut(self.level) {
             match queue.get(self.position) {
                 Some(&id) if self.costs[id as usize] as usize == self.level => {
                     return self.visit(id, space).map(Some);
                 }
-                // A shorter way to this state was found after it was queued.
+                // A shorter path to this state was found after it was queued.
                 Some(_) => self.position += 1,
                 None => (*queue, self.level, self.position) = (Vec::new(), self.level + 1, 0),
             }
@@ -129,7 +130,7 @@ impl Search {
         })
     }
 
-    /// The row after a move, padded to the most processes.
+    /// Returns the row of the state after a move, padded with zeros to the maximum number of processes.
     fn successor(
         &self,
         id: u32,
@@ -186,7 +187,7 @@ impl Search {
         self.visited += 1;
     }
 
-    /// A shortest run to a state that has been visited.
+    /// Returns a shortest run to a state that has been visited.
     pub fn trace(&self, mut id: u32, space: &mut Space) -> Trace {
         let mut trace = Trace::new();
         while id != 0 {

@@ -1,9 +1,11 @@
-//! What one process can do next, given the messages that have been sent.
+//! Computes what one process can do next, given the messages that have been sent.
 //!
-//! A sent message stays deliverable, so a delivery that sends nothing new is *silent*: no other process can tell whether
-//! it has happened, and it can wait until just before its process's next other step. A [`Closure`] lists those next
-//! steps, each with the shortest sequence of silent deliveries that leads to it, and what can be learned or violated on
-//! the way. A search over closures finds the same violations as one over single steps, at the same lengths.
+//! A *node* is a process's part of a cluster state: its variables, its learned value and the messages that it has sent.
+//!
+//! A sent message stays deliverable, so a delivery that sends nothing new is *silent*: no other process can tell
+//! whether it has happened, and it can wait until just before its process's next non-silent step. A [`Closure`] lists
+//! those next steps, each with the shortest sequence of silent deliveries that leads to it, and what can be learned or
+//! violated on the way. A search over closures finds the same violations as one over single steps, at the same lengths.
 
 use std::rc::Rc;
 
@@ -18,10 +20,12 @@ use crate::property::Property;
 
 /// A variable counts as unbounded if repeating the same deliveries changes it this often.
 const REPEATS: usize = 32;
-/// The most states of a closure once a variable is unbounded. Further steps are left to the search, which is lazy.
+/// The maximum number of states in a closure once a variable is unbounded. Further deliveries become moves, which the
+/// search expands only when it reaches them.
 const CLOSURE_WITH_GROWTH: usize = 32;
 
-/// The states of a closure that are expanded once calls are scarce. That covers any four of nine messages.
+/// How many states of a closure are expanded once the budget of engine calls runs low. That covers any four of nine
+/// messages.
 const SHALLOW_CLOSURE: usize = 600;
 
 /// The inputs of consecutive steps of one process.
@@ -30,9 +34,9 @@ pub type Path = Box<[u32]>;
 /// A process's state, and the first value that it has learned, or 0.
 type Local = (u32, u32);
 
-/// A sequence of silent deliveries and one other step.
+/// A sequence of silent deliveries, followed by one non-silent step.
 pub struct Move {
-    /// The process afterward, as a row of [`Space::nodes`].
+    /// The process's node after the move, as an id in [`Space::nodes`].
     pub node: u32,
     pub path: Path,
 }
@@ -40,29 +44,31 @@ pub struct Move {
 #[derive(Default)]
 pub struct Closure {
     pub moves: Vec<Move>,
-    /// Whether its one move only sends, so that a greedy search need not try any other move first.
+    /// Whether the closure's only move sends without changing the state. A greedy search then tries no other move.
     pub is_urgent: bool,
     /// Each value that the process has learned or can learn without a proposal or a crash.
     pub learns: Vec<(u32, Path)>,
     pub failures: Vec<(Property, Path)>,
-    /// The states that silent deliveries reach without learning, if they are wanted.
+    /// The states that silent deliveries reach without learning. Only the check of progress needs them, so the list is
+    /// otherwise empty.
     pub waiting: Vec<(u32, Path)>,
-    /// The same number for all closures whose `waiting` has the same states at the same distances.
+    /// An id that is equal for all closures whose `waiting` has the same states at the same distances.
     pub waiting_id: u32,
 }
 
 pub struct Space {
     pub machine: Machine,
-    /// Rows of a state, the learned value, and the sorted messages that the process has sent.
+    /// One row per node: the state, the learned value, and the sorted ids of the messages that the process has sent.
     pub nodes: Table,
-    /// For each node and each recipient, the messages between them, as a row of `lists`.
+    /// For each node and each recipient, the messages sent to that recipient, as a row id in `lists`.
     outboxes: Vec<u32>,
-    /// For each node, the most versions of one message that it has sent to one recipient, and that message's handler.
+    /// For each node, the largest number of versions (distinct arguments) of one message that it has sent to one
+    /// recipient, and that message's handler.
     pub versions: Vec<(usize, usize)>,
     lists: Table,
     keys: Table,
     closures: Vec<Rc<Closure>>,
-    /// What has been seen to grow without bound, as the subject of a sentence.
+    /// A description of what grows without bound, such as a variable's name, once growth has been detected.
     pub growth: Option<String>,
     /// Whether a step was left out because its state is too large.
     pub is_truncated: bool,
@@ -72,14 +78,14 @@ pub struct Space {
     bytes: u64,
 }
 
-/// A state in the search for a closure.
+/// A state in the breadth-first search that computes a closure.
 struct Entry {
     local: Local,
     parent: usize,
     input: u32,
 }
 
-/// The entries from the root's child to this one.
+/// Returns the entries on the path from the root (excluded) to `last`.
 fn ancestry(tree: &[Entry], last: usize) -> Vec<&Entry> {
     let indices = std::iter::successors(Some(last), |&index| Some(tree[index].parent));
     let mut entries = Vec::from_iter(
@@ -126,7 +132,7 @@ impl Space {
         self.bytes + self.machine.bytes + tables + 4 * self.outboxes.len() as u64
     }
 
-    /// The node of a process that has sent these messages, which are sorted.
+    /// Returns the id of the node with this state and these sent messages, which must be sorted.
     pub fn node(&mut self, (state, learned): Local, sent: &[u32]) -> u32 {
         let (node, is_new) = self.nodes.add(&[&[state, learned], sent].concat());
         if !is_new {
@@ -146,7 +152,7 @@ impl Space {
         node
     }
 
-    /// How many ballots the proposers have started in all, judging by the versions of their messages.
+    /// Estimates how many ballots the proposers have started in total, from the versions of their messages.
     pub fn attempts(&self, nodes: &[u32]) -> usize {
         let proposers = self.machine.proposers.iter();
         proposers
@@ -154,8 +160,8 @@ impl Space {
             .sum()
     }
 
-    /// The closure of a process among these nodes, given whether it may also propose or crash, and whether its moves
-    /// are to send as much as possible.
+    /// Returns the closure of `process` in the cluster state `nodes`. The flags say whether it may also propose or
+    /// crash, and whether its moves should send as much as possible.
     pub fn closure(
         &mut self,
         nodes: &[u32],
@@ -337,8 +343,8 @@ impl Space {
         Ok(closure)
     }
 
-    /// Whether a silent delivery counts as a move. Any delivery may; one that repeats an earlier one must, because a
-    /// closure with a counter in it would have no end.
+    /// Returns whether a silent delivery should become a move of its own. That is always sound, and necessary when the
+    /// delivery repeats an earlier one, because the closure of a process with a counter would be infinite.
     fn ends_closure(
         &mut self,
         tree: &[Entry],
@@ -358,7 +364,7 @@ impl Space {
         Ok(repeated.is_some() || (self.growth.is_some() && tree.len() >= CLOSURE_WITH_GROWTH))
     }
 
-    /// The variable that keeps changing while these deliveries repeat, if there is one.
+    /// Repeats a cycle of deliveries, and returns the variable that keeps changing, if there is one.
     fn pump(&mut self, mut state: u32, cycle: &[u32]) -> Result<Option<String>, Halt> {
         let mut states = Vec::new();
         while !states.contains(&state) {

@@ -24,14 +24,15 @@ use crate::test::value_of_rank;
 const PROBE_AFTER: (u64, u64) = (20_000, 5_000);
 /// The states and engine calls that a check may still use once something grows without bound.
 pub const WITH_GROWTH: (u64, u64) = (400_000, 20_000);
-/// The depth at which such a check ends in any case.
+/// The depth at which a check with unbounded growth ends in any case.
 const DEPTH_WITH_GROWTH: u32 = 100;
-/// The most states and engine calls of a check, unless the user sets a limit.
+/// The default limits on the states and engine calls of a check.
 const STATES: u64 = 8_000_000;
 pub const CALLS: u64 = 300_000;
-/// The most states and engine calls for the shortest counterexample, once a random run has found one.
+/// The limits on states and engine calls in the search for the shortest counterexample, once a random run has found
+/// one.
 const FOR_SHORTEST: (u64, u64) = (3_000_000, 60_000);
-/// The further calls for a search with shallow closures.
+/// The extra engine calls that a search gets after it switches to shallow closures.
 const SHALLOW_CALLS: u64 = 100_000;
 /// The retries that a proposer gets beyond the number of proposals. Paxos needs one, to outbid them all.
 pub const SPARE_RETRIES: u32 = 2;
@@ -48,8 +49,8 @@ pub enum Stage {
     Safety(u32),
     Termination,
     Progress(u32),
-    /// Safety again, after proposers that retry by themselves have exhausted its budget. This time they get only as many
-    /// attempts as there are proposals, so the search goes deep but proves nothing.
+    /// A second safety search, after proposers that retry by themselves have exhausted the first one's budget. They now
+    /// get only as many attempts as there are proposals, so the search goes deep but proves nothing.
     FewRetries(u32),
 }
 
@@ -61,7 +62,7 @@ pub enum Limit {
     Memory,
     Calls,
     Growth,
-    /// The search for a way to recover has exceeded its budget.
+    /// The search for a delivery order that recovers has exceeded its budget.
     Recovery,
     /// The program's state cannot be stored.
     Unsupported,
@@ -75,37 +76,38 @@ pub struct Exhaustive {
     pub(super) plan: Plan,
     pub(super) space: Space,
     pub(super) stage: Stage,
-    /// Whether the task only decides if there is a violation. If there is, another one looks for the shortest.
+    /// Whether the current task only decides if there is a violation. If there is, an exact task looks for the
+    /// shortest.
     pub(super) is_greedy: bool,
     task: Box<dyn Task>,
     pending: VecDeque<Stage>,
-    /// The stages that have passed, and their figures.
+    /// The stages that have passed, with their statistics.
     pub(super) passed: Vec<(Stage, Progress)>,
     is_probed: bool,
-    /// Whether the probe has found a process that sends ever new messages.
+    /// Whether [`growth::find`] has found a process that keeps sending new messages.
     keeps_sending: bool,
-    /// The figures of the search that [`Stage::FewRetries`] follows.
+    /// The statistics of the safety search that ran out of budget before [`Stage::FewRetries`].
     pub(super) exhausted: Option<Progress>,
-    /// The states and calls at which the budget for growth ends.
+    /// The numbers of states and engine calls at which the budget [`WITH_GROWTH`] ends.
     growth_ends: Option<(u64, u64)>,
     /// Whether a stage that has passed never saw the program learn.
     pub(super) never_learns: bool,
-    /// [`Task::torn`] of the stages that have passed.
+    /// The union of [`Task::torn`] over the stages that have passed.
     pub(super) torn: u32,
     pub(super) limit: Option<Limit>,
     pub(super) found: Option<Violation>,
     /// A violation of liveness, which is reported only if safety is not violated.
     pub(super) stall: Option<Violation>,
     pub(super) stall_proposals: u32,
-    /// Why the state cannot be stored, if that is so.
+    /// Why the program's state cannot be stored, if it cannot.
     pub(super) unsupported: Option<ProgramError>,
-    /// Whether a violation is known, so that only a shorter one of safety is wanted.
+    /// Whether a violation is already known, so that the search only looks for a shorter safety violation.
     pub(super) only_shortens: bool,
-    /// The kinds of container whose order the state keeps.
+    /// Bit mask of the kinds of container whose order the stored state preserves.
     ordered: u32,
-    /// The number of the way in which the values are dealt to the proposers.
+    /// The index of the permutation that assigns the values to the proposers.
     deal: usize,
-    /// The figures of the searches before the latest new start.
+    /// The statistics of the searches before the latest restart.
     earlier: Progress,
     pub(super) earlier_calls: u64,
     has_ended: bool,
@@ -172,7 +174,7 @@ impl Exhaustive {
         }
     }
 
-    /// Starts every search again with another kind of state, or with the values dealt in another way.
+    /// Restarts all stages, preserving the order of more containers or using another permutation of the values.
     fn restart(&mut self, ordered: u32, deal: usize) {
         let program = self.space.machine.program.clone();
         *self = Self {
@@ -218,7 +220,7 @@ impl Exhaustive {
             if self.has_ended {
                 break;
             }
-            // One visit can need any number of calls, so the limit on them applies inside it.
+            // One visit can need any number of engine calls, so their limit applies within a visit.
             let allowed =
                 usize::try_from(self.most_calls().saturating_sub(self.space.machine.cost))
                     .unwrap_or(usize::MAX);
@@ -352,13 +354,13 @@ impl Exhaustive {
         }
     }
 
-    /// Whether the program tells the values apart, and some way to deal them to the proposers is yet to be searched.
+    /// Returns whether the program tells the values apart, and a permutation of them has not been searched yet.
     pub fn has_deals_left(&self) -> bool {
         let machine = &self.space.machine;
         machine.compares_values && self.deal + 1 < (1..=machine.proposers.len()).product()
     }
 
-    /// After a violation of liveness, looks for one of safety with the values dealt in the other ways.
+    /// After a liveness violation, looks for a safety violation under the remaining permutations of the values.
     pub fn deal_again(&mut self) {
         self.only_shortens = true;
         self.restart(self.ordered, self.deal + 1);
@@ -373,7 +375,7 @@ impl Exhaustive {
         self.has_ended = false;
     }
 
-    /// Whether the stages of a liveness property have all passed.
+    /// Returns whether all stages of a liveness property have passed.
     pub fn has_passed(&self, property: Property) -> bool {
         let last = self.plan.proposals[self.plan.proposals.len() - 1];
         let stage = if property == Property::Termination {
@@ -384,14 +386,14 @@ impl Exhaustive {
         self.passed.iter().any(|(passed, _)| *passed == stage)
     }
 
-    /// Ends the search where it is.
+    /// Stops the search early.
     pub fn stop(&mut self) {
         if !self.has_ended {
             self.end(Some(Limit::Stopped));
         }
     }
 
-    /// The figures of all stages so far.
+    /// Returns the statistics of all stages so far.
     pub fn progress(&self) -> Progress {
         let mut all = self.task.progress();
         let earlier = self.passed.iter().filter(|(stage, _)| *stage != self.stage);

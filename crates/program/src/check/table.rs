@@ -1,13 +1,13 @@
-//! Numbers rows of integers, so that a search compares and stores only those numbers.
+//! Interns rows of integers, so that a search compares and stores only their ids.
 
 use hashbrown::HashTable;
 
-/// A set of rows, numbered in the order in which they were added.
+/// A set of rows, with ids in the order in which they were added.
 #[derive(Default)]
 pub struct Table {
-    /// Each row follows its number and its length, so that a lookup reads one place.
+    /// All rows, each preceded by its id and its length, so that a lookup reads one contiguous range.
     cells: Vec<u32>,
-    /// Where each row's number is, by that number and by the row's hash.
+    /// The offset of each row in `cells`: `starts` finds it by id, and `index` by hash.
     starts: Vec<usize>,
     index: HashTable<usize>,
 }
@@ -17,7 +17,7 @@ fn row_at(cells: &[u32], start: usize) -> &[u32] {
     &cells[start + 2..][..cells[start + 1] as usize]
 }
 
-/// Rows are a few small integers, for which this is several times faster than hashing their bytes.
+/// Hashes a row. For a few small integers, this is several times faster than hashing their bytes.
 #[inline]
 fn hash(row: &[u32]) -> u64 {
     let mix = |hash: u64, cell: &u32| {
@@ -48,7 +48,7 @@ impl Table {
         start.map(|&start| self.cells[start])
     }
 
-    /// The number of a row, and whether the row is new.
+    /// Adds a row, and returns its id and whether it is new.
     pub fn add(&mut self, row: &[u32]) -> (u32, bool) {
         if let Some(id) = self.find(row) {
             return (id, false);
@@ -62,7 +62,7 @@ impl Table {
         (id, true)
     }
 
-    /// The memory in use, counted alike on every platform.
+    /// Returns the memory in use, counted the same way on every platform.
     pub fn bytes(&self) -> u64 {
         4 * self.cells.len() as u64 + 20 * self.len() as u64
     }

@@ -1,4 +1,4 @@
-//! One search within a check.
+//! The interface of one search within a check (safety, termination or progress), and the violations that it reports.
 
 use paxos_checker::checker::Progress;
 use paxos_sim::base::ProcessId;
@@ -12,7 +12,7 @@ use crate::property::Property;
 pub struct Violation {
     pub property: Property,
     pub trace: Trace,
-    /// For `progress`, what fails after the trace.
+    /// For `progress`, the retries that fail after the trace.
     pub stall: Option<Stall>,
 }
 
@@ -33,22 +33,22 @@ pub trait Task {
 
     fn progress(&self) -> Progress;
 
-    /// Whether [`Task::counterexample`] has one.
+    /// Returns whether the task has found a violation.
     fn has_found(&self) -> bool;
 
-    /// The shortest counterexample so far.
+    /// Returns the shortest counterexample so far.
     fn counterexample(&self, space: &mut Space) -> Option<Violation>;
 
-    /// Whether the task has seen a run in which the program learns.
+    /// Returns whether the task has seen a run in which the program learns.
     fn has_learned(&self) -> bool;
 
-    /// The processes, as a bit mask, that could learn either of two values from the same messages.
+    /// Returns the processes, as a bit mask, that could learn either of two values from the same messages.
     fn torn(&self) -> u32 {
         0
     }
 }
 
-/// A violation that a state of a [`Search`] reaches by further steps of single processes.
+/// A violation, as a state of a [`Search`] plus the *tails*: the further steps of individual processes that lead to it.
 pub struct Finding {
     pub property: Property,
     pub cost: u32,

@@ -13,14 +13,15 @@ use crate::property::Property;
 /// With more messages in flight than this, a run counts as endless.
 const IN_FLIGHT: usize = 1_000;
 
-/// The bit beside those of the processes which says that a learner has received a message.
+/// A flag in the bit mask of learners, set once any learner has received a message.
 const TOLD: u32 = 1 << 30;
 
 /// A breadth-first search over single steps.
 pub struct Termination {
-    /// Rows of the processes that have learned, as a bit mask, the state of each process, and the sorted messages.
+    /// One row per state: a bit mask of the processes that have learned, the state of each process, and the sorted ids
+    /// of the messages in flight.
     states: Table,
-    /// The state before each one, and the step from there.
+    /// For each state, its predecessor, and the process and input of the step from there.
     parents: Vec<(u32, ProcessId, u32)>,
     next: u32,
     generated: u64,
@@ -31,7 +32,7 @@ pub struct Termination {
 impl Termination {
     pub fn new(space: &Space) -> Self {
         let mut states = Table::default();
-        // The highest bit sets the state before the proposal apart from one in which the proposal has done nothing.
+        // The highest bit distinguishes the initial state from one in which the proposal has had no effect.
         states.add(&Vec::from_iter(
             [1 << 31].into_iter().chain(0..space.processes() as u32),
         ));

@@ -1,4 +1,5 @@
-//! Replays what a search has found in the simulator, on live state. That confirms it, and supplies its words.
+//! Replays a search's violation in the simulator, on live state. The replay confirms it, and supplies the sentence for
+//! each step.
 
 mod script;
 
@@ -19,17 +20,17 @@ use crate::protocol::{Cause, Step};
 use crate::words::list;
 pub use script::{Act, Move, Route};
 
-/// The most steps that are shown of the retries that fail.
+/// The maximum number of steps that are shown of the retries that fail.
 const RETRIES: usize = 20;
 
-/// A run that a search claims to violate a property.
+/// A run that violates a property according to a search, and has not been replayed yet.
 pub struct Schedule {
     pub property: Property,
     pub seed: u64,
     pub moves: Vec<Move>,
     /// How many of the moves lead to the violation. For `progress`, the others are the retries that fail.
     pub length: usize,
-    /// What goes wrong, if the run alone does not show that.
+    /// A description of what goes wrong, if the run alone does not show it.
     pub cause: Option<String>,
 }
 
@@ -55,21 +56,21 @@ pub struct TraceStep {
     from: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     handler: Option<String>,
-    /// The handler's line. A crash has none.
+    /// The handler's line in the source. A crash has none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub line: Option<u32>,
-    /// Whether its message has arrived before.
+    /// Whether the delivered message has arrived before.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     duplicate: bool,
     /// The step as a sentence.
     pub says: String,
-    /// Its output of `console.log`.
+    /// The step's `console.log` output.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub logs: Vec<String>,
 }
 
 impl Schedule {
-    /// The counterexample, unless the violation does not occur.
+    /// Replays the schedule, and returns its counterexample, or `None` if the violation does not occur.
     pub fn replay(
         &self,
         file: &ProgramFile,
@@ -129,7 +130,7 @@ impl Schedule {
     }
 }
 
-/// What precedes the failing retries of a progress violation.
+/// Describes the faults that precede the failing retries of a progress violation.
 pub fn stall_words(program: &Program, down: &[ProcessId]) -> String {
     let names = list(&Vec::from_iter(down.iter().map(|id| program.name(*id))));
     let crashes = match down.len() {
@@ -164,7 +165,7 @@ fn trace_step(program: &Program, process: ProcessId, step: &Step, is_repeated: b
     let broadcasts = step.messages.chunk_by(|(_, one), (_, other)| one == other);
     let sends = broadcasts.map(|same| {
         let recipients = Vec::from_iter(same.iter().map(|(to, _)| program.name(*to)));
-        // A handler may only pass the message on to a method above it.
+        // If the line that sends is above the handler, the handler has called another function, so name that line.
         let is_elsewhere =
             |line: &u32| step.handler.as_ref().is_some_and(|(_, start)| line < start);
         let line = same[0]

@@ -12,7 +12,7 @@ use crate::protocol::name_message;
 /// The sender, the receiver and the handler of a message.
 pub type Route = (ProcessId, ProcessId, usize);
 
-/// What happens in a move. A search names its messages by numbers of its own.
+/// The action of a move. Messages are identified by the search's own ids.
 #[derive(Clone)]
 pub enum Act {
     Propose(ProcessId, Arc<str>),
@@ -26,7 +26,7 @@ pub enum Act {
     DropAll,
 }
 
-/// An act, and the messages that it sends.
+/// An action, and the messages that it sends.
 #[derive(Clone)]
 pub struct Move {
     pub act: Act,
@@ -42,7 +42,7 @@ impl From<Act> for Move {
     }
 }
 
-/// Follows the moves as the simulator will, to know what it calls each message.
+/// Builds the script. It tracks the messages in flight as the simulator will, to know the selector of each.
 #[derive(Default)]
 struct Script {
     entries: Vec<Value>,
@@ -88,9 +88,10 @@ impl Script {
     }
 }
 
-/// The deliveries before which the message must be duplicated, because it is delivered again before it is sent again.
+/// Returns the indices of the deliveries that must duplicate their message first, because it is delivered again before
+/// it is sent again.
 fn duplicated(moves: &[Move]) -> Vec<usize> {
-    // For each message, its copies in flight and its latest delivery.
+    // For each message, the number of copies in flight and the index of its latest delivery.
     let (mut copies, mut indices) = (BTreeMap::<u32, (u32, usize)>::new(), Vec::new());
     for (index, Move { act, sends }) in moves.iter().enumerate() {
         if let Act::Deliver(message) = act
@@ -106,7 +107,7 @@ fn duplicated(moves: &[Move]) -> Vec<usize> {
     indices
 }
 
-/// The entries of the script.
+/// Returns the script's entries as JSON.
 pub fn script(program: &Program, moves: &[Move]) -> Vec<Value> {
     let (mut script, duplicated) = (Script::default(), duplicated(moves));
     let on = |process: &ProcessId| json!({"process": program.name(*process)});

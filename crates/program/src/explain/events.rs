@@ -1,4 +1,4 @@
-//! Reads the events and the state of a program's run.
+//! Accessors for the events and the variables of a program's run, used to write its notes.
 
 use paxos_scenario::history::Run;
 use paxos_sim::base::{ProcessId, shorten};
@@ -8,7 +8,7 @@ use crate::picture::used_variables;
 use crate::protocol::{Message, Programmed, Step};
 use crate::words::{SHOWN, list};
 
-/// The most variables in a sentence.
+/// The maximum number of variables in a sentence.
 pub const VARIABLES: usize = 6;
 
 pub type Played = Run<Programmed>;

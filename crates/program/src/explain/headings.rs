@@ -1,4 +1,4 @@
-//! The headings of generated notes, which tell them from an author's.
+//! The headings of generated notes. They also distinguish generated notes from an author's.
 
 use paxos_scenario::scenario::EventNote;
 
@@ -15,9 +15,9 @@ pub const DECISION: &str = "A value is learned";
 pub const LEADER: &str = "A new leader";
 pub const COMMIT: &str = "A value is committed";
 pub const ANSWER: &str = "A client is answered";
-/// The check writes these two notes, which `explain` keeps.
+/// Heads a note that the check writes, and that `explain` leaves in place.
 pub const RETRIES: &str = "The retries start";
-/// See [`RETRIES`].
+/// Heads a note that the check writes, like [`RETRIES`].
 pub const SLOW: &str = "Too many round trips";
 pub const VIOLATION: &str = "The violation";
 const HEADINGS: [&str; 16] = [
@@ -25,7 +25,7 @@ const HEADINGS: [&str; 16] = [
     COMMIT, ANSWER, RETRIES, SLOW, VIOLATION,
 ];
 
-/// Whether the page or the check has written a note.
+/// Returns whether a note was generated, rather than written by an author.
 pub fn is_generated(note: &EventNote) -> bool {
     HEADINGS.contains(&&*note.title)
 }

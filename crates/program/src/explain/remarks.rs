@@ -1,4 +1,4 @@
-//! What is worth a note about the last step of a run.
+//! Decides whether the last step of a run deserves a note, and writes its heading and text.
 
 use paxos_sim::base::{ProcessId, shorten};
 use paxos_sim::simulation::{Cluster, Envelope, Fact};
@@ -10,7 +10,8 @@ use crate::property::Property;
 use crate::protocol::{Cause, Message, Programmed};
 use crate::words::{SHOWN, list};
 
-/// The message that the last delivery answers, if its recipient has sent that before its latest proposal.
+/// If the last step has delivered a stale reply, returns the request that it answers. A reply is stale if `process` has
+/// proposed again since it sent the request.
 fn earlier_question(run: &Played, process: ProcessId) -> Option<String> {
     let events = run.events().to_vec();
     let sent_at = |envelope: &Envelope<Message>| {
@@ -36,7 +37,8 @@ fn earlier_question(run: &Played, process: ProcessId) -> Option<String> {
     (is_answer && has_moved_on && !takes_requests).then(|| question.message.label(SHOWN))
 }
 
-/// The last step, if a proposer has heard from others and then sends the value with this hue.
+/// Describes the last step if, in it, a proposer receives a message and then sends the value with this hue (color
+/// index).
 pub fn second_choice(run: &Played, hue: usize) -> Option<String> {
     let (process, step) = run
         .events()
@@ -60,7 +62,8 @@ pub fn second_choice(run: &Played, hue: usize) -> Option<String> {
     ))
 }
 
-/// What is unusual about the last step, if that has had an effect.
+/// Returns a note about what is unusual in the last step: a crash, a reused ballot, or a late or duplicated message
+/// that has an effect.
 pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static str, String)> {
     let (events, program) = (run.events(), &before.config().program);
     let (earlier, mut last) = (
@@ -114,7 +117,7 @@ pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static st
             format!("This answers {question}, which {name} sent before its latest attempt."),
         ));
     }
-    // A retry sends the same message again, which is not the network's doing.
+    // A retry sends the same message again, which does not count as a duplicate.
     let is_same =
         |it: &&Envelope<Message>| (it.from, it.to) == (*from, process) && it.message == *message;
     let copies = earlier
@@ -146,7 +149,7 @@ pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static st
     Some((LATE, text))
 }
 
-/// The first learned value or the first violation, if the last step has brought it.
+/// Returns a note if the last step has caused the run's first violation or first learned value.
 pub fn decision(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static str, String)> {
     let (was, is, program) = (
         before.observer(),
@@ -188,7 +191,8 @@ pub fn decision(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static 
     ))
 }
 
-/// An election, the first commit for the key that will be in `conflict`, or else an answer, if the last step has brought one.
+/// Returns a note if the last step has elected a leader, has first committed the key `conflict`, or, in a run without a
+/// conflict, has answered a client.
 pub fn log_milestone(
     run: &Played,
     before: &Cluster<Programmed>,

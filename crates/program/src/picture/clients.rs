@@ -1,4 +1,4 @@
-//! The operations of a log's clients, for their timeline.
+//! Collects the clients' operations in a program's run, for the client timeline.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +25,7 @@ pub struct Clients {
 }
 
 impl Clients {
-    /// Follows a run to its cursor. Going forward reads only the new events.
+    /// Updates the ledger to the run's cursor. Moving forward reads only the new events.
     pub fn update(&mut self, run: &Run<Programmed>) {
         let ((starts_over, events), monitor) = (self.reader.read(run), run.cluster().observer());
         if starts_over {

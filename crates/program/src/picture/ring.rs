@@ -1,4 +1,4 @@
-//! The servers and clients of a log.
+//! Describes the servers and clients of a program with `request`, which the stage arranges in a ring.
 
 use paxos_sim::base::{Phrase, ProcessId, phrase};
 use paxos_sim::simulation::{Cluster, Process};
@@ -11,7 +11,7 @@ use crate::reply::Variable;
 use crate::status::{Status, hue_of};
 use crate::words::without_number;
 
-/// A process in the ring, which has room for two lines below it.
+/// Describes one process. The ring has room for two lines of text below it.
 pub fn describe(
     cluster: &Cluster<Programmed>,
     id: ProcessId,
@@ -51,7 +51,7 @@ fn with_lines(mut lines: impl Iterator<Item = Vec<Phrase>>) -> Node {
     }
 }
 
-/// The variables with short values, each with and without its name. The fields of objects come last.
+/// Returns the variables that have short values, each with and without its name. Fields of objects come last.
 fn variables(cluster: &Cluster<Programmed>, id: ProcessId) -> impl Iterator<Item = Vec<Phrase>> {
     let is_short = |it: &&Variable| {
         *it.text.trim_matches('"') == *it.brief && it.brief.chars().count() <= BRIEF
@@ -88,7 +88,7 @@ fn with_status(cluster: &Cluster<Programmed>, id: ProcessId, status: &Status) ->
     }
 }
 
-/// Whether a server can exchange messages with a majority, counting itself.
+/// Returns whether a server can exchange messages with a majority, counting itself.
 pub fn reaches_majority(cluster: &Cluster<Programmed>, id: ProcessId) -> bool {
     let servers = || cluster.processes().filter(|it| !cluster.roles(it.0).client);
     let reached = servers()

@@ -1,4 +1,5 @@
-//! The end of a log as a table, with a row for each server. Without `status()`, it has only what is committed.
+//! The newest slots of a program's log as a table, with a row for each server. If the program has no `status()`, the
+//! table shows only committed entries.
 
 use paxos_sim::base::{ProcessId, phrase};
 use paxos_sim::simulation::{Cluster, Process};
@@ -13,7 +14,7 @@ const LEGEND: [(Mark, &str); 2] = [
     (Mark::Framed, "known to be committed"),
 ];
 
-/// The log is part of the cluster's state, so this needs no events.
+/// The log's [`Tabulator`]. It reads the cluster's state, and needs no events.
 pub struct Log;
 
 impl Tabulator<Programmed> for Log {
@@ -30,7 +31,7 @@ impl Tabulator<Programmed> for Log {
     }
 }
 
-/// The table with at most so many of the newest slots. A column's key is its slot.
+/// Returns the table of the newest `most` slots. A column's key is its slot.
 pub fn log_table(cluster: &Cluster<Programmed>, most: usize) -> Table {
     let monitor = cluster.observer();
     let servers = || cluster.processes().filter(|it| !cluster.roles(it.0).client);
@@ -40,7 +41,7 @@ pub fn log_table(cluster: &Cluster<Programmed>, most: usize) -> Table {
     // A wide table has an empty column for the next command.
     let last = (used + u32::from(most > 4)).max(most.min(4));
     let mut slots = Vec::from_iter(last.saturating_sub(most) + 1..=last);
-    // Everything waits for the first gap, so it stays in view. So does a conflict.
+    // The first column shows a conflict, or else the first gap, because execution waits for that slot.
     let conflict = monitor.conflict.as_ref().and_then(|it| slot_of(&it.0));
     slots[0] = slots[0].min(conflict.unwrap_or(monitor.slots.prefix + 1));
     let column = |&slot: &u32| {
@@ -109,7 +110,7 @@ fn cell(
             false => Mark::Pale,
         },
         hue: hue_of(&entry.term),
-        // Two commands with the same words differ in their ids.
+        // If the conflicting commands have the same text, show their ids too.
         text: match (conflict, monitor.committed.get(&key)) {
             (Some((_, second, value)), Some((_, first)))
                 if is_committed && as_command(&first.text) == as_command(&value.text) =>
@@ -128,7 +129,8 @@ fn cell(
     }
 }
 
-/// The command in a committed value, without its id. Any other value stays as it is.
+/// Extracts the command from a committed value such as `<#3 set x 1>`. `null` becomes `no-op`, and other values are
+/// unchanged.
 fn as_command(text: &str) -> &str {
     let command = || {
         Some(

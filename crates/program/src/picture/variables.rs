@@ -1,4 +1,4 @@
-//! The variables that a picture shows, and their texts and colors.
+//! Selects the variables that the stage shows for a process, and formats their values.
 
 use std::rc::Rc;
 
@@ -9,11 +9,11 @@ use crate::program::Program;
 use crate::protocol::Programmed;
 use crate::reply::Variable;
 
-/// The most characters of a value, in full and in brief.
+/// `LONG` and `BRIEF` are the maximum lengths of a shown value, in characters.
 pub const LONG: usize = 40;
 pub const BRIEF: usize = 10;
 
-/// A vote without a ballot has the hue of its value's number.
+/// Returns a vote that is drawn in this hue. A vote without a ballot takes its hue from the number of its value.
 pub fn vote(hue: usize) -> Vote {
     Vote {
         ballot: Ballot::NONE,
@@ -30,7 +30,8 @@ fn rows(program: &Program, roles: Roles) -> &[String] {
     all.find(|it| it.0 == roles).map_or(&[], |it| &it.1)
 }
 
-/// The variables that a process uses, and still has: those of its role first.
+/// Returns the variables that a process uses, starting with those typical of its role. A crashed process has only those
+/// on `disk`.
 pub fn used_variables(cluster: &Cluster<Programmed>, id: ProcessId) -> Vec<&Variable> {
     let (Some(process), rows) = (
         cluster.process(id),

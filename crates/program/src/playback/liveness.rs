@@ -1,4 +1,4 @@
-//! Judges a finished run for termination and progress.
+//! Checks a finished run for violations of termination and progress.
 
 use paxos_scenario::history::Run;
 use paxos_sim::base::ProcessId;
@@ -10,8 +10,8 @@ use crate::property::Property;
 use crate::protocol::{Cause, Programmed};
 use crate::words::without_number;
 
-/// The liveness property that a finished run violates. One run cannot prove that progress is impossible, or that timers
-/// will never help, so those are judged only if the scenario expects the violation.
+/// Returns the liveness property that a finished run violates, with a description. One run cannot prove that progress
+/// is impossible, or that timers will never help, so those cases count only if the scenario expects the violation.
 pub fn violation(
     run: &Run<Programmed>,
     program: &Program,
@@ -84,7 +84,7 @@ pub fn violation(
     }
     let mut learners = program.having(|roles| roles.learner);
     learners.retain(is_up);
-    // Any process may decide if the learners are not told, or are the servers themselves.
+    // A decision by any process suffices if the learners receive no message, or are the servers themselves.
     let needs_learners = is_expected
         || !program.traits.uses_servers && learners.iter().any(|id| receivers.contains(id));
     let who = match learners.iter().find(|id| !monitor.learned.contains_key(id)) {

@@ -14,15 +14,16 @@ use crate::support::Topic;
 use crate::values::Values;
 use crate::words::{SHOWN, command, without_number};
 
-/// The [`Kind`] that stands for a handler's messages, and whether it is that handler's alone. The simulator counts the
-/// messages on a link by kind.
+/// Returns the [`Kind`] that stands for a handler's messages, and whether no other handler shares it. The simulator
+/// counts the messages on a link by kind, and has a fixed number of kinds.
 pub fn kind_of(program: &Program, handler: usize) -> (Kind, bool) {
     let last = Kind::ALL.len() - 1;
     let is_unique = handler <= last || program.handlers.len() <= last + 2;
     (Kind::ALL[(handler - 1).min(last)], is_unique)
 }
 
-/// How a script names the `nth` message from a sender to a receiver's handler: by that, or else by its `id`.
+/// Returns a script's selector for the `nth` message from a sender to a receiver's handler. If the handler shares its
+/// kind with another, the selector uses the message's `id`.
 pub fn name_message(
     program: &Program,
     (from, to, handler): (ProcessId, ProcessId, usize),
@@ -40,7 +41,7 @@ pub fn name_message(
     }
 }
 
-/// What passes between a client and a server.
+/// A message between a client and a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Exchange {
     Request(Value, Arc<str>),
@@ -52,18 +53,18 @@ pub enum Exchange {
 pub struct Message {
     kind: Kind,
     pub payload: Payload,
-    /// Its name, such as `Prepare`.
+    /// The message's name, such as `Prepare`.
     pub name: Rc<str>,
-    /// Its arguments as text.
+    /// The arguments as text.
     pub args: Rc<str>,
-    /// The same for pictures.
+    /// The arguments as shorter text, for the stage.
     pub brief: Rc<str>,
     /// The line of the `send`.
     pub line: Option<u32>,
     pub exchange: Option<Exchange>,
-    /// The hue of the proposed value that it carries, or else of its sender's term.
+    /// The hue (color index) of the proposed value that the message carries, or else of its sender's term.
     pub hue: Option<usize>,
-    /// Whether it is a heartbeat or the answer to one.
+    /// Whether the message is a heartbeat or the answer to one.
     pub is_quiet: bool,
 }
 
@@ -113,7 +114,7 @@ impl Message {
         }
     }
 
-    /// With the hue of the value that it mentions, or else with this one.
+    /// Sets the message's style: the hue of the value that it mentions, or else `hue`.
     pub(crate) fn styled(self, values: &Values, hue: Option<usize>, is_quiet: bool) -> Self {
         Self {
             hue: values.hue(&self.args).or(hue),
@@ -122,12 +123,12 @@ impl Message {
         }
     }
 
-    /// The kind that stands for its handler.
+    /// Returns the kind that stands for the message's handler.
     pub fn kind(&self) -> Kind {
         self.kind
     }
 
-    /// Its first argument, if that is a whole number, as a ballot usually is.
+    /// Returns the first argument if it is an integer, as a ballot usually is.
     pub fn number(&self) -> Option<i64> {
         self.args.split(',').next()?.parse().ok()
     }
@@ -136,7 +137,7 @@ impl Message {
         (self.payload.handler, self.hue, self.number())
     }
 
-    /// The message as it is written, with at most so many characters of its arguments.
+    /// Formats the message as `Name(arguments)`, with at most `length` characters of arguments.
     pub fn label(&self, length: usize) -> String {
         format!(
             "{}({})",

@@ -1,7 +1,7 @@
 //! Runs a [`Program`] as a protocol of the simulator.
 //!
-//! In manual delivery the program's clock stands still, except that a timer moves it to its due time, and a repeated
-//! proposal to some time after the previous one. So a timer can be late, but is never early.
+//! In manual delivery the program's clock stands still, with two exceptions: firing a timer advances the clock to its
+//! due time, and a repeated proposal advances it by a retry interval. A timer can therefore be late, but never early.
 
 mod message;
 mod node;
@@ -38,7 +38,7 @@ pub use node::{Config, Node, entry_args};
 pub use rows::find_rows;
 pub use step::{Cause, Step};
 
-/// The simulator's timer for the earliest one of a process.
+/// The one simulator timer of each process. It is set to the earliest of the program's timers.
 const EARLIEST: TimerName = TimerName("program");
 
 /// The protocol in which every process runs a program.
@@ -61,13 +61,14 @@ pub fn first_start(
     }
 }
 
-/// The property that a scenario was found to violate. Its id names it, because a link has no place for it.
+/// Returns the property that a counterexample's scenario violates. The name is stored in the scenario's id, because a
+/// link has no field for it.
 pub fn violated_by(scenario: &Scenario) -> Option<Property> {
     let name = scenario.id.strip_prefix("violates-")?;
     Property::ALL.iter().copied().find(|it| it.name() == name)
 }
 
-/// A run at time 0 whose processes run a program.
+/// Starts a run whose processes run a program.
 pub fn start_run(
     program: &Rc<Program>,
     scenario: Scenario,

@@ -24,42 +24,42 @@ use crate::values::Values;
 pub struct Config {
     pub program: Rc<Program>,
     pub(super) seed: u64,
-    /// The first start of each process, except for clients.
+    /// The result of each process's first start. A client has none.
     pub(super) starts: Vec<Option<(Entry, Rc<Effects>)>>,
-    /// The violated property and the length of the script, if that is a counterexample.
+    /// If the run is a counterexample, the violated property and the length of the script.
     pub(crate) counterexample: Option<(Property, usize)>,
 }
 
-/// A process.
+/// The simulator's state of one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
     id: ProcessId,
-    /// Its place in the program's history. A client has none.
+    /// The process's entry in the program's history. A client has none.
     entry: Option<Entry>,
     restarts: u32,
     pub variables: Rc<[Rc<Variable>]>,
-    /// What its `status()` has returned last.
+    /// The latest result of the program's `status()`.
     pub status: Option<Rc<Status>>,
-    /// The slots that it has committed.
+    /// The slots that the process has committed.
     pub(crate) committed: Slots,
-    /// The variables that its handlers have changed since it started, the latest last.
+    /// The variables that handlers have changed since the process started, most recent last.
     pub changed: Vec<String>,
-    /// The text of the value that it has learned last.
+    /// The text of the most recently learned value.
     pub learned: Option<String>,
-    /// Another value that it had learned before.
+    /// A different value that the process had learned before.
     pub(crate) contradicted: Option<String>,
     /// The values that have been proposed so far.
     pub(crate) values: Values,
-    /// The value that a retry proposes, and when it was last proposed.
+    /// The value that a retry proposes, its text, and the time of its last proposal.
     pub(crate) proposal: Option<(Value, Arc<str>, u64)>,
-    /// When its earliest timer is due.
+    /// The time at which the earliest timer is due.
     pub due: Option<u64>,
-    /// Since when that timer has been the earliest.
+    /// The time at which that timer became the earliest.
     pub(crate) waits_since: u64,
     pub(super) clock: u64,
-    /// Whether its own steps move the clock, as in manual delivery.
+    /// Whether the process's own steps advance its clock, as in manual delivery.
     pub(super) moves_clock: bool,
-    /// A client, and the texts of the commands that it wants.
+    /// For a client, its state and the texts of its unanswered commands.
     pub(super) client: Option<(Client, BTreeMap<Value, Arc<str>>)>,
 }
 
@@ -88,19 +88,19 @@ impl Node {
         }
     }
 
-    /// Whether it is a client with a command that has no answer.
+    /// Returns whether this is a client with an unanswered command.
     pub fn is_waiting(&self) -> bool {
         self.client
             .as_ref()
             .is_some_and(|(_, wanted)| !wanted.is_empty())
     }
 
-    /// Whether its `status()` says that it leads.
+    /// Returns whether the program's `status()` says that this process is the leader.
     pub fn is_leader(&self) -> bool {
         self.status.as_ref().is_some_and(|it| it.is_leader())
     }
 
-    /// The command that it waits for, if it is a client.
+    /// Returns the command that a client is waiting for.
     pub(crate) fn wanted(&self) -> Option<&str> {
         let (client, texts) = self.client.as_ref()?;
         Some(texts.get(&client.wanted().next()?)?)
@@ -141,7 +141,7 @@ impl Node {
             }
             changes = self.update(&outcome);
         } else if cause == Cause::Timer {
-            // The step has no effect, so its timer would fire again at once.
+            // The step has failed and has no effect, so its timer would fire again at once.
             self.due = None;
         }
         let handler = |index: usize| {
@@ -173,8 +173,8 @@ impl Node {
         })
     }
 
-    /// Whether a step that changes nothing sends or answers a heartbeat: the timer of a leader with nothing left to commit.
-    /// In manual delivery every message matters.
+    /// Returns whether a step that changes nothing sends or answers a heartbeat. A heartbeat is what an idle leader
+    /// sends on a timer. Nothing counts as one in manual delivery, where every message matters.
     fn is_heartbeat(&self, cause: &Cause) -> bool {
         let is_idle =
             |it: &Rc<Status>| it.is_leader() && it.length.unwrap_or(0) <= self.committed.prefix;
@@ -263,7 +263,7 @@ impl Node {
         changes
     }
 
-    /// Lets a client take a step. `reply` is the one that it has got, if any.
+    /// Runs one step of a client. `reply` is the reply that it has just received, if any.
     pub(super) fn as_client(
         &mut self,
         config: &Config,
@@ -296,7 +296,7 @@ impl Node {
     }
 }
 
-/// The encoded argument of `propose` or `request`.
+/// Returns the JSON arguments for the program's `propose` or `request`.
 pub fn entry_args(program: &Program, value: Value, text: &str) -> Result<String, ProgramError> {
     let error = |cause: String| ProgramError::new(&program.file, None, cause);
     if !program.traits.has_entry {

@@ -12,13 +12,13 @@ use super::{Cause, Programmed, Step, start_run};
 use crate::file::VALUES;
 use crate::program::Program;
 
-/// The most steps of the sample.
+/// The maximum number of steps in the sample run.
 const STEPS: usize = 80;
 
-/// A longer message ends the sample, which a remote program replays after each of its steps.
+/// A message of more bytes ends the sample run, because a remote program replays that run after each new step.
 const BYTES: usize = 20_000;
 
-/// Plays the sample, unless that is done. A remote program needs further calls for as long as it waits.
+/// Plays the sample run, unless that is done. For a remote program, call this again after each reply from its engine.
 pub fn find_rows(program: &Rc<Program>) {
     if program.rows.get().is_some() {
         return;
@@ -76,7 +76,8 @@ fn steps(run: &Run<Programmed>) -> Vec<(ProcessId, Rc<Step>)> {
     run.events().iter().filter_map(step).collect()
 }
 
-/// The roles of each sender and recipient. Servers are all linked, even if the sample ends before they talk.
+/// Returns the roles of each sender and recipient. The list is empty for servers, which are all linked even if the
+/// sample ends before they talk.
 fn links(program: &Program, run: &Run<Programmed>) -> Vec<[Roles; 2]> {
     let mut links = Vec::new();
     for (from, step) in steps(run).iter().filter(|_| !program.traits.uses_servers) {
@@ -90,8 +91,8 @@ fn links(program: &Program, run: &Run<Programmed>) -> Vec<[Roles; 2]> {
     links
 }
 
-/// The variables that processes with these roles have changed, or that their handlers assign. A bug can keep a variable
-/// from changing, and the card should show it all the more.
+/// Returns the variables that processes with these roles have changed, or that their handlers assign. The latter are
+/// included because a bug can keep a variable from changing.
 fn variables(program: &Program, run: &Run<Programmed>, roles: Roles) -> Vec<String> {
     let peers = run
         .cluster()

@@ -16,7 +16,7 @@ use crate::property::Property;
 use crate::reply::{Effects, Response};
 use crate::words::{SHOWN, command};
 
-/// Why a step is taken.
+/// The cause of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cause {
     /// A call of `propose`, or of `request` without a client.
@@ -24,7 +24,7 @@ pub enum Cause {
     Delivery(ProcessId, Message),
     Timer,
     Restart,
-    /// A step of a client, with the text of its command and the reply that it has got.
+    /// A step of a client, with the text of its command and the reply that it has received.
     Client(ClientStep, Arc<str>, Option<Response>),
 }
 
@@ -45,7 +45,7 @@ pub struct Step {
 }
 
 impl Step {
-    /// What the process does, such as "runs receivePrepare(2)".
+    /// Describes what the process does, such as “runs receivePrepare(2)”.
     pub fn action(&self, program: &Program) -> String {
         let name = self.handler.as_ref().map_or("", |(name, _)| name);
         match &self.cause {
@@ -85,7 +85,7 @@ impl Step {
         }
     }
 
-    /// What the step changed, learned, committed and replied, or why it failed.
+    /// Describes what the step changed, learned, committed and replied, or why it failed.
     pub fn effects(&self) -> Vec<String> {
         let changes = self.changes.iter();
         let changes = changes.map(|(name, text)| {
@@ -106,7 +106,7 @@ impl Step {
             .collect()
     }
 
-    /// What the step committed and replied.
+    /// Describes what the step committed and replied.
     pub fn decisions(&self) -> impl Iterator<Item = String> {
         let commits = self.outcome.commits.iter();
         let commits = commits.map(|(key, it)| {

@@ -1,34 +1,34 @@
-//! Counts what a test's runs have done.
+//! The statistics of a test's runs, which show whether they have exercised the program.
 
 use serde::Serialize;
 
 use crate::reply::Traits;
 use crate::words::{count, list};
 
-/// What the runs of a test have done, in all.
+/// Totals over all runs of a test.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Activity {
-    /// The runs.
+    /// The number of runs.
     pub runs: u64,
-    /// Their proposals, commands, deliveries, timers and crashes.
+    /// The number of proposals, commands, deliveries, timers and crashes.
     pub steps: u64,
-    /// The runs in which a value was learned.
+    /// The number of runs in which a value was learned.
     pub learned: u64,
-    /// The keys that were committed.
+    /// The number of keys that were committed.
     pub commits: u64,
-    /// The commands that were answered.
+    /// The number of commands that were answered.
     pub replies: u64,
-    /// How often another server than before was the first to commit a key or to answer a command.
+    /// How often the first server to commit a key or answer a command differed from the previous one.
     pub leader_changes: u64,
-    /// The crashes, each with its restart.
+    /// The number of crashes, each followed by a restart.
     pub crashes: u64,
-    /// The steps that reached an `assert`.
+    /// The number of steps that reached an `assert`.
     pub assertions: u64,
-    /// The runs that tested termination, and terminated.
+    /// The number of runs that passed their test of termination.
     pub terminations: u64,
-    /// The runs that tested progress after their faults, and made it.
+    /// The number of runs that made progress after their faults stopped.
     pub recoveries: u64,
 }
 
@@ -50,7 +50,7 @@ impl Activity {
         self.learned + self.commits + self.replies
     }
 
-    /// Such as "3 commits, 1 leader change and 0 crashes".
+    /// Formats the totals, as in “3 commits, 1 leader change and 0 crashes”.
     pub(super) fn words(&self, traits: Traits) -> String {
         let counts = [
             (

@@ -1,4 +1,5 @@
-//! Tells whether a run must satisfy agreement. The answer depends only on its steps, so it also holds for a shrunk run.
+//! Decides whether a run must satisfy agreement, under an exercise's [`AgreementIn`]. The answer depends only on the
+//! run's steps, so it also applies to a shrunk run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +17,8 @@ impl AgreementIn {
     }
 }
 
-/// How many proposals have reached a majority of the acceptors. A message belongs to its sender's latest proposal.
+/// Returns how many proposals have reached a majority of the acceptors. A message belongs to its sender's latest
+/// proposal.
 fn majorities(world: &World) -> usize {
     let acceptors = world.program.having(|roles| roles.acceptor);
     let (mut proposals, mut reached) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());
@@ -36,7 +38,7 @@ fn majorities(world: &World) -> usize {
     sizes.filter(|size| 2 * size > acceptors.len()).count()
 }
 
-/// Whether a proposal has come between the sending of a message and its arrival.
+/// Returns whether a proposal was made while a delivered message was in flight.
 fn has_overlap(world: &World) -> bool {
     let mut latest = 0;
     for (label, action) in &world.steps {

@@ -1,4 +1,5 @@
-//! The end of a run that tests liveness: faults stop, timers are punctual, and every message arrives at once.
+//! The *calm*: the fault-free end of a random run, which tests liveness. Timers are punctual, and messages arrive
+//! without delay.
 
 use std::sync::Arc;
 
@@ -13,43 +14,44 @@ use crate::program::Program;
 use crate::property::Property;
 use crate::words::without_number;
 
-/// How long a program may take, in virtual milliseconds.
+/// How long a program may take to succeed, in virtual milliseconds.
 const PATIENCE: u64 = 20_000;
-/// A calm that costs more than this, or has more messages in flight, is not judged.
+/// A calm is undecided once it has cost more than `COST` steps, or has more than `IN_FLIGHT` messages in flight.
 const COST: u64 = 30_000;
 const IN_FLIGHT: usize = 2_000;
-/// Messages that never cease must not starve the timers.
+/// After this many deliveries the clock may advance, so that an endless exchange of messages does not starve the
+/// timers.
 const DELIVERIES_PER_INSTANT: u32 = 500;
-/// The messages in a row that a command may need in the steady state: a round trip, and one that announces the result.
+/// The message delays that a command may need in the steady state: a round trip, and one to announce the result.
 const HOPS: u32 = 3;
 /// The commands of a test of the steady state. The first may take any time.
 const STEADY_COMMANDS: [&str; 4] = ["set x 1", "add x 2", "add x 3", "set x 4"];
 
-/// How a calm asks for its value.
+/// How the value is proposed during a calm.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Asking {
-    /// As its property demands.
+    /// Once for `termination`, and repeatedly for `progress`.
     Usual,
-    /// Not at all: the proposer has got the value before the calm, and must retry by itself.
+    /// Not at all: the proposer received the value before the calm, and must retry by itself.
     Never,
-    /// Until it is answered, and then with further commands, each of which gets only [`HOPS`].
+    /// Repeatedly until it is answered. Further commands follow, each of which must be answered within [`HOPS`].
     Steady,
 }
 
-/// What must succeed once the faults stop.
+/// The parameters of a calm.
 #[derive(Clone)]
 pub struct Calm {
-    /// `termination` asks once, and `progress` keeps retrying.
+    /// The property to test: `termination` or `progress`.
     pub property: Property,
     pub asking: Asking,
     /// The processes that take no step.
     pub down: Vec<ProcessId>,
-    /// The processes that are asked in turn, and what for.
+    /// The processes that are asked, in turn, to propose `value`.
     pub asked: Vec<ProcessId>,
     pub value: Arc<str>,
     /// Whether every learner that is up must learn, even one that gets no message.
     pub needs_all_learners: bool,
-    /// Decides the order of the messages.
+    /// The seed for the order of deliveries.
     pub seed: u64,
 }
 
@@ -67,13 +69,13 @@ struct Settling<'a, 'w> {
     properties: &'a [Property],
     dice: Dice,
     queue: Vec<usize>,
-    /// The messages before this one are in the queue, have arrived or are lost.
+    /// The number of messages that have already been queued, delivered or lost.
     seen: usize,
     last_cost: u64,
 }
 
 impl Calm {
-    /// A test of one server's steady state.
+    /// Creates a test of one server's steady state.
     pub fn steady(server: ProcessId, seed: u64) -> Self {
         Self {
             property: Property::Progress,
@@ -86,7 +88,7 @@ impl Calm {
         }
     }
 
-    /// Continues a run whose messages in flight are lost.
+    /// Continues a run without faults. Its messages in flight are lost.
     pub fn play(&self, world: &mut World, properties: &[Property]) -> Result<Ending, ProgramError> {
         let (seen, last_cost) = (world.messages.len(), world.cost + COST);
         let dice = Dice::new(self.seed, 0);
@@ -106,7 +108,7 @@ impl Calm {
         }
     }
 
-    /// Why progress is violated.
+    /// Describes the violation, if the property is `progress`.
     pub fn stall(&self, program: &Program) -> Option<String> {
         let (seconds, asked) = (PATIENCE / 1_000, program.name(self.asked[0]));
         let fails = match self.asking {
@@ -158,7 +160,8 @@ impl Settling<'_, '_> {
         })
     }
 
-    /// Gives the proposer as many timers as it would get retries, however long they are.
+    /// Waits for the proposer to retry by itself. It gets as many timer firings as it would otherwise get retries,
+    /// however long its timers are.
     fn wait(&mut self) -> Result<Ending, ProgramError> {
         let proposer = self.calm.asked[0];
         if !self.world.is_proposing(proposer) {
@@ -213,7 +216,8 @@ impl Settling<'_, '_> {
         self.world.violation(self.properties).is_none() && self.world.cost <= self.last_cost
     }
 
-    /// Delivers messages and fires the timers that are due by this time, until the ending is known or nothing is left.
+    /// Delivers messages, and fires the timers that are due by `until`. Returns `None` if nothing is left to do and the
+    /// ending is still open.
     fn settle(&mut self, until: u64) -> Result<Option<Ending>, ProgramError> {
         let mut deliveries = 0;
         loop {
@@ -221,7 +225,7 @@ impl Settling<'_, '_> {
             let new = std::mem::replace(&mut self.seen, world.messages.len())..world.messages.len();
             self.queue
                 .extend(new.filter(|it| !down.contains(&world.messages[*it].name.route.1)));
-            // The steady state loses no message, also after an answer.
+            // In the steady state no message may be lost, so the queue is drained even after an answer.
             let may_end = self.calm.asking != Asking::Steady || self.queue.is_empty();
             if world.violation(self.properties).is_some() {
                 return Ok(Some(Ending::Undecided));
@@ -234,7 +238,7 @@ impl Settling<'_, '_> {
             let timer = up.filter_map(|id| Some((world.due(id)?, id))).min();
             let can_wait = self.queue.is_empty() || deliveries >= DELIVERIES_PER_INSTANT;
             let now = world.monitor.clock;
-            // Timers of one instant fire before any message of theirs can arrive.
+            // Timers that are due at the same instant all fire before any of their messages can arrive.
             if let Some((_, process)) =
                 timer.filter(|(due, _)| *due <= if can_wait { until.max(now) } else { now })
             {
@@ -250,7 +254,8 @@ impl Settling<'_, '_> {
         }
     }
 
-    /// At the end, a learner that no message was sent to is excused.
+    /// Returns whether the property is satisfied. With `is_end`, a learner that was never sent a message need not have
+    /// learned.
     fn has_succeeded(&self, is_end: bool) -> bool {
         let (world, traits) = (&*self.world, self.world.program.traits);
         let monitor = &world.monitor;

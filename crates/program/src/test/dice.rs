@@ -1,4 +1,4 @@
-//! Random choices that are the same on every platform.
+//! A seeded random number generator that makes the same choices on every platform.
 
 use rand_core::Rng as _;
 use rand_pcg::Pcg32;
@@ -6,7 +6,7 @@ use rand_pcg::Pcg32;
 pub struct Dice(Pcg32);
 
 impl Dice {
-    /// Independent choices for each stream of a seed.
+    /// Creates a generator. Different streams of one seed are independent.
     pub fn new(seed: u64, stream: u64) -> Self {
         // Neighboring streams of one state are correlated, so the state depends on the stream too.
         Self(Pcg32::new(
@@ -19,7 +19,7 @@ impl Dice {
         u64::from(self.0.next_u32())
     }
 
-    /// A number below this one, or 0.
+    /// Returns a number below `bound`, or 0 if `bound` is 0.
     pub fn below(&mut self, bound: usize) -> usize {
         ((u64::from(self.0.next_u32()) * bound as u64) >> 32) as usize
     }
@@ -28,7 +28,7 @@ impl Dice {
         self.below(100) < usize::from(chance)
     }
 
-    /// One of the items, which must not be empty.
+    /// Returns a random item of a non-empty slice.
     pub fn pick<T: Clone>(&mut self, items: &[T]) -> T {
         items[self.below(items.len())].clone()
     }

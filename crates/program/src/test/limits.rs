@@ -4,20 +4,20 @@ use crate::bounds::{AgreementIn, Bounds, Plan};
 use crate::property::Property;
 use crate::reply::Traits;
 
-/// The steps of all runs together, unless the user sets them.
+/// The default budget of steps for all runs together.
 const STEPS: u64 = 500_000;
-/// The least and the most proposals of a run, its most commands, and its most crashes.
+/// The defaults for one run: the range of proposals, the maximum number of commands, and the maximum number of crashes.
 const PROPOSALS: (u32, u32) = (2, 6);
 const COMMANDS: u32 = 10;
 const CRASHES: u32 = 4;
 
-/// What the runs may do.
+/// The limits of a test's runs, with the defaults filled in.
 #[derive(Clone)]
 pub struct Limits {
     pub seed: u64,
     pub steps: u64,
     pub properties: Vec<Property>,
-    /// The least and the most proposals or distinct commands of a run.
+    /// The minimum and maximum number of proposals or distinct commands in a run.
     pub proposals: (u32, u32),
     pub crashes: u32,
     pub(super) independent_learners: bool,
@@ -28,7 +28,7 @@ pub struct Limits {
 }
 
 impl Limits {
-    /// The limits of a test, which explores more than a check unless the user has set bounds.
+    /// Returns the limits of a test, which explores more than a check unless the user has set bounds.
     pub(super) fn of_test(bounds: &Bounds, plan: &Plan, traits: Traits) -> Self {
         let mut limits = Self::of_check(bounds, plan, traits);
         if bounds.proposals.is_none() && !traits.takes_requests {
@@ -40,7 +40,7 @@ impl Limits {
         limits
     }
 
-    /// The limits that keep every run within the bounds of a check.
+    /// Returns the limits that keep every run within the bounds of a check.
     pub fn of_check(bounds: &Bounds, plan: &Plan, traits: Traits) -> Self {
         let has_no_bounds = |bound: Option<u32>| traits.takes_requests && bound.is_none();
         let most = if has_no_bounds(bounds.proposals) {

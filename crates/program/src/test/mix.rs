@@ -1,55 +1,60 @@
-//! The rates of one run's faults. No single mix finds every bug, so each run draws its own (Groce et al., *Swarm
-//! Testing*, 2012).
+//! The fault rates of one run. No single mix finds every bug, so each run draws its own (Groce et al., *Swarm Testing*,
+//! 2012).
+//!
+//! The `nemesis` module applies the rates. It lets one process, the *focus*, work with a bare majority, and then
+//! isolates it.
 
 use super::dice::Dice;
 use crate::reply::Traits;
 
-/// What a process has just done, judging only by the kinds of its messages and by its calls of the contract.
+/// A notable step of a process, inferred from the kinds of its messages and from its calls of `learn`, `commit` and
+/// `reply`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum News {
-    /// It has started something, such as an election or a ballot.
+    /// The process has started something, such as an election or a ballot.
     Start,
-    /// A message has made it enter another phase, as a quorum of votes does.
+    /// A message has made the process enter another phase, as a quorum of votes does.
     Phase,
-    /// It has acted on a client's command.
+    /// The process has acted on a client's command.
     Command,
-    /// It is the first to learn a value, to commit a slot or to answer a command.
+    /// The process is the first to learn a value, to commit a slot or to answer a command.
     Decision,
 }
 
-/// Chances in percent, where not stated otherwise.
+/// The fault rates of a run. Every field except `length` is a probability in percent.
 #[derive(Clone, Copy)]
 pub struct Mix {
-    /// The most steps.
+    /// The maximum number of steps, for three acceptors.
     pub length: usize,
-    /// That messages reach only a bare majority.
+    /// The chance that the focus can reach only a bare majority.
     pub bare: u8,
-    /// After each kind of news: that a command follows, that the majority is drawn again, and that the process is
-    /// isolated.
+    /// These three are indexed by [`News`]: the chances that a command follows, that the majority is drawn again, and
+    /// that the focus is isolated.
     pub command: [u8; 4],
     pub redraw: [u8; 4],
     pub isolate: [u8; 4],
-    /// That some of its messages arrive before it is isolated.
+    /// The chance that some of the focus's messages arrive before it is isolated.
     pub partial: u8,
-    /// That the next majority leaves out the process with the newest information.
+    /// The chance that the next majority leaves out the process with the newest information.
     pub shun: u8,
-    /// Once no message is left: that another process takes over, and otherwise that a command comes before a timer.
+    /// When no message is queued, `take_over` is the chance that another process becomes the focus, and `idle_command`
+    /// the chance that a command comes before a timer.
     pub take_over: u8,
     pub idle_command: u8,
-    /// That the first message of an attempt leaves the majority, although the reply cannot come back.
+    /// The chance that the first message of an attempt crosses the partition, although the reply cannot come back.
     pub leak: u8,
-    /// That a message is held back, or arrives twice.
+    /// The chances that a message is held back, and that it arrives twice.
     pub hold: u8,
     pub duplicate: u8,
-    /// That an old message arrives after its recipient's news, and after any other step.
+    /// The chances that an old message arrives after a notable step of its recipient, and after any other step.
     pub stale: [u8; 2],
-    /// That the messages that were held back from earlier leaders arrive before another process takes over.
+    /// The chance that the messages held back from earlier leaders arrive before another process takes over.
     pub release: u8,
     pub crash: u8,
-    /// That any process's timer fires or any process gets a command, whatever is in flight.
+    /// The chance that a random process's timer fires or it gets a command, whatever is in flight.
     pub noise: u8,
     pub reorder: u8,
-    /// That a command is one that was sent before.
+    /// The chance that a command repeats an earlier one.
     pub retry: u8,
 }
 
@@ -75,7 +80,7 @@ const STRIKE: Mix = Mix {
     retry: 10,
 };
 
-/// Each attempt reaches a minority, which the next one then does not hear from.
+/// Each attempt reaches only a minority, which the next attempt then does not hear from.
 const MINORITIES: Mix = Mix {
     command: [0, 90, 0, 10],
     isolate: [0, 0, 85, 60],
@@ -117,8 +122,8 @@ const RETRYING: Mix = Mix {
     ..STRIKE
 };
 
-/// A write stops at a minority in its last phase, and later commands finish with different majorities. A register
-/// without a leader is exposed in that phase, and not on getting a command.
+/// A write reaches only a minority in its last phase, and later commands finish with different majorities. That phase
+/// is where a leaderless register is vulnerable, rather than when it receives a command.
 const UNFINISHED_WRITES: Mix = Mix {
     length: 120,
     command: [0; 4],
@@ -152,7 +157,7 @@ impl Mix {
             6 => return RETRYING,
             _ => return Self::at_random(dice),
         };
-        // A log needs its steps for changes of leader.
+        // A run of a log gets few duplicates, because it needs its steps for changes of leader.
         if !has_log && dice.percent(25) {
             mix.duplicate = 30;
         }
@@ -164,7 +169,7 @@ impl Mix {
         }
     }
 
-    /// Covers what the other mixes leave out.
+    /// Draws every rate independently, to cover what the fixed mixes leave out.
     fn at_random(dice: &mut Dice) -> Self {
         let mut rate = |most: u8| dice.pick(&[0, most / 3, most]);
         Self {

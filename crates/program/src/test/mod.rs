@@ -1,7 +1,16 @@
-//! Randomized testing: seeded runs of the real code under faults, and shrinking of the first one that fails.
+//! Randomized testing: seeded runs of the real code under faults, and shrinking of the first run that fails.
 //!
-//! Each run depends only on the seed and on its number, and results are recorded in that order. So any number of
-//! threads can compute them, and the result is the same.
+//! A test covers what the exhaustive search cannot: timers, `await`, randomness and unbounded state. It finds bugs, but
+//! proves nothing. Each `trial` has two parts:
+//!
+//! 1. The `nemesis` drops, delays and duplicates messages and crashes processes, at the rates of a random `mix`, while
+//!    a monitor checks safety after every step.
+//! 2. The faults stop (`calm`), and the program must then reach a decision, which checks liveness.
+//!
+//! After a violation, `shrink` removes the steps that it does not need.
+//!
+//! Each run depends only on the seed and on its number, and results are recorded in that order. Any number of threads
+//! can therefore compute them, with the same result.
 
 mod activity;
 mod agreement;
@@ -32,7 +41,8 @@ use shrink::Shrinker;
 pub use trial::Trial;
 pub use workload::value_of_rank;
 
-/// The most further steps in which a violation of safety can still displace one of liveness.
+/// After a liveness violation, the test runs at most this many more steps to look for a safety violation, which
+/// outranks it.
 const STEPS_FOR_SAFETY: u64 = 40_000;
 
 /// A test in progress. It does nothing until [`Test::advance`] is called.
@@ -40,12 +50,12 @@ pub struct Test {
     file: ProgramFile,
     program: Rc<Program>,
     limits: Limits,
-    /// What a passing report calls the properties.
+    /// The property name that the report shows if no property is violated.
     property: &'static str,
     activity: Activity,
     /// The steps of the runs so far, with slow ones counting as several.
     cost: u64,
-    /// The violation that is to be reported.
+    /// The violation to report, while and after it is shrunk.
     shrinker: Option<Shrinker>,
     is_stopped: bool,
 }
@@ -54,7 +64,7 @@ impl Test {
     /// Loads a program for a test.
     ///
     /// # Errors
-    /// If a bound is out of range, or the program cannot be loaded.
+    /// Fails if a bound is out of range, or the program cannot be loaded.
     pub fn start(
         file: ProgramFile,
         bounds: &Bounds,
@@ -91,7 +101,7 @@ impl Test {
         }
     }
 
-    /// Goes on with other limits.
+    /// Continues the test with new limits.
     pub(crate) fn extend(&mut self, limits: Limits) {
         self.limits = limits;
     }
@@ -99,7 +109,7 @@ impl Test {
     /// Takes about this many steps, and returns whether the test has ended.
     ///
     /// # Errors
-    /// If a handler exceeds a budget or breaks the contract.
+    /// Fails if a handler exceeds a budget or breaks the contract.
     pub fn advance(&mut self, steps: u64) -> Result<bool, ProgramError> {
         let end = self.work() + steps;
         while !self.is_stopped && self.work() < end {
@@ -121,7 +131,7 @@ impl Test {
         self.cost + self.shrinker.as_ref().map_or(0, |it| it.cost)
     }
 
-    /// Whether the test needs further runs.
+    /// Returns whether the test needs further runs.
     #[doc(hidden)]
     pub fn is_searching(&self) -> bool {
         !self.is_stopped
@@ -129,11 +139,11 @@ impl Test {
             && self.found().is_none_or(Property::is_liveness)
     }
 
-    /// Computes the run with this number, for another thread's [`Test::record`]. Once that test has found a violation,
-    /// it no longer needs a run's test of liveness.
+    /// Computes the run with this number, for [`Test::record`] on another thread. The liveness part can be skipped once
+    /// that test has found a violation.
     ///
     /// # Errors
-    /// As [`Test::advance`].
+    /// Fails like [`Test::advance`].
     #[doc(hidden)]
     pub fn trial(&self, number: u64, tests_liveness: bool) -> Result<Trial, ProgramError> {
         Trial::run(&self.program, &self.limits, number, tests_liveness)
@@ -154,17 +164,17 @@ impl Test {
         }
     }
 
-    /// The property that a run has violated, as soon as one has.
+    /// Returns the violated property, as soon as there is one.
     pub fn found(&self) -> Option<Property> {
         Some(self.shrinker.as_ref()?.best.property)
     }
 
-    /// What the runs have done so far.
+    /// Returns the statistics of the runs so far.
     pub fn activity(&self) -> Activity {
         self.activity
     }
 
-    /// Ends the test where it is.
+    /// Stops the test. Its report then covers the runs so far.
     pub fn stop(&mut self) {
         self.is_stopped = true;
     }

@@ -1,10 +1,12 @@
-//! Chooses the steps of a run with faults.
+//! The nemesis: it chooses the steps and faults of a random run.
 //!
 //! Independent random faults rarely line up as a consensus bug needs them to. So the nemesis lets one process, the
-//! *focus*, work with a bare majority, and holds all other messages back. When the focus has news, it may get a command
-//! and then be isolated with its messages in flight, and another process takes over. Held messages and duplicates
-//! arrive just after their recipient has moved on. The nemesis knows no names: only kinds of message, roles, and calls
-//! of the contract.
+//! *focus*, work with a bare majority, and holds all other messages back. After a notable step ([`News`]), the focus
+//! may get a command and then be isolated with its messages in flight, and another process takes over. Held messages
+//! and duplicates arrive just after their recipient has moved on.
+//!
+//! The nemesis does not depend on a program's names. It sees only kinds of message, roles, and calls of `learn`,
+//! `commit` and `reply`.
 
 use paxos_sim::base::{ProcessId, Roles};
 
@@ -21,7 +23,7 @@ const LAST_DELIVERIES: u32 = 6;
 const IGNORED: u32 = 3;
 /// The chance that an isolated process may also be the next to take over, in percent.
 const AGAIN: u8 = 15;
-/// A run ends at this cost, however few steps it has taken.
+/// A run ends once it has cost this much work, in units of an ordinary step.
 const COST: u64 = 20_000;
 
 enum Choice {
@@ -34,29 +36,29 @@ pub struct Nemesis<'a> {
     workload: &'a mut Workload,
     mix: Mix,
     focus: ProcessId,
-    /// Whether it has got a timer or a command since it took over.
+    /// Whether the focus has had a timer or a command since it took over.
     has_started: bool,
-    /// The first message that was sent since then.
+    /// The index of the first message that was sent after the focus took over.
     first_of_focus: usize,
     /// Whether each process is on the focus's side of the partition.
     side: Vec<bool>,
     /// The messages that arrive next, oldest first.
     queue: Vec<usize>,
-    /// What happens before any of those, last first.
+    /// A stack of choices that are taken before any message in `queue`.
     urgent: Vec<Choice>,
-    /// After how many more deliveries the focus is isolated, if it is to be.
+    /// The number of deliveries until the focus is isolated, if that is planned.
     countdown: Option<usize>,
     /// The latest process that a message has reached during that countdown.
     informed: Option<ProcessId>,
     /// How many timers or commands in a row have sent nothing.
     ignored: u32,
-    /// The handler of each process's latest messages that were not replies.
+    /// For each process, the handler of the latest message that it sent other than a reply. A change marks a new phase.
     phases: Vec<Option<usize>>,
     crashes: u32,
     last_deliveries: u32,
 }
 
-/// Takes steps until the run violates a property or has its length, which is at most `longest`.
+/// Runs with faults until a property is violated or the run reaches its length, which is at most `longest`.
 pub fn disturb(
     world: &mut World,
     limits: &Limits,
@@ -190,7 +192,7 @@ impl Nemesis<'_> {
         (!held.is_empty()).then(|| Choice::Deliver(self.dice.pick(&held)))
     }
 
-    /// Lets another process take over, if one can start something.
+    /// Moves the focus to another process that can start something, and draws a new partition.
     fn move_focus(&mut self, world: &World, is_isolation: bool) {
         let isolated = Some(self.focus).filter(|_| is_isolation);
         let left_out = isolated.filter(|_| !self.dice.percent(AGAIN));
@@ -204,10 +206,10 @@ impl Nemesis<'_> {
         }
         self.countdown = None;
         if others.is_empty() && !self.can_start(world, self.focus) {
-            // Nothing could follow, so the last attempt may finish.
+            // No process can start another attempt, so let the last one finish.
             return;
         }
-        // What a learner hears changes nothing for the others, and reveals a violation.
+        // Messages to pure learners are still delivered: they affect no other process, and can reveal a violation.
         let mut heard = std::mem::take(&mut self.queue);
         heard.retain(|it| is_only_learner(world, world.messages[*it].name.route.1));
         if self.dice.percent(self.mix.release) {
@@ -257,7 +259,7 @@ impl Nemesis<'_> {
         }
     }
 
-    /// Lets most of the latest messages arrive that were held back before the focus took over.
+    /// Delivers most of the latest messages that were held back before the focus took over.
     fn release(&mut self, world: &World) {
         let held = (0..self.first_of_focus)
             .rev()
@@ -269,7 +271,7 @@ impl Nemesis<'_> {
         }
     }
 
-    /// Whether a message that has just been sent arrives soon.
+    /// Decides whether a message that has just been sent is queued, rather than held back.
     fn gets_through(&mut self, world: &World, message: usize, news: Option<News>) -> bool {
         let (from, to, _) = world.messages[message].name.route;
         let crosses = self.side[usize::from(to.0)]
@@ -277,7 +279,7 @@ impl Nemesis<'_> {
         self.side[usize::from(from.0)] && crosses && !self.dice.percent(self.mix.hold)
     }
 
-    /// What the latest step, which has sent the messages from `sent` on, means for its process.
+    /// Classifies the latest step. `sent` is the index of the first message that it sent.
     fn news(&mut self, world: &World, sent: usize) -> Option<News> {
         let action = &world.steps.last()?.1;
         let asker = match action {
@@ -366,7 +368,7 @@ impl Nemesis<'_> {
         }
     }
 
-    /// An earlier message to a process. Rare kinds are as likely as frequent ones.
+    /// Picks an earlier message to a process, to deliver late. Rare kinds are as likely as frequent ones.
     fn stale_message(&mut self, world: &World, process: ProcessId, sent: usize) -> Option<usize> {
         let messages = &world.messages[..sent];
         let mut old = Vec::from_iter(
@@ -388,7 +390,7 @@ impl Nemesis<'_> {
         let mut kinds = Vec::from_iter(old.iter().map(|it| messages[*it].name.route.2));
         kinds.sort_unstable();
         kinds.dedup();
-        // A message that has been overtaken by one of its own kind is the likeliest to do harm.
+        // A message that has been overtaken by one of its own kind is the likeliest to expose a bug.
         if let Some((_, Action::Deliver(name))) = world.steps.last()
             && kinds.contains(&name.route.2)
             && self.dice.percent(50)

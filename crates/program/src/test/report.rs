@@ -1,4 +1,4 @@
-//! The result of a test.
+//! The report of a random test, as printed by `paxos test` and returned by `testProgram`.
 
 use serde::Serialize;
 
@@ -14,15 +14,15 @@ use crate::words::count;
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct TestReport {
-    /// `passed`, `violated`, or `inconclusive` if the runs have achieved nothing or were interrupted.
+    /// `passed`, `violated`, or `inconclusive` if the runs are vacuous or were interrupted.
     pub verdict: &'static str,
     /// The violated property, or else the one that was asked for.
     pub property: &'static str,
     /// The properties that the runs have tested.
     pub properties: Vec<Property>,
-    /// What the runs have done.
+    /// The statistics of the runs.
     pub activity: Activity,
-    /// The runs and what they have done, as a clause.
+    /// The statistics as a clause.
     pub says: String,
     /// The seed of the runs.
     pub seed: u64,
@@ -34,11 +34,11 @@ pub struct TestReport {
     pub trace: Vec<TraceStep>,
     /// For `progress`, the first steps of the retries that fail.
     pub retries: Vec<TraceStep>,
-    /// What goes wrong at its end.
+    /// What goes wrong at the end of the counterexample, as a sentence.
     pub cause: Option<String>,
     /// `stopped` if the test was interrupted.
     pub limit: Option<&'static str>,
-    /// Why the runs show nothing, if that is so.
+    /// Why the runs prove nothing, if they are vacuous.
     pub vacuous: Option<String>,
     /// What to try next.
     pub advice: Vec<String>,
@@ -49,23 +49,23 @@ pub struct TestReport {
     pub scenario: Option<String>,
 }
 
-/// What was tested.
+/// The scope of a test.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Tested {
-    /// The file.
+    /// The name of the program's file.
     pub program: String,
-    /// The processes in words.
+    /// A description of the cluster.
     pub scope: String,
-    /// What the test leaves out.
+    /// Sentences about what the test leaves out.
     pub says: Vec<String>,
 }
 
 impl Test {
-    /// The result of a test that has ended.
+    /// Returns the result of a test that has ended.
     ///
     /// # Errors
-    /// If the counterexample cannot be replayed.
+    /// Fails if the counterexample cannot be replayed.
     pub fn report(&self, seconds: f64) -> Result<TestReport, ProgramError> {
         let (traits, limits) = (self.program.traits, &self.limits);
         let vacuous = self.vacuity().filter(|_| self.found().is_none());
@@ -125,7 +125,7 @@ impl Test {
         Ok(report)
     }
 
-    /// The properties that the program can violate.
+    /// Returns the tested properties that the program is able to violate.
     fn tested_properties(&self) -> Vec<Property> {
         let traits = self.program.traits;
         let applies = |property: &Property| match property {
@@ -142,7 +142,7 @@ impl Test {
             .collect()
     }
 
-    /// The runs and what they have done.
+    /// Describes the statistics of the runs.
     pub(crate) fn summary(&self) -> String {
         let (activity, traits) = (&self.activity, self.program.traits);
         let (runs, steps) = (
@@ -152,7 +152,7 @@ impl Test {
         format!("{runs} of {steps} in all, with {}", activity.words(traits))
     }
 
-    /// Why the runs show nothing, if that is so.
+    /// Returns why the runs prove nothing, if they are vacuous.
     pub(crate) fn vacuity(&self) -> Option<&'static str> {
         let (activity, traits) = (&self.activity, self.program.traits);
         let wants = |property| self.limits.properties.contains(&property);

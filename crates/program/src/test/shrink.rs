@@ -12,25 +12,25 @@ use crate::error::ProgramError;
 use crate::file::VALUES;
 use crate::program::Program;
 
-/// The most steps that shrinking runs.
+/// The budget of steps for all replays during shrinking.
 const BUDGET: u64 = 60_000;
-/// Longer runs are tried only without a stretch of consecutive steps.
+/// A run longer than this is cut only by removing ranges of consecutive steps.
 const LONGEST_FOR_MORE: usize = 80;
 
-/// A way to make a run shorter.
+/// A set of steps to remove from a run.
 enum Cut {
     Stretch(Range<usize>),
     /// A step, and the deliveries that it has caused directly or indirectly.
     Consequences(usize),
-    /// The steps of one process from this one on, up to so many.
+    /// Up to `.1` steps of one process, starting with the step at index `.0`.
     OfProcess(usize, usize),
 }
 
 pub struct Shrinker {
     pub best: Finding,
-    /// The cuts that this pass has yet to try, last first.
+    /// A stack of the cuts that this pass has yet to try.
     cuts: Vec<Cut>,
-    /// The length at the start of this pass.
+    /// The run's length at the start of this pass.
     length: usize,
     pub cost: u64,
 }
@@ -59,7 +59,7 @@ impl Shrinker {
         if steps.len() == length {
             return Ok(false);
         }
-        // A cut that leads to an error in the program is of no use, and the violation is still worth reporting.
+        // If the cut makes the program fail with an error, discard the cut: the violation is still worth reporting.
         let Ok((mut world, recurs)) = self.best.retry(program, &steps) else {
             self.cost += BUDGET / 10;
             return Ok(false);
@@ -68,7 +68,7 @@ impl Shrinker {
         if let Some(shorter) = recurs {
             world.steps.truncate(shorter);
             self.best.steps = world.steps;
-            // A pass over a long run is costly, and most of its cuts are now out of range.
+            // Start a new pass: one over a long run is costly, and most of its cuts are now out of range.
             if 2 * shorter < self.length {
                 self.cuts.clear();
             }
@@ -76,7 +76,8 @@ impl Shrinker {
         Ok(false)
     }
 
-    /// Proposes `x`, `y` and so on, unless the violation needs other values. A reader mistakes `"9"` for a ballot.
+    /// Renames the proposed values to `x`, `y` and so on, unless the violation needs the original ones. A reader would
+    /// mistake a value such as `"9"` for a ballot.
     fn try_usual_values(&mut self, program: &Program) {
         if program.traits.takes_requests {
             return;
@@ -101,8 +102,8 @@ impl Shrinker {
     }
 }
 
-/// The cuts of one pass. The largest come last, and so are tried first. Later steps go before earlier ones, so that
-/// a success leaves the positions of the remaining cuts valid.
+/// Returns the cuts of one pass, as a stack with the largest on top. Later steps are cut before earlier ones, so that a
+/// successful cut leaves the positions of the remaining cuts valid.
 fn cuts(length: usize) -> Vec<Cut> {
     let mut cuts = Vec::new();
     if length <= LONGEST_FOR_MORE {

@@ -1,4 +1,5 @@
-//! One random run, which depends only on the seed and on its number.
+//! One random run, which depends only on the seed and on its number: a part with faults, and sometimes a fault-free
+//! *calm* after it, which tests liveness.
 
 use super::activity::Activity;
 use super::calm::{Asking, Calm, Ending};
@@ -13,12 +14,12 @@ use crate::error::ProgramError;
 use crate::program::Program;
 use crate::property::Property;
 
-/// One in so many runs tests termination, and one in so many of the others ends with a test of progress.
+/// One in `TERMINATION_EVERY` runs tests termination, and one in `PROGRESS_EVERY` ends with a test of progress.
 const TERMINATION_EVERY: u64 = 16;
 const PROGRESS_EVERY: u64 = 4;
-/// One in so many runs tests the steady state, if that is asked for.
+/// One in this many runs tests the steady state, if the limits ask for that.
 const STEADY_EVERY: u64 = 64;
-/// The most steps of a calm that a saved counterexample has.
+/// The maximum number of steps of a calm in a saved counterexample.
 const SAVED_CALM: usize = 300;
 
 /// A run that violates a property.
@@ -29,11 +30,11 @@ pub struct Finding {
     pub seed: u64,
     agreement: AgreementIn,
     pub steps: Vec<Labeled>,
-    /// For liveness, what fails after those steps.
+    /// For a liveness violation, the calm that fails after `steps`.
     pub calm: Option<Calm>,
 }
 
-/// What a part of a run has done.
+/// The result of one part of a run: the part with faults, or the calm.
 #[derive(Default)]
 pub struct Part {
     pub activity: Activity,
@@ -70,7 +71,7 @@ impl Trial {
             .find(|(it, every, at)| limits.properties.contains(it) && number % every == *at);
         let longest = match liveness.map(|it| it.0) {
             Some(Property::Termination) => 0,
-            // A program can also be stuck from its start.
+            // Sometimes skip the faults, because a program can also be stuck from the start.
             Some(_) if dice.percent(10) => 0,
             Some(_) => 5 + dice.below(60),
             None => usize::MAX,
@@ -98,7 +99,8 @@ impl Trial {
         Ok(Self { faults, calm })
     }
 
-    /// A run without faults. Any server may be the leader, so it is enough that one of them is fast.
+    /// Tests the steady state, without faults. Any server may be the leader, so it is enough that one of them answers
+    /// within the limit.
     fn steady(program: &Program, limits: &Limits, seed: u64) -> Result<Self, ProgramError> {
         let (mut faults, mut calm) = (Part::default(), Part::default());
         faults.activity.runs = 1;
@@ -125,7 +127,7 @@ impl Trial {
 }
 
 impl Part {
-    /// Ends a run with a calm. The cost is that of the whole run.
+    /// Ends a run with a calm. The returned cost is that of the whole run.
     fn of_calm(
         mut world: World,
         calm: Calm,
@@ -177,7 +179,7 @@ fn draw_calm(
     });
     let mut asked = program.having(|roles| roles.proposer);
     dice.shuffle(&mut asked);
-    // Somebody must be left to ask.
+    // At least one proposer must stay up.
     let survivor = asked
         .iter()
         .find(|id| !down.contains(id))
@@ -219,15 +221,15 @@ impl Finding {
         })
     }
 
-    /// Runs other steps with this seed. Returns the run, and how many of its steps lead to the same kind of violation,
-    /// if it has one.
+    /// Replays `steps` with this finding's seed. Returns the run and, if the same property is violated, the number of
+    /// steps that lead to the violation.
     pub fn retry<'a>(
         &self,
         program: &'a Program,
         steps: &[Labeled],
     ) -> Result<(World<'a>, Option<usize>), ProgramError> {
         let mut world = World::start(program, self.seed, self.agreement)?;
-        // A live process cannot go on after a failure.
+        // A live process cannot go on after an exception or a failed assertion.
         let ends = [self.property, Property::Exception, Property::Assertion];
         for (label, action) in steps {
             world.repeat(*label, action.clone())?;
@@ -246,7 +248,7 @@ impl Finding {
         Ok((world, recurs.then_some(length)))
     }
 
-    /// The run as the simulator replays it.
+    /// Converts the run to a schedule for the simulator.
     pub fn schedule(&self, program: &Program) -> Result<Schedule, ProgramError> {
         let mut moves = self.retry(program, &self.steps)?.0.moves();
         let mut length = self.steps.len();

@@ -9,7 +9,8 @@ use super::limits::Limits;
 use super::world::World;
 use crate::file::VALUES;
 
-/// Other values that a test proposes. Texts that look like numbers sort differently, and come first as keys.
+/// Alternative sets of proposed values. In JavaScript, strings that look like numbers sort differently, and come first
+/// as object keys.
 const OTHER_VALUES: [[&str; 4]; 2] = [
     ["10", "9", "0", "200"],
     ["Hello", "World", "pizza", "a cup of tea"],
@@ -20,16 +21,16 @@ const MIXED: &[&str] = &["add", "add", "add", "add", "set", "cas"];
 const WRITES: [&[&str]; 5] = [MIXED, MIXED, &["add"], &["set"], &["set", "cas"]];
 
 pub struct Workload {
-    /// The value of each process, or nothing if the program takes commands.
+    /// The value that each process proposes. Empty if the program takes commands.
     values: Vec<Arc<str>>,
     commands: Vec<Arc<str>>,
-    /// How many further proposals or new commands there may be.
+    /// The number of proposals or new commands that are still allowed.
     left: u32,
     /// Whether a command may be sent again.
     resends: bool,
     /// The chance of a read, in percent.
     reads: u8,
-    /// The operations of the other commands, each as often as it is likely.
+    /// The operations of the writes. One that is listed more often is drawn more often.
     writes: &'static [&'static str],
 }
 
@@ -70,7 +71,7 @@ impl Workload {
         self.left == 0
     }
 
-    /// The value that a process proposes, or a command that has not been sent.
+    /// Returns the value that a process proposes, or a new command.
     pub fn fresh(&mut self, process: ProcessId, dice: &mut Dice) -> Arc<str> {
         if let Some(value) = self.values.get(usize::from(process.0)) {
             return value.clone();
@@ -86,7 +87,8 @@ impl Workload {
         self.commands[number - 1].clone()
     }
 
-    /// The next proposal or command, if the bound allows one.
+    /// Returns the next proposal or command, if the bound allows one. `retry` is the chance of repeating a recent
+    /// command, in percent.
     pub fn next(&mut self, process: ProcessId, retry: u8, dice: &mut Dice) -> Option<Arc<str>> {
         if self.resends && !self.commands.is_empty() && (dice.percent(retry) || self.left == 0) {
             let reach = dice.pick(&[1, 2, 4]);
@@ -98,7 +100,7 @@ impl Workload {
     }
 }
 
-/// Every proposer has a value of its own.
+/// Returns a distinct value for the proposer with this index.
 pub fn value_of_rank(pool: &[&str; 4], rank: usize) -> Arc<str> {
     match rank / pool.len() {
         0 => pool[rank].into(),

@@ -1,6 +1,6 @@
-//! One run of a test: live processes, every message that they have sent, and the monitor.
+//! The state of one random run: its live processes, every message that they have sent, and the safety monitor.
 //!
-//! It has the simulator's rules for manual delivery, so a run replays there step for step.
+//! It follows the simulator's rules for manual delivery, so a run replays there step for step.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -18,13 +18,13 @@ use crate::program::Program;
 use crate::property::Property;
 use crate::protocol::entry_args;
 
-/// Names a message by the step that has sent it, so that the name outlasts the removal of other steps.
+/// Identifies a message by the step that sent it, so that the name stays valid when shrinking removes other steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Name {
-    /// The label of that step.
+    /// The label of the step that sent the message.
     pub origin: u32,
     pub route: Route,
-    /// How many messages that step has sent on this route before.
+    /// The number of earlier messages that the same step sent on this route.
     pub ordinal: u16,
 }
 
@@ -35,7 +35,7 @@ pub enum Action {
     Deliver(Name),
     /// The process's earliest timer fires.
     Fire(ProcessId),
-    /// A crash and the restart after it. A process that stays down is one that takes no step.
+    /// A crash and the restart after it. There is no action for staying down: such a process simply takes no step.
     Restart(ProcessId),
 }
 
@@ -59,10 +59,10 @@ pub struct Message {
 
 #[derive(Clone, Default)]
 pub struct Process {
-    /// When its earliest timer is due.
+    /// The time at which the process's earliest timer is due.
     pub due: Option<u64>,
     restarts: u32,
-    /// Its latest proposal, and the time of that.
+    /// The process's latest proposal and its time.
     proposal: Option<(Value, u64)>,
 }
 
@@ -76,7 +76,7 @@ pub struct World<'a> {
     /// The proposals and commands, numbered as the simulator numbers them.
     values: Vec<Arc<str>>,
     pub steps: Vec<Labeled>,
-    /// For each step, the message that it has delivered, and how many had been sent at its end.
+    /// For each step, the index of the message that it delivered, and the total number of messages sent after it.
     traffic: Vec<(usize, usize)>,
     /// The process that was the first to commit the latest new key, or to answer the latest command.
     leader: Option<ProcessId>,
@@ -88,7 +88,7 @@ pub struct World<'a> {
 }
 
 impl<'a> World<'a> {
-    /// Starts every process.
+    /// Creates a run, and starts every process.
     pub fn start(
         program: &'a Program,
         seed: u64,
@@ -127,7 +127,7 @@ impl<'a> World<'a> {
         self.processes[usize::from(process.0)].due
     }
 
-    /// The first of these properties that the run violates.
+    /// Returns the first violated property that is among `properties`.
     pub fn violation(&self, properties: &[Property]) -> Option<Property> {
         let mut violated = self.monitor.violations.iter().map(|it| it.property);
         violated.find(|it| {
@@ -135,20 +135,20 @@ impl<'a> World<'a> {
         })
     }
 
-    /// Whether a process has got a proposal since it last started.
+    /// Returns whether a process has received a proposal since it last started.
     pub fn is_proposing(&self, process: ProcessId) -> bool {
         let mut own = self.steps.iter().filter(|it| it.1.process() == process);
         let latest = own.rfind(|it| matches!(it.1, Action::Propose(..) | Action::Restart(_)));
         matches!(latest, Some((_, Action::Propose(..))))
     }
 
-    /// Whether a command has an answer.
+    /// Returns whether the command with this text has an answer.
     pub fn is_answered(&self, text: &str) -> bool {
         let mut commands = self.monitor.commands.values();
         commands.any(|it| *it.text == *text && it.answered.is_some())
     }
 
-    /// A label that no step has, since labels grow along a run.
+    /// Returns an unused label. Labels increase along a run.
     fn label(&self) -> u32 {
         self.steps.last().map_or(0, |(label, _)| label + 1)
     }
@@ -158,13 +158,13 @@ impl<'a> World<'a> {
         self.repeat(self.label(), action)
     }
 
-    /// Delivers a message that has been sent, also if it has arrived before.
+    /// Delivers a message that has been sent, even if it has arrived before.
     pub fn deliver(&mut self, message: usize) -> Result<(), ProgramError> {
         self.deliver_as(self.label(), message)
     }
 
-    /// Takes a step of another run, or skips it if it is not possible. If its message has not been sent, the latest
-    /// undelivered one on the same route stands in.
+    /// Replays a step of another run, or skips it if it is not possible. If its message has not been sent, the latest
+    /// undelivered one on the same route is delivered instead.
     pub fn repeat(&mut self, label: u32, action: Action) -> Result<(), ProgramError> {
         let (program, id) = (self.program, action.process());
         let process = &mut self.processes[usize::from(id.0)];
@@ -256,7 +256,7 @@ impl<'a> World<'a> {
         (activity.learned, activity.commits) =
             (activity.learned + learned, activity.commits + commits);
         activity.replies += replies;
-        // A text key states a fact, such as who leads, and decides no command.
+        // A key that is not a slot number, such as “leader of term 1”, decides no command.
         let has_slot = effects
             .commits
             .iter()
@@ -291,7 +291,7 @@ impl<'a> World<'a> {
         Ok(())
     }
 
-    /// The steps, as a counterexample needs them.
+    /// Converts the steps to the moves of a counterexample.
     pub fn moves(&self) -> Vec<Move> {
         let mut first = 0;
         let moves = self

@@ -12,7 +12,7 @@ struct Bug {
     replace: String,
     with: String,
     violates: String,
-    /// Whether the default budget is known to be too small for it.
+    /// Whether the default budget is known to be too small to find this bug.
     #[serde(default)]
     missed: bool,
 }

@@ -36,7 +36,7 @@ const VOTE_ON_DISK: [(&str, &str); 2] = [
     ),
 ];
 
-/// The edits that break a rule, and the crashes that it needs.
+/// Returns the edits that break a rule, and the number of crashes that the violation needs.
 fn program(rule: &str) -> (Vec<(&'static str, &'static str)>, u32) {
     let edits: &[_] = match rule {
         "amnesia" => return (ROUND_ON_DISK.into(), 1),
@@ -67,7 +67,7 @@ fn program(rule: &str) -> (Vec<(&'static str, &'static str)>, u32) {
             "promised = n;\n    send(sender, \"Promise\", n, accepted)",
             "send(sender, \"Promise\", n, accepted && { n: promised, value: accepted.value });\n    promised = n",
         )],
-        // With quorums of two, reports either agree or tie, and the first one wins a tie.
+        // With quorums of two, the reported votes either agree or tie, and the first one wins a tie.
         "most-votes" => &[(ADOPT, "highest ??= vote;")],
         "one-vote-learns" => &[(LEARN, "learn(value);")],
         "first-vote-only" => &[("n >= promised", "n >= promised && !accepted")],

@@ -1,25 +1,25 @@
-//! The cases of `tests/programs`, which the JavaScript module must pass too.
+//! Runs the cases in `tests/programs`, which the JavaScript module's tests share.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{PAXOS, check, edited, playback, sample, test};
 
-/// A program, as its own source, a sample or edits of Paxos, and what its check must give.
+/// A program (its source, a sample file or edits of Paxos), and the expected result of its check.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Case {
     name: String,
-    /// `test` in place of a check.
+    /// If set, the case runs a random test instead of a check.
     search: Option<String>,
     source: Option<Vec<String>>,
     file: Option<String>,
     #[serde(default)]
     edits: Vec<(String, String)>,
     bounds: Option<Value>,
-    /// Fields of the report.
+    /// The expected values of some fields of the report.
     report: Option<Value>,
-    /// The line of an error, and part of its text.
+    /// The line of the expected error, and part of its text.
     error: Option<(u32, String)>,
 }
 

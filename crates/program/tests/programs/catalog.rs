@@ -1,4 +1,4 @@
-//! The editor's examples, each of which is a file in `examples/programs`.
+//! Tests the editor's examples, each of which is a file in `examples/programs`.
 
 use std::fs;
 
@@ -34,7 +34,7 @@ pub fn entries(folder: &str) -> Vec<Entry> {
     entries
 }
 
-/// The property that the first stage which does not pass has found violated, as the editor grades.
+/// Runs the checks in order, as the editor does, and returns the first violated property.
 pub fn violated(source: &str, checks: &[Value]) -> Option<&'static str> {
     checks.iter().find_map(|bounds| {
         let mut bounds = bounds.clone();
@@ -61,7 +61,7 @@ fn is_long_run() -> bool {
     std::env::var_os("PAXOS_SEEDS").is_some()
 }
 
-/// Checks with three proposals take seconds each, so the default suite keeps only those that find a bug.
+/// Drops the checks with three proposals, which take seconds each, unless this is a long run.
 pub fn quick(checks: &[Value]) -> Vec<Value> {
     checks
         .iter()
@@ -70,20 +70,20 @@ pub fn quick(checks: &[Value]) -> Vec<Value> {
         .collect()
 }
 
-/// The source of an example.
+/// Returns the source of an example.
 pub fn example(id: &str) -> String {
     let mut examples = entries("").into_iter();
     examples.find(|it| it.id == id).unwrap().source
 }
 
-/// The text of a scenario file that has this program.
+/// Returns the text of a scenario file that has this program.
 pub fn with_program(scenario: &Value, source: &str) -> String {
     let mut file = scenario.clone();
     file["program"] = json!(source);
     file.to_string()
 }
 
-/// The examples that use timers, which only random runs can grade, and the others.
+/// Splits the examples into those with timers, which only random runs can test, and the others.
 fn timed_and_untimed() -> (Vec<Entry>, Vec<Entry>) {
     let examples = entries("").into_iter();
     examples.partition(|it| it.source.contains("setTimeout"))

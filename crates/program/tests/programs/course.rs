@@ -1,4 +1,4 @@
-//! The exercises, each of which is a file in `examples/programs/course`.
+//! Tests the course's exercises, each of which is a file in `examples/programs/course`.
 
 use std::fs;
 
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::catalog::{Entry, FOLDER, entries};
 use super::{check, test};
 
-/// Each exercise, the property that its start violates, and the most steps of that run.
+/// Each exercise, the property that its starting code violates, and the maximum length of that counterexample.
 const STARTS: [(&str, &str, usize); 13] = [
     ("one-acceptor", "agreement", 6),
     ("majorities", "progress", 0),
@@ -44,7 +44,7 @@ fn solution(id: &str) -> String {
     exercise(id).source
 }
 
-/// An exercise's own starting code, or else the previous solution with what the exercise adds.
+/// Returns an exercise's own starting code, or else the previous solution with the code that the exercise adds.
 fn start(id: &str) -> String {
     fs::read_to_string(format!("{FOLDER}/course/{id}.start.js")).unwrap_or_else(|_| {
         let mut course = entries("course").into_iter();
@@ -70,7 +70,8 @@ fn last_test(id: &str) -> Vec<Value> {
     vec![last.unwrap().clone()]
 }
 
-/// For code that should pass, the default suite skips exhaustive checks of three proposals, and has shorter tests.
+/// Returns an exercise's checks. Outside the long runs, it skips exhaustive checks of three proposals and shortens the
+/// tests.
 fn quick(exercise: &Entry) -> Vec<Value> {
     let mut checks = checks_of(exercise).to_vec();
     if !is_long_run() {
@@ -97,7 +98,7 @@ fn report(source: &str, bounds: &Value) -> Value {
     let is_small = bounds["proposals"] != 3;
     bounds["steps"] = json!(if is_small { 12_000 } else { 60_000 });
     bounds["shortest"] = json!(is_small);
-    // Random runs stand in for the exhaustive search only where it cannot run.
+    // Random runs replace the exhaustive search only where it cannot run.
     let is_live = source.contains("await") || source.contains("setTimeout");
     let mut report = json!(check(source, &bounds).unwrap());
     if is_live && report["verdict"] == "incomplete" && report["tests"]["passed"] == true {
@@ -106,7 +107,7 @@ fn report(source: &str, bounds: &Value) -> Value {
     report
 }
 
-/// The report of the first check that does not pass.
+/// Returns the report of the first check that does not pass.
 fn failure(source: &str, checks: &[Value]) -> Option<Value> {
     checks.iter().find_map(|bounds| {
         let report = report(source, bounds);
@@ -158,7 +159,7 @@ fn each_solution_passes() {
     }
 }
 
-/// The answers in `answers` use classes and `call`, and their proposers count the votes. The default suite has only some.
+/// The sample answers use classes and `call`, and their proposers count the votes. Only the long runs try all of them.
 #[test]
 fn answers_in_another_style_pass_until_the_next_exercise() {
     let folder = concat!(
@@ -210,7 +211,7 @@ fn no_exercise_is_passed_by_never_learning_or_by_learning_a_constant() {
             let source = format!(
                 "function propose() {{ send(learners, 'Go'); }} function receiveGo() {{ {cheat} }}"
             );
-            // A check of progress would report that first.
+            // A check of progress would report its own violation first.
             let mut checks = checks_of(&exercise).to_vec();
             checks.retain(|it| it["test"] == true || it["property"].is_null());
             assert_eq!(
@@ -279,7 +280,7 @@ fn the_random_runs_reject_answers_that_small_bounds_let_pass() {
             "{new}"
         );
     }
-    // Three promises are a majority of five, and A, B, A passes for three.
+    // Counting only changes of sender makes A, B, A look like three promises, which are a majority of five.
     let only_the_latest = solution("duplicates")
         .replace("promises.add(sender)", "promises.add(promises.last === sender ? promises.size - 1 : promises.size); promises.last = sender");
     let five = checks_of(&exercise("duplicates"))

@@ -1,4 +1,4 @@
-//! The famous bugs, each of which is a file in `examples/programs/bugs`.
+//! Tests the editor's famous bugs, each of which is a file in `examples/programs/bugs`.
 
 use std::fs;
 

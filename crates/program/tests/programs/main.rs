@@ -1,4 +1,4 @@
-//! Programs, run, tested and checked in the native engine.
+//! Tests that run, test and check programs in the native engine.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -19,7 +19,7 @@ use serde_json::Value;
 
 const PAXOS: &str = include_str!("../../../../examples/programs/paxos.js");
 
-/// Paxos with some of its text replaced.
+/// Returns the Paxos example with each `(old, new)` replacement applied.
 fn edited(edits: &[(&str, &str)]) -> String {
     edits.iter().fold(PAXOS.to_owned(), |text, (old, new)| {
         assert!(text.contains(old), "{old}");
@@ -48,8 +48,8 @@ fn assert_replays(scenario: Option<&str>) {
     }
 }
 
-/// Checks a program, and replays its counterexample from the file that would be saved. It has random runs only if the
-/// bounds give their steps, so that they cannot stand in for the exhaustive search.
+/// Checks a program, and replays its counterexample from the file that would be saved. Random runs are off unless the
+/// bounds set `steps`, so that they cannot mask a fault in the exhaustive search.
 fn check(text: &str, bounds: &Value) -> Result<Report, ProgramError> {
     let mut bounds: Bounds = serde_json::from_value(bounds.clone()).unwrap();
     bounds.steps.get_or_insert(0);
@@ -61,7 +61,7 @@ fn check(text: &str, bounds: &Value) -> Result<Report, ProgramError> {
     Ok(report)
 }
 
-/// The same for a test.
+/// Tests a program, and replays its counterexample from the file that would be saved.
 fn test(text: &str, bounds: &Value) -> Result<TestReport, ProgramError> {
     let bounds: Bounds = serde_json::from_value(bounds.clone()).unwrap();
     let mut test = Test::start(

@@ -37,21 +37,21 @@ impl Side {
         }
     }
 
-    /// The events up to the note with this title.
+    /// Returns the events up to the note with this title.
     fn until(&self, title: &str) -> impl Iterator<Item = &Value> {
         let note = self.notes.iter().find(|it| it["title"] == title).unwrap();
         let events = self.events.iter();
         events.take_while(|it| it["at"].as_u64() <= note["at"].as_u64())
     }
 
-    /// The servers that have taken a role so far, in order.
+    /// Returns the servers that have taken a role before the note with this title, in order.
     fn became(&self, role: &str, title: &str) -> String {
         let role = format!("\"{role}\"");
         let steps = self.until(title).filter(|it| it["changes"]["role"] == role);
         steps.map(|it| it["process"].as_str().unwrap()).collect()
     }
 
-    /// The servers whose log has the second command with this term or ballot.
+    /// Returns the servers whose log has the second command with this term or ballot.
     fn holders(&self, stamp: &str, title: &str) -> String {
         let entry = format!("set x 1>}}, {{{stamp}, command: <#2 set x 2>}}");
         let holds = |server: &&str| {

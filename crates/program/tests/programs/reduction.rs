@@ -1,4 +1,4 @@
-//! The reduced search agrees with a plain one, which takes every step by itself.
+//! Checks that the reduced search agrees with a plain breadth-first search over single steps.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::{PAXOS, check};
 
-/// Each may apply at any place where its text occurs.
+/// Replacements that plant bugs in Paxos. Each may apply wherever its text occurs.
 const MUTATIONS: [(&str, &str); 18] = [
     (
         "n, accepted);\n  }",
@@ -58,7 +58,7 @@ fn number<T: PartialEq>(known: &mut Vec<T>, item: T) -> usize {
     })
 }
 
-/// The length of the shortest run that violates safety.
+/// Returns the length of the shortest run that violates safety.
 fn plain_search(program: &Program, proposals: u32, crashes: u32) -> Option<usize> {
     let mut states: Vec<State> = program
         .ids()

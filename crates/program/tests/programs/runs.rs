@@ -1,4 +1,4 @@
-//! A program in the simulator, in scenario files and in exports.
+//! Tests programs in the simulator, in scenario files and in exports.
 
 use serde_json::{Value, json};
 
