@@ -1,5 +1,4 @@
-//! How fast the checker is, on one thread and on several:
-//! `cargo run --release --example checking`.
+//! Benchmarks the model checker, on one thread and on several: `cargo run --release --example checking`.
 
 #[path = "../tests/second_opinion/paxos.rs"]
 #[allow(dead_code)]
@@ -22,7 +21,7 @@ fn main() {
         "acceptors values ballots property threads |    states depth | seconds  million/s  bytes/state"
     );
     let sizes = [
-        // Those that others have measured.
+        // The sizes that have also been measured with TLC.
         (3, 2, 3),
         (3, 2, 4),
         // More values, more acceptors, more ballots.
@@ -97,7 +96,7 @@ fn time(name: &str, count: impl Fn() -> usize) {
     println!("{name:>40} | {states:9}       | {seconds:7.3} {rate:10.2}");
 }
 
-/// The best of three, since others use the machine too.
+/// Prints the best of three runs, to reduce the noise of a shared machine.
 fn measure(model: &Model, threads: usize) {
     let run = || {
         let begun = Instant::now();

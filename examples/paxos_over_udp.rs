@@ -1,4 +1,4 @@
-//! A small Paxos of its own, over UDP on this machine, that logs what it does for `paxos conform`.
+//! A small, independent Paxos over UDP on this machine, which writes a trace for `paxos conform`.
 //!
 //! ```sh
 //! cargo run --example paxos_over_udp > log.jsonl
@@ -6,8 +6,8 @@
 //! cargo run --example paxos_over_udp -- --bug hides-vote | cargo run -- conform -
 //! ```
 //!
-//! It uses nothing of this package. Three acceptors and two proposers decide one key after the other, and a third of
-//! all requests is lost. Each of three bugs can be planted. The proposers alternate phase by phase, so they compete for
+//! It uses no code from this package. Three acceptors and two proposers decide one key after another, and a third of
+//! all requests are lost. `--bug` plants one of three bugs. The proposers alternate phase by phase, so they compete for
 //! every key in the same way on every machine.
 
 use std::collections::HashMap;
@@ -17,26 +17,27 @@ use std::sync::Mutex;
 use std::thread;
 use std::time::Duration;
 
-/// How many decisions are made.
+/// The number of keys to decide.
 const KEYS: u32 = 60;
-/// How often a proposer tries at most to get one made.
+/// The maximum number of ballots that a proposer tries for one key.
 const TRIES: u32 = 6;
-/// How long a proposer waits for a reply. Acceptors also send refusals, so this passes only if the system drops one.
+/// How long a proposer waits for a reply. Acceptors also send refusals, so this expires only if the system drops a
+/// packet.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
-/// What can be wrong.
+/// A bug that can be planted.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Bug {
-    /// An acceptor promises, and does not say what it voted for.
+    /// An acceptor promises without reporting its vote.
     HidesVote,
     /// An acceptor votes in any ballot.
     IgnoresPromise,
-    /// A proposer asks for its own value, whatever acceptors report.
+    /// A proposer proposes its own value, whatever the acceptors report.
     Insists,
 }
 
 impl Bug {
-    /// The bug with this name.
+    /// Looks up a bug by its name on the command line.
     pub fn named(name: &str) -> Option<Self> {
         match name {
             "hides-vote" => Some(Bug::HidesVote),
@@ -47,7 +48,7 @@ impl Bug {
     }
 }
 
-/// A round and who proposes in it; the first decides, and then the name.
+/// A round and a proposer's name. Ballots compare by round first.
 type Ballot = (u32, String);
 
 fn main() -> io::Result<()> {
@@ -63,7 +64,7 @@ fn main() -> io::Result<()> {
     run(bug, &Mutex::new(io::stdout()))
 }
 
-/// Decides all keys, and writes the log.
+/// Decides all keys, and writes the trace.
 pub fn run(bug: Option<Bug>, log: &Mutex<impl Write + Send>) -> io::Result<()> {
     writeln!(
         log.lock().unwrap(),
@@ -83,7 +84,7 @@ pub fn run(bug: Option<Bug>, log: &Mutex<impl Write + Send>) -> io::Result<()> {
             .map(|(name, socket)| scope.spawn(move || accept(name, &socket, bug, log)))
             .collect();
         let ended = compete(&addresses, bug, log);
-        // An acceptor ends when it is told to.
+        // Any message that is not a request stops an acceptor.
         let socket = UdpSocket::bind("127.0.0.1:0")?;
         for address in &addresses {
             socket.send_to(b"end", address)?;
@@ -95,7 +96,7 @@ pub fn run(bug: Option<Bug>, log: &Mutex<impl Write + Send>) -> io::Result<()> {
     })
 }
 
-/// An acceptor: for each key it keeps what it has promised, and its last vote.
+/// Runs an acceptor, which stores a promise and its last vote for each key.
 fn accept(
     name: &str,
     socket: &UdpSocket,
@@ -120,7 +121,7 @@ fn accept(
             let reported = vote.map_or("null".into(), |((round, proposer), value)| {
                 format!(r#"{{"ballot":[{round},"{proposer}"],"value":"{value}"}}"#)
             });
-            // Before it is said: what was said and not logged would look like a bug.
+            // Write the trace before sending: a message that was sent but not traced would look like a bug.
             writeln!(
                 log.lock().unwrap(),
                 r#"{{"node":"{name}","step":"promise",{shown},"vote":{reported}}}"#
@@ -153,7 +154,7 @@ fn accept(
     }
 }
 
-/// Two proposers try to get their own values chosen for each key.
+/// Runs two proposers, which each try to get their own value chosen for every key.
 fn compete(acceptors: &[SocketAddr], bug: Option<Bug>, log: &Mutex<impl Write>) -> io::Result<()> {
     let mut proposers = [
         Proposer::new("P", acceptors)?,
@@ -203,7 +204,7 @@ impl<'a> Proposer<'a> {
     /// Phase 1. Returns the value to propose, if a majority promises.
     fn prepare(&mut self, key: u32, round: u32, bug: Option<Bug>) -> io::Result<Option<String>> {
         let promises = self.ask(&format!("prepare k{key} {round} {}", self.name))?;
-        // The vote of the highest ballot binds every later ballot.
+        // Adopt the value of the highest reported vote, if there is one.
         let votes = promises
             .iter()
             .filter(|vote| vote.len() == 3 && bug != Some(Bug::Insists));

@@ -1,4 +1,4 @@
-//! How long a seek takes, and how many bytes a session: `cargo run --release --example seek`.
+//! Benchmarks seeking in a run, and the memory of its history: `cargo run --release --example seek`.
 
 use std::hint::black_box;
 use std::sync::Arc;
@@ -31,7 +31,7 @@ fn line(name: &str, mut times: Vec<Duration>) {
     );
 }
 
-/// What the operating system has given to this program, in MiB; Linux only.
+/// Returns this process's resident memory in MiB, on Linux only.
 fn resident() -> Option<f64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find(|line| line.starts_with("VmRSS:"))?;
@@ -50,7 +50,7 @@ fn measure(name: &str, sizes: (usize, usize, usize), events: usize) {
     let mut run = run.expect("it was just made");
     println!("{name}: {proposers}+{acceptors}+{learners} processes");
     report(&mut run, took, before);
-    // The worst: two branches that have only the start in common.
+    // The worst case for switching: two branches that have only the start in common.
     let first = run.branch().id();
     run.seek(Millis(0));
     let process = ProcessId(0);
@@ -67,7 +67,7 @@ fn measure(name: &str, sizes: (usize, usize, usize), events: usize) {
     line("switch, all played", switch);
 }
 
-/// A log of so many slots, by one leader and three servers.
+/// Measures a replicated log of this many slots, with one leader and three servers.
 fn measure_log(slots: u32) {
     let before = resident();
     let mut scenario = cluster(3, 0, 0);
@@ -89,7 +89,7 @@ fn measure_log(slots: u32) {
     report(&mut run, took, before);
 }
 
-/// How long it took to make, how much memory it takes, and how long it takes to go somewhere.
+/// Prints how long the run took to record, its memory, and the times of several kinds of seek.
 fn report(run: &mut Run, took: Duration, before: Option<f64>) {
     let events = run.events().len();
     println!(

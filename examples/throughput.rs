@@ -1,4 +1,4 @@
-//! How fast the core simulates: events a second on one thread, with all faults.
+//! Benchmarks the simulator: events per second on one thread, with all faults.
 //!
 //! ```text
 //! cargo run --release --example throughput [EVENTS]
@@ -36,7 +36,8 @@ fn main() {
     }
 }
 
-/// Runs of this length, as many as make up this many events together.
+/// Simulates runs of `length` events until there are `events` in total. Returns the number of events, the seconds, and
+/// the number of ballots that chose a value.
 fn several(seed: u64, length: u64, events: u64, watched: bool) -> (u64, f64, u64) {
     let begin = Instant::now();
     let (mut happened, mut chosen) = (0, 0);

@@ -122,10 +122,10 @@ impl Actor for Site {
     }
 }
 
-/// A coordinator and three participants, in which a transaction begins at once. Messages take 50 ms.
+/// Starts a run with a coordinator and three participants, in which a transaction begins at once. Messages take 50 ms.
 ///
 /// # Errors
-/// If the setup is unsound.
+/// Fails if the setup is invalid.
 pub fn begin() -> Result<Run<Actors<Site>>, Box<dyn Error>> {
     let process = |name: &str| ProcessSpec {
         name: name.into(),

@@ -1,14 +1,26 @@
-//! Paxos Playground: Paxos and Multi-Paxos as state machines, in a simulated network, on a timeline that
-//! can be sought and branched, checked in every schedule, and drawn in a browser.
+//! Paxos and Multi-Paxos as state machines, with a deterministic simulator, a model checker and a trace validator. This
+//! is the library behind the Paxos Playground.
 //!
-//! Begin with [`protocol::single`]: proposer, acceptor and learner, rule by rule, counting with what
-//! [`base`] has. Then [`simulation`], which puts them on processes and lets messages be late, lost and
-//! doubled; [`checker`], which tries every schedule instead of one; [`scenario`], what is written in
-//! files; [`history`], a run that knows its past; [`compare`], two of them beside each other; and
-//! [`question`], which asks the checker about a scenario. Others get a run by [`export`] and [`record`], and [`view`] works out what a picture of it
-//! shows. `ARCHITECTURE.md` says which module may use which, and their invariants.
+//! | module | purpose |
+//! |---|---|
+//! | [`protocol`] | the protocols; start reading at [`protocol::single`] |
+//! | [`base`] | ballots, values, votes and quorums |
+//! | [`simulation`] | runs a protocol on a network that delays, loses and duplicates messages |
+//! | [`clients`] | checks a replicated log's replies for linearizability |
+//! | [`checker`] | explores every schedule within given bounds |
+//! | [`scenario`] | the file format and the built-in scenarios |
+//! | [`history`] | records a run, for seeking, branching and sharing |
+//! | [`compare`] | aligns two runs |
+//! | [`question`] | model-checks a scenario, and turns a counterexample into one |
+//! | [`conform`] | validates a trace of your own implementation |
+//! | [`export`], [`record`] | write a run for other tools, or as JSON |
+//! | [`view`] | lays out the pictures of a run |
 //!
-//! "Hello" in a few lines:
+//! `ARCHITECTURE.md` describes the layers and their invariants.
+//!
+//! # Example
+//!
+//! Play the built-in scenario “Hello”:
 //!
 //! ```
 //! use paxos_playground::scenario::built_in;

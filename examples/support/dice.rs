@@ -1,10 +1,10 @@
-//! The dice of the tests and of what is measured.
+//! A seeded random number generator for tests and benchmarks.
 
-/// A small generator, so that every run is the same: SplitMix64.
+/// The SplitMix64 generator.
 pub struct Dice(pub u64);
 
 impl Dice {
-    /// Evenly from 0 to below the limit.
+    /// Returns a number in `0..limit`.
     pub fn below(&mut self, limit: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;

@@ -1,9 +1,9 @@
-//! The search as anyone would write it: a state in 128 bits, the standard library's hash set, and
-//! a queue. What ours is compared with.
+//! The baseline for the checker's benchmark: a plain breadth-first search of Paxos, with 128-bit states, the standard
+//! hash map and a queue.
 
 use std::collections::{HashMap, VecDeque};
 
-/// Acceptors, values and ballots of the model, which fits 128 bits: no more than 3, 2 and 4.
+/// The size of the model. A state fits in 128 bits for up to 3 acceptors, 2 values and 4 ballots.
 pub struct Plain {
     pub acceptors: u32,
     pub values: u32,
@@ -11,7 +11,7 @@ pub struct Plain {
 }
 
 impl Plain {
-    /// How many states there are.
+    /// Returns the number of reachable states.
     pub fn count(&self) -> usize {
         let mut parents = HashMap::from([(0_u128, 0_u128)]);
         let mut queue = VecDeque::from([0_u128]);
@@ -28,7 +28,7 @@ impl Plain {
         parents.len()
     }
 
-    /// Of an acceptor: `maxBal` + 1, `maxVBal` + 1, `maxVal`, in 7 bits.
+    /// Unpacks an acceptor's 7 bits: `maxBal` + 1, `maxVBal` + 1 and `maxVal`, as Lamport's specification calls them.
     fn acceptor(&self, state: u128, a: u32) -> (u32, u32, u32) {
         let bits = (state >> (7 * a)) as u32;
         (bits & 7, bits >> 3 & 7, bits >> 6 & 1)
@@ -38,7 +38,8 @@ impl Plain {
         state & !(127 << (7 * a)) | u128::from(bal | vbal << 3 | val << 6) << (7 * a)
     }
 
-    /// Where the messages are: 1a, 2a with its value, 1b with what it reports, 2b.
+    /// This and the next three methods return the bit offset of a message: 1a, 2a with its value, 1b with its reported
+    /// vote, and 2b.
     fn prepare(&self, b: u32) -> u32 {
         21 + b
     }

@@ -1,4 +1,4 @@
-//! A long session for measuring: the same one natively and in a browser.
+//! Builds a long run for the seek benchmarks, the same natively and in a browser.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ mod dice;
 
 pub use dice::Dice;
 
-/// A cluster of so many of each.
+/// Returns a scenario with these numbers of proposers, acceptors and learners.
 pub fn cluster(proposers: usize, acceptors: usize, learners: usize) -> Scenario {
     let roles = [
         (Roles::PROPOSER, proposers),
@@ -42,7 +42,7 @@ pub fn cluster(proposers: usize, acceptors: usize, learners: usize) -> Scenario 
     }
 }
 
-/// Proposals by everybody, now and then a crash, and the restart soon after.
+/// Records at least `events` events: proposals by random proposers, and occasionally a crash with a restart soon after.
 pub fn session(scenario: Scenario, proposers: u64, events: usize) -> Run {
     let all = scenario.setup.processes.len() as u64;
     let mut run = Run::new(Arc::new(scenario)).expect("the cluster is sound");

@@ -1,4 +1,4 @@
-//! A cluster without a picture, which JavaScript drives.
+//! The bindings of a simulated cluster, which JavaScript drives without a page.
 
 use std::cell::Cell;
 use std::ops::Range;
@@ -14,31 +14,31 @@ use wasm_bindgen::prelude::*;
 use super::{export, to_js};
 
 thread_local! {
-    /// How many events all clusters keep.
+    /// The number of events that all clusters of this module retain together.
     static KEPT: Cell<usize> = const { Cell::new(0) };
 }
 
-/// A running cluster and what has happened in it.
+/// A running cluster and its events.
 #[wasm_bindgen]
 pub struct Cluster {
     scenario: Scenario,
     narration: Option<Narration>,
     world: world::Cluster,
-    /// Watches how much has happened since something was forgotten.
+    /// Enforces the limits on the work since the last call of `forget`.
     meter: Meter,
-    /// The events that were not forgotten.
+    /// The events since the last call of `forget`.
     events: Vec<Event>,
-    /// How many events came before those.
+    /// The number of events that `forget` has dropped.
     forgotten: usize,
-    /// The event that first chose a value, which is not forgotten.
+    /// The event that first chose a value. `forget` does not drop it.
     chosen: Option<Event>,
-    /// What was asked for, and when: as much of it as a scenario can hold, and one more.
+    /// The commands that were applied, with their times: up to one more than a scenario can hold.
     asked: Vec<Asked>,
 }
 
 #[wasm_bindgen]
 impl Cluster {
-    /// The cluster of this scenario, a JSON text, at time 0 with the script still to come.
+    /// Creates the cluster of a scenario, given as JSON. It is at time 0, and its script has not run yet.
     #[wasm_bindgen(constructor)]
     pub fn new(scenario: &str) -> Result<Cluster, JsError> {
         let (text, scenario) = (scenario, Scenario::from_bytes(scenario.as_bytes())?);
@@ -55,13 +55,12 @@ impl Cluster {
         })
     }
 
-    /// Carries out a command now: its name, and a JSON text of what it needs. The events that it
-    /// brought.
+    /// Applies a command now, given its name and its fields as JSON. Returns the resulting events.
     pub fn apply(&mut self, name: &str, needs: &str) -> Result<JsValue, JsError> {
         let command = self.scenario.command(name, needs)?;
-        // Before it is noted: what is refused for lack of room was not done.
+        // Check the limit first, so that a refused command is not recorded.
         self.room()?;
-        // One more than a scenario can hold is kept, by which an export knows that it is too long.
+        // Recording one more than a scenario can hold lets an export detect that the run is too long.
         if self.asked.len() <= limits::SCRIPT {
             self.asked.push(Asked {
                 at: self.world.now(),
@@ -75,7 +74,7 @@ impl Cluster {
         })
     }
 
-    /// Lets the next thing happen. The events that it brought, or null if nothing is left.
+    /// Runs the next step. Returns its events, or null if nothing is left.
     pub fn step(&mut self) -> Result<JsValue, JsError> {
         self.room()?;
         let mut happened = false;
@@ -87,37 +86,37 @@ impl Cluster {
         Ok(if happened { records } else { JsValue::NULL })
     }
 
-    /// Lets everything happen up to this time. The events that it brought.
+    /// Runs until this time, and returns the events.
     #[wasm_bindgen(js_name = runUntil)]
     pub fn run_until(&mut self, ms: &JsValue) -> Result<JsValue, JsError> {
         let time = millis("ms", ms)?;
         self.act(|world, meter, events| {
             play_on(world, meter, events, time)?;
-            // Time passes although nothing is due any more.
+            // Advance the clock, although nothing else is due.
             world.run_until(time, events);
             Ok(())
         })
     }
 
-    /// Plays the scenario to its end, as the command line does. The events that it brought.
+    /// Plays the scenario to its end, as the command line does, and returns the events.
     pub fn run(&mut self) -> Result<JsValue, JsError> {
         let until = self.scenario.until;
         self.act(|world, meter, events| play_on(world, meter, events, until))
     }
 
-    /// How the cluster is now.
+    /// Returns a snapshot of the cluster's state.
     pub fn state(&self) -> Result<JsValue, JsError> {
-        // Of all events a state needs only the one that chose a value.
+        // A snapshot needs no event except the one that chose a value.
         to_js(&Snapshot::of(&self.scenario, &self.world, &self.chosen))
     }
 
-    /// The events from this one on up to another, counted from 0, without those that were
+    /// Returns the events in the range `from..to`, counted from the start of the run, without those that were
     /// forgotten.
     pub fn events(&self, from: &JsValue, to: &JsValue) -> Result<JsValue, JsError> {
         self.records(part(from, to, self.forgotten, self.events.len())?)
     }
 
-    /// What a learner has counted, by ballot: from this one on up to another, counted from 0.
+    /// Returns a learner's vote counts per ballot, in the range `from..to` of its list.
     pub fn counts(&self, process: &str, from: &JsValue, to: &JsValue) -> Result<JsValue, JsError> {
         let setup = &self.scenario.setup;
         let id = setup.id_of(process);
@@ -130,7 +129,7 @@ impl Cluster {
         to_js(&counts(setup, &self.world, &all[part]))
     }
 
-    /// The run so far in this format: a list of `{name, mediaType, text, note}`.
+    /// Exports the run so far, as a list of `{name, mediaType, text, note}`.
     pub fn export(&self, format: &str, playground: Option<String>) -> Result<JsValue, JsError> {
         let name = match format {
             "html" => "html",
@@ -139,14 +138,14 @@ impl Cluster {
         export::files(name, &self.played(name)?, playground.as_deref())
     }
 
-    /// The run so far as a scenario that plays it again, a JSON text.
+    /// Returns the run so far as a scenario in JSON that replays it.
     pub fn scenario(&self) -> Result<String, JsError> {
         let played = self.played(Format::Scenario.name())?;
         let files = files(Format::Scenario, &played)?;
         Ok(files.into_iter().map(|file| file.text).collect())
     }
 
-    /// The run so far, played again from its start: events may be forgotten.
+    /// Replays the run from its start, because its events may have been forgotten.
     fn played(&self, format: &'static str) -> Result<Played, JsError> {
         if self.asked.len() > limits::SCRIPT {
             return Err(ExportError::TooLong {
@@ -162,16 +161,16 @@ impl Cluster {
         Ok(played.narrated(self.narration.clone()))
     }
 
-    /// Forgets the events so far. Those to come are counted as if it had not.
+    /// Drops the events so far, to free their memory. Later events keep their indices.
     pub fn forget(&mut self) {
-        // All clusters of a page share its memory, and JavaScript frees them whenever it likes.
+        // All clusters on a page share one memory, so they share one limit.
         KEPT.set(KEPT.get() - self.events.len());
         self.forgotten += self.events.len();
         self.events = Vec::new();
         self.meter = Meter::new(Limit::default(), &self.world);
     }
 
-    /// Whether there is room for more events.
+    /// Fails if this cluster, or all clusters together, retain too many events.
     fn room(&self) -> Result<(), JsError> {
         let own = self.events.len();
         if own as u64 >= limits::EVENTS {
@@ -181,18 +180,17 @@ impl Cluster {
         room_for_all(KEPT.get())
     }
 
-    /// Does this, and tells the events that it brought. What it brought before it reached a limit
-    /// is kept.
+    /// Runs an action on the cluster, and returns the events that it caused.
     fn act(
         &mut self,
         what: impl FnOnce(&mut world::Cluster, &mut Meter, &mut Vec<Event>) -> Result<(), JsError>,
     ) -> Result<JsValue, JsError> {
         let before = self.events.len();
-        // What happened before a limit came has happened: it is kept and counted, and then the error
-        // is handed on.
+        // If the action reaches a limit, the events before that are still retained and counted, and then the error is
+        // returned.
         let done = what(&mut self.world, &mut self.meter, &mut self.events);
         KEPT.set(KEPT.get() + self.events.len() - before);
-        // Kept apart, since the event may be forgotten and the state still has to say it.
+        // Stored separately, because `state` needs this event even after `forget`.
         if self.chosen.is_none() {
             let mut new = self.events[before..].iter();
             let first = new.find(|event| matches!(event.fact, Fact::Chosen { .. }));
@@ -216,14 +214,14 @@ impl Drop for Cluster {
     }
 }
 
-/// Lets happen what is due up to this time, within the limits.
+/// Runs the steps that are due by `until`, within the limits.
 fn play_on(
     world: &mut world::Cluster,
     meter: &mut Meter,
     events: &mut Vec<Event>,
     until: Millis,
 ) -> Result<(), JsError> {
-    // The events of this cluster are counted as they come: `KEPT` has them only after the call.
+    // This cluster's new events are counted here, because `KEPT` is updated only after the call.
     let others = KEPT.get() - events.len();
     while world.next_due().is_some_and(|due| due <= until) {
         within(meter, world, until)?;
@@ -250,14 +248,14 @@ fn room_for_all(kept: usize) -> Result<(), JsError> {
     }
 }
 
-/// A limit that goes with the events.
+/// Returns the error for a limit that `forget` can lift.
 fn full(why: &str) -> JsError {
     JsError::new(&format!(
         "{why}. Read them with events(from, to), then call forget() to continue"
     ))
 }
 
-/// A time.
+/// Reads a time in milliseconds.
 fn millis(name: &str, value: &JsValue) -> Result<Millis, JsError> {
     let limit = limits::MILLIS;
     let number = whole(value).filter(|number| *number <= u64::from(limit));
@@ -266,17 +264,17 @@ fn millis(name: &str, value: &JsValue) -> Result<Millis, JsError> {
         .ok_or_else(|| JsError::new(&format!("{name} must be a whole number from 0 to {limit}")))
 }
 
-/// A place in a list; one beyond its end is its end.
+/// Reads an index into a list, clamped to its length.
 fn place(name: &str, value: &JsValue, forgotten: usize, count: usize) -> Result<usize, JsError> {
     let number = whole(value);
     let number = number
         .ok_or_else(|| JsError::new(&format!("{name} must be a non-negative whole number")))?;
     let number = usize::try_from(number).unwrap_or(usize::MAX);
-    // Places are those of the whole run, whatever was forgotten of it.
+    // Indices count from the start of the run, including forgotten events.
     Ok(number.saturating_sub(forgotten).min(count))
 }
 
-/// The part of a list that is asked for, `to` not included.
+/// Reads the range `from..to` of a list.
 fn part(
     from: &JsValue,
     to: &JsValue,
@@ -288,7 +286,7 @@ fn part(
         true => count,
         false => place("to", to, forgotten, count)?,
     };
-    // As with `slice`, an end before the beginning is no mistake and gives nothing.
+    // As with JavaScript's `slice`, an end before the start gives an empty range.
     Ok(from..to.max(from))
 }
 

@@ -1,4 +1,4 @@
-//! Trace validation, chunk by chunk.
+//! The bindings of trace validation. JavaScript feeds the trace in chunks.
 
 use paxos_playground::conform::{Answer, Judging, Reader};
 use serde::Serialize;
@@ -22,7 +22,7 @@ struct Judged {
 
 #[wasm_bindgen]
 impl LogReader {
-    /// Returns a reader that knows what the trace calls things, from pairs such as `promise=Promised`.
+    /// Creates a reader. `words` maps this project's terms to the trace's own, as pairs such as `promise=Promised`.
     #[wasm_bindgen(constructor)]
     pub fn new(words: Vec<String>) -> Result<LogReader, JsError> {
         Reader::new(&words)
@@ -42,7 +42,7 @@ impl LogReader {
         Ok(self.0.file(name)?)
     }
 
-    /// Reads more UTF-8, wherever it ends. Returns how many lines there were so far.
+    /// Reads the next chunk of UTF-8, which may end anywhere. Returns the number of lines so far.
     pub fn push(&mut self, bytes: &[u8]) -> Result<u32, JsError> {
         self.0.bytes(bytes)?;
         Ok(self.0.lines())

@@ -1,4 +1,4 @@
-//! Exports of a session, for a page that has its text.
+//! The bindings for exports and videos of a saved session.
 
 use paxos_playground::export::{self, ExportFile, Format};
 use paxos_playground::history::Session;
@@ -6,7 +6,7 @@ use paxos_playground::scenario::Played;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-/// A file, as JavaScript sees it.
+/// An exported file, in the shape that JavaScript sees.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct File {
@@ -16,9 +16,9 @@ struct File {
     note: Option<String>,
 }
 
-/// The shown line of the run that a session shows, up to its end, in this format: a list of
-/// `{name, mediaType, text, note}`. The session is the text that `Session::save` writes.
-/// A figure links to the run in the `playground`, if that is given.
+/// Exports the current branch of a session's run, up to its end, as a list of `{name, mediaType, text, note}`.
+/// `session` is the text that `Session::save` writes. An HTML figure links to the run at the URL `playground`, if that
+/// is given.
 #[wasm_bindgen]
 pub fn export_session(
     session: &str,
@@ -33,7 +33,7 @@ pub fn export_session(
     files(format, &played, playground.as_deref())
 }
 
-/// A played run in this format, as JavaScript sees it.
+/// Exports a played run, and converts the files for JavaScript.
 pub fn files(format: &str, played: &Played, playground: Option<&str>) -> Result<JsValue, JsError> {
     let files = match format {
         "html" => vec![export::figure(played, playground)?],
@@ -49,7 +49,7 @@ pub fn files(format: &str, played: &Played, playground: Option<&str>) -> Result<
     super::to_js(&files)
 }
 
-/// A run that a session shows, as a moving picture: one drawing for each of its instants.
+/// An animation of a session's run, which can be drawn at any instant, for GIFs and videos.
 #[wasm_bindgen]
 pub struct Film {
     film: export::Film,
@@ -58,8 +58,8 @@ pub struct Film {
 
 #[wasm_bindgen]
 impl Film {
-    /// Of the shown line of that run, up to the moment that the session shows or up to its end. The session is the text
-    /// that `Session::save` writes.
+    /// Creates the animation of the current branch: up to its end with `whole`, and otherwise up to the cursor.
+    /// `session` is the text that `Session::save` writes.
     #[wasm_bindgen(constructor)]
     pub fn new(session: &str, whole: bool) -> Result<Film, JsError> {
         let session = Session::restore(session)?;
@@ -81,25 +81,25 @@ impl Film {
         })
     }
 
-    /// A name for its file, without an ending.
+    /// Returns a file name without an extension.
     #[wasm_bindgen(getter)]
     pub fn stem(&self) -> String {
         self.stem.clone()
     }
 
-    /// How long it takes, in milliseconds.
+    /// Returns the duration, in milliseconds.
     #[wasm_bindgen(getter)]
     pub fn duration(&self) -> u32 {
         self.film.duration()
     }
 
-    /// What happens in it, for alt text.
+    /// Returns a description of the run, for alt text.
     #[wasm_bindgen(getter)]
     pub fn description(&self) -> String {
         self.film.description().to_owned()
     }
 
-    /// What is seen at this time, in milliseconds: a drawing, as text.
+    /// Returns the SVG frame at this time, in milliseconds.
     pub fn still(&self, at: u32) -> String {
         self.film.still(at)
     }

@@ -1,6 +1,6 @@
-//! The face for JavaScript: the core as a WebAssembly module of its own, without a page.
+//! The JavaScript API: the simulator, exports and trace validation as a WebAssembly module, without the page.
 //!
-//! `www/paxos_playground.js` is what people import; the model checker is a separate module, in `check/`.
+//! Users import `www/paxos_playground.js`, which wraps it. The model checker is a separate module, in `check/`.
 
 #[cfg(target_arch = "wasm32")]
 mod cluster;

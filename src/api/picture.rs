@@ -1,11 +1,11 @@
-//! The picture of a scenario, for who shows it before anything is played.
+//! The bindings for static pictures of a scenario, which previews and loading embeds show.
 
 use paxos_playground::export::{Film, Format, export};
 use paxos_playground::scenario::Played;
 use paxos_playground::scenario::Scenario;
 use wasm_bindgen::prelude::*;
 
-/// The space-time diagram of a scenario, a JSON text, played to its end: a drawing in SVG.
+/// Plays a scenario, given as JSON, to its end, and returns its space-time diagram as SVG.
 #[wasm_bindgen]
 pub fn picture(scenario: &str) -> Result<String, JsError> {
     let played = Played::of(Scenario::from_bytes(scenario.as_bytes())?)?;
@@ -13,7 +13,7 @@ pub fn picture(scenario: &str) -> Result<String, JsError> {
     Ok(files.into_iter().map(|file| file.text).collect())
 }
 
-/// The SVG that an embed shows while it loads: the stage before the first event.
+/// Returns the SVG that an embed shows while it loads: the stage before the first event.
 #[wasm_bindgen]
 pub fn still(scenario: &str) -> Result<String, JsError> {
     let played = Played::of(Scenario::from_bytes(scenario.as_bytes())?)?;

@@ -1,4 +1,4 @@
-//! A check that JavaScript drives, a slice at a time.
+//! The bindings of a model check. JavaScript advances it in slices, on one thread or across workers.
 
 use js_sys::Uint8Array;
 use paxos_playground::checker::{Part, Progress};
@@ -10,13 +10,13 @@ use wasm_bindgen::prelude::*;
 use super::options;
 use super::to_js;
 
-/// A check under way.
+/// A check in progress.
 #[wasm_bindgen]
 pub struct Checker {
     check: Box<dyn Check>,
 }
 
-/// How far it is, as JavaScript sees it.
+/// The progress of a check, in the shape that JavaScript sees.
 #[derive(Serialize)]
 struct Status {
     distinct: u64,
@@ -24,7 +24,7 @@ struct Status {
     depth: u32,
     frontier: u64,
     bytes: u64,
-    /// How many states there will be in all, roughly; nothing if that cannot be told yet.
+    /// An estimate of the total number of states, once there is one.
     expected: Option<u64>,
 }
 
@@ -51,8 +51,8 @@ impl From<Progress> for Status {
 
 #[wasm_bindgen]
 impl Checker {
-    /// A check of this scenario, a JSON text, or without one of as many acceptors, values and
-    /// ballots as the options say.
+    /// Starts a check of a scenario, given as JSON. Without a scenario, the options give the numbers of acceptors,
+    /// values and ballots.
     #[wasm_bindgen(constructor)]
     pub fn new(scenario: Option<String>, options: &JsValue) -> Result<Checker, JsError> {
         let scenario = parse(scenario)?;
@@ -63,56 +63,57 @@ impl Checker {
         Ok(Self { check })
     }
 
-    /// What is checked.
+    /// Returns a description of the model.
     pub fn about(&mut self) -> Result<JsValue, JsError> {
         to_js(self.check.about())
     }
 
-    /// Expands so many states; whether the check has ended.
+    /// Expands up to this many states, and returns whether the check has ended.
     pub fn advance(&mut self, states: u32) -> bool {
         self.check.advance(states as usize)
     }
 
-    /// Leaves the check to so many parts, which begin anew: see `lead`.
+    /// Hands the search to this many workers, which start from the initial state. Drive them with `lead`.
     pub fn divide(&mut self, parts: u32) -> Result<(), JsError> {
         self.check.divide(parts as usize).map_err(options::of_model)
     }
 
-    /// Goes on alone from where it left the check to parts.
+    /// Resumes the single-threaded search from where `divide` left it.
     pub fn unite(&mut self) {
         self.check.unite();
     }
 
-    /// What all parts are to do after these answers; nothing once the check has ended.
+    /// Takes the workers' answers, and returns their next order, or `undefined` once the check has ended.
     pub fn lead(&mut self, answers: Vec<Uint8Array>, states: u32) -> Option<Vec<u8>> {
         let answers: Vec<Vec<u8>> = answers.iter().map(Uint8Array::to_vec).collect();
         self.check.lead(&answers, states)
     }
 
-    /// Ends the check where it is.
+    /// Stops the check early.
     pub fn stop(&mut self) {
         self.check.stop();
     }
 
-    /// How far it is.
+    /// Returns the progress of the search.
     pub fn progress(&self) -> Result<JsValue, JsError> {
         to_js(&Status::from(self.check.progress()))
     }
 
-    /// What came out after so many seconds; nothing if it goes on.
+    /// Returns the report, or `undefined` while the check is running. `seconds` is the time that it took.
     pub fn result(&self, seconds: f64) -> Result<JsValue, JsError> {
         self.check
             .report(seconds)
             .map_or(Ok(JsValue::UNDEFINED), |report| to_js(&report))
     }
 
-    /// The counterexample as a scenario in JSON; nothing if there is none, or the simulator cannot follow it.
+    /// Returns the counterexample as a scenario in JSON, or `undefined` if there is none or the simulator cannot replay
+    /// it.
     pub fn counterexample(&self) -> Option<String> {
         Some(self.check.counterexample()?.ok()?.to_json())
     }
 }
 
-/// One of the parts of a check, in a worker of its own.
+/// One worker's share of a parallel check.
 #[wasm_bindgen]
 pub struct CheckPart {
     part: Box<dyn Part>,
@@ -120,7 +121,7 @@ pub struct CheckPart {
 
 #[wasm_bindgen]
 impl CheckPart {
-    /// The part with this number, from 0, of a check with the same scenario and options.
+    /// Creates share number `me`, counted from 0, of a check with the same scenario and options.
     #[wasm_bindgen(constructor)]
     pub fn new(
         scenario: Option<String>,
@@ -136,8 +137,8 @@ impl CheckPart {
         })
     }
 
-    /// Does what `Checker.lead` orders, with what each part found for this one. The first answer is for the
-    /// leader, the others are for the parts.
+    /// Carries out an order from `Checker.lead`, given the states that each worker found for this one. The first answer
+    /// goes back to `lead`, and the others go to the workers.
     pub fn round(&mut self, order: &[u8], received: Vec<Uint8Array>) -> Vec<Uint8Array> {
         let received: Vec<Vec<u8>> = received.iter().map(Uint8Array::to_vec).collect();
         let answers = self.part.round(order, &received).into_iter();

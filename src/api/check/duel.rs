@@ -1,4 +1,4 @@
-//! Whether a duel of two proposers ever ends.
+//! The binding of the livelock check: whether two competing proposers always get a value chosen.
 
 use paxos_playground::checker::{DUEL_ACCEPTORS, Patience, duel};
 use paxos_playground::question::{DuelReport, play_duel};
@@ -7,18 +7,18 @@ use wasm_bindgen::prelude::*;
 
 use super::to_js;
 
-/// What came out, with the run that goes round, if there is one.
+/// The report, with the livelock if there is one.
 #[derive(Serialize)]
 struct Answer {
     result: DuelReport,
-    /// A scenario as a JSON text.
+    /// The livelock as a scenario in JSON.
     counterexample: Option<String>,
-    /// From when to when its last round is, in milliseconds.
+    /// The start and end of the last repetition of its cycle, in milliseconds.
     round: Option<[u64; 2]>,
 }
 
-/// Tries every run of two proposers that try again whenever they are refused, and so many acceptors; the
-/// model says when they do: `duel`, `one-leader` or `patience`.
+/// Explores every run of two proposers that retry after a rejection. `model` says when they retry: `duel`, `one-leader`
+/// or `patience`.
 #[wasm_bindgen(js_name = duel)]
 pub fn try_duel(model: &str, acceptors: u32) -> Result<JsValue, JsError> {
     let patience = Patience::of_model(model);

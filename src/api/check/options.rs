@@ -1,4 +1,4 @@
-//! The options of a check: an object, or nothing.
+//! Parses the JavaScript options object of a check.
 
 use js_sys::{JsString, Object, Reflect};
 use paxos_playground::checker::{Limits, ModelError, Symmetry};
@@ -6,19 +6,19 @@ use paxos_playground::protocol::{ProtocolName, multi};
 use paxos_playground::question::{Extension, Query};
 use wasm_bindgen::prelude::*;
 
-/// The most memory of one tab's check, in MiB, unless told otherwise: a browser gives a module
-/// 4 GiB at most, and a phone less.
+/// The default memory limit of a check, in MiB. A browser gives a module at most 4 GiB, and a phone less.
 const MEMORY: u64 = 1_024;
 
-/// The most workers of a check.
+/// The maximum number of workers.
 const THREADS: u32 = 32;
 
-/// What is wrong with an option, which it names.
+/// Returns an error about an option. `error` starts with the option's name.
 fn wrong(error: impl std::fmt::Display) -> JsError {
     JsError::new(&format!("options.{error}"))
 }
 
-/// The fields of a model are the options of the same names. What a scenario says is no option.
+/// Converts a model's error. An error about one of the model's fields names the option of the same name; one about the
+/// scenario does not.
 pub(super) fn of_model(error: ModelError) -> JsError {
     match error.names_an_option() {
         true => wrong(error.to_string().replacen("clock-error:", "clockError:", 1)),
@@ -41,7 +41,7 @@ pub(super) fn read(options: &JsValue) -> Result<(Query, Limits), JsError> {
     for key in Object::keys(object).iter() {
         let name = String::from(key.unchecked_ref::<JsString>());
         let value = Reflect::get(object, &key).unwrap_or_default();
-        // In JavaScript an option that is undefined is as good as not given.
+        // In JavaScript, an undefined option counts as omitted.
         if value.is_undefined() {
             continue;
         }
@@ -83,14 +83,14 @@ pub(super) fn read(options: &JsValue) -> Result<(Query, Limits), JsError> {
                     return Err(wrong(why));
                 }
             }
-            // Passed over, a slip in a name would check something else than was asked for.
+            // If a misspelled option were ignored, the check would silently cover another model.
             _ => return Err(wrong(format_args!("{name} is not a known option"))),
         }
     }
     Ok((query, limits))
 }
 
-/// Who may forget, and how often.
+/// Reads an object that maps process names to numbers.
 fn budgets(name: &str, value: &JsValue) -> Result<Vec<(String, u32)>, JsError> {
     let object = value.dyn_ref::<Object>();
     let object = object.ok_or_else(|| {
@@ -107,14 +107,13 @@ fn budgets(name: &str, value: &JsValue) -> Result<Vec<(String, u32)>, JsError> {
     Ok(budgets)
 }
 
-/// A whole number; the model says itself how large it may be.
+/// Reads a whole number. The model checks its range.
 fn number(name: &str, value: JsValue) -> Result<u32, JsError> {
-    // JavaScript has no other numbers.
     let number = value
         .as_f64()
         .ok_or_else(|| must_be(name, "a whole number"))?;
     if number.fract() != 0.0 || !(0.0..=f64::from(u32::MAX)).contains(&number) {
-        // JavaScript prints the number, which keeps Rust's float formatting out of the download.
+        // JavaScript formats the number, which keeps Rust's float formatting out of the download.
         let number = String::from(js_sys::JsString::from("").concat(&number.into()));
         return Err(wrong(format_args!(
             "{name} is {number}, but must be a whole number"
@@ -123,7 +122,7 @@ fn number(name: &str, value: JsValue) -> Result<u32, JsError> {
     Ok(number as u32)
 }
 
-/// What has this name.
+/// Reads a name, and looks it up with `find`.
 fn one<T>(name: &str, value: JsValue, find: fn(&str) -> Option<T>) -> Result<T, JsError> {
     let text = text(name, value, "a name")?;
     find(&text).ok_or_else(|| {
@@ -141,7 +140,7 @@ fn text(name: &str, value: JsValue, what: &str) -> Result<String, JsError> {
     value.as_string().ok_or_else(|| must_be(name, what))
 }
 
-/// The strings of an array or of another iterable object, such as a `Set`.
+/// Reads the strings of an array or of another iterable object, such as a `Set`.
 fn names(name: &str, value: &JsValue) -> Result<Vec<String>, JsError> {
     let items = js_sys::try_iter(value)
         .ok()

@@ -33,17 +33,17 @@ impl ProgramRun {
             .map_err(thrown)
     }
 
-    /// The events of the next step, or nothing at the end.
+    /// Returns the events of the next step, or `undefined` at the end.
     pub fn step(&mut self) -> Result<Option<String>, JsValue> {
         Ok(self.0.step().map_err(thrown)?.as_ref().map(to_json))
     }
 
-    /// How the run has ended.
+    /// Returns the summary of the run.
     pub fn summary(&self) -> String {
         to_json(&self.0.summary())
     }
 
-    /// The run as a file.
+    /// Exports the run as a file.
     pub fn export(&self, format: &str, url: Option<String>) -> Result<String, JsValue> {
         let file = self
             .0

@@ -18,7 +18,8 @@ impl Engine for Hosted {
     }
 }
 
-/// An `Error`, with the program's `line` if it has one, and the `reason` without its location.
+/// Converts an error to a JavaScript `Error`, with the program's `line` if it has one, and the `reason` without its
+/// location.
 pub fn thrown(error: ProgramError) -> JsValue {
     let thrown = Error::new(&error.to_string());
     if let Some(line) = error.line {
@@ -32,7 +33,7 @@ pub fn to_json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("strings and numbers are always JSON")
 }
 
-/// The harness, and the engine's limits on memory and interrupts.
+/// Returns the harness's source, and the engine's limits on memory and interrupts.
 #[wasm_bindgen(js_name = engineSetup)]
 pub fn engine_setup() -> String {
     let (memory, interrupts) = (paxos_program::MEMORY, paxos_program::INTERRUPTS);
@@ -51,7 +52,7 @@ fn parse_bounds(json: &str) -> Result<Bounds, Error> {
     })
 }
 
-/// A report and its counterexample's scenario, as a pair.
+/// Returns a report and its counterexample's scenario, as a JSON pair.
 fn with_scenario(report: &impl Serialize, scenario: Option<&str>) -> String {
     format!("[{},{}]", to_json(report), scenario.unwrap_or("null"))
 }
@@ -79,19 +80,19 @@ impl ProgramTest {
         self.0.advance(steps.into()).map_err(thrown)
     }
 
-    /// Ends the test where it is.
+    /// Stops the test early.
     pub fn stop(&mut self) {
         self.0.stop();
     }
 
-    /// The figures so far.
+    /// Returns the statistics so far.
     pub fn progress(&self) -> String {
         to_json(
             &json!({"activity": self.0.activity(), "found": self.0.found().map(Property::name)}),
         )
     }
 
-    /// The report and the counterexample's scenario.
+    /// Returns the report and the counterexample's scenario, as a pair.
     pub fn result(&mut self, seconds: f64) -> Result<String, JsValue> {
         let report = self.0.report(seconds).map_err(thrown)?;
         Ok(with_scenario(&report, report.scenario.as_deref()))
@@ -119,12 +120,12 @@ impl ProgramCheck {
         self.0.advance(states).map_err(thrown)
     }
 
-    /// Ends the check where it is.
+    /// Stops the check early.
     pub fn stop(&mut self) {
         self.0.stop();
     }
 
-    /// The figures so far.
+    /// Returns the statistics so far.
     pub fn progress(&self) -> String {
         let progress = self.0.progress();
         to_json(
@@ -133,7 +134,7 @@ impl ProgramCheck {
         )
     }
 
-    /// The report and the counterexample's scenario, as a pair.
+    /// Returns the report and the counterexample's scenario, as a pair.
     pub fn result(&mut self, seconds: f64) -> Result<String, JsValue> {
         let report = self.0.report(seconds).map_err(thrown)?;
         Ok(with_scenario(&report, report.scenario.as_deref()))

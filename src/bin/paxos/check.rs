@@ -1,4 +1,4 @@
-//! `paxos check`.
+//! `paxos check`: runs the model checker on a built-in protocol, a livelock model or a user's program.
 
 mod duel;
 mod explore;

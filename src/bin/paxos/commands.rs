@@ -10,7 +10,7 @@ use super::screen::{print, print_file};
 use super::status::Status;
 use super::{check, completions, conform, export, man, run, scenarios, schema, test, usage_error};
 
-/// `about` is the line in the list of commands, so a command's own help opens with `before_help`.
+/// clap's `about` is the one-line summary in the list of commands, so a command's own help opens with `before_help`.
 const HELP_TEMPLATE: &str = "{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
 
 const NOTES: &str = "\
@@ -76,7 +76,7 @@ enum Command {
     Man(man::Request),
 }
 
-/// Returns the whole command line, from which the parser, the help and the completions are made.
+/// Returns the definition of the command line, from which the parser, the help and the completions are generated.
 fn definition() -> clap::Command {
     // An option takes the next argument as its value, even one that begins with a hyphen.
     let configure = |arg: Arg| match (arg.get_action().takes_values(), arg.is_positional()) {

@@ -1,4 +1,4 @@
-//! `paxos completions`.
+//! `paxos completions`: prints a completion script for bash, zsh or fish.
 
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, Args, Command, ValueHint};

@@ -1,4 +1,4 @@
-//! `paxos export`.
+//! `paxos export`: runs a scenario and writes it in another tool's format.
 
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
@@ -32,7 +32,7 @@ Formats:
 
 const MERMAID: &str = "Options for mermaid, which rejects long diagrams by default";
 
-/// A [`Format`], or a figure.
+/// The value of `--as`: a [`Format`], or an HTML figure.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Target {
     Format(Format),
@@ -129,7 +129,7 @@ fn describe_for_tla(arg: clap::Arg) -> clap::Arg {
 }
 
 impl Request {
-    /// The part of the run that is wanted, if it is not the whole.
+    /// Returns the time range that `--from` and `--to` select, if either is given.
     fn part(&self, format: Target) -> Result<Option<RangeInclusive<Millis>>, String> {
         let (from, to) = (self.from.unwrap_or(0), self.to.unwrap_or(u64::MAX));
         let option = match (self.from, self.to) {
@@ -152,7 +152,7 @@ impl Request {
     }
 }
 
-/// The run's cluster as a model, by the options about it.
+/// Exports the run's cluster as a TLA+ model, with the bounds in `options`.
 fn modelled(options: &ModelOptions, played: &Played) -> Result<Vec<ExportFile>, String> {
     specification(played, &options.query()?).map_err(|error| match error {
         ExportError::Model(error) => option(error),
@@ -163,7 +163,7 @@ fn modelled(options: &ModelOptions, played: &Played) -> Result<Vec<ExportFile>, 
 /// Runs the scenario and writes the export.
 pub fn command(request: &Request) -> Result<Status, String> {
     let format = request.format;
-    // Refused and not passed over: whoever gives an option expects it to do something.
+    // An option that would have no effect is an error, rather than silently ignored.
     if let Some(option) = request.model.given().next()
         && format != Target::Format(Format::Tla)
     {
@@ -222,7 +222,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
 /// Writes or prints the files.
 fn deliver(request: &Request, files: &[ExportFile]) -> Result<Status, String> {
     for note in files.iter().filter_map(|file| file.note.as_ref()) {
-        // Beside the export and not in it, since that may go into a file or another program.
+        // Notes go to standard error, because the export may be piped to a file or another program.
         errors().line(format_args!("paxos: {note}"))?;
     }
     match &request.out {
@@ -231,7 +231,7 @@ fn deliver(request: &Request, files: &[ExportFile]) -> Result<Status, String> {
     }
 }
 
-/// Writes one file to this path, or into this folder under its own name; several into a folder.
+/// Writes one file to `path`, or into it if it is a directory. Several files always go into a directory.
 fn write(path: &Path, files: &[ExportFile]) -> Result<Status, String> {
     let said = |path: &Path, why: std::io::Error| format!("--out: {}: {why}", path.display());
     if files.len() > 1 {

@@ -12,7 +12,7 @@ use paxos_program::{ProgramFile, is_program};
 
 use super::suggest::hint;
 
-/// What a file argument holds.
+/// The contents of a scenario argument.
 pub enum Source {
     /// A scenario of a built-in protocol, with the author's notes if it has any.
     Scenario(Box<(Scenario, Option<Narration>)>),
@@ -20,12 +20,12 @@ pub enum Source {
     Program(Box<ProgramFile>),
 }
 
-/// A file of this name, or else the built-in scenario with this id.
+/// Reads the file with this name, or else the built-in scenario with this id.
 pub fn read(source: &Path) -> Result<Source, String> {
     let name = source.display().to_string();
     let said = |why: &dyn std::fmt::Display| format!("{name}: {why}");
     let known = source.to_str().and_then(built_in);
-    // One byte more than allowed is enough to see that it is too much.
+    // Reading one byte beyond the limit is enough to detect an oversized file.
     let limit = limits::FILE as u64 + 1;
     let mut bytes = Vec::new();
     match open(source).and_then(|input| input.take(limit).read_to_end(&mut bytes)) {
@@ -60,7 +60,7 @@ pub fn read(source: &Path) -> Result<Source, String> {
     Ok(Source::Scenario(Box::new((scenario, narration))))
 }
 
-/// Returns a file's text as UTF-8. `-` is standard input.
+/// Opens a file as a stream of UTF-8, decompressing gzip and decoding UTF-16. `-` is standard input.
 pub fn open(source: &Path) -> io::Result<Box<dyn Read>> {
     let raw: Box<dyn Read> = match source == Path::new("-") {
         true => Box::new(io::stdin()),
@@ -70,7 +70,7 @@ pub fn open(source: &Path) -> io::Result<Box<dyn Read>> {
         (start, raw) if start == [0x1f, 0x8b] => peek(Box::new(MultiGzDecoder::new(raw)))?,
         plain => plain,
     };
-    // Without a byte order mark, the zero half of an ASCII character gives UTF-16 away.
+    // Without a byte order mark, UTF-16 is recognized by the zero byte of an ASCII character.
     let encoding = match start[..] {
         [0xff, 0xfe] | [1..=255, 0] => UTF_16LE,
         [0xfe, 0xff] | [0, 1..=255] => UTF_16BE,
@@ -83,7 +83,7 @@ pub fn open(source: &Path) -> io::Result<Box<dyn Read>> {
     ))
 }
 
-/// Returns the first two bytes, and the whole input.
+/// Returns the first two bytes, and a reader of the whole input.
 fn peek(mut input: Box<dyn Read>) -> io::Result<(Vec<u8>, Box<dyn Read>)> {
     let mut start = Vec::new();
     input.by_ref().take(2).read_to_end(&mut start)?;
@@ -98,12 +98,12 @@ pub fn read_error(error: &io::Error) -> String {
     }
 }
 
-/// Writes a scenario to where `--save` says.
+/// Writes a scenario to the path given with `--save`.
 pub fn save_scenario(path: &Path, scenario: &Scenario) -> Result<(), String> {
     save(path, &scenario.to_json())
 }
 
-/// Writes a file to where `--save` says.
+/// Writes a text to the path given with `--save`.
 pub fn save(path: &Path, text: &str) -> Result<(), String> {
     let written = std::fs::write(path, text);
     written.map_err(|why| format!("--save: {}: {why}", path.display()))

@@ -1,18 +1,17 @@
-//! Ctrl-C: what takes long says first what it has found.
+//! Handles Ctrl-C, so that a long search can print its partial result before it exits.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// What a process ends with that Ctrl-C has ended.
+/// The conventional exit status after Ctrl-C: 128 + SIGINT.
 pub const INTERRUPTED: i32 = 130;
 
-/// From now on Ctrl-C is noted, and the second one ends the program.
+/// Installs the handler. The first Ctrl-C sets the returned flag, and the second exits at once.
 pub fn listen() -> Result<Arc<AtomicBool>, String> {
     let interrupted = Arc::new(AtomicBool::new(false));
     let heard = interrupted.clone();
     let handler = move || {
-        // The first is heard between two slices of the work. Whoever presses again will not wait
-        // for that.
+        // The flag is read only between slices of work, so a second press does not wait for that.
         if heard.swap(true, Ordering::Relaxed) {
             std::process::exit(INTERRUPTED);
         }

@@ -1,13 +1,13 @@
-//! The command line: scenarios without a picture.
+//! The `paxos` command.
 //!
-//! | exit status | |
+//! | exit status | meaning |
 //! |---|---|
-//! | 0 | every expectation of the scenario was met; the property holds |
-//! | 1 | one was missed; it does not hold |
-//! | 2 | bad input, with one sentence on standard error |
-//! | 3 | no answer: a limit came before the end of a check or a run, or a check says nothing |
+//! | 0 | every expectation of the scenario was met, or the property holds |
+//! | 1 | an expectation failed, or the property is violated |
+//! | 2 | invalid input, with one sentence on standard error |
+//! | 3 | inconclusive: a limit ended a check or a run early, or a check is vacuous |
 
-// The package is built for browsers too, where the libraries that these need are missing.
+// The package is also built for wasm, where these modules' dependencies are not available.
 #[cfg(not(target_arch = "wasm32"))]
 mod check;
 #[cfg(not(target_arch = "wasm32"))]
@@ -56,15 +56,15 @@ fn main() -> std::process::ExitCode {
     match commands::run(std::env::args_os().skip(1)) {
         Ok(status) => (status as u8).into(),
         Err(why) => {
-            // An error is one line, whatever is in the file names and values that it repeats.
+            // An error is one line, even if a file name or a value that it quotes has a newline.
             let line = format!("paxos: {}", why.replace('\n', "\\n"));
-            // Where it cannot be printed, the exit status still says it.
+            // If printing fails, the exit status still reports the error.
             let _ = screen::errors().line(line);
             2.into()
         }
     }
 }
 
-/// In a browser there is no command line.
+/// A stub, because the command does not exist in wasm.
 #[cfg(target_arch = "wasm32")]
 fn main() {}

@@ -1,4 +1,4 @@
-//! `paxos man`.
+//! `paxos man`: renders the help of every command as one man page.
 
 use clap::builder::StyledStr;
 use clap::{Args, Command};

@@ -7,7 +7,7 @@ use paxos_playground::simulation::WEIGHT_LIMIT;
 
 use super::options::{Parser, one_of, per_acceptor, small, text};
 
-/// The protocols that can be checked without a scenario.
+/// Returns the protocols that can be checked without a scenario.
 pub fn protocols() -> impl Iterator<Item = ProtocolName> {
     ProtocolName::ALL
         .into_iter()
@@ -139,7 +139,7 @@ fn quorum(option: &str, text: Option<&str>) -> Result<(Option<u32>, Option<Strin
     }
 }
 
-/// A protocol's broken rules, or its variants.
+/// Returns a protocol's safe variants, or with `variants` false, its broken rules.
 pub fn rules(protocol: ProtocolName, variants: bool) -> impl Iterator<Item = AnyMutation> {
     protocol
         .mutations()
@@ -158,14 +158,14 @@ fn property_names(protocol: ProtocolName) -> Vec<&'static str> {
         .collect()
 }
 
-/// The properties that only programs have.
+/// Returns the properties that only programs have.
 fn of_programs() -> Vec<&'static str> {
     let shared = of_all(property_names);
     let names = paxos_program::Property::ALL.iter().map(|it| it.name());
     names.filter(|name| !shared.contains(name)).collect()
 }
 
-/// The names that an extension has and no protocol does.
+/// Returns the names of the extensions' rules or properties, except those that are also a protocol's property.
 fn of_extensions(
     described: fn(Extension) -> Vec<(&'static str, &'static str)>,
 ) -> Vec<&'static str> {
@@ -177,7 +177,7 @@ fn of_extensions(
     names.filter(|name| !shared.contains(name)).collect()
 }
 
-/// The names that any protocol has, each once.
+/// Returns the union of `names` over all protocols.
 fn of_all(names: impl Fn(ProtocolName) -> Vec<&'static str>) -> Vec<&'static str> {
     let mut all = Vec::new();
     for name in protocols().flat_map(names) {

@@ -14,7 +14,7 @@ use super::suggest::hint;
 /// Reads a value, given the option's name and the value's text.
 type Read<T> = dyn Fn(&str, &str) -> Result<T, String> + Send + Sync;
 
-/// A clap value parser that words its own errors and replaces invalid UTF-8 instead of rejecting it.
+/// A clap value parser that writes its own error messages, and replaces invalid UTF-8 instead of rejecting it.
 #[derive(Clone)]
 pub struct Parser<T> {
     read: Arc<Read<T>>,
@@ -142,7 +142,8 @@ pub fn unknown(option: &str, text: &str, known: &[&str]) -> String {
     format!("--{option} is {text:?}, but must be one of {names}{hint}")
 }
 
-/// The fields of a model are the options of the same names. What a scenario says is no option.
+/// Formats a model's error. An error about one of the model's fields names the option of the same name; one about the
+/// scenario does not.
 pub fn option(error: ModelError) -> String {
     let flag = |field| {
         if field == "variants" {

@@ -12,7 +12,7 @@ use paxos_program::{Playback, ProgramFile, QuickJs, Record, Summary};
 use super::screen::{ASIDE, BAD, GOOD, PLAIN, WARNING, errors, output};
 use super::status::Status;
 
-/// The most commits and commands in the closing lines.
+/// The maximum number of commits, and of commands, in the summary.
 const LISTED: usize = 10;
 
 /// Loads a program for a run.
@@ -38,7 +38,7 @@ pub fn run(mut playback: Playback, is_json: bool) -> Result<Status, String> {
         let records = match playback.step() {
             Ok(Some(records)) => records,
             Ok(None) => break,
-            // The events so far show how the run got to the error.
+            // Flush the events so far, which show how the run reached the error.
             Err(error) => return screen.end().and(Err(error.to_string())),
         };
         for record in records {
@@ -66,7 +66,7 @@ pub fn run(mut playback: Playback, is_json: bool) -> Result<Status, String> {
     }
 }
 
-/// Says that a limit came before the end.
+/// Reports that the limit on events ended the run early.
 pub fn limited(limit: &str) -> Result<Status, String> {
     errors().line(format_args!(
         "paxos: {limit} (raise the limit with --max-events)"

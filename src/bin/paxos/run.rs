@@ -1,4 +1,4 @@
-//! `paxos run`.
+//! `paxos run`: plays a scenario and prints its events and a summary.
 
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
@@ -105,7 +105,7 @@ pub fn command(request: Request) -> Result<Status, String> {
         true => play_json(&scenario, limit, &mut screen)?,
         false => play_text(&scenario, limit, &mut screen)?,
     };
-    // First all events, and then what is said about them on standard error.
+    // Flush the events before anything is printed to standard error.
     screen.end()?;
     match end {
         End::Limit(reached) => limited(&reached),
@@ -124,7 +124,7 @@ enum End {
 impl End {
     fn of(summary: &Summary, reached: Option<Reached>) -> Self {
         match (reached, summary.met) {
-            // A run that was cut short might still have met what it has not met by then.
+            // A run that was cut short is inconclusive, because it might still have met its expectations.
             (Some(reached), _) => Self::Limit(reached),
             (None, true) => Self::Met,
             (None, false) => Self::Missed,
@@ -132,15 +132,15 @@ impl End {
     }
 }
 
-/// Accepts a limit on the number of events. The memory that a run keeps has a separate limit.
+/// Accepts a limit on the number of events. The memory that a run retains has a separate limit.
 pub fn max_events() -> impl TypedValueParser<Value = Limit> {
     number(1_000_000_000_000).map(Limit::of_events)
 }
 
-/// Says that a limit came before the end.
+/// Reports that a limit ended the run early.
 pub fn limited(reached: &Reached) -> Result<Status, String> {
     let sets = match reached.kept {
-        // What is kept has a limit that no option sets.
+        // No option raises the limit on retained memory.
         Some(_) => "",
         None => " (raise the limit with --max-events)",
     };
@@ -155,7 +155,7 @@ fn notes() -> String {
     NOTES.to_owned() + &lines.collect::<String>()
 }
 
-/// Play, and hand over each step's events.
+/// Plays the scenario, and calls `each` with every step's events.
 fn play(
     scenario: &Scenario,
     limit: Limit,
@@ -165,8 +165,7 @@ fn play(
     let mut notes = Watch::new(scenario);
     let end = scenario.play_within(limit, |cluster, events| {
         notes.see(cluster, events);
-        // The run cannot be stopped from here. What could not be written is not tried again with
-        // every event.
+        // The callback cannot stop the run, so after a write error it skips the remaining events.
         if written.is_ok() {
             written = each(cluster, events);
         }
@@ -174,7 +173,7 @@ fn play(
     written?;
     let (cluster, reached) = end.map_err(|error| error.to_string())?;
     let mut summary = Summary::of(scenario, &cluster, reached);
-    // A run that was cut short says nothing about the notes of its rest.
+    // A run that was cut short cannot tell which notes would never have appeared.
     if reached.is_none() {
         let left_out = notes.end(true).left_out;
         summary.notes_left_out = left_out.iter().map(LeftOut::to_string).collect();
@@ -230,7 +229,7 @@ fn play_text(
     }
     if let Some(reached) = reached {
         screen.line(format_args!("incomplete: {reached}"))?;
-        // Of a run that was cut short it says nothing whether its expectations are met.
+        // The expectations of a run that was cut short are undecided.
         return Ok(End::Limit(reached));
     }
     if let Some(next) = summary.next {
@@ -258,7 +257,7 @@ fn play_text(
     Ok(End::of(&summary, reached))
 }
 
-/// What stands out among the events.
+/// Returns the color of an event's line.
 fn style(fact: &Fact) -> Style {
     match fact {
         Fact::Chosen { .. } => GOOD,

@@ -1,4 +1,4 @@
-//! `paxos scenarios`.
+//! `paxos scenarios`: lists the built-in scenarios.
 
 use paxos_playground::scenario::{BUILT_IN, GROUPS, Scenario, built_in};
 use serde::Serialize;
@@ -23,7 +23,7 @@ pub struct Request {
     json: bool,
 }
 
-/// A scenario for programs. The names of the fields are what scripts rely on; they stay.
+/// One line of `--json`. Scripts rely on the field names.
 #[derive(Serialize)]
 struct Entry<'a> {
     id: &'a str,
@@ -41,7 +41,7 @@ pub fn command(Request { json }: Request) -> Result<Status, String> {
         if !json {
             screen.line(group)?;
         }
-        // The list is in the order of the groups, each with its number of scenarios.
+        // The scenarios are sorted by group, and each group states how many it has.
         for scenario in scenarios.by_ref().take(count) {
             let Scenario {
                 id,
@@ -62,7 +62,7 @@ pub fn command(Request { json }: Request) -> Result<Status, String> {
             } else {
                 screen.line(format_args!("  {id:<26}{title}"))?;
                 let expected = in_words(expect).unwrap_or_default();
-                // Below the title, which begins after so many characters.
+                // Indent to the column of the title.
                 screen.pieces(&[(PLAIN, &" ".repeat(28)), (ASIDE, &expected)])?;
             }
         }
@@ -71,7 +71,7 @@ pub fn command(Request { json }: Request) -> Result<Status, String> {
     Ok(Status::AsExpected)
 }
 
-/// The built-in scenarios.
+/// Returns the built-in scenarios.
 pub fn all() -> impl Iterator<Item = Scenario> {
     BUILT_IN.iter().filter_map(|(id, _)| built_in(id))
 }

@@ -1,6 +1,6 @@
-//! `paxos schema`.
+//! `paxos schema`: prints the JSON Schema of scenario files.
 
-/// What a scenario file may hold, as JSON Schema.
+/// The JSON Schema of scenario files.
 pub const SCHEMA: &str = include_str!("../../../schema/scenario.schema.json");
 
 const NOTES: &str = "\

@@ -1,5 +1,7 @@
-//! What is printed. Names, values, file names and what a file says are text that somebody else may
-//! have written, so nothing reaches the screen but through [`escaped`].
+//! Writes to standard output and standard error, with colors.
+//!
+//! Names, values and file contents are untrusted and could contain terminal escape sequences, so all text that reaches
+//! a terminal goes through [`escaped`].
 
 use std::fmt::{Display, Write as _};
 use std::io::{self, BufWriter, ErrorKind, IsTerminal as _, Write};
@@ -11,20 +13,20 @@ use serde::Serialize;
 
 use super::status::Status;
 
-/// No style at all.
+/// Unstyled text.
 pub const PLAIN: Style = Style::new();
-/// What is good to see.
+/// Success, such as a chosen value.
 pub const GOOD: Style = AnsiColor::Green.on_default().bold();
-/// What failed.
+/// A violation or an error.
 pub const BAD: Style = AnsiColor::Red.on_default().bold();
-/// What went wrong without being a failure.
+/// A fault or an inconclusive result.
 pub const WARNING: Style = AnsiColor::Yellow.on_default();
-/// What stands beside the matter.
+/// Secondary text, such as a timestamp.
 pub const ASIDE: Style = Style::new().dimmed();
 
-/// Lines that begin like this are the outcome, and are coloured like it.
+/// The line prefixes that are colored, with their styles.
 const OUTCOMES: [(&str, Style); 10] = [
-    // Before the next one, which fits too: the first that fits counts.
+    // The first match wins, so this must precede the next entry.
     ("chosen: nothing", WARNING),
     ("chosen: ", GOOD),
     ("violated: ", BAD),
@@ -37,25 +39,22 @@ const OUTCOMES: [(&str, Style); 10] = [
     ("paxos: ", BAD),
 ];
 
-/// Whether a character is an order to the terminal, or to whoever lays out the line, rather than
-/// something to be seen: control characters (U+009B begins an order as ESC [ does), new lines of
-/// other kinds, and what turns the direction of writing.
+/// Returns whether a character controls the terminal or the layout instead of being visible: a control character
+/// (including U+009B, which starts an escape sequence), a line separator, or a bidirectional control.
 fn is_order(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
-/// A line with every such character as `\u009b`, which is also how JSON writes it: what is JSON
-/// stays the same JSON. What keeps text from right to left apart from its surroundings stays, if it
-/// is closed on the line; sentences put it around names and values.
+/// Escapes every such character as `\u009b`. That is also JSON's syntax, so a line of JSON keeps its meaning. Balanced
+/// bidirectional isolates are left in place, because sentences put them around names and values.
 pub fn escaped(line: &str) -> String {
-    // Isolates keep text apart that runs from right to left. One that is not closed would reach
-    // beyond its line.
+    // An unbalanced isolate would affect the text after this line.
     let apart = is_closed(line);
     let mut shown = String::with_capacity(line.len());
     for c in line.chars() {
         if is_order(c) && !(apart && matches!(c, '\u{2068}' | '\u{2069}')) {
-            // Every one of them is below U+10000, and a String can always be written to.
+            // All these characters are below U+10000, and writing to a `String` cannot fail.
             let _ = write!(shown, "\\u{:04x}", u32::from(c));
         } else {
             shown.push(c);
@@ -64,7 +63,7 @@ pub fn escaped(line: &str) -> String {
     shown
 }
 
-/// Whether each U+2068 is closed by a U+2069 after it, and none of these closes nothing.
+/// Returns whether the isolates U+2068 and U+2069 are balanced.
 fn is_closed(line: &str) -> bool {
     let mut open = 0_usize;
     for c in line.chars() {
@@ -78,32 +77,32 @@ fn is_closed(line: &str) -> bool {
     open == 0
 }
 
-/// Standard output or standard error, line by line.
+/// A line-oriented writer for standard output or standard error.
 pub struct Screen<W: Write> {
     out: W,
     coloured: bool,
-    /// Whether whoever reads has seen enough, as in `paxos run hello | head`. What would have come
-    /// out is still worked out: it is the exit status.
+    /// Whether the reader has closed the pipe, as in `paxos run hello | head`. The command still runs to its end, to
+    /// compute the exit status.
     closed: bool,
 }
 
-/// Standard output.
+/// Returns a buffered writer for standard output.
 pub fn output() -> Screen<impl Write> {
     let coloured = AutoStream::choice(&io::stdout()) != ColorChoice::Never;
     Screen::new(BufWriter::new(stream(io::stdout(), coloured)), coloured)
 }
 
-/// Standard error.
+/// Returns a writer for standard error.
 pub fn errors() -> Screen<impl Write> {
     let coloured = AutoStream::choice(&io::stderr()) != ColorChoice::Never;
     Screen::new(stream(io::stderr(), coloured), coloured)
 }
 
-/// Old consoles of Windows need to be told that colours come; anywhere else this does nothing.
+/// Wraps a stream so that colors also work in old Windows consoles. Elsewhere this changes nothing.
 fn stream<S: RawStream>(out: S, coloured: bool) -> AutoStream<S> {
     match coloured {
         true => AutoStream::always(out),
-        // Nothing has been coloured, so there is nothing to take out on the way.
+        // The output has no colors, so pass it through without stripping.
         false => AutoStream::always_ansi(out),
     }
 }
@@ -117,7 +116,7 @@ impl<W: Write> Screen<W> {
         }
     }
 
-    /// One line in pieces, each in its style.
+    /// Writes one line from styled pieces.
     pub fn pieces(&mut self, pieces: &[(Style, &str)]) -> Result<(), String> {
         let mut line = String::new();
         for (style, text) in pieces {
@@ -130,22 +129,22 @@ impl<W: Write> Screen<W> {
         self.write(line.as_bytes())
     }
 
-    /// One line; if it is an outcome, its first word is coloured.
+    /// Writes one line. A prefix in [`OUTCOMES`] is colored.
     pub fn line(&mut self, text: impl Display) -> Result<(), String> {
         let text = text.to_string();
         let outcome = OUTCOMES.iter().find(|(begin, _)| text.starts_with(begin));
-        // Only the word that says how it went has a colour, not what users have typed behind it.
+        // Only the prefix is colored, not the user's text after it.
         let (style, word) =
             outcome.map_or((PLAIN, ""), |(begin, style)| (*style, begin.trim_end()));
         self.pieces(&[(style, word), (PLAIN, &text[word.len()..])])
     }
 
-    /// All lines of a text.
+    /// Writes each line of a text.
     pub fn text(&mut self, text: &str) -> Result<(), String> {
         text.lines().try_for_each(|line| self.line(line))
     }
 
-    /// One line of JSON.
+    /// Writes a value as one line of JSON.
     pub fn json(&mut self, value: &impl Serialize) -> Result<(), String> {
         let line = serde_json::to_string(value).map_err(|error| error.to_string())?;
         self.write((escaped(&line) + "\n").as_bytes())
@@ -159,7 +158,7 @@ impl<W: Write> Screen<W> {
         self.unless_closed(written)
     }
 
-    /// Has everything arrive.
+    /// Flushes the output.
     pub fn end(mut self) -> Result<(), String> {
         let arrived = match self.closed {
             true => Ok(()),
@@ -170,8 +169,7 @@ impl<W: Write> Screen<W> {
 
     fn unless_closed(&mut self, done: io::Result<()>) -> Result<(), String> {
         match done {
-            // Whoever reads has seen enough, as `head` does. That is no mistake, and the exit status
-            // still counts.
+            // A reader such as `head` has closed the pipe. That is not an error, and the exit status is still computed.
             Err(error) if error.kind() == ErrorKind::BrokenPipe => self.closed = true,
             Err(error) => return Err(format!("cannot write the output: {error}")),
             Ok(()) => {}
@@ -180,7 +178,7 @@ impl<W: Write> Screen<W> {
     }
 }
 
-/// Prints a text that was asked for.
+/// Prints a text to standard output.
 pub fn print(text: &str) -> Result<Status, String> {
     let mut screen = output();
     screen.text(text)?;
@@ -188,14 +186,12 @@ pub fn print(text: &str) -> Result<Status, String> {
     Ok(Status::AsExpected)
 }
 
-/// Prints what is for a file or another program, byte for byte; but a terminal obeys no file.
+/// Prints a file's contents byte for byte, except to a terminal, where control characters are escaped.
 pub fn print_file(text: &str) -> Result<Status, String> {
-    // To a file or another program the bytes go as they are; only a terminal would take them for
-    // commands.
     if io::stdout().is_terminal() {
         return print(text);
     }
-    // Past all that looks for colours: a file goes out byte for byte.
+    // Bypass `AutoStream`, which could alter escape sequences.
     let mut screen = Screen::new(io::stdout(), false);
     screen.write(text.as_bytes())?;
     screen.end()?;

@@ -1,4 +1,4 @@
-//! `paxos run --seeds`: the same scenario with many seeds, and how it went.
+//! `paxos run --seeds`: plays one scenario with many seeds, and summarizes the runs.
 
 mod report;
 mod tally;
@@ -14,14 +14,14 @@ use super::status::Status;
 use report::Report;
 use tally::play;
 
-/// The most seeds at once: what is kept of each run is little, but something.
+/// The maximum number of seeds. It bounds the memory, because a few numbers are stored for each run.
 const MOST: u64 = 1_000_000;
 
-/// Reads `1..1000`, both ends included.
+/// Parses a range such as `1..1000`, with both ends included.
 pub fn range(text: &str) -> Result<RangeInclusive<u64>, String> {
     let seed = |text: &str| text.parse().ok().filter(|&seed| seed <= limits::SEED);
     let ends = text.split_once("..").and_then(|(first, last)| {
-        // As Rust writes it; both ends are meant either way.
+        // Rust's `..=` is accepted too, and means the same.
         let last = last.strip_prefix('=').unwrap_or(last);
         Some((seed(first)?, seed(last)?))
     });
@@ -36,7 +36,7 @@ pub fn range(text: &str) -> Result<RangeInclusive<u64>, String> {
             "--seeds is {text:?}, but must not start after it ends"
         ));
     }
-    // Both ends are played, so there is one more than the difference.
+    // Both ends are included, so there is one more seed than the difference.
     if last - first >= MOST {
         return Err(format!(
             "--seeds is {text:?}, but the limit is {MOST} seeds"
@@ -45,7 +45,7 @@ pub fn range(text: &str) -> Result<RangeInclusive<u64>, String> {
     Ok(first..=last)
 }
 
-/// Plays with each of the seeds, and says how it went.
+/// Plays the scenario with each seed, and prints the summary.
 pub fn command(
     source: &Path,
     scenario: &Scenario,
@@ -57,7 +57,7 @@ pub fn command(
     let interrupted = listen()?;
     let played = play(scenario, seeds, limit, threads, &interrupted);
     let (tally, played) = played.map_err(|error| error.to_string())?;
-    // Seeds are taken in their order, so those that were played are the first ones, however it ended.
+    // Seeds are taken in order, so the played ones are a prefix of the range, even after Ctrl-C.
     let last = seeds.start() + played - 1;
     let left = seeds.end() - last;
     let seeds = *seeds.start()..=last;
@@ -71,7 +71,7 @@ pub fn command(
     screen.end()?;
     let ended = tally.stopped.is_empty() && left == 0;
     Ok(match (tally.missed.is_empty(), ended) {
-        // One run that missed something is an answer, however many seeds are left.
+        // One failed expectation decides the result, however many seeds are left.
         (false, _) => Status::NotAsExpected,
         (true, false) => Status::Incomplete,
         (true, true) => Status::AsExpected,

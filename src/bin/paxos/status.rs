@@ -8,7 +8,7 @@ pub enum Status {
 }
 
 impl Status {
-    /// The status of a check.
+    /// Returns the status for a check's verdict.
     pub fn of_verdict(verdict: &str, is_vacuous: bool) -> Self {
         match verdict {
             _ if is_vacuous => Self::Incomplete,

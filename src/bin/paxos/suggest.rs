@@ -1,13 +1,12 @@
-//! What was probably meant.
+//! Suggests a correction for a mistyped command, option or name.
 
-/// Longer words are no slip of a finger.
+/// The maximum length of a word that is treated as a typo.
 const LONGEST: usize = 60;
 
-/// The word of these that differs from this one in a slip or two, or that alone begins with it.
+/// Returns the known word that is within a small edit distance of `word`, or the only one that starts with it.
 pub fn meant<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let length = word.chars().count();
-    // The comparison takes as long as both words together, squared, and nobody has mistyped a whole
-    // page.
+    // The edit distance takes quadratic time.
     if length > LONGEST {
         return None;
     }
@@ -15,12 +14,12 @@ pub fn meant<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option
     let near = known
         .iter()
         .map(|known| (strsim::damerau_levenshtein(word, known), *known));
-    // One slip in three letters, or else anything short is near anything.
+    // Allow one edit per three letters; otherwise every short word would match.
     let near = near.filter(|(slips, _)| *slips <= length / 3);
     let mut begun = known
         .iter()
         .filter(|known| length >= 3 && known.starts_with(word));
-    // The nearest, or else the only one that begins like this: of two nobody knows which was meant.
+    // Prefer the nearest word. A prefix counts only if it is unambiguous.
     match (near.min(), begun.next(), begun.next()) {
         (Some((_, known)), ..) => Some(known),
         (None, Some(only), None) => Some(only),
@@ -28,7 +27,7 @@ pub fn meant<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option
     }
 }
 
-/// The end of an error: "; did you mean this?", or nothing.
+/// Returns the end of an error message, “; did you mean X?”, or an empty string.
 pub fn hint<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> String {
     match meant(word, known) {
         Some(known) => format!("; did you mean {known}?"),

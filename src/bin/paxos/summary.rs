@@ -1,5 +1,4 @@
-//! How a run ended, the last line of `--json`. The names of the fields are what scripts rely on;
-//! they stay.
+//! The summary of a run, which `paxos run` prints after the events.
 
 use paxos_playground::base::{Vote, shorten};
 use paxos_playground::clients::Linearizability;
@@ -10,7 +9,7 @@ use paxos_playground::simulation::{Cluster, Names, shorten_value};
 use serde::Serialize;
 use serde_json::{Map, Value};
 
-/// How the run ended: the last object, which alone has `"event": "end"`.
+/// The last line of `--json`, and the only one with `"event": "end"`. Scripts rely on the field names.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Summary {
@@ -20,30 +19,30 @@ pub struct Summary {
     at: u64,
     events: u64,
     pub chosen: Option<String>,
-    /// What each learner knows that is up.
+    /// What each learner that is up has learned.
     learned: Vec<Learned>,
-    /// Of a log: what is in it, and what its servers have come to.
+    /// For Multi-Paxos, the log and the state of its servers and clients.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log: Option<LogState>,
     pub violations: Vec<Violation>,
-    /// When more would have happened, if the run was ended by its `until` or a limit.
+    /// The time of the next event, if the scenario's `until` or a limit ended the run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next: Option<u64>,
-    /// The limit that came before the end, in words.
+    /// A description of the limit that cut the run short.
     #[serde(skip_serializing_if = "Option::is_none")]
     limit: Option<String>,
-    /// Commands whose message was never sent.
+    /// The script's commands that never ran, because the message that they name was never sent.
     pub never_sent: Vec<String>,
-    /// Notes that are not shown, and why.
+    /// The notes that never appeared, each with the reason.
     pub notes_left_out: Vec<String>,
-    /// What the scenario expects, as its file says it.
+    /// The scenario's `expect` field.
     expect: Map<String, Value>,
     pub missed: Vec<String>,
-    /// The invariants that were violated without being the one that the scenario expects.
+    /// The violated invariants other than the one that the scenario expects.
     pub also_failed: Vec<&'static str>,
     /// Whether every expectation was met.
     pub met: bool,
-    /// By what `paxos conform` judges the run.
+    /// The cluster's configuration, so that `paxos conform` can validate this output as a trace.
     #[serde(flatten)]
     configuration: Option<Configuration>,
 }
@@ -63,7 +62,7 @@ fn reply(asked: &ClientCommand) -> String {
     }
 }
 
-/// A log as lines of text; of a long one only the end.
+/// Formats a replicated log as lines of text. Of each long list, only the end is shown.
 pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
     const MOST: usize = 20;
     let slots = (1..)
@@ -177,7 +176,7 @@ impl Summary {
             never_sent: waiting
                 .map(|command| names.command(command).to_string())
                 .collect(),
-            // Only who has watched the run knows them.
+            // The caller fills this in, because it needs the run's events.
             notes_left_out: Vec::new(),
             expect: wanted(&scenario.expect),
             met: missed.is_empty(),
@@ -186,17 +185,17 @@ impl Summary {
     }
 }
 
-/// Whether this is the invariant that a scenario says to fail.
+/// Returns whether `failed` is the invariant that the scenario expects to be violated.
 pub fn is_expected(expect: &Expect, failed: &str) -> bool {
     matches!(expect.violation, Expected::Just(named) if named.name() == failed)
 }
 
-/// Whether it names an invariant.
+/// Returns whether the scenario expects a particular invariant to be violated.
 pub fn names_one(expect: &Expect) -> bool {
     matches!(expect.violation, Expected::Just(_))
 }
 
-/// What is expected, with the names that a file has for it.
+/// Converts the expectations to the JSON of a scenario file.
 pub fn wanted(expect: &Expect) -> Map<String, Value> {
     let value = |expected: &Expected<_>| said(expected, |value: &std::sync::Arc<str>| value);
     let violation = said(&expect.violation, |named| named.name());
@@ -227,7 +226,7 @@ fn said<T>(expected: &Expected<T>, text: impl Fn(&T) -> &str) -> Option<Value> {
     }
 }
 
-/// What is expected in words, if anything is.
+/// Describes the expectations, if there are any.
 pub fn in_words(expect: &Expect) -> Option<String> {
     let value = |expected: &Expected<std::sync::Arc<str>>, what: &str| match expected {
         Expected::Anything => None,

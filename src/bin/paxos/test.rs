@@ -1,4 +1,4 @@
-//! `paxos test`.
+//! `paxos test`: tests a user's program under random schedules, on several threads.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -68,7 +68,7 @@ pub struct Request {
     json: bool,
 }
 
-/// A test has wider defaults than a check.
+/// Replaces the help of the options whose defaults are wider in a test than in a check.
 fn describe_defaults(arg: Arg) -> Arg {
     match arg.get_id().as_str() {
         "learners" => arg.help("number of learners (default: 2)"),

@@ -1,4 +1,4 @@
-//! `paxos check --model`: whether a duel ever ends.
+//! `paxos check --model duel` and its variants: the livelock check of two competing proposers.
 
 use std::fmt::Write as _;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! The search, with a word now and then about how far it is, and an end at Ctrl-C.
+//! Runs a check's search, with periodic progress on standard error, until it ends or Ctrl-C stops it.
 
 use std::io::{self, IsTerminal as _, Write as _};
 use std::sync::atomic::Ordering;
@@ -43,17 +43,17 @@ impl How {
         self.limits() == Limits::default() && self.threads.is_none() && !self.progress
     }
 
-    /// How many threads search: one for each core, unless somebody asks for another number.
+    /// Returns the number of search threads: one per core, unless `--threads` is given.
     pub fn threads(&self) -> usize {
         let cores = || available_parallelism().map_or(1, usize::from);
         self.threads.unwrap_or_else(cores)
     }
 }
 
-/// How long the search goes on between two looks at the clock and for Ctrl-C.
+/// The target duration of one slice of the search, between checks for Ctrl-C.
 const TURN: Duration = Duration::from_millis(50);
-/// The fewest states that a thread expands between the two: with fewer it takes longer to begin than
-/// to expand them, and the slower it gets the fewer it would get.
+/// The minimum number of states per thread in a slice. With fewer, starting the threads dominates, and each slow slice
+/// would shrink the next one further.
 const LEAST: usize = 2_048;
 
 /// Runs a check to its end, or until Ctrl-C.
@@ -67,13 +67,12 @@ pub fn explore(check: &mut dyn Check, how: &How) -> Result<(), String> {
         if check.advance(states) {
             break;
         }
-        // A verdict that came first counts: somebody who presses Ctrl-C too late has still found it.
+        // Checked after `advance`, so that a verdict that was reached before Ctrl-C still counts.
         if interrupted.load(Ordering::Relaxed) {
             check.stop();
             break;
         }
-        // As many states as take about a turn on this machine, so that it soon hears Ctrl-C and
-        // seldom stops to listen.
+        // Size the next slice to take about `TURN` on this machine.
         let factor = TURN.as_secs_f64() / begun.elapsed().as_secs_f64().max(1e-6);
         states = ((states as f64 * factor) as usize)
             .min(1_000_000)
@@ -84,7 +83,7 @@ pub fn explore(check: &mut dyn Check, how: &How) -> Result<(), String> {
     Ok(())
 }
 
-/// Says how far the search is: on a terminal in one line that changes, else line by line, if asked.
+/// Prints the progress of the search: on a terminal as one updating line, and otherwise line by line with `--progress`.
 struct ProgressLine {
     begun: Instant,
     shown: Instant,
@@ -97,7 +96,7 @@ impl ProgressLine {
     fn new(how: &How) -> Self {
         let terminal = io::stderr().is_terminal();
         let every = match (terminal, how.progress) {
-            // A line that changes in its place may do so often; lines that stay would fill a log.
+            // An updating line can change often, but appended lines would fill a log file.
             (true, _) => Some(Duration::from_millis(200)),
             (false, true) => Some(Duration::from_secs(1)),
             (false, false) => None,
@@ -118,16 +117,16 @@ impl ProgressLine {
         }
         self.shown = Instant::now();
         let line = line(&progress(), self.begun.elapsed(), self.limit);
-        // Whether or not it could be said, the result follows.
+        // A failure to print progress must not stop the check.
         let _ = match self.terminal {
-            // Back to the start of the line, and away with what the last text had beyond this one.
+            // Return to the start of the line, and erase the rest of the previous text.
             true => write!(io::stderr(), "\r{line}\x1b[K"),
             false => writeln!(io::stderr(), "{line}"),
         };
     }
 
     fn end(&self) {
-        // The result begins where the line of progress stood.
+        // Erase the progress line, so that the result starts there.
         if self.terminal {
             let _ = write!(io::stderr(), "\r\x1b[K");
         }
@@ -153,7 +152,7 @@ fn line(progress: &Progress, elapsed: Duration, limit: u64) -> String {
     )
 }
 
-/// An estimate with no more digits than it deserves.
+/// Rounds an estimate down to two significant digits.
 fn rounded(number: u64) -> u64 {
     let unit = 10_u64.pow(number.max(1).ilog10().saturating_sub(1));
     number / unit * unit

@@ -8,13 +8,13 @@ use crate::options::{Parser, one_of, small, text};
 /// A model that replaces the protocol's own.
 #[derive(Clone, Copy)]
 pub enum NamedModel {
-    /// Two proposers without a last ballot.
+    /// Two competing proposers with unbounded ballots.
     Duel(Patience),
     /// An extension of Multi-Paxos.
     Extension(Extension),
 }
 
-/// Accepts the name of such a model.
+/// Returns the parser for the value of `--model`.
 pub fn named_model() -> Parser<NamedModel> {
     let find = |name: &str| {
         let duel = Patience::of_model(name).map(NamedModel::Duel);

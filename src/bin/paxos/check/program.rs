@@ -11,7 +11,7 @@ use crate::program::search::{check_target, conclude, explanation, length, said};
 use crate::program::watch::Watch;
 use crate::status::Status;
 
-/// The work between two looks for Ctrl-C, in states.
+/// The number of states between two checks for Ctrl-C.
 const SLICE: usize = 2_000;
 
 fn bounds(request: &Request) -> Result<Bounds, String> {

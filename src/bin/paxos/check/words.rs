@@ -1,11 +1,11 @@
-//! The result of a check as text.
+//! Formats the report of a check as text.
 
 use std::path::Path;
 
 use paxos_playground::protocol::ProtocolName;
 use paxos_playground::question::{About, AboutModel, Report, Step, violation};
 
-/// Describes the model, the verdict and the trace, and where that was `saved`.
+/// Describes the model, the verdict and the counterexample, and where the counterexample was `saved`.
 pub fn words(report: &Report, saved: Option<&Path>) -> String {
     let mut text = asked(report.about) + &verdict(report) + &figures(report);
     if report.steps.is_some() {
@@ -20,7 +20,7 @@ pub fn words(report: &Report, saved: Option<&Path>) -> String {
         text += "\nsuggestions:\n";
         text.extend(report.advice.iter().map(|advice| format!("  {advice}\n")));
     }
-    // A cluster that never chooses is still safe.
+    // A cluster that never chooses is still safe, so being stuck is reported apart from the verdict.
     if let Some(steps) = &report.stuck {
         text += &format!(
             "\nbut it can get stuck: after {} steps nothing is chosen and no further step is possible\n{}",

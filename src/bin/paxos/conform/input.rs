@@ -8,7 +8,7 @@ use paxos_playground::conform::{Log, Reader};
 
 use crate::file::{open, read_error};
 
-/// What standard input is called in the output.
+/// The file name of standard input in the output.
 pub const STDIN: &str = "<stdin>";
 
 /// Reads the files in order.
@@ -38,7 +38,7 @@ pub fn read(mut reader: Reader, sources: &[PathBuf]) -> Result<Log, String> {
     reader.finish_files().map_err(|why| why.to_string())
 }
 
-/// Shows on a terminal how many lines of a long trace are read.
+/// Shows on a terminal how many lines of a long trace have been read.
 struct Progress {
     shown: Instant,
     is_terminal: bool,

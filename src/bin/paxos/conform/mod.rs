@@ -83,7 +83,7 @@ pub struct Request {
 }
 
 impl Request {
-    /// Returns a reader that knows the names and header fields given as options.
+    /// Returns a reader that is configured with the `--map` names and the header fields given as options.
     fn reader(&self) -> Result<Reader, String> {
         let pairs = self.map.iter().flat_map(|pairs| pairs.split(','));
         let pairs: Vec<_> = pairs.map(|pair| pair.trim().to_owned()).collect();
@@ -132,7 +132,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
             Some(scenario) => save_scenario(path, scenario),
             None => Err("--save wrote nothing: the simulator cannot play this trace".into()),
         };
-        // The exit status is the verdict's.
+        // A failure to save is only a warning, because the exit status reports the verdict.
         if let Err(why) = saved {
             errors().line(format_args!("paxos: warning: {why}"))?;
         }

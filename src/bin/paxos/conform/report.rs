@@ -1,4 +1,5 @@
-//! The result as a compiler would print it: a location, the line itself, and notes about related lines.
+//! Formats the result of trace validation as a compiler would: a location, the offending line, and notes about related
+//! lines.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead as _, BufReader};
@@ -10,12 +11,12 @@ use paxos_playground::conform::{Answer, Verdict};
 use super::input::STDIN;
 use crate::file::open;
 
-/// Where `script/server` serves the page.
+/// The URL at which `script/server` serves the page.
 const PAGE: &str = "http://127.0.0.1:8080/#";
-/// The most characters of a quoted line.
+/// The maximum length of a quoted line, in characters.
 const QUOTED: usize = 200;
 
-/// A file, what is counted in it, and a number.
+/// A file name, the unit in which the file is counted (such as “line”), and a position in that unit.
 type Location<'a> = (&'a str, &'a str, u32);
 
 /// Returns the text to print.
@@ -69,7 +70,8 @@ pub fn text(answer: &Answer, with_link: bool) -> String {
     lines.join("\n") + "\n"
 }
 
-/// Reads these lines again. Keeping every line for the sake of a few would double the memory; a pipe's lines are gone.
+/// Reads the quoted lines from their files again. Retaining every line during validation would double the memory. Lines
+/// from a pipe cannot be read again, so they are not quoted.
 fn quotes<'a>(locations: impl Iterator<Item = Location<'a>>) -> BTreeMap<(&'a str, u32), String> {
     let mut wanted: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
     for (file, _, line) in locations
@@ -95,7 +97,7 @@ fn quotes<'a>(locations: impl Iterator<Item = Location<'a>>) -> BTreeMap<(&'a st
                 number += 1;
                 if numbers.contains(&number) {
                     let text = String::from_utf8_lossy(line);
-                    // The first line of a pretty-printed object says nothing.
+                    // Skip a lone brace, which is the first line of a pretty-printed object.
                     let text = Some(text.trim()).filter(|text| text.len() > 2);
                     quotes.extend(text.map(|text| ((file, number), shorten(text, QUOTED))));
                 }

@@ -1,4 +1,4 @@
-//! What `paxos check` and `paxos test` share for a program: their bounds, and how they end.
+//! The parts that `paxos check` and `paxos test` share for a program: the options for bounds, and printing the result.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -37,7 +37,7 @@ pub struct ProgramOptions {
 }
 
 impl ProgramOptions {
-    /// The names of the options that were given.
+    /// Returns the names of the options that were given.
     pub fn given(&self) -> impl Iterator<Item = &'static str> {
         let options = [
             ("servers", self.servers.is_some()),
@@ -64,7 +64,7 @@ impl ProgramOptions {
     }
 }
 
-/// An error as a sentence. One without a file starts with the name of an option.
+/// Formats an error. One without a file starts with the name of an option, which gets its `--`.
 pub fn said(error: ProgramError) -> String {
     format!("{}{error}", if error.file.is_empty() { "--" } else { "" })
 }
@@ -78,7 +78,7 @@ pub fn check_target(source: Option<&Path>, target: Option<&Path>) -> Result<(), 
     }
 }
 
-/// Such as "in 18 steps".
+/// Formats the length of a counterexample, as in “in 18 steps”.
 pub fn length(steps: usize) -> String {
     match steps {
         0 => "from the start".into(),
@@ -103,7 +103,7 @@ fn write_steps(text: &mut String, steps: &[TraceStep], first: usize) {
     }
 }
 
-/// A counterexample, if there is one, and the advice.
+/// Formats a counterexample, if there is one, and the advice.
 pub fn explanation(
     [trace, retries]: [&[TraceStep]; 2],
     cause: Option<&str>,
@@ -119,7 +119,8 @@ pub fn explanation(
     text
 }
 
-/// Saves the counterexample if that is wanted, and prints the result even if saving fails.
+/// Saves the counterexample if `--save` is given, and prints the result even if saving fails. `words` is the result as
+/// text, or `None` for JSON.
 pub fn conclude(
     report: &impl serde::Serialize,
     words: Option<String>,

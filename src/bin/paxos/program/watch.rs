@@ -9,13 +9,14 @@ use paxos_program::{Property, Watchdog};
 
 use crate::interrupt::{INTERRUPTED, listen};
 
-/// The time between two looks at the engines.
+/// The interval at which the watchdog samples the engines.
 const LOOK: Duration = Duration::from_millis(100);
-/// After how many looks one handler call is too long, and Ctrl-C no longer waits for the search to stop.
+/// Both are numbers of samples: after `STUCK` one handler call counts as hung, and after `IMPATIENT` Ctrl-C no longer
+/// waits for the search to stop.
 const STUCK: u32 = 50;
 const IMPATIENT: u32 = 7;
 
-/// What the search has last said about itself.
+/// The search's latest status, shared with the watchdog thread.
 #[derive(Default)]
 struct Board {
     progress: String,
@@ -33,7 +34,8 @@ fn lock(board: &Mutex<Board>) -> MutexGuard<'_, Board> {
     board.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// On a terminal, each line replaces the progress, and the progress does not end its line.
+/// Prints a line to standard error. On a terminal it overwrites the progress line, and ends with a newline only if it
+/// `is_lasting`.
 fn say(text: &str, is_lasting: bool) {
     let _ = match (io::stderr().is_terminal(), is_lasting) {
         (true, true) => writeln!(io::stderr(), "\r\x1b[K{text}"),
@@ -43,7 +45,8 @@ fn say(text: &str, is_lasting: bool) {
     };
 }
 
-/// Starts a thread that ends the process if an engine is stuck, and calls back with the number of each look.
+/// Starts the watchdog thread, which exits the process if an engine hangs. It calls `on_look` with the number of each
+/// sample.
 pub fn guard(mut on_look: impl FnMut(u32) + Send + 'static) {
     std::thread::spawn(move || {
         let mut watchdog = Watchdog::default();
@@ -96,7 +99,7 @@ impl Watch {
         Ok(watch)
     }
 
-    /// Notes how far the search is, and announces a violation at once. Returns whether Ctrl-C was pressed.
+    /// Records the search's progress, and announces a new violation at once. Returns whether Ctrl-C was pressed.
     pub fn update(&self, progress: String, found: Option<Property>) -> bool {
         let mut board = lock(&self.board);
         if let Some(property) = found.filter(|_| found != board.found) {

@@ -1,4 +1,4 @@
-//! How it went with all the seeds, in JSON and in words.
+//! The summary of `paxos run --seeds`, as JSON and as text.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -14,10 +14,10 @@ use super::super::screen::{ASIDE, PLAIN, Screen};
 use super::super::summary::{Summary, in_words, is_expected, wanted};
 use super::tally::Tally;
 
-/// So many seeds are named of those with which something was missed.
+/// The maximum number of seeds or values in each list.
 const NAMED: usize = 5;
 
-/// The result. The names of the fields are what scripts rely on; they stay.
+/// The summary of all runs. Scripts rely on the field names.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Report<'a> {
@@ -26,27 +26,27 @@ pub struct Report<'a> {
     first: u64,
     last: u64,
     runs: u64,
-    /// How many seeds were not played, because it was stopped.
+    /// The number of seeds that were not played because of Ctrl-C.
     left: u64,
-    /// In how many runs a value was chosen.
+    /// The number of runs in which a value was chosen.
     chose: usize,
-    /// Which, the most frequent first.
+    /// The chosen values, most frequent first.
     values: Vec<Chosen<'a>>,
-    /// Virtual milliseconds until then, of those in which one was.
+    /// The virtual milliseconds until a value was chosen, over the runs that chose one.
     time_to_choose: Option<Spread>,
-    /// Messages sent until then.
+    /// The number of messages sent until a value was chosen.
     messages_to_choose: Option<Spread>,
-    /// What became of the whole log and its clients, if the protocol has one.
+    /// The statistics of the replicated log and its clients, if the protocol has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     log: Option<Logs<'a>>,
     violations: Vec<Violated>,
-    /// What the scenario expects, as its file says it.
+    /// The scenario's `expect` field.
     expect: Map<String, Value>,
-    /// In how many runs it was missed.
+    /// The number of runs that failed an expectation.
     missed: usize,
-    /// The lowest seeds of those.
+    /// The failing runs with the lowest seeds.
     replay: Vec<Replay>,
-    /// Runs that had not ended after so many events, and were stopped.
+    /// The number of runs that were stopped after `stopped_after` events.
     stopped: usize,
     stopped_after: u64,
     stopped_seeds: &'a [u64],
@@ -67,21 +67,21 @@ struct Chosen<'a> {
 struct Violated {
     invariant: &'static str,
     runs: u64,
-    /// The lowest seed with which it was.
+    /// The lowest seed that violates the invariant.
     seed: u64,
     expected: bool,
 }
 
-/// The replicated logs of all runs.
+/// The statistics of the replicated log over all runs.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Logs<'a> {
     slots_chosen: Spread,
     unanswered_runs: usize,
     unanswered_commands: usize,
-    /// The lowest seeds of those runs.
+    /// The lowest seeds of the runs with unanswered commands.
     unanswered_seeds: Vec<u64>,
-    /// How many runs had each verdict.
+    /// The number of runs with each verdict.
     linearizability: &'a BTreeMap<&'static str, u64>,
 }
 
@@ -131,16 +131,16 @@ impl<'a> Logs<'a> {
     }
 }
 
-/// A run that missed something.
+/// A run that failed an expectation.
 #[derive(Serialize)]
 struct Replay {
     seed: u64,
     missed: Vec<String>,
-    /// What plays it again.
+    /// The shell command that replays the run.
     command: String,
 }
 
-/// The least, the middle, what 95 in 100 do not exceed, and the most; each of them occurred.
+/// The distribution of a measurement.
 #[derive(Debug, PartialEq, Serialize)]
 struct Spread {
     min: u64,
@@ -150,10 +150,10 @@ struct Spread {
 }
 
 impl Spread {
-    /// Of numbers in their order; `None` of none.
+    /// Summarizes sorted numbers, or returns `None` if there are none.
     fn of(sorted: &[u64]) -> Option<Self> {
         let at = |percent: usize| {
-            // The nearest rank: a time that really occurred, and not one between two of them.
+            // The nearest-rank percentile, so that the result is a number that occurred.
             let rank = (sorted.len() * percent).div_ceil(100);
             sorted.get(rank.checked_sub(1)?).copied()
         };
@@ -189,8 +189,7 @@ impl<'a> Report<'a> {
         let mut values: Vec<_> = values
             .map(|(value, &runs)| Chosen { value, runs })
             .collect();
-        // Those that were chosen equally often stay in the order of their texts, so that the same
-        // seeds print the same.
+        // The sort is stable, so values that were chosen equally often stay in alphabetical order.
         values.sort_by_key(|chosen| std::cmp::Reverse(chosen.runs));
         let violations = tally
             .violated
@@ -323,11 +322,11 @@ impl<'a> Report<'a> {
 }
 
 impl Replay {
-    /// Plays it once more, to know what was missed.
+    /// Replays the seed, to find out which expectations it failed.
     fn of(source: &Path, scenario: &Scenario, seed: u64) -> Result<Self, SetupError> {
         let mut scenario = scenario.clone();
         scenario.setup.seed = seed;
-        // It came to its end before, so it needs no limit now.
+        // The run has ended before, so it needs no limit now.
         let cluster = scenario.play(|_, _| {})?;
         Ok(Self {
             seed,
@@ -340,7 +339,7 @@ impl Replay {
     }
 }
 
-/// A file name as a shell takes it.
+/// Quotes a file name for a POSIX shell, if necessary.
 fn quoted(name: &str) -> String {
     let harmless = |c: char| c.is_alphanumeric() || "-_./+:@%".contains(c);
     match name.chars().all(harmless) && !name.is_empty() {

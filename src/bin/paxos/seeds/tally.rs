@@ -1,4 +1,4 @@
-//! Playing a scenario with many seeds, on all cores.
+//! Plays a scenario with many seeds on several threads, and collects the results.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -11,46 +11,45 @@ use paxos_playground::record::LogState;
 use paxos_playground::scenario::{Limit, Scenario};
 use paxos_playground::simulation::{Event, Fact, SetupError};
 
-/// What came out of some runs.
+/// The combined results of some runs.
 #[derive(Debug, Default, PartialEq)]
 pub struct Tally {
-    /// When a value was chosen, of each run in which one was.
+    /// The time at which a value was chosen, for each run that chose one.
     pub times: Vec<u64>,
-    /// How many messages had been sent by then.
+    /// The number of messages sent by that time.
     pub messages: Vec<u64>,
-    /// In how many runs each value was chosen.
+    /// The number of runs in which each value was chosen.
     pub values: BTreeMap<Arc<str>, u64>,
-    /// In how many runs each invariant was violated, and the lowest seed with which it was.
+    /// For each violated invariant, the number of runs and the lowest seed.
     pub violated: BTreeMap<Invariant, (u64, u64)>,
-    /// The seeds with which an expectation was missed.
+    /// The seeds that failed an expectation.
     pub missed: Vec<u64>,
-    /// The seeds with which the run did not end.
+    /// The seeds whose runs reached the limit before they ended.
     pub stopped: Vec<u64>,
-    /// For a replicated log: how many slots each run chose.
+    /// For a replicated log, the number of slots that each run chose.
     pub slots: Vec<u64>,
-    /// The seeds that left commands of clients without a reply, each with how many.
+    /// The seeds that left client commands unanswered, each with their number.
     pub unanswered: Vec<(u64, usize)>,
-    /// How many runs had each linearizability verdict.
+    /// The number of runs with each linearizability verdict.
     pub verdicts: BTreeMap<&'static str, u64>,
 }
 
 impl Tally {
-    /// Plays once.
+    /// Plays one seed, and adds its results.
     fn add(&mut self, scenario: &mut Scenario, seed: u64, limit: Limit) -> Result<(), SetupError> {
         scenario.setup.seed = seed;
         let (mut messages, mut chosen) = (0, None);
         let (cluster, reached) = scenario.play_within(limit, |_, events| {
             for Event { at, fact } in events {
                 match fact {
-                    // Not those that the network doubled, which nobody has sent.
+                    // Duplicates made by the network are not counted.
                     Fact::Sent(_) => messages += 1,
                     Fact::Chosen { .. } if chosen.is_none() => chosen = Some((at.0, messages)),
                     _ => {}
                 }
             }
         })?;
-        // A run that was cut short has no time and no messages to be compared with those of the
-        // others.
+        // A run that was cut short is not comparable with the others.
         if reached.is_some() {
             self.stopped.push(seed);
             return Ok(());
@@ -100,7 +99,7 @@ impl Tally {
         }
     }
 
-    /// Which thread played which seed leaves no trace.
+    /// Sorts the lists, so that the result does not depend on which thread played which seed.
     fn sort(&mut self) {
         for list in [&mut self.times, &mut self.messages, &mut self.slots] {
             list.sort_unstable();
@@ -111,8 +110,7 @@ impl Tally {
     }
 }
 
-/// Plays with each of the seeds, lowest first, until it is interrupted: what came out, and how many were
-/// played.
+/// Plays each seed, lowest first, until interrupted. Returns the results and the number of seeds played.
 pub fn play(
     scenario: &Scenario,
     seeds: &RangeInclusive<u64>,
@@ -123,17 +121,16 @@ pub fn play(
     let (first, count) = (*seeds.start(), seeds.end() - seeds.start() + 1);
     let taken = AtomicU64::new(0);
     let work = || {
-        // A scenario for each thread, since the seed is a part of it.
+        // Each thread needs its own copy of the scenario, because the seed is part of it.
         let (mut tally, mut scenario) = (Tally::default(), scenario.clone());
         loop {
-            // One after the other, for some runs take much longer than others, and no thread is to
-            // wait for the last.
+            // Seeds are taken one at a time to balance the load: some runs take much longer than others.
             let nth = taken.fetch_add(1, Ordering::Relaxed);
             if nth >= count {
                 return Ok(tally);
             }
             tally.add(&mut scenario, first + nth, limit)?;
-            // Whoever has taken a seed plays it, so none is missing between those that were played.
+            // Checked only after playing the seed, so that the played seeds have no gaps.
             if interrupted.load(Ordering::Relaxed) {
                 return Ok(tally);
             }
@@ -142,10 +139,10 @@ pub fn play(
     let mut all = Tally::default();
     thread::scope(|scope| {
         let others: Vec<_> = (1..threads).map(|_| scope.spawn(work)).collect();
-        // This thread plays too, instead of only waiting for the others.
+        // The calling thread is one of the workers.
         all.join(work()?);
         for other in others {
-            // A panic is a bug, and goes on.
+            // Propagate a worker's panic.
             let tally = other
                 .join()
                 .unwrap_or_else(|panic| std::panic::resume_unwind(panic))?;
@@ -153,7 +150,6 @@ pub fn play(
         }
         Ok(())
     })?;
-    // Which thread played a seed is chance, and must not be seen in what is printed.
     all.sort();
     Ok((all, taken.into_inner().min(count)))
 }
