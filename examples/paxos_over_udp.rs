@@ -65,9 +65,9 @@ fn main() -> io::Result<()> {
 }
 
 /// Decides all keys, and writes the trace.
-pub fn run(bug: Option<Bug>, log: &Mutex<impl Write + Send>) -> io::Result<()> {
+pub fn run(bug: Option<Bug>, trace: &Mutex<impl Write + Send>) -> io::Result<()> {
     writeln!(
-        log.lock().unwrap(),
+        trace.lock().unwrap(),
         r#"{{"paxos":1,"acceptors":["A","B","C"],"complete":true,"protocol":"paxos"}}"#
     )?;
     let mut acceptors = Vec::new();
@@ -81,9 +81,9 @@ pub fn run(bug: Option<Bug>, log: &Mutex<impl Write + Send>) -> io::Result<()> {
     thread::scope(|scope| {
         let servers: Vec<_> = acceptors
             .into_iter()
-            .map(|(name, socket)| scope.spawn(move || accept(name, &socket, bug, log)))
+            .map(|(name, socket)| scope.spawn(move || accept(name, &socket, bug, trace)))
             .collect();
-        let ended = compete(&addresses, bug, log);
+        let ended = compete(&addresses, bug, trace);
         // Any message that is not a request stops an acceptor.
         let socket = UdpSocket::bind("127.0.0.1:0")?;
         for address in &addresses {
@@ -101,7 +101,7 @@ fn accept(
     name: &str,
     socket: &UdpSocket,
     bug: Option<Bug>,
-    log: &Mutex<impl Write>,
+    trace: &Mutex<impl Write>,
 ) -> io::Result<()> {
     let mut promised: HashMap<String, Ballot> = HashMap::new();
     let mut votes: HashMap<String, (Ballot, String)> = HashMap::new();
@@ -123,7 +123,7 @@ fn accept(
             });
             // Write the trace before sending: a message that was sent but not traced would look like a bug.
             writeln!(
-                log.lock().unwrap(),
+                trace.lock().unwrap(),
                 r#"{{"node":"{name}","step":"promise",{shown},"vote":{reported}}}"#
             )?;
             let vote = vote.map_or(String::new(), |((round, proposer), value)| {
@@ -139,7 +139,7 @@ fn accept(
         {
             let value = value[0];
             writeln!(
-                log.lock().unwrap(),
+                trace.lock().unwrap(),
                 r#"{{"node":"{name}","step":"accept",{shown},"value":"{value}"}}"#
             )?;
             socket.send_to(
@@ -155,7 +155,11 @@ fn accept(
 }
 
 /// Runs two proposers, which each try to get their own value chosen for every key.
-fn compete(acceptors: &[SocketAddr], bug: Option<Bug>, log: &Mutex<impl Write>) -> io::Result<()> {
+fn compete(
+    acceptors: &[SocketAddr],
+    bug: Option<Bug>,
+    trace: &Mutex<impl Write>,
+) -> io::Result<()> {
     let mut proposers = [
         Proposer::new("P", acceptors)?,
         Proposer::new("Q", acceptors)?,
@@ -168,7 +172,7 @@ fn compete(acceptors: &[SocketAddr], bug: Option<Bug>, log: &Mutex<impl Write>) 
             for (proposer, value) in std::mem::take(&mut undecided).into_iter().zip(values) {
                 match value {
                     Some(value) if proposer.accept(key, round, &value)? => writeln!(
-                        log.lock().unwrap(),
+                        trace.lock().unwrap(),
                         r#"{{"node":"{}","step":"learn","key":"k{key}","value":"{value}"}}"#,
                         proposer.name
                     )?,

@@ -15,7 +15,7 @@ use super::{export, to_js};
 
 thread_local! {
     /// The number of events that all clusters of this module retain together.
-    static KEPT: Cell<usize> = const { Cell::new(0) };
+    static RETAINED_EVENTS: Cell<usize> = const { Cell::new(0) };
 }
 
 /// A running cluster and its events.
@@ -164,7 +164,7 @@ impl Cluster {
     /// Drops the events so far, to free their memory. Later events keep their indices.
     pub fn forget(&mut self) {
         // All clusters on a page share one memory, so they share one limit.
-        KEPT.set(KEPT.get() - self.events.len());
+        RETAINED_EVENTS.set(RETAINED_EVENTS.get() - self.events.len());
         self.forgotten += self.events.len();
         self.events = Vec::new();
         self.meter = Meter::new(Limit::default(), &self.world);
@@ -177,7 +177,7 @@ impl Cluster {
             let why = format!("this cluster holds {own} events, which is the limit");
             return Err(full(&why));
         }
-        room_for_all(KEPT.get())
+        room_for_all(RETAINED_EVENTS.get())
     }
 
     /// Runs an action on the cluster, and returns the events that it caused.
@@ -189,7 +189,7 @@ impl Cluster {
         // If the action reaches a limit, the events before that are still retained and counted, and then the error is
         // returned.
         let done = what(&mut self.world, &mut self.meter, &mut self.events);
-        KEPT.set(KEPT.get() + self.events.len() - before);
+        RETAINED_EVENTS.set(RETAINED_EVENTS.get() + self.events.len() - before);
         // Stored separately, because `state` needs this event even after `forget`.
         if self.chosen.is_none() {
             let mut new = self.events[before..].iter();
@@ -210,7 +210,7 @@ impl Cluster {
 
 impl Drop for Cluster {
     fn drop(&mut self) {
-        KEPT.set(KEPT.get() - self.events.len());
+        RETAINED_EVENTS.set(RETAINED_EVENTS.get() - self.events.len());
     }
 }
 
@@ -221,8 +221,8 @@ fn play_on(
     events: &mut Vec<Event>,
     until: Millis,
 ) -> Result<(), JsError> {
-    // This cluster's new events are counted here, because `KEPT` is updated only after the call.
-    let others = KEPT.get() - events.len();
+    // This cluster's new events are counted here, because `RETAINED_EVENTS` is updated only after the call.
+    let others = RETAINED_EVENTS.get() - events.len();
     while world.next_due().is_some_and(|due| due <= until) {
         within(meter, world, until)?;
         room_for_all(others + events.len())?;
@@ -239,11 +239,11 @@ fn within(meter: &mut Meter, world: &world::Cluster, until: Millis) -> Result<()
     }
 }
 
-fn room_for_all(kept: usize) -> Result<(), JsError> {
-    match kept < limits::ALL_EVENTS {
+fn room_for_all(retained: usize) -> Result<(), JsError> {
+    match retained < limits::ALL_EVENTS {
         true => Ok(()),
         false => Err(full(&format!(
-            "the clusters on this page hold {kept} events in total, which is the limit"
+            "the clusters on this page hold {retained} events in total, which is the limit"
         ))),
     }
 }

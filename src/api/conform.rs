@@ -12,7 +12,7 @@ pub struct LogReader(Reader);
 
 /// The result, with the scenario that plays the trace as JSON.
 #[derive(Serialize)]
-struct Judged {
+struct Validation {
     #[serde(flatten)]
     answer: Answer,
     explained: Option<String>,
@@ -50,16 +50,16 @@ impl LogReader {
 
     /// Returns the result. With `partial`, promises that are not in the trace are assumed.
     pub fn finish(self, partial: bool) -> Result<JsValue, JsError> {
-        let log = self.0.finish_files()?;
+        let trace = self.0.finish_files()?;
         let mut answer = Answer::of(
-            &log,
+            &trace,
             Judging {
                 is_partial: partial,
                 is_played: true,
             },
         );
-        answer.find_harm(log.protocol());
-        to_js(&Judged {
+        answer.find_harm(trace.protocol());
+        to_js(&Validation {
             explained: answer.explained.clone(),
             remarks: answer.remarks(),
             scenario: answer.scenario.as_ref().map(|scenario| scenario.to_json()),

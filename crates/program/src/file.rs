@@ -91,7 +91,7 @@ impl ProgramFile {
         if is_json(text) {
             return Self::read(&format!("{name} (program)"), text.into(), None).map_err(error);
         }
-        Self::alone(name, &source::clean(text), Traits::default())
+        Self::with_default_scenario(name, &source::clean(text), Traits::default())
     }
 
     /// Reads JavaScript source, even if it looks like JSON.
@@ -102,12 +102,18 @@ impl ProgramFile {
                 None,
                 format!("the code exceeds the limit of {} bytes", source::LIMIT),
             )),
-            false => Self::alone("program", &source::clean(source), Traits::default()),
+            false => {
+                Self::with_default_scenario("program", &source::clean(source), Traits::default())
+            }
         }
     }
 
     /// Creates a file with the default scenario for a program with these traits.
-    fn alone(name: &str, source: &str, traits: Traits) -> Result<Self, ProgramError> {
+    fn with_default_scenario(
+        name: &str,
+        source: &str,
+        traits: Traits,
+    ) -> Result<Self, ProgramError> {
         let mut processes = match traits.uses_servers {
             true => servers(3),
             false => cluster(2, 3, 1),
@@ -157,11 +163,11 @@ impl ProgramFile {
     }
 
     /// Returns the file with the default scenario for `traits`, unless the user has written a scenario.
-    pub(crate) fn suited(&self, traits: Traits) -> Result<Self, ProgramError> {
+    pub(crate) fn suited_to(&self, traits: Traits) -> Result<Self, ProgramError> {
         if self.has_scenario {
             return Ok(self.clone());
         }
-        let mut file = Self::alone(&self.name, &self.source, traits)?;
+        let mut file = Self::with_default_scenario(&self.name, &self.source, traits)?;
         file.set_seed(self.scenario.setup.seed);
         Ok(file)
     }
@@ -188,7 +194,7 @@ impl ProgramFile {
         let cluster = |traits: Traits| {
             let processes = match processes {
                 Some(processes) => processes.to_vec(),
-                None => self.suited(traits)?.scenario.setup.processes,
+                None => self.suited_to(traits)?.scenario.setup.processes,
             };
             let has_clients = processes.iter().any(|it| it.roles.client);
             let why = match traits {

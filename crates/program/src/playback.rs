@@ -172,7 +172,7 @@ impl Playback {
         program: Rc<Program>,
         max_events: u64,
     ) -> Result<Self, ProgramError> {
-        let file = file.suited(program.traits)?;
+        let file = file.suited_to(program.traits)?;
         let run = start_run(&program, file.resolved(&program)?)?;
         Ok(Self {
             file,

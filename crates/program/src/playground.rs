@@ -64,7 +64,7 @@ impl ProgramFile {
     /// name a message unknown to `program` are dropped.
     #[doc(hidden)]
     pub fn start(&self, program: &Rc<Program>) -> Result<Run<Programmed>, ProgramError> {
-        let mut file = self.suited(program.traits)?;
+        let mut file = self.suited_to(program.traits)?;
         let mut root: Value =
             serde_json::from_str(file.text.trim_start_matches('\u{feff}')).unwrap_or_default();
         let is_known = |entry: &Value| {

@@ -5,8 +5,8 @@ mod explore;
 mod extension;
 mod help;
 mod program;
+mod report;
 mod request;
-mod words;
 
 use std::time::Instant;
 
@@ -18,7 +18,7 @@ use super::screen::print;
 use super::status::Status;
 use explore::explore;
 use extension::{ExtensionOptions, NamedModel};
-use words::words;
+use report::words;
 
 pub use request::Request;
 
@@ -52,7 +52,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
             || request.model.given().next().is_some()
             || request.extension != ExtensionOptions::default()
             || request.symmetry.is_some()
-            || !request.how.is_default();
+            || !request.search.is_default();
         if has_others {
             return Err("--model can only be combined with --acceptors, --save and --json in a livelock check".into());
         }
@@ -71,13 +71,13 @@ pub fn command(request: &Request) -> Result<Status, String> {
         query.extension = Some(extension);
     }
     request.extension.add_to(&mut query);
-    let how = &request.how;
+    let search = &request.search;
     let mut check = query
-        .start(scenario, how.limits(), how.threads())
+        .start(scenario, search.limits(), search.threads())
         .map_err(option)?;
     check.about().read_from(request.source());
     let begun = Instant::now();
-    explore(&mut *check, how)?;
+    explore(&mut *check, search)?;
     let report = check.report(begun.elapsed().as_secs_f64());
     let report = report.expect("explore ends the check");
     let saved = request.save.as_deref().and_then(|path| {

@@ -153,7 +153,7 @@ impl Request {
 }
 
 /// Exports the run's cluster as a TLA+ model, with the bounds in `options`.
-fn modelled(options: &ModelOptions, played: &Played) -> Result<Vec<ExportFile>, String> {
+fn tla_files(options: &ModelOptions, played: &Played) -> Result<Vec<ExportFile>, String> {
     specification(played, &options.query()?).map_err(|error| match error {
         ExportError::Model(error) => option(error),
         other => other.to_string(),
@@ -209,7 +209,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
         played = played.part(part);
     }
     let files = match format {
-        Target::Format(Format::Tla) => modelled(&request.model, &played)?,
+        Target::Format(Format::Tla) => tla_files(&request.model, &played)?,
         Target::Format(format) => export(format, &played).map_err(|error| error.to_string())?,
         Target::Figure => {
             let file = figure(&played, request.playground.as_deref());

@@ -13,9 +13,9 @@ use paxos_playground::simulation::{Cluster, Event, Fact, Millis, Names, shorten_
 
 use super::file::{Source, read};
 use super::options::{Parser, number, path, seed, threads};
-use super::screen::{ASIDE, BAD, GOOD, PLAIN, Screen, WARNING, errors, output};
+use super::screen::{ASIDE, BAD, GOOD, Output, PLAIN, WARNING, errors, output};
 use super::status::Status;
-use super::summary::{Summary, in_words, log_lines, names_one};
+use super::summary::{Summary, expects_violation, in_words, log_lines};
 use super::{program, scenarios, seeds};
 
 const NOTES: &str = "\
@@ -184,7 +184,7 @@ fn play(
 fn play_text(
     scenario: &Scenario,
     limit: Limit,
-    screen: &mut Screen<impl std::io::Write>,
+    screen: &mut Output<impl std::io::Write>,
 ) -> Result<End, String> {
     let setup = &scenario.setup;
     let (summary, reached) = play(scenario, limit, |cluster, events| {
@@ -250,7 +250,7 @@ fn play_text(
     if let Some(expected) = in_words(&scenario.expect).filter(|_| summary.met) {
         screen.line(format_args!("as expected: {expected}"))?;
     }
-    if names_one(&scenario.expect) && !summary.also_failed.is_empty() {
+    if expects_violation(&scenario.expect) && !summary.also_failed.is_empty() {
         let also = summary.also_failed.join(", ");
         screen.line(format_args!("also failed: {also}"))?;
     }
@@ -276,7 +276,7 @@ fn style(fact: &Fact) -> Style {
 fn play_json(
     scenario: &Scenario,
     limit: Limit,
-    screen: &mut Screen<impl std::io::Write>,
+    screen: &mut Output<impl std::io::Write>,
 ) -> Result<End, String> {
     let setup = &scenario.setup;
     let (summary, reached) = play(scenario, limit, |cluster, events| {

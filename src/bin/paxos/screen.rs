@@ -41,7 +41,7 @@ const OUTCOMES: [(&str, Style); 10] = [
 
 /// Returns whether a character controls the terminal or the layout instead of being visible: a control character
 /// (including U+009B, which starts an escape sequence), a line separator, or a bidirectional control.
-fn is_order(c: char) -> bool {
+fn is_control_character(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
@@ -53,7 +53,7 @@ pub fn escaped(line: &str) -> String {
     let apart = is_closed(line);
     let mut shown = String::with_capacity(line.len());
     for c in line.chars() {
-        if is_order(c) && !(apart && matches!(c, '\u{2068}' | '\u{2069}')) {
+        if is_control_character(c) && !(apart && matches!(c, '\u{2068}' | '\u{2069}')) {
             // All these characters are below U+10000, and writing to a `String` cannot fail.
             let _ = write!(shown, "\\u{:04x}", u32::from(c));
         } else {
@@ -78,40 +78,40 @@ fn is_closed(line: &str) -> bool {
 }
 
 /// A line-oriented writer for standard output or standard error.
-pub struct Screen<W: Write> {
+pub struct Output<W: Write> {
     out: W,
-    coloured: bool,
+    is_colored: bool,
     /// Whether the reader has closed the pipe, as in `paxos run hello | head`. The command still runs to its end, to
     /// compute the exit status.
     closed: bool,
 }
 
 /// Returns a buffered writer for standard output.
-pub fn output() -> Screen<impl Write> {
-    let coloured = AutoStream::choice(&io::stdout()) != ColorChoice::Never;
-    Screen::new(BufWriter::new(stream(io::stdout(), coloured)), coloured)
+pub fn output() -> Output<impl Write> {
+    let is_colored = AutoStream::choice(&io::stdout()) != ColorChoice::Never;
+    Output::new(BufWriter::new(stream(io::stdout(), is_colored)), is_colored)
 }
 
 /// Returns a writer for standard error.
-pub fn errors() -> Screen<impl Write> {
-    let coloured = AutoStream::choice(&io::stderr()) != ColorChoice::Never;
-    Screen::new(stream(io::stderr(), coloured), coloured)
+pub fn errors() -> Output<impl Write> {
+    let is_colored = AutoStream::choice(&io::stderr()) != ColorChoice::Never;
+    Output::new(stream(io::stderr(), is_colored), is_colored)
 }
 
 /// Wraps a stream so that colors also work in old Windows consoles. Elsewhere this changes nothing.
-fn stream<S: RawStream>(out: S, coloured: bool) -> AutoStream<S> {
-    match coloured {
+fn stream<S: RawStream>(out: S, is_colored: bool) -> AutoStream<S> {
+    match is_colored {
         true => AutoStream::always(out),
         // The output has no colors, so pass it through without stripping.
         false => AutoStream::always_ansi(out),
     }
 }
 
-impl<W: Write> Screen<W> {
-    fn new(out: W, coloured: bool) -> Self {
+impl<W: Write> Output<W> {
+    fn new(out: W, is_colored: bool) -> Self {
         Self {
             out,
-            coloured,
+            is_colored,
             closed: false,
         }
     }
@@ -120,7 +120,7 @@ impl<W: Write> Screen<W> {
     pub fn pieces(&mut self, pieces: &[(Style, &str)]) -> Result<(), String> {
         let mut line = String::new();
         for (style, text) in pieces {
-            match self.coloured && *style != PLAIN {
+            match self.is_colored && *style != PLAIN {
                 true => line += &format!("{style}{}{style:#}", escaped(text)),
                 false => line += &escaped(text),
             }
@@ -192,7 +192,7 @@ pub fn print_file(text: &str) -> Result<Status, String> {
         return print(text);
     }
     // Bypass `AutoStream`, which could alter escape sequences.
-    let mut screen = Screen::new(io::stdout(), false);
+    let mut screen = Output::new(io::stdout(), false);
     screen.write(text.as_bytes())?;
     screen.end()?;
     Ok(Status::AsExpected)
@@ -202,18 +202,18 @@ pub fn print_file(text: &str) -> Result<Status, String> {
 mod tests {
     use super::*;
 
-    fn shown(coloured: bool, print: impl Fn(&mut Screen<&mut Vec<u8>>)) -> String {
+    fn shown(is_colored: bool, print: impl Fn(&mut Output<&mut Vec<u8>>)) -> String {
         let mut bytes = Vec::new();
-        print(&mut Screen::new(&mut bytes, coloured));
+        print(&mut Output::new(&mut bytes, is_colored));
         String::from_utf8(bytes).unwrap()
     }
 
     #[test]
-    fn no_character_that_a_terminal_obeys_is_printed() {
+    fn control_characters_are_escaped() {
         for code in (0..=0x20ff).filter(|&code| code != 0x0a) {
             let c = char::from_u32(code).unwrap();
             let line = escaped(&format!("a{c}b"));
-            match is_order(c) {
+            match is_control_character(c) {
                 true => assert_eq!(line, format!("a\\u{code:04x}b")),
                 false => assert_eq!(line, format!("a{c}b")),
             }
@@ -221,7 +221,7 @@ mod tests {
         for order in
             "\0\t\r\u{1b}\u{7f}\u{80}\u{9b}\u{9f}\u{61c}\u{200e}\u{2028}\u{202e}\u{2066}".chars()
         {
-            assert!(is_order(order), "{order:?}");
+            assert!(is_control_character(order), "{order:?}");
         }
         for text in ["Hello", "żółw 🐢", "שלום", "👩\u{200d}🚀", "a\u{a0}b"] {
             assert_eq!(escaped(text), text);
@@ -229,17 +229,17 @@ mod tests {
     }
 
     #[test]
-    fn text_from_right_to_left_is_kept_apart_if_what_does_it_is_closed() {
+    fn only_balanced_bidi_isolates_are_preserved() {
         assert_eq!(escaped("“\u{2068}שלום\u{2069}”"), "“\u{2068}שלום\u{2069}”");
         assert_eq!(escaped("a\u{2068}b"), "a\\u2068b");
         assert_eq!(escaped("a\u{2069}\u{2068}b"), "a\\u2069\\u2068b");
     }
 
     #[test]
-    fn json_says_the_same_after_it() {
+    fn escaping_preserves_the_meaning_of_json() {
         let value = serde_json::json!({"a\u{9b}": "\u{1b}[31m\u{9b}31m\u{202e}\u{7f}\n\"\\ż"});
         let line = shown(true, |screen| screen.json(&value).unwrap());
-        assert!(!line.trim_end().contains(is_order), "{line:?}");
+        assert!(!line.trim_end().contains(is_control_character), "{line:?}");
         assert_eq!(
             serde_json::from_str::<serde_json::Value>(&line).unwrap(),
             value
@@ -247,13 +247,13 @@ mod tests {
     }
 
     #[test]
-    fn colours_are_ours_alone() {
+    fn escape_sequences_in_the_text_do_not_reach_the_terminal() {
         let print =
-            |screen: &mut Screen<&mut Vec<u8>>| screen.text("chosen: \u{1b}[2J\n  at 5\n").unwrap();
+            |screen: &mut Output<&mut Vec<u8>>| screen.text("chosen: \u{1b}[2J\n  at 5\n").unwrap();
         assert_eq!(shown(false, print), "chosen: \\u001b[2J\n  at 5\n");
-        let coloured = shown(true, print);
+        let is_colored = shown(true, print);
         assert_eq!(
-            coloured,
+            is_colored,
             format!("{GOOD}chosen:{GOOD:#} \\u001b[2J\n  at 5\n")
         );
     }

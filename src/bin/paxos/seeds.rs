@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_range_has_both_its_ends() {
+    fn a_range_includes_both_ends() {
         assert_eq!(range("1..1000"), Ok(1..=1000));
         assert_eq!(range("7..=7"), Ok(7..=7));
         assert_eq!(range("0..999999"), Ok(0..=999_999));

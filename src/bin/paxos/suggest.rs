@@ -4,7 +4,7 @@
 const LONGEST: usize = 60;
 
 /// Returns the known word that is within a small edit distance of `word`, or the only one that starts with it.
-pub fn meant<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub fn closest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let length = word.chars().count();
     // The edit distance takes quadratic time.
     if length > LONGEST {
@@ -29,7 +29,7 @@ pub fn meant<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option
 
 /// Returns the end of an error message, “; did you mean X?”, or an empty string.
 pub fn hint<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> String {
-    match meant(word, known) {
+    match closest(word, known) {
         Some(known) => format!("; did you mean {known}?"),
         None => String::new(),
     }
@@ -42,7 +42,7 @@ mod tests {
     const KNOWN: [&str; 5] = ["run", "check", "export", "amnesia", "amnesia-vote"];
 
     #[test]
-    fn a_slip_is_understood_and_another_word_is_not() {
+    fn a_typo_gets_a_suggestion_and_an_unrelated_word_does_not() {
         for (word, known) in [
             ("chekc", "check"),
             ("exprot", "export"),
@@ -51,10 +51,10 @@ mod tests {
             ("amnesia-vot", "amnesia-vote"),
             ("exp", "export"),
         ] {
-            assert_eq!(meant(word, KNOWN), Some(known), "{word}");
+            assert_eq!(closest(word, KNOWN), Some(known), "{word}");
         }
         for word in ["", "x", "dance", "am", "amne", "pdf", &"run".repeat(1_000)] {
-            assert_eq!(meant(word, KNOWN), None, "{word}");
+            assert_eq!(closest(word, KNOWN), None, "{word}");
         }
     }
 }

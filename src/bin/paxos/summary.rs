@@ -191,7 +191,7 @@ pub fn is_expected(expect: &Expect, failed: &str) -> bool {
 }
 
 /// Returns whether the scenario expects a particular invariant to be violated.
-pub fn names_one(expect: &Expect) -> bool {
+pub fn expects_violation(expect: &Expect) -> bool {
     matches!(expect.violation, Expected::Just(_))
 }
 

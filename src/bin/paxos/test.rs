@@ -13,7 +13,9 @@ use paxos_program::{Bounds, ProgramError, ProgramFile, Property, QuickJs, Test, 
 
 use super::file::{Source, read};
 use super::options::{Parser, path, small, text, threads};
-use super::program::search::{ProgramOptions, check_target, conclude, explanation, length, said};
+use super::program::search::{
+    ProgramOptions, check_target, conclude, error_message, explanation, length,
+};
 use super::program::watch::Watch;
 use super::status::Status;
 
@@ -102,7 +104,8 @@ pub fn command(request: &Request) -> Result<Status, String> {
         .program
         .bounds(request.acceptors, request.property.as_deref());
     let (begun, watch) = (Instant::now(), Watch::start()?);
-    let mut test = Test::start((*file).clone(), &bounds, QuickJs::start()).map_err(said)?;
+    let mut test =
+        Test::start((*file).clone(), &bounds, QuickJs::start()).map_err(error_message)?;
     let update = |test: &mut Test| {
         let activity = test.activity();
         if watch.update(
@@ -115,11 +118,13 @@ pub fn command(request: &Request) -> Result<Status, String> {
     let threads = request
         .threads
         .unwrap_or_else(|| available_parallelism().map_or(1, usize::from));
-    search(&mut test, (&file, &bounds), threads, update).map_err(said)?;
-    while !test.advance(500).map_err(said)? {
+    search(&mut test, (&file, &bounds), threads, update).map_err(error_message)?;
+    while !test.advance(500).map_err(error_message)? {
         update(&mut test);
     }
-    let report = test.report(begun.elapsed().as_secs_f64()).map_err(said)?;
+    let report = test
+        .report(begun.elapsed().as_secs_f64())
+        .map_err(error_message)?;
     drop(watch);
     let words = (!request.json).then(|| words(&report));
     conclude(

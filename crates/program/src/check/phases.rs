@@ -99,8 +99,8 @@ impl Check {
     fn end_search(&mut self) -> Result<(), ProgramError> {
         self.confirm()?;
         let is_settled = self.found().is_some_and(|it| !it.is_liveness());
-        if !is_settled && self.search.limit.is_none() && self.search.has_deals_left() {
-            self.search.deal_again();
+        if !is_settled && self.search.limit.is_none() && self.search.has_permutations_left() {
+            self.search.try_next_permutation();
             return Ok(());
         }
         let is_own_limit =
@@ -110,10 +110,10 @@ impl Check {
             return Ok(());
         }
         let mut limits = self.limits.clone();
-        let is_judged = |property| self.shortest.is_some() || self.search.has_passed(property);
+        let is_decided = |property| self.shortest.is_some() || self.search.has_passed(property);
         limits
             .properties
-            .retain(|it| !it.is_liveness() || !is_judged(*it));
+            .retain(|it| !it.is_liveness() || !is_decided(*it));
         self.test.extend(limits);
         self.phase = Phase::FurtherTests;
         Ok(())

@@ -25,9 +25,9 @@ pub struct Recovery {
     search: Search,
     /// Every combination of a proposer and a largest minority of acceptors that is down.
     cases: Vec<Stall>,
-    /// Two memo tables: `judged` has the closures already tried with each case, and `recovers` the process states from
+    /// Two memo tables: `tried` has the closures already tried with each case, and `recovers` the process states from
     /// which each case is known to recover.
-    judged: Table,
+    tried: Table,
     recovers: Table,
     best: Option<(Finding, Stall)>,
 }
@@ -126,14 +126,14 @@ impl Recovery {
         Self {
             search,
             cases: cases.collect(),
-            judged: Table::default(),
+            tried: Table::default(),
             recovers: Table::default(),
             best: None,
         }
     }
 
     /// Tries the case at `index` from every state that the active processes can reach by silent deliveries.
-    fn judge(&mut self, index: usize, visit: &Visit, space: &mut Space) -> Result<(), Halt> {
+    fn try_case(&mut self, index: usize, visit: &Visit, space: &mut Space) -> Result<(), Halt> {
         let case = &self.cases[index];
         let active = Vec::from_iter(visit.closures.iter().filter(|(id, _)| case.is_active(*id)));
         let key = Vec::from_iter(
@@ -142,7 +142,7 @@ impl Recovery {
                 .map(|(_, it)| it.waiting_id)
                 .chain([index as u32]),
         );
-        if self.judged.find(&key).is_some() {
+        if self.tried.find(&key).is_some() {
             return Ok(());
         }
         // An inactive process keeps its initial state, whose id is the process's id.
@@ -176,7 +176,7 @@ impl Recovery {
                 ));
             }
         }
-        self.judged.add(&key);
+        self.tried.add(&key);
         Ok(())
     }
 }
@@ -192,7 +192,7 @@ impl Task for Recovery {
             return Ok(true);
         };
         if visit.closures.iter().all(|(_, it)| !it.waiting.is_empty()) {
-            (0..self.cases.len()).try_for_each(|index| self.judge(index, &visit, space))?;
+            (0..self.cases.len()).try_for_each(|index| self.try_case(index, &visit, space))?;
         }
         self.search.expand(&visit, space);
         Ok(false)
@@ -200,7 +200,7 @@ impl Task for Recovery {
 
     fn progress(&self) -> Progress {
         let mut progress = self.search.progress();
-        progress.bytes += self.judged.bytes() + self.recovers.bytes();
+        progress.bytes += self.tried.bytes() + self.recovers.bytes();
         progress
     }
 

@@ -6,7 +6,7 @@ use paxos_sim::base::ProcessId;
 
 use super::machine::{CRASH, Halt, Machine, PROPOSE};
 use super::task::Violation;
-use crate::counterexample::{Act, Move, Schedule, stall_words};
+use crate::counterexample::{Act, Move, Schedule, describe_stall};
 use crate::property::Property;
 
 /// Converts a trace to moves, and updates `states` along the way. A process that is down takes no step.
@@ -95,7 +95,7 @@ pub fn schedule(machine: &mut Machine, found: &Violation) -> Result<Schedule, Ha
         })?);
         cause = Some(format!(
             "{} Then {} cannot get a value learned alone, in any order of {} retries.",
-            stall_words(&program, &stall.down),
+            describe_stall(&program, &stall.down),
             program.name(stall.proposer),
             stall.retries
         ));

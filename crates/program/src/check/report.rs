@@ -157,7 +157,9 @@ impl Check {
             generated: progress.generated,
             depth,
             within: limit
-                .filter(|_| is_exact && search.unsupported.is_none() && !search.has_deals_left())
+                .filter(|_| {
+                    is_exact && search.unsupported.is_none() && !search.has_permutations_left()
+                })
                 .map(|_| depth.saturating_sub(2)),
             frontier: progress.frontier,
             calls: search.earlier_calls + search.space.machine.calls(),
@@ -310,7 +312,7 @@ impl Exhaustive {
                 )
             }
         });
-        covered.filter(|_| !self.has_deals_left()).collect()
+        covered.filter(|_| !self.has_permutations_left()).collect()
     }
 
     fn describe_limit(&self, limit: Limit) -> (&'static str, String) {
@@ -362,7 +364,7 @@ impl Exhaustive {
         } else if self.never_learns {
             Some(Vacuity::NeverLearns)
         } else if self.plan.properties.contains(&Property::Agreement)
-            && matches!(learners[..], [only] if self.torn >> only.0 & 1 == 1)
+            && matches!(learners[..], [only] if self.ambiguous_learners >> only.0 & 1 == 1)
         {
             Some(Vacuity::OneLearner)
         } else if self.plan.property != Property::Agreement.name() {

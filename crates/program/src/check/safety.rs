@@ -14,7 +14,7 @@ pub struct Safety {
     properties: Vec<Property>,
     best: Option<Finding>,
     has_learned: bool,
-    torn: u32,
+    ambiguous_learners: u32,
 }
 
 impl Safety {
@@ -24,7 +24,7 @@ impl Safety {
             properties: properties.to_vec(),
             best: None,
             has_learned: false,
-            torn: 0,
+            ambiguous_learners: 0,
         }
     }
 
@@ -38,9 +38,9 @@ impl Safety {
         }
     }
 
-    fn judge(&mut self, visit: &Visit) {
+    fn check_state(&mut self, visit: &Visit) {
         for (index, (process, closure)) in visit.closures.iter().enumerate() {
-            self.torn |= u32::from(closure.learns.len() > 1) << process.0;
+            self.ambiguous_learners |= u32::from(closure.learns.len() > 1) << process.0;
             for (value, path) in &closure.learns {
                 self.has_learned = true;
                 if visit.proposed.checked_shr(value - 1).unwrap_or(0) & 1 == 0 {
@@ -71,7 +71,7 @@ impl Task for Safety {
         else {
             return Ok(true);
         };
-        self.judge(&visit);
+        self.check_state(&visit);
         self.search.expand(&visit, space);
         Ok(false)
     }
@@ -92,7 +92,7 @@ impl Task for Safety {
         self.has_learned
     }
 
-    fn torn(&self) -> u32 {
-        self.torn
+    fn ambiguous_learners(&self) -> u32 {
+        self.ambiguous_learners
     }
 }

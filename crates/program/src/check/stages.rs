@@ -92,8 +92,8 @@ pub struct Exhaustive {
     growth_ends: Option<(u64, u64)>,
     /// Whether a stage that has passed never saw the program learn.
     pub(super) never_learns: bool,
-    /// The union of [`Task::torn`] over the stages that have passed.
-    pub(super) torn: u32,
+    /// The union of [`Task::ambiguous_learners`] over the stages that have passed.
+    pub(super) ambiguous_learners: u32,
     pub(super) limit: Option<Limit>,
     pub(super) found: Option<Violation>,
     /// A violation of liveness, which is reported only if safety is not violated.
@@ -106,7 +106,7 @@ pub struct Exhaustive {
     /// Bit mask of the kinds of container whose order the stored state preserves.
     ordered: u32,
     /// The index of the permutation that assigns the values to the proposers.
-    deal: usize,
+    permutation: usize,
     /// The statistics of the searches before the latest restart.
     earlier: Progress,
     pub(super) earlier_calls: u64,
@@ -118,18 +118,24 @@ impl Exhaustive {
         Self::with(program, bounds, plan, 0, 0)
     }
 
-    fn with(program: Rc<Program>, bounds: Bounds, plan: Plan, ordered: u32, deal: usize) -> Self {
+    fn with(
+        program: Rc<Program>,
+        bounds: Bounds,
+        plan: Plan,
+        ordered: u32,
+        permutation: usize,
+    ) -> Self {
         let wants = |property| plan.properties.contains(&property);
         let mut values = Vec::from_iter(
             (0..program.having(|it| it.proposer).len()).map(|rank| value_of_rank(&VALUES, rank)),
         );
-        let mut rest = deal;
-        let dealt = (1..=values.len()).rev().map(|left| {
+        let mut rest = permutation;
+        let permuted = (1..=values.len()).rev().map(|left| {
             let index = rest % left;
             rest /= left;
             values.remove(index)
         });
-        let machine = Machine::new(program, dealt.collect(), ordered);
+        let machine = Machine::new(program, permuted.collect(), ordered);
         let mut space = Space::new(machine, wants(Property::Progress));
         let mut pending = VecDeque::new();
         for &proposals in &plan.proposals {
@@ -160,7 +166,7 @@ impl Exhaustive {
             exhausted: None,
             growth_ends: None,
             never_learns: false,
-            torn: 0,
+            ambiguous_learners: 0,
             limit: None,
             found: None,
             stall: None,
@@ -168,14 +174,14 @@ impl Exhaustive {
             unsupported: None,
             only_shortens: false,
             ordered,
-            deal,
+            permutation,
             earlier_calls: 0,
             has_ended: false,
         }
     }
 
     /// Restarts all stages, preserving the order of more containers or using another permutation of the values.
-    fn restart(&mut self, ordered: u32, deal: usize) {
+    fn restart(&mut self, ordered: u32, permutation: usize) {
         let program = self.space.machine.program.clone();
         *self = Self {
             earlier: self.progress(),
@@ -187,7 +193,7 @@ impl Exhaustive {
                 self.bounds.clone(),
                 self.plan.clone(),
                 ordered,
-                deal,
+                permutation,
             )
         };
     }
@@ -232,7 +238,9 @@ impl Exhaustive {
                 Ok(()) => {}
                 Err(Halt::Pause) if granted < allowed => break,
                 Err(Halt::Pause) if self.is_shortening() => self.end(Some(Limit::Shortening)),
-                Err(Halt::NeedsOrder(kinds)) => self.restart(self.ordered | kinds, self.deal),
+                Err(Halt::NeedsOrder(kinds)) => {
+                    self.restart(self.ordered | kinds, self.permutation)
+                }
                 Err(Halt::Rejected(error)) if error.needs_live_state => {
                     self.unsupported = Some(error);
                     self.end(Some(Limit::Unsupported));
@@ -335,7 +343,7 @@ impl Exhaustive {
             self.pending.retain(|it| matches!(it, Stage::Safety(_)));
         } else if self.limit.is_none() && self.found.is_none() {
             self.never_learns |= !self.task.has_learned();
-            self.torn |= self.task.torn();
+            self.ambiguous_learners |= self.task.ambiguous_learners();
             self.passed.push((self.stage, self.task.progress()));
         }
         if self.limit.is_some() || self.found.is_some() {
@@ -349,21 +357,21 @@ impl Exhaustive {
                 stage,
                 stage != Stage::Termination && self.space.growth.is_none(),
             );
-        } else if self.stall.is_none() && self.has_deals_left() {
-            self.restart(self.ordered, self.deal + 1);
+        } else if self.stall.is_none() && self.has_permutations_left() {
+            self.restart(self.ordered, self.permutation + 1);
         }
     }
 
     /// Returns whether the program tells the values apart, and a permutation of them has not been searched yet.
-    pub fn has_deals_left(&self) -> bool {
+    pub fn has_permutations_left(&self) -> bool {
         let machine = &self.space.machine;
-        machine.compares_values && self.deal + 1 < (1..=machine.proposers.len()).product()
+        machine.compares_values && self.permutation + 1 < (1..=machine.proposers.len()).product()
     }
 
     /// After a liveness violation, looks for a safety violation under the remaining permutations of the values.
-    pub fn deal_again(&mut self) {
+    pub fn try_next_permutation(&mut self) {
         self.only_shortens = true;
-        self.restart(self.ordered, self.deal + 1);
+        self.restart(self.ordered, self.permutation + 1);
     }
 
     fn begin(&mut self, stage: Stage, is_greedy: bool) {

@@ -43,7 +43,7 @@ pub trait Task {
     fn has_learned(&self) -> bool;
 
     /// Returns the processes, as a bit mask, that could learn either of two values from the same messages.
-    fn torn(&self) -> u32 {
+    fn ambiguous_learners(&self) -> u32 {
         0
     }
 }

@@ -14,7 +14,7 @@ use crate::property::Property;
 const IN_FLIGHT: usize = 1_000;
 
 /// A flag in the bit mask of learners, set once any learner has received a message.
-const TOLD: u32 = 1 << 30;
+const LEARNER_REACHED: u32 = 1 << 30;
 
 /// A breadth-first search over single steps.
 pub struct Termination {
@@ -70,8 +70,10 @@ impl Task for Termination {
             .filter(|id| program.roles(*id).learner)
             .map(|id| 1 << id.0)
             .sum();
-        let (learned, is_told) = (row[0] & !TOLD, row[0] & TOLD != 0);
-        let is_anyone_enough = program.traits.uses_servers || !is_told && in_flight.is_empty();
+        let (learned, is_learner_reached) =
+            (row[0] & !LEARNER_REACHED, row[0] & LEARNER_REACHED != 0);
+        let is_anyone_enough =
+            program.traits.uses_servers || !is_learner_reached && in_flight.is_empty();
         let is_done =
             self.next != 0 && learned != 0 && (is_anyone_enough || learned & learners == learners);
         self.has_learned |= is_done;
@@ -101,7 +103,7 @@ impl Task for Termination {
         for ((process, input), effect) in steps.into_iter().zip(effects) {
             let mut after = row.clone();
             after[0] = after[0] & !(1 << 31) | u32::from(!effect.learns.is_empty()) << process.0;
-            after[0] |= TOLD * (u32::from(input != PROPOSE) & learners >> process.0);
+            after[0] |= LEARNER_REACHED * (u32::from(input != PROPOSE) & learners >> process.0);
             after[usize::from(process.0) + 1] = effect.state;
             if let Ok(place) = in_flight.binary_search(&input) {
                 after.remove(start + place);

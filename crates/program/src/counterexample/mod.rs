@@ -131,7 +131,7 @@ impl Schedule {
 }
 
 /// Describes the faults that precede the failing retries of a progress violation.
-pub fn stall_words(program: &Program, down: &[ProcessId]) -> String {
+pub fn describe_stall(program: &Program, down: &[ProcessId]) -> String {
     let names = list(&Vec::from_iter(down.iter().map(|id| program.name(*id))));
     let crashes = match down.len() {
         0 => String::new(),

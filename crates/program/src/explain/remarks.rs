@@ -12,7 +12,7 @@ use crate::words::{SHOWN, list};
 
 /// If the last step has delivered a stale reply, returns the request that it answers. A reply is stale if `process` has
 /// proposed again since it sent the request.
-fn earlier_question(run: &Played, process: ProcessId) -> Option<String> {
+fn stale_request(run: &Played, process: ProcessId) -> Option<String> {
     let events = run.events().to_vec();
     let sent_at = |envelope: &Envelope<Message>| {
         events
@@ -111,7 +111,7 @@ pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static st
     if step.changes.is_empty() && step.messages.is_empty() && step.outcome.learns.is_empty() {
         return None;
     }
-    if let Some(question) = earlier_question(run, process) {
+    if let Some(question) = stale_request(run, process) {
         return Some((
             LATE,
             format!("This answers {question}, which {name} sent before its latest attempt."),

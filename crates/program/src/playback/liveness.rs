@@ -97,7 +97,7 @@ pub fn violation(
         _ => (!has_decided).then(|| "no process has".into())?,
     };
     let text = format!("Every message has arrived, and {who} learned a value.");
-    let is_judged =
+    let applies =
         proposals.len() == 1 && !program.traits.takes_requests && (!has_faults || is_expected);
-    is_judged.then_some((Property::Termination, text))
+    applies.then_some((Property::Termination, text))
 }

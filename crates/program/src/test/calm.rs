@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use paxos_sim::base::ProcessId;
 
-use super::dice::Dice;
+use super::random::Random;
 use super::world::{Action, World};
-use crate::counterexample::stall_words;
+use crate::counterexample::describe_stall;
 use crate::error::ProgramError;
 use crate::live::RETRY;
 use crate::program::Program;
@@ -29,7 +29,7 @@ const STEADY_COMMANDS: [&str; 4] = ["set x 1", "add x 2", "add x 3", "set x 4"];
 
 /// How the value is proposed during a calm.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Asking {
+pub enum Proposing {
     /// Once for `termination`, and repeatedly for `progress`.
     Usual,
     /// Not at all: the proposer received the value before the calm, and must retry by itself.
@@ -43,7 +43,7 @@ pub enum Asking {
 pub struct Calm {
     /// The property to test: `termination` or `progress`.
     pub property: Property,
-    pub asking: Asking,
+    pub proposing: Proposing,
     /// The processes that take no step.
     pub down: Vec<ProcessId>,
     /// The processes that are asked, in turn, to propose `value`.
@@ -67,7 +67,7 @@ struct Settling<'a, 'w> {
     calm: &'a Calm,
     world: &'a mut World<'w>,
     properties: &'a [Property],
-    dice: Dice,
+    random: Random,
     queue: Vec<usize>,
     /// The number of messages that have already been queued, delivered or lost.
     seen: usize,
@@ -79,7 +79,7 @@ impl Calm {
     pub fn steady(server: ProcessId, seed: u64) -> Self {
         Self {
             property: Property::Progress,
-            asking: Asking::Steady,
+            proposing: Proposing::Steady,
             down: Vec::new(),
             asked: vec![server],
             value: STEADY_COMMANDS[0].into(),
@@ -91,45 +91,45 @@ impl Calm {
     /// Continues a run without faults. Its messages in flight are lost.
     pub fn play(&self, world: &mut World, properties: &[Property]) -> Result<Ending, ProgramError> {
         let (seen, last_cost) = (world.messages.len(), world.cost + COST);
-        let dice = Dice::new(self.seed, 0);
+        let random = Random::new(self.seed, 0);
         let mut settling = Settling {
             calm: self,
             world,
             properties,
-            dice,
+            random,
             queue: Vec::new(),
             seen,
             last_cost,
         };
-        match self.asking {
-            Asking::Usual => settling.ask(),
-            Asking::Never => settling.wait(),
-            Asking::Steady => settling.ask_steadily(),
+        match self.proposing {
+            Proposing::Usual => settling.ask(),
+            Proposing::Never => settling.wait(),
+            Proposing::Steady => settling.ask_steadily(),
         }
     }
 
     /// Describes the violation, if the property is `progress`.
     pub fn stall(&self, program: &Program) -> Option<String> {
         let (seconds, asked) = (PATIENCE / 1_000, program.name(self.asked[0]));
-        let fails = match self.asking {
-            Asking::Steady => {
+        let fails = match self.proposing {
+            Proposing::Steady => {
                 return Some(format!(
                     "Nothing has failed, and the earlier commands to {asked} are answered. Yet the latest one has no reply after a full round trip and the start of another."
                 ));
             }
-            Asking::Never => {
+            Proposing::Never => {
                 format!("Then {asked} is left to retry by itself, and no value is learned.")
             }
-            Asking::Usual if program.traits.takes_requests => format!(
+            Proposing::Usual if program.traits.takes_requests => format!(
                 "Then a client keeps sending “{}” to each server, and has no reply after {seconds} virtual seconds.",
                 without_number(&self.value)
             ),
-            Asking::Usual => format!(
+            Proposing::Usual => format!(
                 "Then {asked} keeps retrying alone, and no value is learned in {seconds} virtual seconds."
             ),
         };
         (self.property == Property::Progress)
-            .then(|| format!("{} {fails}", stall_words(program, &self.down)))
+            .then(|| format!("{} {fails}", describe_stall(program, &self.down)))
     }
 }
 
@@ -226,7 +226,7 @@ impl Settling<'_, '_> {
             self.queue
                 .extend(new.filter(|it| !down.contains(&world.messages[*it].name.route.1)));
             // In the steady state no message may be lost, so the queue is drained even after an answer.
-            let may_end = self.calm.asking != Asking::Steady || self.queue.is_empty();
+            let may_end = self.calm.proposing != Proposing::Steady || self.queue.is_empty();
             if world.violation(self.properties).is_some() {
                 return Ok(Some(Ending::Undecided));
             } else if may_end && self.has_succeeded(false) {
@@ -248,7 +248,7 @@ impl Settling<'_, '_> {
                 return Ok(None);
             } else {
                 deliveries += 1;
-                let message = self.queue.swap_remove(self.dice.below(self.queue.len()));
+                let message = self.queue.swap_remove(self.random.below(self.queue.len()));
                 self.world.deliver(message)?;
             }
         }

@@ -4,13 +4,13 @@
 //! The `nemesis` module applies the rates. It lets one process, the *focus*, work with a bare majority, and then
 //! isolates it.
 
-use super::dice::Dice;
+use super::random::Random;
 use crate::reply::Traits;
 
 /// A notable step of a process, inferred from the kinds of its messages and from its calls of `learn`, `commit` and
 /// `reply`.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum News {
+pub enum Signal {
     /// The process has started something, such as an election or a ballot.
     Start,
     /// A message has made the process enter another phase, as a quorum of votes does.
@@ -28,7 +28,7 @@ pub struct Mix {
     pub length: usize,
     /// The chance that the focus can reach only a bare majority.
     pub bare: u8,
-    /// These three are indexed by [`News`]: the chances that a command follows, that the majority is drawn again, and
+    /// These three are indexed by [`Signal`]: the chances that a command follows, that the majority is drawn again, and
     /// that the focus is isolated.
     pub command: [u8; 4],
     pub redraw: [u8; 4],
@@ -137,41 +137,41 @@ const UNFINISHED_WRITES: Mix = Mix {
 };
 
 impl Mix {
-    pub fn draw(dice: &mut Dice, traits: Traits) -> Self {
+    pub fn draw(random: &mut Random, traits: Traits) -> Self {
         let has_log = traits.takes_requests;
-        if has_log && !traits.uses_commit && dice.percent(50) {
+        if has_log && !traits.uses_commit && random.percent(50) {
             return UNFINISHED_WRITES;
         }
-        let mut mix = match dice.below(6 + usize::from(has_log)) {
+        let mut mix = match random.below(6 + usize::from(has_log)) {
             0 | 5 if has_log => STRIKE,
             0 => OVERTAKING,
             1 | 5 => Self {
-                isolate: [0, 0, dice.pick(&[55, 85]), 60],
+                isolate: [0, 0, random.pick(&[55, 85]), 60],
                 ..MINORITIES
             },
             2 => OVERTAKING,
             3 => Self {
-                duplicate: dice.pick(&[0, 0, 20]),
+                duplicate: random.pick(&[0, 0, 20]),
                 ..STALE
             },
             6 => return RETRYING,
-            _ => return Self::at_random(dice),
+            _ => return Self::at_random(random),
         };
         // A run of a log gets few duplicates, because it needs its steps for changes of leader.
-        if !has_log && dice.percent(25) {
+        if !has_log && random.percent(25) {
             mix.duplicate = 30;
         }
-        mix.command[News::Command as usize] = dice.pick(&[0, 0, 40]);
+        mix.command[Signal::Command as usize] = random.pick(&[0, 0, 40]);
         Self {
-            crash: dice.pick(&[0, 0, 0, 40]),
-            leak: dice.pick(&[0, 0, 80]),
+            crash: random.pick(&[0, 0, 0, 40]),
+            leak: random.pick(&[0, 0, 80]),
             ..mix
         }
     }
 
     /// Draws every rate independently, to cover what the fixed mixes leave out.
-    fn at_random(dice: &mut Dice) -> Self {
-        let mut rate = |most: u8| dice.pick(&[0, most / 3, most]);
+    fn at_random(random: &mut Random) -> Self {
+        let mut rate = |most: u8| random.pick(&[0, most / 3, most]);
         Self {
             length: 60 + usize::from(rate(90)),
             bare: rate(100),

@@ -15,10 +15,10 @@
 mod activity;
 mod agreement;
 mod calm;
-mod dice;
 mod limits;
 mod mix;
 mod nemesis;
+mod random;
 mod report;
 mod shrink;
 mod trial;

@@ -1,7 +1,7 @@
 //! The nemesis: it chooses the steps and faults of a random run.
 //!
 //! Independent random faults rarely line up as a consensus bug needs them to. So the nemesis lets one process, the
-//! *focus*, work with a bare majority, and holds all other messages back. After a notable step ([`News`]), the focus
+//! *focus*, work with a bare majority, and holds all other messages back. After a notable step ([`Signal`]), the focus
 //! may get a command and then be isolated with its messages in flight, and another process takes over. Held messages
 //! and duplicates arrive just after their recipient has moved on.
 //!
@@ -10,9 +10,9 @@
 
 use paxos_sim::base::{ProcessId, Roles};
 
-use super::dice::Dice;
 use super::limits::Limits;
-use super::mix::{Mix, News};
+use super::mix::{Mix, Signal};
+use super::random::Random;
 use super::workload::Workload;
 use super::world::{Action, World};
 use crate::error::ProgramError;
@@ -32,7 +32,7 @@ enum Choice {
 }
 
 pub struct Nemesis<'a> {
-    dice: &'a mut Dice,
+    random: &'a mut Random,
     workload: &'a mut Workload,
     mix: Mix,
     focus: ProcessId,
@@ -63,15 +63,18 @@ pub fn disturb(
     world: &mut World,
     limits: &Limits,
     workload: &mut Workload,
-    dice: &mut Dice,
+    random: &mut Random,
     longest: usize,
 ) -> Result<(), ProgramError> {
-    let (mix, count) = (Mix::draw(dice, world.program.traits), world.processes.len());
+    let (mix, count) = (
+        Mix::draw(random, world.program.traits),
+        world.processes.len(),
+    );
     let length =
         longest.min(mix.length * world.program.having(|roles| roles.acceptor).len().max(3) / 3);
     let mut nemesis = Nemesis {
-        focus: ProcessId(dice.below(count) as u16),
-        dice,
+        focus: ProcessId(random.below(count) as u16),
+        random,
         workload,
         mix,
         has_started: false,
@@ -118,22 +121,22 @@ impl Nemesis<'_> {
         if let Some(choice) = self.urgent.pop() {
             return Some(choice);
         }
-        if self.dice.percent(self.mix.noise) {
-            let process = ProcessId(self.dice.below(self.side.len()) as u16);
+        if self.random.percent(self.mix.noise) {
+            let process = ProcessId(self.random.below(self.side.len()) as u16);
             if let Some(action) = self.prod(world, process) {
                 return Some(Choice::Take(action));
             }
         }
         if !self.queue.is_empty() {
-            let reach = if self.dice.percent(self.mix.reorder) {
+            let reach = if self.random.percent(self.mix.reorder) {
                 self.queue.len()
             } else {
                 1
             };
-            let message = self.queue.remove(self.dice.below(reach));
-            if self.dice.percent(self.mix.duplicate) {
+            let message = self.queue.remove(self.random.below(reach));
+            if self.random.percent(self.mix.duplicate) {
                 // The copy arrives at once, or after another message.
-                match self.dice.percent(50) {
+                match self.random.percent(50) {
                     true => self.urgent.push(Choice::Deliver(message)),
                     false => self.queue.insert(self.queue.len().min(1), message),
                 }
@@ -147,7 +150,7 @@ impl Nemesis<'_> {
         }
         // A process that has ignored a timer or a command gets another one.
         let is_due =
-            !(1..=IGNORED).contains(&self.ignored) && self.dice.percent(self.mix.take_over);
+            !(1..=IGNORED).contains(&self.ignored) && self.random.percent(self.mix.take_over);
         let is_attempt_over =
             world.due(self.focus).is_none() && !world.program.traits.takes_requests;
         if self.has_started && (is_due || is_attempt_over) || !self.can_start(world, self.focus) {
@@ -171,10 +174,10 @@ impl Nemesis<'_> {
     /// Fires a process's timer, or gives it a proposal or a command.
     fn prod(&mut self, world: &World, process: ProcessId) -> Option<Action> {
         let has_timer = world.due(process).is_some();
-        if (!has_timer || self.dice.percent(self.mix.idle_command))
+        if (!has_timer || self.random.percent(self.mix.idle_command))
             && world.program.roles(process).proposer
         {
-            let value = self.workload.next(process, self.mix.retry, self.dice);
+            let value = self.workload.next(process, self.mix.retry, self.random);
             if let Some(value) = value {
                 return Some(Action::Propose(process, value));
             }
@@ -189,20 +192,20 @@ impl Nemesis<'_> {
         let held = Vec::from_iter(
             (0..world.messages.len()).filter(|it| world.messages[*it].deliveries == 0),
         );
-        (!held.is_empty()).then(|| Choice::Deliver(self.dice.pick(&held)))
+        (!held.is_empty()).then(|| Choice::Deliver(self.random.pick(&held)))
     }
 
     /// Moves the focus to another process that can start something, and draws a new partition.
     fn move_focus(&mut self, world: &World, is_isolation: bool) {
         let isolated = Some(self.focus).filter(|_| is_isolation);
-        let left_out = isolated.filter(|_| !self.dice.percent(AGAIN));
+        let left_out = isolated.filter(|_| !self.random.percent(AGAIN));
         let others = world
             .program
             .ids()
             .filter(|id| Some(*id) != left_out && self.can_start(world, *id));
         let others = Vec::from_iter(others);
         if !others.is_empty() {
-            self.focus = self.dice.pick(&others);
+            self.focus = self.random.pick(&others);
         }
         self.countdown = None;
         if others.is_empty() && !self.can_start(world, self.focus) {
@@ -212,7 +215,7 @@ impl Nemesis<'_> {
         // Messages to pure learners are still delivered: they affect no other process, and can reveal a violation.
         let mut heard = std::mem::take(&mut self.queue);
         heard.retain(|it| is_only_learner(world, world.messages[*it].name.route.1));
-        if self.dice.percent(self.mix.release) {
+        if self.random.percent(self.mix.release) {
             self.release(world);
         }
         self.urgent.extend(heard.into_iter().map(Choice::Deliver));
@@ -221,10 +224,10 @@ impl Nemesis<'_> {
             .informed
             .take()
             .or(isolated)
-            .filter(|_| self.dice.percent(self.mix.shun));
+            .filter(|_| self.random.percent(self.mix.shun));
         self.draw_side(world, shunned);
-        if is_isolation && self.crashes > 0 && self.dice.percent(self.mix.crash) {
-            let any = ProcessId(self.dice.below(self.side.len()) as u16);
+        if is_isolation && self.crashes > 0 && self.random.percent(self.mix.crash) {
+            let any = ProcessId(self.random.below(self.side.len()) as u16);
             self.crash(any);
         }
     }
@@ -239,16 +242,16 @@ impl Nemesis<'_> {
     fn draw_side(&mut self, world: &World, shunned: Option<ProcessId>) {
         let program = world.program;
         self.side = vec![true; program.processes.len()];
-        if self.dice.percent(self.mix.bare) {
+        if self.random.percent(self.mix.bare) {
             for mut group in [
                 program.having(|it| it.acceptor),
                 program.having(|it| it.proposer && !it.acceptor),
             ] {
-                self.dice.shuffle(&mut group);
+                self.random.shuffle(&mut group);
                 group.sort_by_key(|id| (*id != self.focus, Some(*id) == shunned));
                 // The program's own quorum may be larger or smaller than a majority.
-                let size = if self.dice.percent(8) {
-                    1 + self.dice.below(group.len())
+                let size = if self.random.percent(8) {
+                    1 + self.random.below(group.len())
                 } else {
                     group.len() / 2 + 1
                 };
@@ -265,22 +268,22 @@ impl Nemesis<'_> {
             .rev()
             .filter(|it| world.messages[*it].deliveries == 0);
         for message in held.take(2 * world.program.having(|it| it.acceptor).len()) {
-            if self.dice.percent(75) {
+            if self.random.percent(75) {
                 self.urgent.push(Choice::Deliver(message));
             }
         }
     }
 
     /// Decides whether a message that has just been sent is queued, rather than held back.
-    fn gets_through(&mut self, world: &World, message: usize, news: Option<News>) -> bool {
+    fn gets_through(&mut self, world: &World, message: usize, signal: Option<Signal>) -> bool {
         let (from, to, _) = world.messages[message].name.route;
         let crosses = self.side[usize::from(to.0)]
-            || news == Some(News::Start) && self.dice.percent(self.mix.leak);
-        self.side[usize::from(from.0)] && crosses && !self.dice.percent(self.mix.hold)
+            || signal == Some(Signal::Start) && self.random.percent(self.mix.leak);
+        self.side[usize::from(from.0)] && crosses && !self.random.percent(self.mix.hold)
     }
 
     /// Classifies the latest step. `sent` is the index of the first message that it sent.
-    fn news(&mut self, world: &World, sent: usize) -> Option<News> {
+    fn signal(&mut self, world: &World, sent: usize) -> Option<Signal> {
         let action = &world.steps.last()?.1;
         let asker = match action {
             Action::Deliver(name) => Some(name.route.0),
@@ -293,17 +296,17 @@ impl Nemesis<'_> {
         let before = &mut self.phases[usize::from(action.process().0)];
         let is_new = phase.is_some() && std::mem::replace(before, phase) != phase;
         match action {
-            _ if world.has_decided => Some(News::Decision),
+            _ if world.has_decided => Some(Signal::Decision),
             Action::Propose(..) if world.program.traits.takes_requests => {
-                phase.map(|_| News::Command)
+                phase.map(|_| Signal::Command)
             }
-            Action::Propose(..) => Some(News::Start),
+            Action::Propose(..) => Some(Signal::Start),
             Action::Deliver(_) if action.process() != self.focus => None,
             Action::Deliver(_) if !world.program.traits.takes_requests => {
-                is_new.then_some(News::Command)
+                is_new.then_some(Signal::Command)
             }
-            Action::Deliver(_) => is_new.then_some(News::Phase),
-            _ => is_new.then_some(News::Start),
+            Action::Deliver(_) => is_new.then_some(Signal::Phase),
+            _ => is_new.then_some(Signal::Start),
         }
     }
 
@@ -311,7 +314,7 @@ impl Nemesis<'_> {
         let Some(process) = world.steps.last().map(|(_, action)| action.process()) else {
             return;
         };
-        let news = self.news(world, sent);
+        let signal = self.signal(world, sent);
         let is_prod = matches!(
             world.steps.last(),
             Some((_, Action::Fire(_) | Action::Propose(..)))
@@ -322,24 +325,24 @@ impl Nemesis<'_> {
             0
         };
         if self
-            .dice
-            .percent(self.mix.stale[usize::from(news.is_none())])
+            .random
+            .percent(self.mix.stale[usize::from(signal.is_none())])
         {
             let stale = self.stale_message(world, process, sent);
             self.urgent.extend(stale.map(Choice::Deliver));
         }
-        if let Some(index) = news.map(|it| it as usize) {
-            if self.dice.percent(self.mix.redraw[index]) {
+        if let Some(index) = signal.map(|it| it as usize) {
+            if self.random.percent(self.mix.redraw[index]) {
                 // Another acceptor takes the place of one that has taken part so far.
                 let mut members = world.program.having(|it| it.acceptor);
                 members.retain(|id| *id != self.focus && self.side[usize::from(id.0)]);
-                let shunned = members.get(self.dice.below(members.len())).copied();
+                let shunned = members.get(self.random.below(members.len())).copied();
                 self.draw_side(world, shunned);
             }
             let wants_command =
-                world.program.traits.takes_requests && self.dice.percent(self.mix.command[index]);
+                world.program.traits.takes_requests && self.random.percent(self.mix.command[index]);
             let command =
-                wants_command.then(|| self.workload.next(process, self.mix.retry, self.dice));
+                wants_command.then(|| self.workload.next(process, self.mix.retry, self.random));
             self.urgent.extend(
                 command
                     .flatten()
@@ -347,22 +350,22 @@ impl Nemesis<'_> {
             );
             if !wants_command
                 && self.countdown.is_none()
-                && self.dice.percent(self.mix.isolate[index])
+                && self.random.percent(self.mix.isolate[index])
             {
-                let is_partial = self.dice.percent(self.mix.partial);
+                let is_partial = self.random.percent(self.mix.partial);
                 self.countdown = Some(
                     usize::from(is_partial)
                         * (1 + self
-                            .dice
+                            .random
                             .below(world.program.having(|it| it.acceptor).len() / 2)),
                 );
             }
         }
-        if self.crashes > 0 && self.dice.percent(self.mix.crash / 6) {
+        if self.crashes > 0 && self.random.percent(self.mix.crash / 6) {
             self.crash(process);
         }
         for message in sent..world.messages.len() {
-            if self.gets_through(world, message, news) {
+            if self.gets_through(world, message, signal) {
                 self.queue.push(message);
             }
         }
@@ -381,10 +384,10 @@ impl Nemesis<'_> {
             let cause = &world.steps[messages[*message].name.origin as usize].1;
             matches!(cause, Action::Deliver(it) if it.route.0 == process && Some(it.route.2) == asked)
         };
-        if old.iter().any(is_reply) && self.dice.percent(75) {
+        if old.iter().any(is_reply) && self.random.percent(75) {
             old.retain(is_reply);
         }
-        if self.dice.percent(50) && old.iter().any(|it| messages[*it].deliveries == 0) {
+        if self.random.percent(50) && old.iter().any(|it| messages[*it].deliveries == 0) {
             old.retain(|it| messages[*it].deliveries == 0);
         }
         let mut kinds = Vec::from_iter(old.iter().map(|it| messages[*it].name.route.2));
@@ -393,13 +396,17 @@ impl Nemesis<'_> {
         // A message that has been overtaken by one of its own kind is the likeliest to expose a bug.
         if let Some((_, Action::Deliver(name))) = world.steps.last()
             && kinds.contains(&name.route.2)
-            && self.dice.percent(50)
+            && self.random.percent(50)
         {
             kinds = vec![name.route.2];
         }
-        let kind = *kinds.get(self.dice.below(kinds.len()))?;
+        let kind = *kinds.get(self.random.below(kinds.len()))?;
         old.retain(|it| messages[*it].name.route.2 == kind);
-        let recent = if self.dice.percent(60) { 2 } else { old.len() };
-        Some(self.dice.pick(&old[old.len().saturating_sub(recent)..]))
+        let recent = if self.random.percent(60) {
+            2
+        } else {
+            old.len()
+        };
+        Some(self.random.pick(&old[old.len().saturating_sub(recent)..]))
     }
 }

@@ -147,10 +147,10 @@ impl Cut {
             removed.extend(is_meant.then_some(*label));
             is_meant
         };
-        let kept = steps
+        let remaining = steps
             .iter()
             .enumerate()
             .filter(|(index, step)| !is_removed(*index, step));
-        kept.map(|(_, step)| step.clone()).collect()
+        remaining.map(|(_, step)| step.clone()).collect()
     }
 }

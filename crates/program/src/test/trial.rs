@@ -2,10 +2,10 @@
 //! *calm* after it, which tests liveness.
 
 use super::activity::Activity;
-use super::calm::{Asking, Calm, Ending};
-use super::dice::Dice;
+use super::calm::{Calm, Ending, Proposing};
 use super::limits::Limits;
 use super::nemesis::disturb;
+use super::random::Random;
 use super::workload::Workload;
 use super::world::{Action, Labeled, World};
 use crate::bounds::AgreementIn;
@@ -55,13 +55,13 @@ impl Trial {
         number: u64,
         wants_calm: bool,
     ) -> Result<Self, ProgramError> {
-        let mut dice = Dice::new(limits.seed, number);
-        let seed = dice.seed();
+        let mut random = Random::new(limits.seed, number);
+        let seed = random.seed();
         if limits.steady_state && number.is_multiple_of(STEADY_EVERY) {
             return Self::steady(program, limits, seed);
         }
         let mut world = World::start(program, seed, limits.agreement)?;
-        let mut workload = Workload::draw(&world, limits, &mut dice);
+        let mut workload = Workload::draw(&world, limits, &mut random);
         let turns = [
             (Property::Termination, TERMINATION_EVERY, 0),
             (Property::Progress, PROGRESS_EVERY, 1),
@@ -72,11 +72,11 @@ impl Trial {
         let longest = match liveness.map(|it| it.0) {
             Some(Property::Termination) => 0,
             // Sometimes skip the faults, because a program can also be stuck from the start.
-            Some(_) if dice.percent(10) => 0,
-            Some(_) => 5 + dice.below(60),
+            Some(_) if random.percent(10) => 0,
+            Some(_) => 5 + random.below(60),
             None => usize::MAX,
         };
-        disturb(&mut world, limits, &mut workload, &mut dice, longest)?;
+        disturb(&mut world, limits, &mut workload, &mut random, longest)?;
         let mut faults = Part {
             activity: std::mem::take(&mut world.activity),
             cost: world.cost,
@@ -90,8 +90,8 @@ impl Trial {
                 calm: Part::default(),
             });
         };
-        let calm = draw_calm(program, limits, property, &mut workload, &mut dice);
-        if calm.asking == Asking::Never && !world.is_proposing(calm.asked[0]) {
+        let calm = draw_calm(program, limits, property, &mut workload, &mut random);
+        if calm.proposing == Proposing::Never && !world.is_proposing(calm.asked[0]) {
             world.take(Action::Propose(calm.asked[0], calm.value.clone()))?;
         }
         let mut calm = Part::of_calm(world, calm, limits, seed)?;
@@ -162,7 +162,7 @@ fn draw_calm(
     limits: &Limits,
     property: Property,
     workload: &mut Workload,
-    dice: &mut Dice,
+    random: &mut Random,
 ) -> Calm {
     let mut down = program.having(|roles| {
         if property == Property::Progress {
@@ -171,14 +171,14 @@ fn draw_calm(
             roles.learner && !roles.proposer
         }
     });
-    dice.shuffle(&mut down);
+    random.shuffle(&mut down);
     down.truncate(match property {
-        Property::Progress if dice.percent(75) => down.len().saturating_sub(1) / 2,
-        Property::Progress => dice.below(down.len().div_ceil(2)),
+        Property::Progress if random.percent(75) => down.len().saturating_sub(1) / 2,
+        Property::Progress => random.below(down.len().div_ceil(2)),
         _ => usize::from(limits.independent_learners && down.len() > 1),
     });
     let mut asked = program.having(|roles| roles.proposer);
-    dice.shuffle(&mut asked);
+    random.shuffle(&mut asked);
     // At least one proposer must stay up.
     let survivor = asked
         .iter()
@@ -198,15 +198,15 @@ fn draw_calm(
     down.sort_unstable();
     Calm {
         property,
-        asking: match property {
-            Property::Progress if limits.proposes_once => Asking::Never,
-            _ => Asking::Usual,
+        proposing: match property {
+            Property::Progress if limits.proposes_once => Proposing::Never,
+            _ => Proposing::Usual,
         },
-        value: workload.fresh(survivor, dice),
+        value: workload.fresh(survivor, random),
         down,
         asked,
         needs_all_learners: limits.independent_learners,
-        seed: dice.seed(),
+        seed: random.seed(),
     }
 }
 
@@ -255,7 +255,7 @@ impl Finding {
         if self
             .calm
             .as_ref()
-            .is_some_and(|it| it.asking == Asking::Steady)
+            .is_some_and(|it| it.proposing == Proposing::Steady)
         {
             length = moves.len();
         } else if let Some(calm) = &self.calm {

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use paxos_sim::base::ProcessId;
 
-use super::dice::Dice;
 use super::limits::Limits;
+use super::random::Random;
 use super::world::World;
 use crate::file::VALUES;
 
@@ -35,15 +35,15 @@ pub struct Workload {
 }
 
 impl Workload {
-    pub fn draw(world: &World, limits: &Limits, dice: &mut Dice) -> Self {
+    pub fn draw(world: &World, limits: &Limits, random: &mut Random) -> Self {
         let traits = world.program.traits;
-        let pool = match dice.percent(30) {
-            true => dice.pick(&OTHER_VALUES),
+        let pool = match random.percent(30) {
+            true => random.pick(&OTHER_VALUES),
             false => VALUES,
         };
         let proposers = world.program.having(|roles| roles.proposer);
         let mut own = Vec::from_iter((0..proposers.len()).map(|rank| value_of_rank(&pool, rank)));
-        dice.shuffle(&mut own);
+        random.shuffle(&mut own);
         let value = |id| {
             proposers
                 .iter()
@@ -60,10 +60,10 @@ impl Workload {
                 .collect(),
             commands: Vec::new(),
             left: u32::from(traits.has_entry)
-                * (least + dice.below((most - least + 1) as usize) as u32),
+                * (least + random.below((most - least + 1) as usize) as u32),
             resends: !limits.distinct_commands,
-            reads: dice.pick(&[0, 30, 60]),
-            writes: dice.pick(&WRITES),
+            reads: random.pick(&[0, 30, 60]),
+            writes: random.pick(&WRITES),
         }
     }
 
@@ -72,15 +72,15 @@ impl Workload {
     }
 
     /// Returns the value that a process proposes, or a new command.
-    pub fn fresh(&mut self, process: ProcessId, dice: &mut Dice) -> Arc<str> {
+    pub fn fresh(&mut self, process: ProcessId, random: &mut Random) -> Arc<str> {
         if let Some(value) = self.values.get(usize::from(process.0)) {
             return value.clone();
         }
         // Distinct numbers make a lost or repeated command show in later results.
         let number = self.commands.len() + 1;
-        let command = match dice.pick(self.writes) {
-            _ if dice.percent(self.reads) => format!("get x #{number}"),
-            "cas" => format!("cas x {} {number}", dice.below(number)),
+        let command = match random.pick(self.writes) {
+            _ if random.percent(self.reads) => format!("get x #{number}"),
+            "cas" => format!("cas x {} {number}", random.below(number)),
             write => format!("{write} x {number}"),
         };
         self.commands.push(command.into());
@@ -89,14 +89,14 @@ impl Workload {
 
     /// Returns the next proposal or command, if the bound allows one. `retry` is the chance of repeating a recent
     /// command, in percent.
-    pub fn next(&mut self, process: ProcessId, retry: u8, dice: &mut Dice) -> Option<Arc<str>> {
-        if self.resends && !self.commands.is_empty() && (dice.percent(retry) || self.left == 0) {
-            let reach = dice.pick(&[1, 2, 4]);
+    pub fn next(&mut self, process: ProcessId, retry: u8, random: &mut Random) -> Option<Arc<str>> {
+        if self.resends && !self.commands.is_empty() && (random.percent(retry) || self.left == 0) {
+            let reach = random.pick(&[1, 2, 4]);
             let recent = &self.commands[self.commands.len().saturating_sub(reach)..];
-            return Some(dice.pick(recent));
+            return Some(random.pick(recent));
         }
         self.left = self.left.checked_sub(1)?;
-        Some(self.fresh(process, dice))
+        Some(self.fresh(process, random))
     }
 }
 

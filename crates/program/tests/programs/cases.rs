@@ -97,7 +97,7 @@ fn bad_input_is_refused_with_its_line_and_cause() {
 }
 
 #[test]
-fn a_mark_line_endings_and_a_fence_make_no_difference() {
+fn byte_order_mark_line_endings_and_code_fence_are_ignored() {
     let events = |text: &str| {
         let mut run = playback(text).unwrap();
         let records = std::iter::from_fn(|| run.step().unwrap()).flatten();

@@ -386,7 +386,7 @@ fn an_answer_without_the_exercises_idea_does_not_pass() {
 
 #[test]
 #[ignore = "takes half a minute; the long random runs include it"]
-fn half_a_solution_does_not_pass() {
+fn a_partial_solution_does_not_pass() {
     let remembers = "reported[mySlot] ??= { n: ballot, value: myValue };\n  send(acceptors, \"Accept\", ballot, mySlot, reported[mySlot].value);";
     let forgets = "send(acceptors, 'Accept', ballot, mySlot, reported[mySlot]?.value ?? myValue);";
     assert_rejected(&[

@@ -53,7 +53,7 @@ fn each_bug_is_a_switch_of_one_line() {
 }
 
 #[test]
-fn the_story_of_each_bug_ends_in_its_violation() {
+fn the_scenario_of_each_bug_ends_in_its_violation() {
     for bug in bugs() {
         let mut run = playback(&with_program(&bug.scenario, &bug.broken_source())).unwrap();
         let end = run.finish().unwrap();

@@ -13,7 +13,7 @@ use crate::options::{number, threads};
 
 /// The options that control the search.
 #[derive(clap::Args)]
-pub struct How {
+pub struct SearchOptions {
     /// stop after this many distinct states
     #[arg(long, value_name = "n", value_parser = number(Limits::default().states))]
     pub(super) max_states: Option<u64>,
@@ -28,7 +28,7 @@ pub struct How {
     progress: bool,
 }
 
-impl How {
+impl SearchOptions {
     /// Returns the limits at which the search stops.
     pub fn limits(&self) -> Limits {
         let default = Limits::default();
@@ -51,16 +51,16 @@ impl How {
 }
 
 /// The target duration of one slice of the search, between checks for Ctrl-C.
-const TURN: Duration = Duration::from_millis(50);
+const SLICE: Duration = Duration::from_millis(50);
 /// The minimum number of states per thread in a slice. With fewer, starting the threads dominates, and each slow slice
 /// would shrink the next one further.
 const LEAST: usize = 2_048;
 
 /// Runs a check to its end, or until Ctrl-C.
-pub fn explore(check: &mut dyn Check, how: &How) -> Result<(), String> {
+pub fn explore(check: &mut dyn Check, search: &SearchOptions) -> Result<(), String> {
     let interrupted = listen()?;
-    let mut progress_line = ProgressLine::new(how);
-    let least = LEAST * how.threads();
+    let mut progress_line = ProgressLine::new(search);
+    let least = LEAST * search.threads();
     let mut states = least.max(10_000);
     loop {
         let begun = Instant::now();
@@ -72,8 +72,8 @@ pub fn explore(check: &mut dyn Check, how: &How) -> Result<(), String> {
             check.stop();
             break;
         }
-        // Size the next slice to take about `TURN` on this machine.
-        let factor = TURN.as_secs_f64() / begun.elapsed().as_secs_f64().max(1e-6);
+        // Size the next slice to take about `SLICE` on this machine.
+        let factor = SLICE.as_secs_f64() / begun.elapsed().as_secs_f64().max(1e-6);
         states = ((states as f64 * factor) as usize)
             .min(1_000_000)
             .max(least);
@@ -93,9 +93,9 @@ struct ProgressLine {
 }
 
 impl ProgressLine {
-    fn new(how: &How) -> Self {
+    fn new(search: &SearchOptions) -> Self {
         let terminal = io::stderr().is_terminal();
-        let every = match (terminal, how.progress) {
+        let every = match (terminal, search.progress) {
             // An updating line can change often, but appended lines would fill a log file.
             (true, _) => Some(Duration::from_millis(200)),
             (false, true) => Some(Duration::from_secs(1)),
@@ -107,7 +107,7 @@ impl ProgressLine {
             shown: now,
             terminal,
             every,
-            limit: how.limits().bytes,
+            limit: search.limits().bytes,
         }
     }
 
@@ -163,7 +163,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn how_far_it_is_says_time_states_depth_and_memory_against_the_limit() {
+    fn progress_line_shows_time_states_depth_and_memory() {
         let progress = Progress {
             distinct: 3_000_000,
             generated: 9_000_000,

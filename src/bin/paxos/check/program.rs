@@ -7,7 +7,7 @@ use paxos_program::{Bounds, Check, ProgramFile, QuickJs, Report};
 
 use super::extension::ExtensionOptions;
 use super::request::Request;
-use crate::program::search::{check_target, conclude, explanation, length, said};
+use crate::program::search::{check_target, conclude, error_message, explanation, length};
 use crate::program::watch::Watch;
 use crate::status::Status;
 
@@ -39,7 +39,7 @@ fn bounds(request: &Request) -> Result<Bounds, String> {
     let mut bounds = request
         .program
         .bounds(request.acceptors, request.model.property.as_deref());
-    (bounds.max_states, bounds.max_memory) = (request.how.max_states, request.how.max_memory);
+    (bounds.max_states, bounds.max_memory) = (request.search.max_states, request.search.max_memory);
     Ok(bounds)
 }
 
@@ -47,8 +47,8 @@ fn bounds(request: &Request) -> Result<Bounds, String> {
 pub fn check(file: ProgramFile, request: &Request) -> Result<Status, String> {
     check_target(request.source.as_deref(), request.save.as_deref())?;
     let (begun, bounds, watch) = (Instant::now(), bounds(request)?, Watch::start()?);
-    let mut check = Check::start(file, bounds, QuickJs::start()).map_err(said)?;
-    while !check.advance(SLICE).map_err(said)? {
+    let mut check = Check::start(file, bounds, QuickJs::start()).map_err(error_message)?;
+    while !check.advance(SLICE).map_err(error_message)? {
         let (runs, progress) = (check.activity().runs, check.progress());
         let line = format!(
             "{runs} random runs, {} states, depth {}, {} MiB",
@@ -60,7 +60,9 @@ pub fn check(file: ProgramFile, request: &Request) -> Result<Status, String> {
             check.stop();
         }
     }
-    let report = check.report(begun.elapsed().as_secs_f64()).map_err(said)?;
+    let report = check
+        .report(begun.elapsed().as_secs_f64())
+        .map_err(error_message)?;
     drop(watch);
     let words = (!request.json).then(|| words(&report));
     conclude(

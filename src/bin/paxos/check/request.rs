@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use paxos_playground::checker::Symmetry;
 use paxos_playground::protocol::ProtocolName;
 
-use super::explore::How;
+use super::explore::SearchOptions;
 use super::extension::{ExtensionOptions, NamedModel, named_model};
 use super::help;
 use crate::model::{ModelOptions, protocols};
@@ -45,7 +45,7 @@ pub struct Request {
     #[arg(value_parser = one_of(Symmetry::named, ["none", "acceptors", "values", "both"]))]
     pub(super) symmetry: Option<Symmetry>,
     #[command(flatten)]
-    pub(super) how: How,
+    pub(super) search: SearchOptions,
     /// save the counterexample or path, if there is one, as a scenario
     #[arg(long, value_name = "file", value_parser = path())]
     pub(super) save: Option<PathBuf>,

@@ -109,13 +109,13 @@ impl Request {
 
 /// Validates the trace and prints the verdict.
 pub fn command(request: &Request) -> Result<Status, String> {
-    let judging = Judging {
+    let options = Judging {
         is_partial: request.partial,
         is_played: request.save.is_some(),
     };
-    let log = input::read(request.reader()?, &request.sources)?;
-    let (mut answer, protocol) = (Answer::of(&log, judging), log.protocol());
-    drop(log);
+    let trace = input::read(request.reader()?, &request.sources)?;
+    let (mut answer, protocol) = (Answer::of(&trace, options), trace.protocol());
+    drop(trace);
     answer.find_harm(protocol);
     match request.json {
         true => output().json(&answer)?,

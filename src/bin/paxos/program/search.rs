@@ -65,7 +65,7 @@ impl ProgramOptions {
 }
 
 /// Formats an error. One without a file starts with the name of an option, which gets its `--`.
-pub fn said(error: ProgramError) -> String {
+pub fn error_message(error: ProgramError) -> String {
     format!("{}{error}", if error.file.is_empty() { "--" } else { "" })
 }
 

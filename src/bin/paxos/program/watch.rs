@@ -18,7 +18,7 @@ const IMPATIENT: u32 = 7;
 
 /// The search's latest status, shared with the watchdog thread.
 #[derive(Default)]
-struct Board {
+struct SharedStatus {
     progress: String,
     found: Option<Property>,
     has_ended: bool,
@@ -26,12 +26,12 @@ struct Board {
 
 /// Prints the progress each second, and ends the process if the engine is stuck.
 pub struct Watch {
-    board: Arc<Mutex<Board>>,
+    status: Arc<Mutex<SharedStatus>>,
     interrupted: Arc<AtomicBool>,
 }
 
-fn lock(board: &Mutex<Board>) -> MutexGuard<'_, Board> {
-    board.lock().unwrap_or_else(PoisonError::into_inner)
+fn lock(status: &Mutex<SharedStatus>) -> MutexGuard<'_, SharedStatus> {
+    status.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Prints a line to standard error. On a terminal it overwrites the progress line, and ends with a newline only if it
@@ -70,22 +70,22 @@ pub fn guard(mut on_look: impl FnMut(u32) + Send + 'static) {
 impl Watch {
     pub fn start() -> Result<Self, String> {
         let watch = Self {
-            board: Arc::default(),
+            status: Arc::default(),
             interrupted: listen()?,
         };
-        let (board, interrupted) = (watch.board.clone(), watch.interrupted.clone());
+        let (status, interrupted) = (watch.status.clone(), watch.interrupted.clone());
         let (begun, mut waited) = (Instant::now(), 0);
         guard(move |look| {
-            let board = lock(&board);
+            let status = lock(&status);
             waited += u32::from(interrupted.load(Ordering::Relaxed));
-            if board.has_ended {
+            if status.has_ended {
                 return;
             } else if waited > IMPATIENT {
                 say("paxos: interrupted in a slow step of the program", true);
                 std::process::exit(INTERRUPTED);
             }
             if look % 10 == 0 {
-                let progress = Some(&*board.progress).filter(|it| !it.is_empty());
+                let progress = Some(&*status.progress).filter(|it| !it.is_empty());
                 say(
                     &format!(
                         "{} s: {}",
@@ -101,8 +101,8 @@ impl Watch {
 
     /// Records the search's progress, and announces a new violation at once. Returns whether Ctrl-C was pressed.
     pub fn update(&self, progress: String, found: Option<Property>) -> bool {
-        let mut board = lock(&self.board);
-        if let Some(property) = found.filter(|_| found != board.found) {
+        let mut status = lock(&self.status);
+        if let Some(property) = found.filter(|_| found != status.found) {
             say(
                 &format!(
                     "found a violation of {}; looking for a simpler one",
@@ -111,14 +111,14 @@ impl Watch {
                 true,
             );
         }
-        (board.progress, board.found) = (progress, found);
+        (status.progress, status.found) = (progress, found);
         self.interrupted.load(Ordering::Relaxed)
     }
 }
 
 impl Drop for Watch {
     fn drop(&mut self) {
-        lock(&self.board).has_ended = true;
+        lock(&self.status).has_ended = true;
         say("", false);
     }
 }

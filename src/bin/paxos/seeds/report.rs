@@ -10,7 +10,7 @@ use paxos_playground::simulation::{SetupError, shorten_value};
 use serde::Serialize;
 use serde_json::{Map, Value};
 
-use super::super::screen::{ASIDE, PLAIN, Screen};
+use super::super::screen::{ASIDE, Output, PLAIN};
 use super::super::summary::{Summary, in_words, is_expected, wanted};
 use super::tally::Tally;
 
@@ -101,7 +101,7 @@ impl<'a> Logs<'a> {
         })
     }
 
-    fn print(&self, runs: u64, screen: &mut Screen<impl Write>) -> Result<(), String> {
+    fn print(&self, runs: u64, screen: &mut Output<impl Write>) -> Result<(), String> {
         screen.line(format_args!(
             "slots chosen: {}",
             self.slots_chosen.words("")
@@ -226,7 +226,7 @@ impl<'a> Report<'a> {
         })
     }
 
-    pub fn print(&self, screen: &mut Screen<impl Write>) -> Result<(), String> {
+    pub fn print(&self, screen: &mut Output<impl Write>) -> Result<(), String> {
         let Self {
             first,
             last,
@@ -285,7 +285,7 @@ impl<'a> Report<'a> {
         }
     }
 
-    fn outcomes(&self, screen: &mut Screen<impl Write>) -> Result<(), String> {
+    fn outcomes(&self, screen: &mut Output<impl Write>) -> Result<(), String> {
         for Chosen { value, runs } in self.values.iter().take(NAMED) {
             screen.line(format_args!(
                 "chosen: “{}” in {runs} of {} runs",
@@ -353,7 +353,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_spread_is_of_numbers_that_occurred() {
+    fn percentiles_use_the_nearest_rank() {
         let spread = |numbers: &[u64]| {
             let Spread {
                 min,

@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn the_threads_change_nothing() {
+    fn results_do_not_depend_on_the_number_of_threads() {
         for id in ["rough-network", "own-value-always"] {
             let (one, count) = played(id, 0..=99, 1, false);
             assert_eq!(count, 100);
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_played_before_it_is_stopped_is_what_those_seeds_give() {
+    fn an_interrupted_run_reports_a_prefix_of_the_seeds() {
         for threads in [1, 3] {
             let (stopped, count) = played("rough-network", 0..=99, threads, true);
             assert!((1..=threads as u64).contains(&count), "{count}");

@@ -7,7 +7,7 @@ use paxos_playground::question::{About, AboutModel, Report, Step, violation};
 
 /// Describes the model, the verdict and the counterexample, and where the counterexample was `saved`.
 pub fn words(report: &Report, saved: Option<&Path>) -> String {
-    let mut text = asked(report.about) + &verdict(report) + &figures(report);
+    let mut text = describe_model(report.about) + &verdict(report) + &figures(report);
     if report.steps.is_some() {
         text += &format!("\n{}", numbered(&report.trace));
     }
@@ -45,7 +45,7 @@ fn has_ballots(about: &About) -> bool {
     ProtocolName::named(about.protocol).is_some_and(ProtocolName::has_ballots)
 }
 
-fn asked(about: &About) -> String {
+fn describe_model(about: &About) -> String {
     let About {
         protocol,
         acceptors,

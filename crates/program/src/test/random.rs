@@ -3,9 +3,9 @@
 use rand_core::Rng as _;
 use rand_pcg::Pcg32;
 
-pub struct Dice(Pcg32);
+pub struct Random(Pcg32);
 
-impl Dice {
+impl Random {
     /// Creates a generator. Different streams of one seed are independent.
     pub fn new(seed: u64, stream: u64) -> Self {
         // Neighboring streams of one state are correlated, so the state depends on the stream too.
