@@ -56,7 +56,6 @@ pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
     let mut run = run.clone();
     run.seek_to(run.end());
     let program = run.cluster().config().program.clone();
-    let conflict = run.cluster().observer().conflict.clone().map(|it| it.0);
     if !still_violates(run.cluster(), property) {
         let text = format!(
             "With this code, the schedule no longer violates {}.",
@@ -81,7 +80,25 @@ pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
         ),
     };
     let mut notes = vec![note(EventNote::default(), OPENING, text)];
-    let parting = passed.and_then(|passed| Some((passed, Parting::of(passed, &run)?.event)));
+    notes.extend(notes_on_steps(&mut run, passed));
+    if property.is_liveness() && !is_slow {
+        let text = format!(
+            "The schedule ends here, and violates {}. {}",
+            property.name(),
+            headline(property, &program)
+        );
+        notes.push(note(run.note_here(), VIOLATION, text));
+    }
+    notes.retain(|it| !is_narrated || [OPENING, DIFFERENCE, VIOLATION].contains(&&*it.title));
+    narration.notes.splice(..0, notes);
+    Some(narration)
+}
+
+/// Replays a run, which must be at its end, and returns the notes on its steps.
+fn notes_on_steps(run: &mut Played, passed: Option<&Played>) -> Vec<EventNote> {
+    let mut notes = Vec::<EventNote>::new();
+    let conflict = run.cluster().observer().conflict.clone().map(|it| it.0);
+    let parting = passed.and_then(|passed| Some((passed, Parting::of(passed, run)?.event)));
     let monitor = run.cluster().observer();
     // The hue of the second value that is learned, to note where it is proposed. After an edit, the notes about the
     // edit explain more.
@@ -98,14 +115,13 @@ pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
         let here = || run.note_here();
         let events = run.last_step()..run.events().len();
         if let Some((passed, event)) = parting.filter(|(_, event)| events.contains(event)) {
-            notes
-                .extend(difference(passed, &run, event).map(|text| note(here(), DIFFERENCE, text)));
+            notes.extend(difference(passed, run, event).map(|text| note(here(), DIFFERENCE, text)));
         } else if let Some(text) = passed
             .filter(|_| notes.iter().all(|it| it.title != SPREAD))
-            .and_then(|it| changed_message(it, &run))
+            .and_then(|it| changed_message(it, run))
         {
             notes.push(note(here(), SPREAD, text));
-        } else if let Some((title, text)) = remark(&run, before).filter(|_| remarks < REMARKS) {
+        } else if let Some((title, text)) = remark(run, before).filter(|_| remarks < REMARKS) {
             remarks += 1;
             // After a violation, the event's own sentence would name it, but the violation has a note of its own.
             let text = match run.cluster().observer().violations.is_empty() {
@@ -114,26 +130,16 @@ pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
             };
             notes.push(note(here(), title, text));
         }
-        if let Some(text) = second.and_then(|it| second_choice(&run, it)) {
+        if let Some(text) = second.and_then(|it| second_choice(run, it)) {
             // An earlier attempt with that value has not led to the violation.
             notes.retain(|it| it.title != CHOICE);
             notes.push(note(here(), CHOICE, text));
         }
         let milestone =
-            decision(&run, before).or_else(|| log_milestone(&run, before, conflict.as_deref()));
+            decision(run, before).or_else(|| log_milestone(run, before, conflict.as_deref()));
         notes.extend(milestone.map(|(title, text)| note(here(), title, text)));
     }
-    if property.is_liveness() && !is_slow {
-        let text = format!(
-            "The schedule ends here, and violates {}. {}",
-            property.name(),
-            headline(property, &program)
-        );
-        notes.push(note(run.note_here(), VIOLATION, text));
-    }
-    notes.retain(|it| !is_narrated || [OPENING, DIFFERENCE, VIOLATION].contains(&&*it.title));
-    narration.notes.splice(..0, notes);
-    Some(narration)
+    notes
 }
 
 fn note(mut note: EventNote, title: &str, text: String) -> EventNote {

@@ -352,8 +352,7 @@ impl Playback {
 
     /// Summarizes the run so far, and checks it against the scenario's expectations.
     pub fn summary(&self) -> Summary {
-        let (cluster, scenario, expect) =
-            (self.run.cluster(), self.run.scenario(), &self.file.expect);
+        let (cluster, scenario) = (self.run.cluster(), self.run.scenario());
         let monitor = cluster.observer();
         let chosen = monitor.first.as_ref().map(|(_, it)| it.value());
         let learners = cluster
@@ -363,45 +362,7 @@ impl Playback {
             process: self.program.name(id).into(),
             value: monitor.learned.get(&id).map(Learned::value),
         }));
-        let shown = |value: &Option<String>| {
-            value
-                .as_ref()
-                .map_or("nothing".into(), |it| format!("“{}”", shorten(it, 60)))
-        };
-        let mut missed = Vec::new();
-        if let Some(wanted) = expect.chosen.as_ref().filter(|it| **it != chosen) {
-            missed.push(format!(
-                "expected {} to be chosen, but {} is",
-                shown(wanted),
-                shown(&chosen)
-            ));
-        }
-        for (wanted, it) in expect
-            .learned
-            .iter()
-            .cycle()
-            .zip(&learned)
-            .filter(|(wanted, it)| **wanted != it.value)
-        {
-            missed.push(format!(
-                "expected {} to learn {}, but it learned {}",
-                it.process,
-                shown(wanted),
-                shown(&it.value)
-            ));
-        }
-        let violated = Vec::from_iter(self.violations.iter().map(|it| it.invariant));
-        match (expect.violation, violated.first()) {
-            (Some(wanted), _) if !violated.contains(&wanted) => missed.push(format!(
-                "expected a violation of {}, but there was none",
-                wanted.name()
-            )),
-            (None, Some(first)) => missed.push(format!(
-                "expected no violation, but {} is violated",
-                first.name()
-            )),
-            _ => {}
-        }
+        let missed = self.missed_expectations(&chosen, &learned);
         let (names, limit) = (self.names(), self.limit());
         Summary {
             event: "end",
@@ -433,5 +394,50 @@ impl Playback {
             limit,
             missed,
         }
+    }
+
+    /// Describes each expectation of the scenario that the run has failed.
+    fn missed_expectations(&self, chosen: &Option<String>, learned: &[Knowledge]) -> Vec<String> {
+        let expect = &self.file.expect;
+        let shown = |value: &Option<String>| {
+            value
+                .as_ref()
+                .map_or("nothing".into(), |it| format!("“{}”", shorten(it, 60)))
+        };
+        let mut missed = Vec::new();
+        if let Some(wanted) = expect.chosen.as_ref().filter(|it| *it != chosen) {
+            missed.push(format!(
+                "expected {} to be chosen, but {} is",
+                shown(wanted),
+                shown(chosen)
+            ));
+        }
+        for (wanted, it) in expect
+            .learned
+            .iter()
+            .cycle()
+            .zip(learned)
+            .filter(|(wanted, it)| **wanted != it.value)
+        {
+            missed.push(format!(
+                "expected {} to learn {}, but it learned {}",
+                it.process,
+                shown(wanted),
+                shown(&it.value)
+            ));
+        }
+        let violated = Vec::from_iter(self.violations.iter().map(|it| it.invariant));
+        match (expect.violation, violated.first()) {
+            (Some(wanted), _) if !violated.contains(&wanted) => missed.push(format!(
+                "expected a violation of {}, but there was none",
+                wanted.name()
+            )),
+            (None, Some(first)) => missed.push(format!(
+                "expected no violation, but {} is violated",
+                first.name()
+            )),
+            _ => {}
+        }
+        missed
     }
 }

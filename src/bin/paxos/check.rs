@@ -41,21 +41,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
         ));
     }
     if let Some(NamedModel::Duel(patience)) = request.named {
-        if let Some(protocol) = request.protocol.filter(|protocol| protocol.has_log()) {
-            return Err(option(ModelError::Inapplicable {
-                field: "model",
-                protocol,
-            }));
-        }
-        // A duel always follows the rules of Paxos, and its ballots are unbounded.
-        let has_others = request.source.is_some()
-            || request.model.given().next().is_some()
-            || request.extension != ExtensionOptions::default()
-            || request.symmetry.is_some()
-            || !request.search.is_default();
-        if has_others {
-            return Err("--model can only be combined with --acceptors, --save and --json in a livelock check".into());
-        }
+        reject_options_of_other_models(request)?;
         return duel::check(
             request.acceptors,
             patience,
@@ -98,4 +84,27 @@ pub fn command(request: &Request) -> Result<Status, String> {
     print(&text)?;
     saved.transpose()?;
     Ok(Status::of_verdict(report.verdict, report.vacuous.is_some()))
+}
+
+/// Fails if a livelock check has been given an option that it does not support.
+fn reject_options_of_other_models(request: &Request) -> Result<(), String> {
+    if let Some(protocol) = request.protocol.filter(|protocol| protocol.has_log()) {
+        return Err(option(ModelError::Inapplicable {
+            field: "model",
+            protocol,
+        }));
+    }
+    // A duel always follows the rules of Paxos, and its ballots are unbounded.
+    let has_others = request.source.is_some()
+        || request.model.given().next().is_some()
+        || request.extension != ExtensionOptions::default()
+        || request.symmetry.is_some()
+        || !request.search.is_default();
+    if has_others {
+        return Err(
+            "--model can only be combined with --acceptors, --save and --json in a livelock check"
+                .into(),
+        );
+    }
+    Ok(())
 }

@@ -117,7 +117,21 @@ pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
     lines.extend(overflows.map(|command| {
         format!("overflow: “{command}” had no effect: the sum does not fit in 64 bits")
     }));
-    let verdict = match log.linearizability {
+    if log.without_result > 0 {
+        lines.push(format!(
+            "answers with no result to check: {}",
+            log.without_result
+        ));
+    }
+    if !log.clients.is_empty() || log.linearizability == Linearizability::Violated {
+        lines.push(describe_linearizability(log.linearizability, is_violated).into());
+    }
+    lines
+}
+
+/// Describes the verdict on the clients' answers. `is_violated` says whether the run has violated any invariant.
+fn describe_linearizability(verdict: Linearizability, is_violated: bool) -> &'static str {
+    match verdict {
         Linearizability::Holds if is_violated => "no reply has revealed the violation yet",
         Linearizability::Holds => {
             "linearizable: a single server could have given clients the same answers"
@@ -129,17 +143,7 @@ pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
             "linearizability unknown: too many concurrent commands to try every order"
         }
         Linearizability::Unchecked => "linearizability not checked: no client got a result",
-    };
-    if log.without_result > 0 {
-        lines.push(format!(
-            "answers with no result to check: {}",
-            log.without_result
-        ));
     }
-    if !log.clients.is_empty() || log.linearizability == Linearizability::Violated {
-        lines.push(verdict.into());
-    }
-    lines
 }
 
 impl Summary {

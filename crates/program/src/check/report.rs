@@ -140,13 +140,50 @@ impl Check {
     /// Fails if the counterexample cannot be replayed.
     pub fn report(&mut self, seconds: f64) -> Result<Report, ProgramError> {
         self.confirm()?;
+        let (mut report, search) = (self.report_without_violation(seconds), &self.search);
+        let limit = report.limit;
+        let shortest = self
+            .shortest
+            .clone()
+            .filter(|it| Some(it.property) == self.found());
+        let is_shortest = shortest.is_some();
+        let Some(found) = shortest.map_or_else(|| self.test.counterexample(), |it| Ok(Some(it)))?
+        else {
+            let vacuity = search.vacuity().filter(|_| limit.is_none());
+            report.vacuous = vacuity.map(|it| it.clause().into());
+            report.needs_second_learner = vacuity == Some(Vacuity::OneLearner);
+            report.advice = search.advice(vacuity);
+            return Ok(report);
+        };
+        // Random runs propose other values, so they can fail within bounds that the search has passed.
+        report.about.covered.retain(|_| is_shortest);
+        if !is_shortest && limit.is_none() {
+            (report.limit, report.limit_says) =
+                Some(search.describe_limit(Limit::Shortening)).unzip();
+        }
+        if is_shortest && found.property.is_liveness() {
+            // The searches that followed the liveness violation checked only safety.
+            report.about.proposals = search.stall_proposals;
+            if search.limit != Some(Limit::Stopped) {
+                (report.limit, report.limit_says) = (None, None);
+            }
+        }
+        (report.verdict, report.property, report.steps) =
+            ("violated", found.property.name(), Some(found.trace.len()));
+        (report.trace, report.retries, report.advice) = (found.trace, found.retries, found.advice);
+        (report.cause, report.scenario) = (Some(found.cause), Some(found.scenario));
+        Ok(report)
+    }
+
+    /// Returns a report with the statistics and the limit, as if no property were violated.
+    fn report_without_violation(&self, seconds: f64) -> Report {
         let search = &self.search;
         let progress = search.progress();
         let (limit, limit_says) = search.limit.map(|it| search.describe_limit(it)).unzip();
         let is_exact = !search.is_greedy && !search.space.is_shallow && !search.space.is_truncated;
         let depth = search.exhausted.unwrap_or(progress).depth;
         let vacuous = self.test.vacuity();
-        let mut report = Report {
+        Report {
             verdict: if limit.is_some() {
                 "incomplete"
             } else {
@@ -186,38 +223,7 @@ impl Check {
             advice: Vec::new(),
             about: self.about(),
             scenario: None,
-        };
-        let shortest = self
-            .shortest
-            .clone()
-            .filter(|it| Some(it.property) == self.found());
-        let is_shortest = shortest.is_some();
-        let Some(found) = shortest.map_or_else(|| self.test.counterexample(), |it| Ok(Some(it)))?
-        else {
-            let vacuity = search.vacuity().filter(|_| limit.is_none());
-            report.vacuous = vacuity.map(|it| it.clause().into());
-            report.needs_second_learner = vacuity == Some(Vacuity::OneLearner);
-            report.advice = search.advice(vacuity);
-            return Ok(report);
-        };
-        // Random runs propose other values, so they can fail within bounds that the search has passed.
-        report.about.covered.retain(|_| is_shortest);
-        if !is_shortest && limit.is_none() {
-            (report.limit, report.limit_says) =
-                Some(search.describe_limit(Limit::Shortening)).unzip();
         }
-        if is_shortest && found.property.is_liveness() {
-            // The searches that followed the liveness violation checked only safety.
-            report.about.proposals = search.stall_proposals;
-            if search.limit != Some(Limit::Stopped) {
-                (report.limit, report.limit_says) = (None, None);
-            }
-        }
-        (report.verdict, report.property, report.steps) =
-            ("violated", found.property.name(), Some(found.trace.len()));
-        (report.trace, report.retries, report.advice) = (found.trace, found.retries, found.advice);
-        (report.cause, report.scenario) = (Some(found.cause), Some(found.scenario));
-        Ok(report)
     }
 
     fn about(&self) -> About {

@@ -13,7 +13,7 @@ use hashbrown::HashSet;
 use paxos_sim::base::ProcessId;
 
 use super::dominance::Outcome;
-use super::machine::{CRASH, Halt, Machine, PROPOSE};
+use super::machine::{CRASH, Effect, Halt, Machine, PROPOSE};
 use super::table::Table;
 use crate::bounds::PROCESSES;
 use crate::property::Property;
@@ -56,6 +56,31 @@ pub struct Closure {
     pub waiting_id: u32,
 }
 
+impl Closure {
+    /// Records what a step violates and learns, unless a shorter path has already done the same. `learned` is the
+    /// first value that the process has learned.
+    fn record(
+        &mut self,
+        effect: &Effect,
+        learned: u32,
+        is_delivery: bool,
+        path: impl Fn() -> Path,
+    ) {
+        let disagrees = effect.learns.iter().any(|value| *value != learned);
+        if let Some(property) = effect.failure.or(disagrees.then_some(Property::Agreement))
+            && self.failures.iter().all(|(known, _)| *known != property)
+        {
+            self.failures.push((property, path()));
+        }
+        for &value in effect.learns.iter().filter(|_| is_delivery) {
+            if self.learns.iter().all(|(known, _)| *known != value) {
+                self.learns.push((value, path()));
+            }
+        }
+    }
+}
+
+/// The nodes and closures of one program, memoized across all searches of a check.
 pub struct Space {
     pub machine: Machine,
     /// One row per node: the state, the learned value, and the sorted ids of the messages that the process has sent.
@@ -262,13 +287,8 @@ impl Space {
             .learns
             .extend((root.1 != 0).then(|| (root.1, Path::default())));
         let mut index = 0;
-        while let Some(&Entry {
-            local: (state, learned),
-            ..
-        }) = tree
-            .get(index)
-            .filter(|_| !self.is_shallow || index < SHALLOW_CLOSURE)
-        {
+        while index < tree.len() && (!self.is_shallow || index < SHALLOW_CLOSURE) {
+            let (state, learned) = tree[index].local;
             for &input in inputs {
                 let effect = match self.machine.step(state, input) {
                     Err(Halt::Rejected(error))
@@ -280,28 +300,14 @@ impl Space {
                     result => result?,
                 };
                 let is_delivery = input < CRASH;
-                let local = (
-                    effect.state,
-                    Some(learned)
-                        .filter(|it| *it != 0)
-                        .or(effect.learns.first().copied())
-                        .unwrap_or(0),
-                );
-                let disagrees = effect.learns.iter().any(|value| *value != local.1);
-                if let Some(property) = effect.failure.or(disagrees.then_some(Property::Agreement))
-                    && closure.failures.iter().all(|(known, _)| *known != property)
-                {
-                    closure
-                        .failures
-                        .push((property, path(&tree, index, Some(input))));
-                }
-                for &value in effect.learns.iter().filter(|_| is_delivery) {
-                    if closure.learns.iter().all(|(known, _)| *known != value) {
-                        closure
-                            .learns
-                            .push((value, path(&tree, index, Some(input))));
-                    }
-                }
+                let first_learned = match learned {
+                    0 => effect.learns.first().copied().unwrap_or(0),
+                    _ => learned,
+                };
+                let local = (effect.state, first_learned);
+                closure.record(&effect, local.1, is_delivery, || {
+                    path(&tree, index, Some(input))
+                });
                 let is_silent =
                     is_delivery && effect.sends.iter().all(|id| sent.binary_search(id).is_ok());
                 if effect.failure.is_some() || (is_silent && seen.contains(&local)) {
@@ -330,17 +336,22 @@ impl Space {
             index += 1;
         }
         if self.keeps_waiting {
-            let unlearned = tree.iter().enumerate().filter(|(_, it)| it.local.1 == 0);
-            closure.waiting = unlearned
-                .map(|(index, it)| (it.local.0, path(&tree, index, None)))
-                .collect();
-            let summary = closure
-                .waiting
-                .iter()
-                .flat_map(|(state, path)| [*state, path.len() as u32]);
-            closure.waiting_id = self.lists.add(&Vec::from_iter(summary)).0;
+            self.record_waiting(&mut closure, &tree);
         }
         Ok(closure)
+    }
+
+    /// Fills in [`Closure::waiting`] and its id.
+    fn record_waiting(&mut self, closure: &mut Closure, tree: &[Entry]) {
+        let unlearned = tree.iter().enumerate().filter(|(_, it)| it.local.1 == 0);
+        closure.waiting = unlearned
+            .map(|(index, it)| (it.local.0, path(tree, index, None)))
+            .collect();
+        let summary = closure
+            .waiting
+            .iter()
+            .flat_map(|(state, path)| [*state, path.len() as u32]);
+        closure.waiting_id = self.lists.add(&Vec::from_iter(summary)).0;
     }
 
     /// Returns whether a silent delivery should become a move of its own. That is always sound, and necessary when the

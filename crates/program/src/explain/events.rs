@@ -39,6 +39,11 @@ pub fn step_of(event: &Event<Programmed>) -> Option<(ProcessId, &Step)> {
     }
 }
 
+/// Returns the process and the handler call of the run's latest step, if it has one.
+pub fn last_step(run: &Played) -> Option<(ProcessId, &Step)> {
+    run.events().iter().skip(run.last_step()).find_map(step_of)
+}
+
 pub fn sent_by_anyone(event: &Event<Programmed>) -> Option<&Envelope<Message>> {
     match &event.fact {
         Fact::Sent(envelope) => Some(envelope),

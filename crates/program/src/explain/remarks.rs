@@ -3,11 +3,11 @@
 use paxos_sim::base::{ProcessId, shorten};
 use paxos_sim::simulation::{Cluster, Envelope, Fact};
 
-use super::events::{Played, delivered, sent_by_anyone, state, step_of};
+use super::events::{Played, delivered, last_step, sent_by_anyone, state, step_of};
 use super::headings::{ANSWER, COMMIT, CRASH, DECISION, DUPLICATE, LATE, LEADER, REUSE, VIOLATION};
 use crate::monitor::describe_key;
 use crate::property::Property;
-use crate::protocol::{Cause, Message, Programmed};
+use crate::protocol::{Cause, Message, Programmed, Step};
 use crate::words::{SHOWN, list};
 
 /// If the last step has delivered a stale reply, returns the request that it answers. A reply is stale if `process` has
@@ -40,11 +40,7 @@ fn stale_request(run: &Played, process: ProcessId) -> Option<String> {
 /// Describes the last step if, in it, a proposer receives a message and then sends the value with this hue (color
 /// index).
 pub fn second_choice(run: &Played, hue: usize) -> Option<String> {
-    let (process, step) = run
-        .events()
-        .iter()
-        .skip(run.last_step())
-        .find_map(step_of)?;
+    let (process, step) = last_step(run)?;
     let (program, cluster) = (&run.cluster().config().program, run.cluster());
     let is_informed = matches!(step.cause, Cause::Delivery(..))
         && program.roles(process).proposer
@@ -65,12 +61,9 @@ pub fn second_choice(run: &Played, hue: usize) -> Option<String> {
 /// Returns a note about what is unusual in the last step: a crash, a reused ballot, or a late or duplicated message
 /// that has an effect.
 pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static str, String)> {
-    let (events, program) = (run.events(), &before.config().program);
-    let (earlier, mut last) = (
-        events.range(0..run.last_step()),
-        events.iter().skip(run.last_step()),
-    );
-    if let Some(Fact::Crashed { process, .. }) = last.clone().next().map(|it| &it.fact) {
+    if let Some(Fact::Crashed { process, .. }) =
+        run.events().iter().nth(run.last_step()).map(|it| &it.fact)
+    {
         let changed = &before.process(*process)?.node.changed;
         let is_lost =
             |name: &str| !name.starts_with("disk.") && changed.iter().any(|it| it == name);
@@ -79,20 +72,24 @@ pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static st
             format!("It loses {}.", state(before, *process, is_lost)?),
         ));
     }
-    let (process, step) = last.find_map(step_of)?;
+    let (process, step) = last_step(run)?;
+    reused_ballot(run, process, step).or_else(|| unusual_delivery(run, process, step))
+}
+
+/// Returns a note if a proposer's last step has sent a message with the number of an earlier one, but other contents.
+fn reused_ballot(run: &Played, process: ProcessId, step: &Step) -> Option<(&'static str, String)> {
+    let (program, earlier) = (
+        &run.cluster().config().program,
+        run.events().range(0..run.last_step()),
+    );
     let (name, roles) = (program.name(process), program.roles(process));
-    let sent = earlier
+    let mut sent = earlier
         .iter()
         .filter_map(sent_by_anyone)
         .filter(|it| it.from == process);
-    let received = earlier
-        .iter()
-        .filter_map(delivered)
-        .filter(|it| it.to == process);
     if let Some((_, new)) = step.messages.first().filter(|_| !roles.acceptor)
-        && let Some(old) = sent
-            .clone()
-            .find(|it| it.message.name == new.name && it.message.number() == new.number())
+        && let Some(old) =
+            sent.find(|it| it.message.name == new.name && it.message.number() == new.number())
         && new.number().is_some()
         && old.message.args != new.args
     {
@@ -105,6 +102,28 @@ pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static st
             ),
         ));
     }
+    None
+}
+
+/// Returns a note if the last step has delivered a late or duplicated message, and that has had an effect.
+fn unusual_delivery(
+    run: &Played,
+    process: ProcessId,
+    step: &Step,
+) -> Option<(&'static str, String)> {
+    let (program, earlier) = (
+        &run.cluster().config().program,
+        run.events().range(0..run.last_step()),
+    );
+    let (name, roles) = (program.name(process), program.roles(process));
+    let sent = earlier
+        .iter()
+        .filter_map(sent_by_anyone)
+        .filter(|it| it.from == process);
+    let received = earlier
+        .iter()
+        .filter_map(delivered)
+        .filter(|it| it.to == process);
     let Cause::Delivery(from, message) = &step.cause else {
         return None;
     };
@@ -198,11 +217,7 @@ pub fn log_milestone(
     before: &Cluster<Programmed>,
     conflict: Option<&str>,
 ) -> Option<(&'static str, String)> {
-    let (process, step) = run
-        .events()
-        .iter()
-        .skip(run.last_step())
-        .find_map(step_of)?;
+    let (process, step) = last_step(run)?;
     let name = before.config().program.name(process);
     let is_first = |key: &&str| !before.observer().committed.contains_key(*key);
     let commit = conflict

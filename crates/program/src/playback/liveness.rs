@@ -1,10 +1,11 @@
 //! Checks a finished run for violations of termination and progress.
 
 use paxos_scenario::history::Run;
-use paxos_sim::base::ProcessId;
+use paxos_sim::base::{ProcessId, Value};
 use paxos_sim::simulation::{Fact, LossReason};
 
 use crate::live::command_id;
+use crate::monitor::Monitor;
 use crate::program::Program;
 use crate::property::Property;
 use crate::protocol::{Cause, Programmed};
@@ -51,35 +52,8 @@ pub fn violation(
     if expected == Some(Property::Progress) {
         let acceptors = program.having(|roles| roles.acceptor);
         let has_majority = 2 * acceptors.iter().filter(|id| is_up(id)).count() > acceptors.len();
-        let is_retry = |it: &&(ProcessId, _)| {
-            if program.traits.takes_requests {
-                it.1 == value
-            } else {
-                it.0 == last
-            }
-        };
-        let tries = proposals.iter().rev().take_while(is_retry).count();
-        let (is_stuck, text) = match monitor.commands.get(&command_id(value)) {
-            Some(command) if tries < 2 => (
-                command.answered.is_none(),
-                format!("“{}” has no reply.", without_number(&command.text)),
-            ),
-            None if tries < 2 => (!has_decided, "No value is learned.".into()),
-            Some(command) => (
-                command.answered.is_none(),
-                format!(
-                    "“{}” has been sent {tries} times, and has no reply.",
-                    without_number(&command.text)
-                ),
-            ),
-            None => (
-                !has_decided,
-                format!(
-                    "{} has tried {tries} times alone, and no value is learned.",
-                    program.name(last)
-                ),
-            ),
-        };
+        let (is_stuck, text) =
+            describe_retries(monitor, program, &proposals, (last, value), has_decided);
         return (has_majority && is_stuck).then_some((Property::Progress, text));
     }
     let mut learners = program.having(|roles| roles.learner);
@@ -100,4 +74,44 @@ pub fn violation(
     let applies =
         proposals.len() == 1 && !program.traits.takes_requests && (!has_faults || is_expected);
     applies.then_some((Property::Termination, text))
+}
+
+/// Returns whether the latest proposal is still without a result, and a sentence that says how often it was tried.
+/// `proposals` are those since the last fault.
+fn describe_retries(
+    monitor: &Monitor,
+    program: &Program,
+    proposals: &[(ProcessId, Value)],
+    (last, value): (ProcessId, Value),
+    has_decided: bool,
+) -> (bool, String) {
+    let is_retry = |it: &&(ProcessId, _)| {
+        if program.traits.takes_requests {
+            it.1 == value
+        } else {
+            it.0 == last
+        }
+    };
+    let tries = proposals.iter().rev().take_while(is_retry).count();
+    match monitor.commands.get(&command_id(value)) {
+        Some(command) if tries < 2 => (
+            command.answered.is_none(),
+            format!("“{}” has no reply.", without_number(&command.text)),
+        ),
+        None if tries < 2 => (!has_decided, "No value is learned.".into()),
+        Some(command) => (
+            command.answered.is_none(),
+            format!(
+                "“{}” has been sent {tries} times, and has no reply.",
+                without_number(&command.text)
+            ),
+        ),
+        None => (
+            !has_decided,
+            format!(
+                "{} has tried {tries} times alone, and no value is learned.",
+                program.name(last)
+            ),
+        ),
+    }
 }

@@ -51,6 +51,32 @@ struct World {
     crashes: u32,
 }
 
+/// The inputs that are not the index of a message.
+const PROPOSE: isize = -1;
+const RESTART: isize = -2;
+
+impl World {
+    /// Returns every possible step, as a process and its input.
+    fn steps(
+        &self,
+        program: &Program,
+        messages: &[(ProcessId, ProcessId, Payload)],
+    ) -> Vec<(ProcessId, isize)> {
+        let deliveries = self.sent.iter().map(|&id| (messages[id].1, id as isize));
+        let proposers = program
+            .ids()
+            .filter(|id| self.proposals > 0 && program.roles(*id).proposer);
+        let restarts = program
+            .ids()
+            .filter(|_| self.crashes > 0)
+            .map(|id| (id, RESTART));
+        deliveries
+            .chain(proposers.map(|id| (id, PROPOSE)))
+            .chain(restarts)
+            .collect()
+    }
+}
+
 fn number<T: PartialEq>(known: &mut Vec<T>, item: T) -> usize {
     known.iter().position(|it| *it == item).unwrap_or_else(|| {
         known.push(item);
@@ -77,29 +103,15 @@ fn plain_search(program: &Program, proposals: u32, crashes: u32) -> Option<usize
     let mut seen = HashSet::new();
     for depth in 1.. {
         for world in std::mem::take(&mut level) {
-            let mut steps =
-                Vec::from_iter(world.sent.iter().map(|&id| (messages[id].1, id as isize)));
-            steps.extend(
-                program
-                    .ids()
-                    .filter(|id| world.proposals > 0 && program.roles(*id).proposer)
-                    .map(|id| (id, -1)),
-            );
-            steps.extend(
-                program
-                    .ids()
-                    .filter(|_| world.crashes > 0)
-                    .map(|id| (id, -2)),
-            );
-            for (process, input) in steps {
+            for (process, input) in world.steps(program, &messages) {
                 let (mut next, index) = (world.clone(), usize::from(process.0));
                 let value = ["x", "y"][index.min(1)];
                 let (outcome, state, sent) = known
                     .entry((world.states[index], input))
                     .or_insert_with(|| {
                         let cause = match input {
-                            -1 => Input::Propose(value),
-                            -2 => Input::Restart,
+                            PROPOSE => Input::Propose(value),
+                            RESTART => Input::Restart,
                             _ => Input::Deliver(
                                 messages[input as usize].0,
                                 &messages[input as usize].2,
@@ -118,10 +130,10 @@ fn plain_search(program: &Program, proposals: u32, crashes: u32) -> Option<usize
                             sent.collect(),
                         )
                     });
-                next.proposals -= u32::from(input == -1);
-                next.crashes -= u32::from(input == -2);
+                next.proposals -= u32::from(input == PROPOSE);
+                next.crashes -= u32::from(input == RESTART);
                 next.proposed
-                    .extend((input == -1).then(|| format!("{value:?}")));
+                    .extend((input == PROPOSE).then(|| format!("{value:?}")));
                 next.states[index] = *state;
                 next.sent.extend(sent.iter());
                 let mut learns = outcome.learns.iter().map(|it| &it.json);

@@ -75,7 +75,7 @@ pub fn check(file: ProgramFile, request: &Request) -> Result<Status, String> {
 }
 
 fn words(report: &Report) -> String {
-    let (about, property) = (&report.about, report.property);
+    let about = &report.about;
     let mut text = format!("{}: {}\n", about.program, about.scope);
     for covered in about.covered.iter().filter(|_| report.vacuous.is_none()) {
         let _ = writeln!(
@@ -88,6 +88,39 @@ fn words(report: &Report) -> String {
             }
         );
     }
+    write_verdict(&mut text, report);
+    if report.verdict == "incomplete" {
+        let tests = &report.tests;
+        let _ = writeln!(
+            text,
+            "tested: no violation in {}{}",
+            tests.says,
+            tests
+                .vacuous
+                .map(|why| format!("; but {why}"))
+                .unwrap_or_default()
+        );
+    }
+    let _ = writeln!(
+        text,
+        "{} distinct states, {} generated, {} handler calls, {} random runs, {:.3} s, {} MiB",
+        report.distinct,
+        report.generated,
+        report.calls,
+        report.tests.activity.runs,
+        report.seconds,
+        report.bytes.div_ceil(1 << 20)
+    );
+    text + &explanation(
+        [&report.trace, &report.retries],
+        report.cause.as_deref(),
+        &report.advice,
+    )
+}
+
+/// Writes why the check has failed or is inconclusive, or else what it has left out.
+fn write_verdict(text: &mut String, report: &Report) {
+    let (about, property) = (&report.about, report.property);
     let proposals = match (property, about.proposals) {
         ("termination", _) | (_, 1) => "one proposal".into(),
         (_, most) => format!("up to {most} proposals"),
@@ -123,31 +156,4 @@ fn words(report: &Report) -> String {
             .iter()
             .try_for_each(|says| writeln!(text, "{says}")),
     };
-    if report.verdict == "incomplete" {
-        let tests = &report.tests;
-        let _ = writeln!(
-            text,
-            "tested: no violation in {}{}",
-            tests.says,
-            tests
-                .vacuous
-                .map(|why| format!("; but {why}"))
-                .unwrap_or_default()
-        );
-    }
-    let _ = writeln!(
-        text,
-        "{} distinct states, {} generated, {} handler calls, {} random runs, {:.3} s, {} MiB",
-        report.distinct,
-        report.generated,
-        report.calls,
-        report.tests.activity.runs,
-        report.seconds,
-        report.bytes.div_ceil(1 << 20)
-    );
-    text + &explanation(
-        [&report.trace, &report.retries],
-        report.cause.as_deref(),
-        &report.advice,
-    )
 }
