@@ -1,6 +1,6 @@
-//! A model checker for Paxos and Multi-Paxos.
+//! A model checker for Paxos and Multi-Paxos. The [`checker`] module explains how it works.
 //!
-//! The `paxos-playground` crate re-exports these modules at their stable paths.
+//! The `paxos-playground` crate re-exports that module at its stable path.
 
 pub mod checker;
 mod compat;

@@ -1,11 +1,12 @@
-//! The steps that a model can take.
+//! The steps of the single-decree models: Paxos, and the naive protocol in which the first vote wins.
 
 use crate::base::Amnesia;
 
-/// One step of the model: an action of Lamport's specification, or a crash that forgets.
+/// One step of a [`Model`](super::Model), such as an action of Lamport's specification or a crash that loses storage.
+/// Acceptors, ballots and values are numbered from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Action {
-    /// `Prepare(b)` is sent.
+    /// A proposer sends `Prepare(b)`.
     Phase1a {
         /// The ballot.
         ballot: u32,
@@ -17,7 +18,7 @@ pub enum Action {
         /// The ballot.
         ballot: u32,
     },
-    /// `Accept(b, v)` is sent: a quorum has promised.
+    /// A proposer that has a quorum of promises sends `Accept(b, v)`.
     Phase2a {
         /// The ballot.
         ballot: u32,
@@ -35,26 +36,26 @@ pub enum Action {
     },
     /// A proposer asks every acceptor to vote for its value, in a protocol without ballots.
     Suggest {
-        /// Which proposal it is, from 0.
+        /// The number of the proposal, from 0.
         proposal: u32,
         /// The value.
         value: u32,
     },
-    /// An acceptor is asked so for the first time, and votes.
+    /// An acceptor that has no vote receives a proposal and votes for it, in a protocol without ballots.
     Vote {
-        /// Who.
+        /// The acceptor that votes.
         acceptor: u32,
-        /// By which proposal.
+        /// The number of the proposal that it receives.
         proposal: u32,
         /// The value.
         value: u32,
     },
-    /// An acceptor crashes and restarts without what it should have kept, by [`Mutation::Amnesia`](crate::protocol::Mutation::Amnesia)
-    /// and its like.
+    /// An acceptor crashes and restarts without part of its durable state. This needs a broken storage rule, such as
+    /// [`Mutation::Amnesia`](crate::protocol::Mutation::Amnesia).
     Forget {
         /// The acceptor that crashes.
         acceptor: u32,
-        /// What it forgets.
+        /// The state that the acceptor loses.
         lost: Amnesia,
     },
 }

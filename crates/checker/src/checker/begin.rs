@@ -1,4 +1,5 @@
-//! From a model to a search: the smallest states that do, and who walks them.
+//! Starts a search of a model: picks the smallest state encoding and key type that fit, and hands the resulting state
+//! space to a single-threaded search, a multithreaded search, a worker or a coordinator.
 
 use crate::protocol::Invariant;
 
@@ -13,9 +14,9 @@ use super::space::Space;
 use super::votes::Votes;
 use super::{Action, Lead, Model, ModelError, Part, Property, Search, lead, part};
 
-/// A model with bounds, so that all its states can be visited, such as a [`Model`] or a [`LogModel`].
+/// A model with finitely many states, such as a [`Model`] or a [`LogModel`].
 pub trait Bounded {
-    /// What a step of it is called.
+    /// The type of the model's steps.
     type Action: Copy + Send + 'static;
 
     /// Starts a search on this many threads; in wasm, always on one.
@@ -26,17 +27,18 @@ pub trait Bounded {
         limits: Limits,
     ) -> Result<Box<dyn Search<Self::Action>>, ModelError>;
 
-    /// Starts one of several searchers that share no memory.
+    /// Starts one of several workers that share no memory.
     #[doc(hidden)]
     fn part(&self, limits: Limits, me: usize, parts: usize) -> Result<Box<dyn Part>, ModelError>;
 
-    /// Starts the coordinator of these searchers.
+    /// Starts the coordinator of those workers.
     #[doc(hidden)]
     fn lead(&self, limits: Limits, parts: usize)
     -> Result<Box<dyn Lead<Self::Action>>, ModelError>;
 }
 
-/// These functions are not generic, so the searchers are compiled in this crate, at its optimization level.
+/// Implements [`Bounded`] for a model. The methods are not generic, so that the searches are compiled in this crate, at
+/// its optimization level.
 macro_rules! bounded {
     ($model:ty, $action:ty) => {
         impl Bounded for $model {
@@ -82,12 +84,12 @@ bounded!(LogModel, LogAction);
 bounded!(LeaseModel, LeaseAction);
 bounded!(ReconfigurationModel, ReconfigurationAction);
 
-/// How a search of some space begins.
+/// A way to search a state space. This is a trait and not a closure because its method is generic over the space.
 trait Begin<A> {
-    /// What searches.
+    /// The search, worker or coordinator that is created.
     type Searcher;
 
-    /// Begins it.
+    /// Creates the searcher for `space`.
     fn begin<S: Space<Action = A> + Send + 'static>(&self, space: S) -> Self::Searcher;
 }
 
@@ -133,7 +135,7 @@ impl<A: 'static> Begin<A> for TheLead {
     }
 }
 
-// From the narrowest key to the widest: the smaller a state, the more of them fit the caches.
+// Each model tries its keys from the narrowest to the widest, because more small states fit in the CPU caches.
 
 impl Model {
     fn begin<B: Begin<Action>>(&self, how: &B) -> Result<B::Searcher, ModelError> {
@@ -144,7 +146,7 @@ impl Model {
                 .or_else(|_| Votes::<u128>::new(self).map(|space| how.begin(space)))
                 .or_else(|_| Votes::<Wide>::new(self).map(|space| how.begin(space)));
         }
-        // The small states leave no room for the other invariants to fail.
+        // The message encoding cannot represent a violation of any invariant but agreement.
         let asks_little = matches!(
             self.property,
             Property::One(Invariant::Agreement) | Property::Reach | Property::Decides

@@ -1,11 +1,11 @@
-//! What there is to say about a trace and a result.
+//! Describes the steps of a single-decree counterexample as sentences, action names and numbers.
 
 use crate::checker::Action;
 use crate::checker::ModelNames;
 use paxos_sim::simulation::shorten_value;
 
 impl ModelNames {
-    /// One step as a sentence without its full stop.
+    /// Describes a step in one sentence, without a final period.
     pub fn describe(&self, action: &Action) -> String {
         match *action {
             Action::Phase1a { ballot } => {
@@ -67,8 +67,8 @@ impl ModelNames {
 }
 
 impl Action {
-    /// The name of the action in Lamport's specification; `Forget` is ours, and so are those of other
-    /// protocols.
+    /// Returns the action's name. The four phases are named as in Lamport's specification, which lacks the other
+    /// actions.
     pub fn name(&self) -> &'static str {
         match self {
             Action::Phase1a { .. } => "Phase1a",
@@ -81,7 +81,7 @@ impl Action {
         }
     }
 
-    /// Its acceptor, ballot and value, as far as it has them.
+    /// Returns the action's acceptor, ballot and value, each `None` if the action has none.
     pub fn numbers(&self) -> (Option<u32>, Option<u32>, Option<u32>) {
         match *self {
             Action::Phase1a { ballot } => (None, Some(ballot), None),

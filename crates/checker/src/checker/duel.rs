@@ -1,75 +1,106 @@
-//! Two proposers that try again whenever they are refused: whether a value is ever chosen.
+//! The search for livelock: can two proposers preempt each other forever, so that no value is ever chosen?
 //!
-//! Ballots grow without bound, and only their order matters. So they are numbered by rank after each
-//! step, and there are finitely many states, to which a run can come back. A run in which both go on and
-//! nothing is ever chosen then goes round: a *lasso*, which is a way to a state and a cycle from there.
+//! # The problem
 //!
-//! Messages are calls here, asked and answered in one step.
+//! Paxos is always safe, but does not guarantee progress. Proposer P completes phase 1 in a ballot (a proposal number).
+//! Q then completes phase 1 in a higher ballot, so the acceptors reject P's `Accept`. P retries with a still higher
+//! ballot, which makes them reject Q's, and so on. Lamport describes this *duel* in *Paxos Made Simple*, section 2.4,
+//! and avoids it by letting only one distinguished proposer retry.
+//!
+//! The main search cannot find a duel, because its ballots are bounded and the last ballot is never preempted.
+//!
+//! # The model
+//!
+//! There are two proposers, each with its own value, and up to [`DUEL_ACCEPTORS`] acceptors with majority quorums. An
+//! idle proposer starts a ballot above all existing ones if [`Patience`] allows it. It then collects promises and votes
+//! from one acceptor at a time. An acceptor that has promised a higher ballot refuses, and the proposer becomes idle
+//! again.
+//!
+//! Ballots grow without bound, but only their order matters. After each step they are renumbered by rank: 4, 7 and 9
+//! become 1, 2 and 3. This leaves finitely many states, so an infinite run must revisit a state.
+//!
+//! # The search
+//!
+//! A counterexample is a *lasso*: a path from the initial state (the *stem*), followed by a cycle in which nothing is
+//! chosen. The cycle must be *fair*: each proposer takes a step in it, or is unable to in one of its states. Otherwise
+//! the counterexample could simply starve a proposer.
+//!
+//! 1. Build the whole state graph, breadth-first.
+//! 2. Discard the states in which a value is chosen. Then repeatedly discard those without a remaining predecessor or
+//!    successor, which cannot be on a cycle.
+//! 3. From each remaining state, nearest first, search breadth-first for a fair cycle back to that state. Keep the
+//!    lasso with the fewest steps in total.
+//!
+//! # Not modeled
+//!
+//! A request and its reply are one atomic step, so no message is in flight, lost or duplicated. There are no crashes,
+//! timers or mutations, and safety is not checked.
 
 use std::collections::{HashMap, VecDeque};
 
-/// The most acceptors of this model: with more there are millions of states.
+/// The largest number of acceptors in the livelock search. More would give millions of states.
 pub const DUEL_ACCEPTORS: u32 = 4;
 
-/// When a proposer may try again.
+/// The retry policy: when an idle proposer may start a ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Patience {
-    /// At once.
+    /// Both proposers may retry at any time.
     None,
-    /// One of them only: the other has tried once.
+    /// Only proposer 0 may retry. Proposer 1 tries at most once.
     OneLeader,
-    /// When the other is not at it.
+    /// A proposer starts a ballot only while the other proposer is idle.
     WaitsForTheOther,
 }
 
 impl Patience {
-    /// All of them, each with the name of its model.
+    /// Each policy with the name that selects it in `paxos check --model`.
     pub const MODELS: [(&'static str, Patience); 3] = [
         ("duel", Patience::None),
         ("one-leader", Patience::OneLeader),
         ("patience", Patience::WaitsForTheOther),
     ];
 
-    /// That of the model with this name.
+    /// Returns the policy of the model with this name.
     pub fn of_model(name: &str) -> Option<Self> {
         let mut models = Self::MODELS.into_iter();
         models.find_map(|(known, patience)| (known == name).then_some(patience))
     }
 }
 
-/// One step: a proposer begins a ballot, or asks an acceptor. Both are numbered from 0.
+/// One step of the livelock model: a proposer starts a ballot, or gets one acceptor's reply. Proposers and acceptors
+/// are numbered from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DuelStep {
-    /// It begins a ballot above all others.
+    /// A proposer starts a ballot that is higher than all others.
     Starts {
-        /// Who.
+        /// The proposer that starts the ballot.
         proposer: usize,
     },
-    /// An acceptor promises it.
+    /// An acceptor promises a proposer's ballot.
     Promised {
-        /// To whom.
+        /// The proposer that receives the promise.
         proposer: usize,
-        /// Who.
+        /// The acceptor that promises.
         acceptor: usize,
     },
-    /// An acceptor votes in it.
+    /// An acceptor votes in a proposer's ballot.
     Voted {
-        /// In whose ballot.
+        /// The proposer that receives the vote.
         proposer: usize,
-        /// Who.
+        /// The acceptor that votes.
         acceptor: usize,
     },
-    /// An acceptor has promised a higher one, and the proposer gives up.
+    /// An acceptor has promised a higher ballot, so the proposer abandons its own.
     Refused {
-        /// Who gives up.
+        /// The proposer that abandons its ballot.
         proposer: usize,
-        /// By whom.
+        /// The acceptor that refuses.
         acceptor: usize,
     },
 }
 
 impl DuelStep {
-    /// Whose ballot it is about: who takes it.
+    /// Returns the proposer that takes this step.
     pub fn proposer(self) -> usize {
         match self {
             DuelStep::Starts { proposer }
@@ -80,14 +111,14 @@ impl DuelStep {
     }
 }
 
-/// What came out.
+/// The result of the livelock search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Duel {
-    /// The shortest run without an end, if there is one: the way to its cycle, and the cycle.
+    /// The shortest livelock, if there is one: the steps that lead to its cycle, and the steps of the cycle.
     pub lasso: Option<(Vec<DuelStep>, Vec<DuelStep>)>,
-    /// How many states there are.
+    /// The number of reachable states.
     pub distinct: usize,
-    /// States on the longest shortest path, the initial one included.
+    /// The number of states on the longest shortest path, including the initial state.
     pub depth: usize,
 }
 
@@ -100,13 +131,13 @@ enum Phase {
     Done,
 }
 
-/// A proposer. Ballots and values are counted from 1, and 0 is none.
+/// A proposer's state. Ballots and values are numbered from 1, and 0 means none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Proposer {
     ballot: u8,
     phase: Phase,
     promised_by: u8,
-    /// The highest vote that was reported to it: its ballot and its value.
+    /// The ballot and value of the highest vote that a promise has reported.
     reported: (u8, u8),
     voted_by: u8,
     has_tried: bool,
@@ -132,7 +163,7 @@ impl State {
         proposers.chain(acceptors.flat_map(|its| [&mut its.promised, &mut its.vote.0]))
     }
 
-    /// The same with its ballots numbered by rank.
+    /// Renumbers the ballots by rank, which preserves their order.
     fn ranked(mut self) -> Self {
         let mut known: Vec<u8> = self.ballots().map(|ballot| *ballot).collect();
         known.push(0);
@@ -149,7 +180,7 @@ impl State {
     }
 }
 
-/// The rules of one model.
+/// The parameters of one livelock model, which determine its steps.
 struct Rules {
     acceptors: usize,
     quorum: u32,
@@ -165,7 +196,7 @@ impl Rules {
         }
     }
 
-    /// All steps of a state, each with where it leads.
+    /// Returns each step that is possible in `state`, with the resulting state.
     fn steps(&self, state: &State) -> Vec<(DuelStep, State)> {
         let mut steps = Vec::new();
         for proposer in 0..2 {
@@ -192,7 +223,8 @@ impl Rules {
         steps
     }
 
-    /// What comes of asking this acceptor for what the proposer needs, if that is anything new.
+    /// Sends the proposer's current request to an acceptor and handles the reply. Returns `None` if the proposer has no
+    /// request, or the acceptor has already granted it.
     fn asked(&self, state: &State, proposer: usize, acceptor: usize) -> Option<(DuelStep, State)> {
         let mut next = *state;
         let me = &mut next.proposers[proposer];
@@ -210,7 +242,7 @@ impl Rules {
             return Some((DuelStep::Refused { proposer, acceptor }, next));
         }
         if me.phase == Phase::Preparing {
-            // Who has promised already has nothing more to say.
+            // This acceptor has already promised the ballot.
             if its.promised == me.ballot {
                 return None;
             }
@@ -241,7 +273,7 @@ impl Rules {
     }
 }
 
-/// All states in the order in which they were found, and the steps between them.
+/// The state graph. `states` is in breadth-first order, and the other lists have the same indices.
 struct Graph {
     states: Vec<State>,
     steps: Vec<Vec<(DuelStep, usize)>>,
@@ -272,13 +304,13 @@ impl Graph {
         graph
     }
 
-    /// The steps of a run in which nothing is chosen: none leads to where a proposer is done.
+    /// Returns the steps from a state after which still no value is chosen, with the indices of their target states.
     fn open(&self, from: usize) -> impl Iterator<Item = (DuelStep, usize)> {
         let steps = self.steps[from].iter().copied();
         steps.filter(|&(_, to)| !self.states[to].is_done())
     }
 
-    /// Which proposers have had their turn in a state: those that can do nothing there, as bits.
+    /// Returns the bit set of the proposers that have no step in a state. For fairness, that counts as their turn.
     fn idle(&self, state: usize) -> usize {
         let can = |who| {
             self.steps[state]
@@ -288,8 +320,8 @@ impl Graph {
         usize::from(!can(0)) | usize::from(!can(1)) << 1
     }
 
-    /// The shortest way along open steps from here to where `is_end` says, by numbers that say where and
-    /// what has been; at most so long.
+    /// Returns the shortest path of at most `most` steps from `start` to a node that satisfies `is_end`, on which no
+    /// value is chosen. A node is a state's index and the bit set of the proposers that have had a turn on the path.
     fn way(
         &self,
         start: (usize, usize),
@@ -324,14 +356,15 @@ impl Graph {
         None
     }
 
-    /// The shortest cycle through a state in which both proposers have their turn again and again.
+    /// Returns the shortest fair cycle through a state, if it has at most `most` steps. Both proposers have a turn in
+    /// it.
     fn cycle(&self, state: usize, most: usize) -> Option<Vec<DuelStep>> {
         let start = (state, self.idle(state));
         self.way(start, most, |next| next == (state, 0b11))
     }
 
-    /// The states that lie on a cycle at all, without those from which a run has to leave: whoever has no
-    /// open step into or out of the rest is taken away until nobody is left to take.
+    /// Marks the states that may be on a cycle in which nothing is chosen. Repeatedly removes each state that has no
+    /// predecessor or no successor among the remaining states.
     fn circular(&self) -> Vec<bool> {
         let mut left: Vec<bool> = self.states.iter().map(|state| !state.is_done()).collect();
         loop {
@@ -349,7 +382,8 @@ impl Graph {
     }
 }
 
-/// Tries every run of two proposers and so many acceptors, of which more than half are a quorum.
+/// Searches all runs of two proposers for a livelock. Quorums are majorities, and `acceptors` is clamped to the range
+/// from 1 to [`DUEL_ACCEPTORS`].
 pub fn duel(acceptors: u32, patience: Patience) -> Duel {
     let acceptors = acceptors.clamp(1, DUEL_ACCEPTORS);
     let rules = Rules {
@@ -360,7 +394,7 @@ pub fn duel(acceptors: u32, patience: Patience) -> Duel {
     let graph = Graph::of(&rules);
     let circular = graph.circular();
     let mut shortest: Option<(usize, Vec<DuelStep>)> = None;
-    // In the order in which they were found, so that the nearest come first.
+    // The states are in breadth-first order, so shorter stems come first.
     for state in (0..graph.states.len()).filter(|&state| circular[state]) {
         let stem = graph.depths[state] - 1;
         let most = match &shortest {
@@ -394,7 +428,7 @@ pub fn duel(acceptors: u32, patience: Patience) -> Duel {
 mod tests {
     use super::*;
 
-    /// The numbers are TLC's.
+    /// The expected numbers come from TLC, the model checker for TLA+.
     #[test]
     fn a_duel_goes_round_for_ever_and_one_leader_or_patience_ends_it() {
         let count = |acceptors, patience| {

@@ -1,70 +1,70 @@
-//! Why a model cannot be checked.
+//! The reasons why a model cannot be checked, and their messages.
 
 use std::fmt;
 
 use crate::protocol::{NoSuchRule, ProtocolName};
 
-/// The most acceptors of a model.
+/// The largest number of acceptors in a single-decree model.
 pub const ACCEPTOR_LIMIT: u32 = 32;
 
-/// Why a model cannot be checked.
+/// The reason why a model cannot be checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ModelError {
     /// A number is out of range.
     OutOfRange {
-        /// The field, which is also the option of the command line.
+        /// The name of the field, which is also its command-line option.
         field: &'static str,
-        /// What was asked for.
+        /// The value that was given.
         value: u64,
-        /// The most that is possible; the least is 1.
+        /// The maximum. The minimum is 1.
         most: u32,
     },
     /// A state does not fit the widest key.
     TooWide {
-        /// How many bits a state needs.
+        /// The number of bits that a state needs.
         bits: u32,
     },
-    /// A number that a scenario says itself.
+    /// An option was given together with a scenario, which sets that field itself.
     Given {
-        /// The field.
+        /// The option.
         field: &'static str,
     },
     /// A scenario has more acceptors than can be checked, or none.
     Acceptors {
-        /// How many.
+        /// The scenario's number of acceptors.
         acceptors: u32,
     },
-    /// The protocol has no ballots, and this is about them.
+    /// An option concerns ballots, but the protocol has none.
     NoBallots {
-        /// The field.
+        /// The option.
         field: &'static str,
         /// The protocol.
         protocol: ProtocolName,
     },
-    /// A rule is broken that the protocol does not have.
+    /// A broken rule does not belong to the protocol.
     NoSuchRule(NoSuchRule),
-    /// It is said how often acceptors may forget, and no storage is broken.
+    /// `forgets` limits how often acceptors lose their storage, but no storage rule is broken.
     NobodyForgets,
     /// Quorums, or another setting, that the model cannot represent.
     Quorums {
         /// The command-line option, or the field of the scenario file.
         field: &'static str,
-        /// Why.
+        /// The reason, as part of the error message.
         why: String,
     },
-    /// What is to be reached cannot be, as it is written.
+    /// The `--reach` condition is invalid.
     Reach {
-        /// Why: it names the term.
+        /// The reason, which names the invalid term.
         why: String,
     },
-    /// Somebody is to go on who is neither an acceptor nor a ballot.
+    /// `--fair` names something that is not an acceptor, a proposer or a ballot.
     Fair {
-        /// The name that nobody has.
+        /// The unknown name.
         name: String,
     },
-    /// Whether a value is chosen in the end cannot be told from where runs come to rest.
+    /// `decides` is checked in terminal states, but a broken rule lets a run loop forever without reaching one.
     NeverRests {
-        /// The broken rule that lets runs go round.
+        /// The name of that rule.
         mutation: &'static str,
     },
     /// The protocol has no rule, variant or property of this name.
@@ -92,17 +92,17 @@ pub enum ModelError {
         /// The scenario's protocol.
         own: ProtocolName,
     },
-    /// The scenario is a log, and this is about one value.
+    /// The scenario uses Multi-Paxos, but the model is single-decree.
     OfALog,
-    /// It is said how often somebody may forget who is no acceptor.
+    /// `forgets` names a process that is not an acceptor.
     NoSuchAcceptor {
-        /// The name that nobody has.
+        /// The unknown name.
         name: String,
     },
 }
 
 impl ModelError {
-    /// Refuses a size that is not from 1 to `most`.
+    /// Returns an error unless `value` is from 1 to `most`.
     pub(super) fn unless_within(field: &'static str, value: u32, most: u32) -> Result<(), Self> {
         match (1..=most).contains(&value) {
             true => Ok(()),
@@ -114,7 +114,7 @@ impl ModelError {
         }
     }
 
-    /// Whether the sentence begins with the option that is wrong.
+    /// Returns whether the error message begins with the name of the offending command-line option.
     pub fn names_an_option(&self) -> bool {
         match self {
             // These two are fields of the scenario file.

@@ -1,11 +1,13 @@
-//! How many states there will be in all, as far as the levels tell that are done.
+//! Estimates how many states a running search has yet to find, from the sizes of its complete levels. A level is the
+//! set of states at one depth of the breadth-first search.
 
-/// With fewer levels the first ones say too little.
+/// The fewest levels that give a useful estimate.
 const LEAST: usize = 9;
 
-/// How many states the levels have that are still to come, where these are the sizes of those that are
-/// known. The sizes rise and fall like a hill whose logarithm is close to a parabola, which is drawn on from
-/// the last levels. In the middle of a search this is right within a factor of two, as a rule.
+/// Estimates the number of states in all future levels, given the sizes of the known levels.
+///
+/// Level sizes rise and then fall, and their logarithms are close to a parabola. This extrapolates the parabola from
+/// the last six levels. Halfway through a search, the total is usually right within a factor of two.
 pub(super) fn rest(levels: &[u64]) -> Option<u64> {
     if levels.len() < LEAST {
         return None;
@@ -16,7 +18,7 @@ pub(super) fn rest(levels: &[u64]) -> Option<u64> {
         .collect();
     let (first, last) = (logs[1] - logs[0], logs[5] - logs[4]);
     let bend = (last - first) / 4.0;
-    // As long as the levels do not begin to grow more slowly, there is no end in sight.
+    // There is nothing to extrapolate until the growth starts to slow down.
     if bend > -0.02 {
         return None;
     }
@@ -27,7 +29,7 @@ pub(super) fn rest(levels: &[u64]) -> Option<u64> {
         size += slope;
     }
     let known: u64 = levels.iter().sum();
-    // Further ahead than this it is no estimate, but a guess.
+    // An extrapolation to more than 20 times the known states is unreliable.
     (rest < 20.0 * known as f64).then_some(rest as u64)
 }
 

@@ -1,8 +1,16 @@
-//! The full states: every variable of Lamport's specification, for any broken rule and any
-//! property.
+//! The full state encoding of single-decree Paxos, which supports every mutation (a broken rule or safe variant) and
+//! every invariant.
 //!
-//! `maxBal`, `maxVBal` and `maxVal` of each acceptor, and the set of messages, each with all that
-//! it says. What an acceptor does with a message is asked of `protocol`'s own [`Acceptor`].
+//! A state stores all variables of Lamport's specification: each acceptor's `maxBal`, `maxVBal` and `maxVal`, and the
+//! set of sent messages with their contents. From the lowest bit up, the key holds:
+//!
+//! 1. One *block* per acceptor: its promise, its last vote, the promises and votes that it has sent in each ballot, and
+//!    how often it has lost its storage.
+//! 2. One bit per ballot: whether `Prepare` was sent.
+//! 3. One bit per ballot and value: whether that `Accept` was sent.
+//!
+//! A promise carries a *report*: the acceptor's last vote, if any. The acceptors' steps come from a table that is built
+//! by calling the simulator's own [`Acceptor`]. See `messages` for the smaller, faster encoding.
 
 mod invariants;
 mod moves;
@@ -24,31 +32,31 @@ use moves::{Answer, Move};
 pub(super) use numbers::{alike, orders};
 use numbers::{ballot, index, report, vote};
 
-/// The model with states of this kind: a block of bits for each acceptor, then the messages of
-/// the proposers.
+/// The state space of a [`Model`] in the full encoding, with keys of type `K`.
 pub(super) struct Full<K> {
     model: Model,
     choice: Choice,
     crashes: Vec<Amnesia>,
-    /// The invariants of the property.
+    /// The invariants to check.
     asked: InvariantSet,
     promise_width: u32,
     vote_width: u32,
-    /// Within a block, by ballot: the set of promises given, and the set of values voted for.
+    /// For each ballot, two fields of a block: the set of reports that the acceptor has sent in promises, and the set
+    /// of values that it has voted for.
     promises: Vec<Part>,
     votes: Vec<Part>,
-    /// How often it has forgotten; no bits unless that is limited.
+    /// The field that counts the acceptor's storage losses. Its width is 0 unless they are limited.
     forgotten: Part,
     block: u32,
-    /// Which acceptors may stand for each other: those that may forget as often.
+    /// The groups of interchangeable acceptors: those with the same limit on storage losses.
     alike: Vec<Vec<u32>>,
-    /// After the blocks.
+    /// The offset of the `Prepare` bits, which follow the blocks.
     prepared: u32,
     values: u32,
     orders: Vec<Vec<u32>>,
-    /// What an acceptor can do, by the bits of its promise and its vote.
+    /// The possible moves of an acceptor, indexed by the bits of its promise and last vote.
     moves: Vec<Vec<PackedMove>>,
-    /// The values that some proposer wants, as bits.
+    /// Bit set of the values that some proposer wants to propose.
     wanted: u64,
     key: std::marker::PhantomData<K>,
 }
@@ -57,11 +65,11 @@ pub(super) struct Full<K> {
 struct PackedMove {
     ballot: u32,
     answer: Answer,
-    /// The bit of the message that it answers.
+    /// The offset of the bit of the message that the acceptor answers.
     needs: u32,
-    /// The bit of its answer, within the acceptor's block.
+    /// The offset of the bit of the answer, within the acceptor's block.
     sends: u32,
-    /// The acceptor's promise and vote afterward.
+    /// The bits of the acceptor's promise and last vote after the move.
     after: u64,
     broken: InvariantSet,
 }
@@ -83,14 +91,14 @@ impl<K: Key> Full<K> {
         } = *model;
         let promise_width = bits_for(ballots + 1);
         let vote_width = bits_for(ballots * values + 1);
-        // An acceptor's bits stand together, so that two acceptors trade places by trading blocks.
+        // Each acceptor's bits are contiguous, so that symmetry reduction can swap acceptors by swapping blocks.
         let mut block = promise_width + vote_width;
         let mut part = |width| {
             let at = block;
             block += width;
             Part { at, width }
         };
-        // A vote in the promised ballot or above it, which a promise can then report, takes a mutation.
+        // Only these mutations let a promise report a vote from a ballot above the promised one.
         let above = [
             Mutation::AcceptKeepsPromise,
             Mutation::KeepsHighestVote,
@@ -107,7 +115,7 @@ impl<K: Key> Full<K> {
         let forgotten = part(most.map_or(0, |&most| bits_for(most + 1)));
         let prepared = block * acceptors;
         let bits = prepared + ballots + ballots * values;
-        // A field is at most one word.
+        // A field must fit in 64 bits.
         let widest = promises.iter().map(|part| part.width).max().unwrap_or(0);
         if bits > K::BITS || widest > 64 {
             return Err(ModelError::TooWide { bits });
@@ -195,7 +203,7 @@ impl<K: Key> Full<K> {
         let promised = state.field(at, self.promise_width) as u32;
         let voted = state.field(at + self.promise_width, self.vote_width) as u32;
         let vote = vote(voted, self.model.values);
-        // Counted from 1, so that the initial state is all zeros.
+        // Ballots are stored plus one, so that the initial state is all zeros.
         Acceptor::stored(promised.checked_sub(1).map(ballot), vote)
     }
 
@@ -210,13 +218,13 @@ impl<K: Key> Full<K> {
         )
     }
 
-    /// The promises that an acceptor gave in a ballot: a set of reports, as bits.
+    /// Returns the bit set of the reports that an acceptor has sent in its promises for a ballot.
     pub(super) fn promises(&self, state: K, acceptor: u32, ballot: u32) -> u64 {
         let Part { at, width } = self.promises[ballot as usize];
         state.field(acceptor * self.block + at, width)
     }
 
-    /// The values that an acceptor voted for in a ballot, as bits.
+    /// Returns the bit set of the values that an acceptor has voted for in a ballot.
     pub(super) fn votes(&self, state: K, acceptor: u32, ballot: u32) -> u64 {
         let Part { at, width } = self.votes[ballot as usize];
         state.field(acceptor * self.block + at, width)
@@ -226,15 +234,16 @@ impl<K: Key> Full<K> {
         state.field(self.prepared + ballot, 1) != 0
     }
 
-    /// The values that were proposed in a ballot, as bits.
+    /// Returns the bit set of the values for which `Accept` was sent in a ballot.
     pub(super) fn proposed(&self, state: K, ballot: u32) -> u64 {
         let width = self.model.values;
         state.field(self.values + ballot * width, width)
     }
 
-    /// The promises that count for a ballot, of this acceptor.
+    /// Returns the bit set of an acceptor's reports that the proposer counts toward a ballot.
     fn counted(&self, state: K, acceptor: u32, ballot: u32) -> u64 {
-        // Where older ones count too, reports have the same numbers in all of them.
+        // Under `stale-promise`, promises for lower ballots count too. A report has the same number in every ballot, so
+        // the sets can be merged.
         let lowest = if self.model.has_one_proposer() {
             0
         } else {
@@ -244,18 +253,17 @@ impl<K: Key> Full<K> {
         of.fold(0, |all, of| all | self.promises(state, acceptor, of))
     }
 
-    /// The values that `Phase2a` of a ballot may send, as bits: those for which *some* phase-1
-    /// quorum of the acceptors that promised allows it.
+    /// Returns the bit set of the values that `Phase2a` may send in a ballot: those that *some* phase-1 quorum among
+    /// the promising acceptors allows.
     fn allowed(&self, state: K, ballot: u32) -> u64 {
         let (model, values) = (&self.model, self.model.values);
-        // A mutation can have an acceptor promise twice with different reports, so each has a set of them
-        // here, and a quorum may have got any one.
+        // A mutation can make an acceptor promise twice with different reports, so each acceptor has a set of reports.
         let mut sets = [0; ACCEPTOR_LIMIT as usize];
         let sets = &mut sets[..model.acceptors as usize];
         for (acceptor, set) in (0..).zip(sets.iter_mut()) {
             *set = self.counted(state, acceptor, ballot);
         }
-        // Those who promised and report only what passes.
+        // Returns the acceptors that have promised and whose set of reports satisfies `passes`.
         let who = |passes: &dyn Fn(u64) -> bool| {
             let promised = (0..)
                 .zip(&*sets)
@@ -274,24 +282,24 @@ impl<K: Key> Full<K> {
             return self.most_reported(promised, sets, free);
         }
         let mut allowed = 0;
-        // Bit 0 is the report of no vote.
+        // Bit 0 stands for a promise that reports no vote.
         if model.may_propose(who(&|set| set == 1)) {
             allowed |= free;
         }
         let mut reported = sets.iter().fold(0, |all, set| all | set) & !1;
         while reported != 0 {
-            // The votes of one ballot, lowest first.
+            // Take the reported votes one ballot at a time, lowest ballot first.
             let of = vote(reported.trailing_zeros(), values).map_or(0, |vote| index(vote.ballot));
             let first = 1 + of * values;
             let here = ones(values) << first;
             let (lower, higher) = (ones(first) & !1, !ones(first) & !here);
-            // Whoever reports one that would come before it cannot be in the quorum.
+            // An acceptor cannot be in the quorum if it reports a vote that the proposer would prefer to these.
             let excluding = match self.choice {
                 Choice::Highest => higher,
                 Choice::Lowest => lower,
                 Choice::Any | Choice::Most | Choice::Own => 0,
             };
-            // The others are a quorum that may have answered first, if they are enough.
+            // If the remaining acceptors are a quorum, their promises may have arrived first.
             let quorum = who(&|set| set & excluding == 0);
             if model.may_propose(quorum) {
                 let votes = each_bit(quorum).fold(0, |all, who| all | sets[who as usize] & here);
@@ -302,11 +310,10 @@ impl<K: Key> Full<K> {
         allowed
     }
 
-    /// The same where the value counts that most of a quorum's promises report: all quorums are gone
-    /// through.
+    /// Returns the allowed values if the proposer adopts the most frequently reported value. Enumerates all quorums.
     fn most_reported(&self, promised: u64, sets: &[u64], free: u64) -> u64 {
         let values = self.model.values;
-        // Where sizes decide, a proposer goes on as soon as there are so many.
+        // With quorums by size, a proposer proceeds as soon as it has exactly that many promises.
         let sized = self.model.promise_sets.is_empty();
         let need = if self.model.counts_messages() {
             1
@@ -337,11 +344,11 @@ impl<K: Key> Full<K> {
         allowed
     }
 
-    /// The state in which this acceptor has forgotten once more, if it may.
+    /// Counts one more storage loss of an acceptor. Returns `None` if the acceptor has reached its limit.
     fn forgetting(&self, state: K, acceptor: u32) -> Option<K> {
         let Part { at, width } = self.forgotten;
         if width == 0 {
-            // Without a limit; with one of 0 for all there is nothing to count either.
+            // There is no counter if the losses are unlimited, or if every limit is 0.
             return self.model.may_forget(acceptor, 0).then_some(state);
         }
         let at = acceptor * self.block + at;
@@ -351,9 +358,9 @@ impl<K: Key> Full<K> {
     }
 }
 
-/// What can happen next. All of it is inlined: it is the innermost loop of a search.
+/// Successor generation. These methods are inlined because they are the innermost loop of the search.
 impl<K: Key> Full<K> {
-    /// A ballot has one proposer, which prepares it and sends one value in it.
+    /// Generates the steps of a ballot's proposer: sending `Prepare`, and sending `Accept` with an allowed value.
     #[inline(always)]
     fn proposer_steps(
         &self,
@@ -361,19 +368,19 @@ impl<K: Key> Full<K> {
         ballot: u32,
         step: &mut impl FnMut(Action, K, InvariantSet),
     ) {
-        // One proposer for all ballots does not go back to a lower one.
+        // A single proposer that owns all ballots never returns to a lower one.
         let higher = ballot + 1..self.model.ballots;
         if self.model.has_one_proposer() && higher.clone().any(|it| self.is_prepared(state, it)) {
             return;
         }
         let next = state.with(self.prepared + ballot, 1);
-        // Where it is prepared already this changes nothing, and is left out with all such steps.
+        // If the ballot is already prepared, this step changes nothing and the caller drops it.
         step(Action::Phase1a { ballot }, next, InvariantSet::EMPTY);
-        // Those that share a ballot do not know what the others have sent in it, nor does who forgot.
+        // A ballot gets a second `Accept` only if proposers share it, or its proposer has forgotten the first.
         if self.proposed(state, ballot) != 0 && !self.mutations().reuses_ballots() {
             return;
         }
-        // Promises of older ballots may be there before this one has begun.
+        // Promises for lower ballots can form a quorum before this ballot has even started.
         if self.model.has_one_proposer() && !self.is_prepared(state, ballot) {
             return;
         }
@@ -385,8 +392,8 @@ impl<K: Key> Full<K> {
         }
     }
 
-    /// An acceptor may get any message that was ever sent. What it does is asked of the protocol's own
-    /// acceptor, mutations included: the checker has no rules of its own to get wrong.
+    /// Generates an acceptor's responses to every message that was ever sent. They come from the table of the real
+    /// acceptor's moves, mutations included, so this encoding has no acceptor rules of its own to get wrong.
     #[inline(always)]
     fn acceptor_steps(
         &self,
@@ -395,7 +402,7 @@ impl<K: Key> Full<K> {
         step: &mut impl FnMut(Action, K, InvariantSet),
     ) {
         let (block, width) = (acceptor * self.block, self.promise_width + self.vote_width);
-        // The proposers' messages, which follow the blocks.
+        // Tests the bit of a `Prepare` or `Accept` message.
         let sent = |at: u32| state.field(at, 1) != 0;
         for packed in &self.moves[state.field(block, width) as usize] {
             if !sent(packed.needs) {
@@ -429,7 +436,7 @@ impl<K: Key> Full<K> {
         }
     }
 
-    /// What a step of an acceptor breaks by itself.
+    /// Returns the invariants that an acceptor violates by changing from `before` to `now`.
     fn acceptor_breaks(&self, before: &Acceptor, now: &Acceptor) -> InvariantSet {
         let voted = now.vote().map(|vote| vote.ballot);
         self.unless(Invariant::PromiseNeverFalls, || {
@@ -438,8 +445,8 @@ impl<K: Key> Full<K> {
         .union(self.unless(Invariant::PromiseAtLeastVote, || now.promised() >= voted))
     }
 
-    /// The crashes that lose something. One that loses nothing is no step: the acceptor only does nothing
-    /// for a while, which it may do anyway.
+    /// Generates an acceptor's crashes that lose state. Other crashes need no step, because an acceptor may pause at
+    /// any time anyway.
     #[inline(always)]
     fn crashes_of(&self, state: K, acceptor: u32, step: &mut impl FnMut(Action, K, InvariantSet)) {
         if self.crashes.is_empty() {
@@ -451,7 +458,7 @@ impl<K: Key> Full<K> {
         };
         for &lost in &self.crashes {
             let mut now = before;
-            // Who has nothing to lose loses nothing, and has not used up a crash.
+            // A crash that loses nothing is not a step, and does not count toward the limit.
             now.forget(lost);
             if now == before {
                 continue;
@@ -490,14 +497,15 @@ impl<K: Key> Space for Full<K> {
     type Key = K;
     type Action = Action;
 
-    /// Under a rule that changes acceptors, a vote may be cast again after another one, or a crash may send nothing.
+    /// Under a mutation that affects acceptors, a step may send no new message: it may repeat an earlier vote, or be a
+    /// crash.
     fn is_graded(&self) -> bool {
         self.model.messages_say_all()
     }
 
     fn steps(&self, state: K, mut each_step: impl FnMut(Action, K, InvariantSet)) {
         let mut step = |action, next: K, broken| {
-            // A step that changes nothing is none: it would only lead back to the same state.
+            // Drop the steps that leave the state unchanged.
             if next != state {
                 each_step(action, next, broken);
             }
@@ -543,7 +551,7 @@ impl<K: Key> Space for Full<K> {
             true => self.sorted(state),
             false => state,
         };
-        // Of all states that differ only in names the smallest key stands for all.
+        // The canonical state is the smallest key among all renamings of the values, each with its acceptors sorted.
         let renamed = self.orders.iter().map(|order| self.renamed(state, order));
         renamed.map(sorted).min().unwrap_or_else(|| sorted(state))
     }

@@ -1,24 +1,25 @@
-//! Packed states: a state is one key of a few words, and its fields are bits of it.
+//! Packed states. The model checker stores each state as a *key* of 64, 128 or 256 bits, whose bit fields are the
+//! model's variables.
 
 /// A packed state. Zero is the initial state, in which nothing was sent.
 pub trait Key: Copy + Eq + Ord + Default + Send + Sync {
-    /// How many bits it has.
+    /// The number of bits in the key.
     const BITS: u32;
 
-    /// The `width` bits from `offset`; at most 64.
+    /// Returns the `width` bits that start at `offset`. The width is at most 64.
     fn field(self, offset: u32, width: u32) -> u64;
 
-    /// The same with these bits set as well, `bits` being moved up to `offset`.
+    /// Returns the key with `bits << offset` also set.
     fn with(self, offset: u32, bits: u64) -> Self;
 
-    /// The same with the field replaced.
+    /// Returns the key with the `width` bits at `offset` replaced by `value`.
     fn put(self, offset: u32, width: u32, value: u64) -> Self;
 
-    /// Where to look for it first: all bits count, and the high ones of the result are the best.
+    /// Returns a hash that depends on all bits of the key. Its high bits are the best mixed.
     fn hash(self) -> u64;
 }
 
-/// The lowest bits, so many of them.
+/// Returns a mask of the lowest `width` bits.
 pub(super) const fn ones(width: u32) -> u64 {
     if width >= 64 {
         u64::MAX
@@ -27,7 +28,7 @@ pub(super) const fn ones(width: u32) -> u64 {
     }
 }
 
-/// The places of the bits of a mask, lowest first.
+/// Returns the positions of the set bits of `mask`, lowest first.
 pub(super) fn each_bit(mut mask: u64) -> impl Iterator<Item = u32> + Clone {
     std::iter::from_fn(move || {
         let bit = mask.trailing_zeros();
@@ -57,7 +58,7 @@ impl Key for u64 {
     }
 
     fn hash(self) -> u64 {
-        // A product carries upwards only: what is above the middle is brought down first.
+        // Multiplication only carries upward, so fold the high bits into the low ones first.
         (self ^ self >> 29).wrapping_mul(GOLDEN)
     }
 }
@@ -82,7 +83,7 @@ impl Key for u128 {
     }
 }
 
-/// 256 bits.
+/// A 256-bit key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Wide([u128; 2]);
 
@@ -92,7 +93,7 @@ impl Key for Wide {
     fn field(self, offset: u32, width: u32) -> u64 {
         let (half, within) = ((offset / 128) as usize, offset % 128);
         let low = self.0[half] >> within;
-        // The part that reaches into the other half.
+        // The field may continue in the upper half.
         let high = match within {
             65.. if half == 0 => self.0[1] << (128 - within),
             _ => 0,
@@ -110,7 +111,7 @@ impl Key for Wide {
     }
 
     fn put(mut self, offset: u32, width: u32, value: u64) -> Self {
-        // The old bits cancel themselves out, wherever the border between the halves is.
+        // Clear the field by XOR with its old bits, which also works if it spans both halves.
         let old = Self::default().with(offset, self.field(offset, width));
         self.0[0] ^= old.0[0];
         self.0[1] ^= old.0[1];
@@ -124,7 +125,7 @@ impl Key for Wide {
 }
 
 fn mix(hash: u64, word: u64) -> u64 {
-    // Turned before the next word comes in: two words that trade places are another state.
+    // Rotate before mixing in the next word, so that swapping two words changes the hash.
     (hash.rotate_left(25) ^ word ^ word >> 29).wrapping_mul(GOLDEN)
 }
 

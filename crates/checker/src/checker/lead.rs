@@ -1,5 +1,23 @@
-//! Leads the parts of a search that share no memory. It does no searching itself, and waits for nobody: whoever
-//! drives it brings the orders to the parts and their answers back.
+//! The coordinator of a parallel search whose workers share no memory, such as Web Workers in a browser.
+//!
+//! Each worker (a [`Part`](super::Part)) owns the states whose hash maps to it. The coordinator (a [`Lead`]) stores no
+//! states and does no I/O. The caller carries all messages, as bytes in the format of `wire`, in rounds:
+//!
+//! 1. [`Lead::next`] turns the workers' last replies into one order for all workers.
+//! 2. Each worker inserts the successors that were found for it in the previous round, and then expands (generates the
+//!    successors of) some of its own states.
+//! 3. Each worker returns its status for the coordinator, and one batch of successors for each worker.
+//!
+//! The coordinator starts the next level of the breadth-first search only when no worker has a state of the current
+//! level left, so counterexamples are as short as with one thread. Successors arrive one round after they are
+//! generated. A violation in an inserted state therefore belongs to the previous round, and takes precedence over a
+//! violation by a step of this round.
+//!
+//! The search ends when a new level is empty, a worker reports a violation, or a limit is reached.
+//!
+//! The states on the path to a violation are spread over the workers. A state's *number* identifies its owner and its
+//! index there, and the owner stores the number of its parent. The coordinator asks for one state per round until it
+//! reaches the initial state, which has number 0, and then reconstructs the steps between them.
 
 use crate::protocol::Invariant;
 
@@ -10,16 +28,16 @@ use super::search::{
 use super::space::Space;
 use super::wire::{Order, Told, take, take_key};
 
-/// Leads the parts of a search.
+/// The coordinator of a search that is split among several workers, each a [`Part`](super::Part).
 pub trait Lead<A = Action> {
-    /// What all parts are to do next, after these answers, of which there are none at first: expand so many
-    /// states each, as a rule. Nothing once there is an outcome.
+    /// Takes the workers' replies to the last order (none on the first call), and returns the next order for all
+    /// workers. Usually that is to expand up to `states` states each. Returns `None` once there is an outcome.
     fn next(&mut self, answers: &[Vec<u8>], states: u32) -> Option<Vec<u8>>;
 
-    /// How far they are.
+    /// Returns the progress of the search.
     fn progress(&self) -> Progress;
 
-    /// What came out, once they have ended.
+    /// Returns the outcome, once the search has ended.
     fn outcome(&self) -> Option<Outcome<A>>;
 }
 
@@ -28,40 +46,40 @@ pub(super) struct Leader<S: Space> {
     limits: Limits,
     parts: usize,
     depth: u32,
-    /// How many states each level has that is known whole.
+    /// The size of each level that is completely known.
     levels: Vec<u64>,
     level: Level,
-    /// Whether the parts were told to begin a level.
+    /// Whether the last order told the workers to start a new level.
     began: bool,
     found: u64,
     left: u64,
     waiting: u64,
     generated: u64,
     peak: u64,
-    /// The first state without a step and without a choice.
+    /// The number of the first terminal state found in which nothing is chosen.
     stuck: Option<u64>,
-    /// Ways that are still asked for, the next one last.
+    /// The paths that are still being fetched from the workers. The last one is fetched first.
     ways: Vec<Way<S::Key>>,
     ended: Option<Progress>,
     verdict: Option<Verdict<S::Action>>,
     to_stuck: Option<Vec<S::Action>>,
 }
 
-/// A way from the initial state, which is found out from its end.
+/// A path from the initial state, which is fetched from the workers backward.
 struct Way<K> {
-    /// The next state to ask for; the initial one is known.
+    /// The number of the next state to fetch. The path is complete at 0, the initial state.
     number: u64,
-    /// The states behind it, the last one first.
+    /// The states fetched so far, from the end of the path backward.
     path: Vec<K>,
     to: Goal,
 }
 
 enum Goal {
-    /// Where this is broken, or the state that is looked for.
+    /// A violation of this invariant, or the target state if there is no invariant.
     Violation(Option<Invariant>),
-    /// The rest that is looked for.
+    /// A terminal state in which nothing is chosen, when that is the target of the search.
     Rest,
-    /// A rest beside the question.
+    /// Such a terminal state when it is not the target, for [`Outcome::stuck`].
     Stuck,
 }
 
@@ -88,9 +106,10 @@ impl<S: Space> Leader<S> {
         }
     }
 
-    /// What there is to conclude from a round, if it was the last one.
+    /// Adds up the workers' statuses after a round, and ends the search if they decide the verdict.
     fn hear(&mut self, told: &[Told<S::Key>]) {
-        // What was taken in was found in the round before, and ends the level of that one.
+        // The states that were just inserted were generated in the previous round, so they come before this round's
+        // steps.
         self.found = told.iter().map(|told| told.found).sum();
         if self.violated(told, true) {
             return;
@@ -109,7 +128,7 @@ impl<S: Space> Leader<S> {
         self.waiting = sum(|told| told.waiting);
         self.generated = 1 + sum(|told| told.generated);
         self.peak = self.peak.max(sum(|told| told.bytes));
-        // The first that is heard of is one of the nearest.
+        // Levels are searched in order, so the first stuck state to be reported is a nearest one.
         let stuck = || told.iter().filter_map(|told| told.stuck).min();
         self.stuck = self.stuck.or_else(stuck);
         if !self.violated(told, false)
@@ -121,7 +140,7 @@ impl<S: Space> Leader<S> {
         }
     }
 
-    /// Whether the level that the parts have begun has any states.
+    /// Records the level that the workers have started. Returns `false` if it is empty.
     fn is_next_level(&mut self) -> bool {
         let before = self.levels.iter().sum::<u64>();
         if self.found == before {
@@ -137,8 +156,9 @@ impl<S: Space> Leader<S> {
         true
     }
 
-    /// Whether something is broken in what was taken in, or by a step. The lowest state, so that it does not
-    /// depend on which part is asked first.
+    /// Starts fetching the path to a violation and returns `true`, if a worker reports one. `earlier` selects
+    /// violations in inserted states rather than by this round's steps. The lowest key wins, so that the order of the
+    /// workers does not matter.
     fn violated(&mut self, told: &[Told<S::Key>], earlier: bool) -> bool {
         let told = told.iter().filter(|told| told.earlier == earlier);
         let violations = told.filter_map(|told| told.violation.as_ref());
@@ -165,7 +185,7 @@ impl<S: Space> Leader<S> {
         }
     }
 
-    /// One state more of the way that is asked for.
+    /// Extends the current path by the state that its owner has sent.
     fn go_back(&mut self, answers: &[Vec<u8>]) {
         let Some(way) = self.ways.last_mut() else {
             return;
@@ -175,7 +195,7 @@ impl<S: Space> Leader<S> {
         way.path.push(take_key(&mut named));
     }
 
-    /// Follows the ways that are known to their beginnings.
+    /// Turns each path that has reached the initial state into a trace.
     fn follow(&mut self) {
         while let Some(way) = self.ways.pop_if(|way| way.number == 0) {
             let Way { path, to, .. } = way;
@@ -199,7 +219,7 @@ impl<S: Space> Lead<S::Action> for Leader<S> {
             let told: Vec<_> = answers.iter().map(|told| Told::read(told)).collect();
             self.hear(&told);
         } else if self.space.is_wanted(S::Key::default()) {
-            // Nobody finds the initial state: it is there.
+            // The initial state is never generated as a successor, so it is tested here.
             self.verdict = Some(Verdict::Found { trace: Vec::new() });
         }
         self.follow();

@@ -1,7 +1,36 @@
-//! The state space of a leader lease: `export/tla/Lease.tla`.
+//! A model of a leader lease, which lets a leader answer reads without contacting the acceptors.
 //!
-//! The holder runs on acceptor 0 and answers reads from its own state. A rival leads a higher ballot and may commit a
-//! write that the holder never hears of. Clocks tick together, except that the holder's may miss some ticks.
+//! # The problem
+//!
+//! A leader that answers reads from its own state may have been replaced without knowing it, and then returns stale
+//! data. A *lease* prevents that: for a limited time, a majority of acceptors refuse to promise any other leader's
+//! ballot (proposal number). See the master leases in Chandra, Griesemer and Redstone, *Paxos Made Live*.
+//!
+//! # The model
+//!
+//! The *holder* is the current leader and runs on acceptor 0. A *rival* leads a higher ballot and may commit one write,
+//! which the holder never hears of. Time passes in ticks. All clocks tick together, except that the holder's may miss
+//! up to `clock_error` ticks.
+//!
+//! 1. The holder requests a lease and starts its countdown at once. It counts `lease` ticks minus a *guard*, which is
+//!    the largest clock error.
+//! 2. An acceptor that has not promised the rival grants the lease, and starts its own countdown of `lease` ticks.
+//!    Until that expires, it neither promises nor votes for the rival.
+//! 3. The holder may answer reads while it has grants from a majority, its countdown is running, and acceptor 0 has not
+//!    promised the rival.
+//! 4. The rival needs a majority of promises, and then of votes, before it acknowledges its write.
+//!
+//! # Why it is safe
+//!
+//! The holder's countdown starts no later than any acceptor's, and the guard makes up for its missed ticks, so it
+//! expires no later than any grant. The rival's majority includes an acceptor from the holder's majority, which
+//! promises only after its grant has expired. Each lease rule in [`ExtensionRule`] that this model reads breaks one
+//! part of this argument.
+//!
+//! # Not modeled
+//!
+//! There is no replicated log, no renewal of the lease and no symmetry reduction. The model mirrors
+//! `crates/view/src/export/tla/Lease.tla` rather than the simulator's handlers.
 
 use crate::base::named_enum;
 use crate::protocol::{ExtensionRule, ExtensionRules, InvariantSet};
@@ -11,7 +40,7 @@ use super::key::{Key, ones};
 use super::model::bits_for;
 use super::space::Space;
 
-/// The most acceptors.
+/// The largest number of acceptors.
 const ACCEPTORS: u32 = 8;
 /// The longest lease, in ticks.
 const TICKS: u32 = 63;
@@ -26,13 +55,13 @@ named_enum! {
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
     #[non_exhaustive]
     pub enum LeaseProperty: Row {
-        /// What clients rely on.
+        /// The guarantee that clients rely on: no read is stale.
         #[default]
         FreshReads = Row {
             name: "fresh-reads",
             meaning: "A read sees every write that was acknowledged before it.",
         },
-        /// Why they can.
+        /// The reason why reads are fresh: the lease has expired before another leader acknowledges a write.
         LeaseExcludes = Row {
             name: "lease-excludes",
             meaning: "No leader holds a lease once another leader has acknowledged a write.",
@@ -41,13 +70,13 @@ named_enum! {
 }
 
 impl LeaseProperty {
-    /// What it says, in one sentence.
+    /// Returns a one-sentence description of the property.
     pub fn meaning(self) -> &'static str {
         self.row().meaning
     }
 }
 
-/// One lease, one rival leader and one write.
+/// A bounded model of a leader lease, with one lease, one rival leader and one write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct LeaseModel {
@@ -64,7 +93,7 @@ pub struct LeaseModel {
 }
 
 impl LeaseModel {
-    /// A model in which no rule is broken.
+    /// Creates a model in which no rule is broken.
     pub fn new(acceptors: u32, lease: u32, clock_error: u32) -> Self {
         Self {
             acceptors,
@@ -75,7 +104,7 @@ impl LeaseModel {
         }
     }
 
-    /// How many ticks the holder subtracts from its lease.
+    /// Returns how many ticks the holder subtracts from its lease to allow for clock error.
     pub fn guard(&self) -> u32 {
         match self.breaks(ExtensionRule::NoGuard) {
             true => 0,
@@ -83,7 +112,7 @@ impl LeaseModel {
         }
     }
 
-    /// Whether this rule is broken.
+    /// Returns whether this rule is broken.
     pub fn breaks(&self, rule: ExtensionRule) -> bool {
         self.broken.has(rule)
     }
@@ -91,7 +120,8 @@ impl LeaseModel {
     /// Checks the sizes.
     ///
     /// # Errors
-    /// If one is out of range, or the clock error is as long as the lease.
+    /// Fails if a size is out of range, the clock error is at least as long as the lease, or a state needs more than 64
+    /// bits.
     #[cold]
     pub fn validate(&self) -> Result<(), ModelError> {
         ModelError::unless_within("acceptors", self.acceptors, ACCEPTORS)?;
@@ -123,9 +153,9 @@ impl LeaseModel {
 pub enum LeaseAction {
     /// The holder asks for a lease.
     Request,
-    /// An acceptor grants it.
+    /// An acceptor grants the lease.
     Grant(u32),
-    /// Its grant reaches the holder.
+    /// An acceptor's grant reaches the holder.
     Answer(u32),
     /// All clocks tick.
     Tick,
@@ -149,7 +179,7 @@ const ACKNOWLEDGED: u64 = 2;
 const STALE: u64 = 4;
 const FLAGS: u32 = 3;
 
-/// The sets of acceptors, which follow the flags in this order.
+/// The bit sets of acceptors in a state, which follow the flags in this order.
 #[derive(Clone, Copy)]
 enum Set {
     Promised,
@@ -158,16 +188,16 @@ enum Set {
     Heard,
 }
 
-/// The model with the offsets of its fields.
+/// The state space of a [`LeaseModel`], with the offsets of its fields in a key.
 pub(super) struct Lease {
     model: LeaseModel,
     /// The width of a countdown.
     width: u32,
-    /// The acceptors' countdowns.
+    /// The offset of the acceptors' countdowns.
     grants: u32,
-    /// The holder's countdown.
+    /// The offset of the holder's countdown.
     hold: u32,
-    /// The ticks that the holder's clock has missed, in the highest bits.
+    /// The offset of the last field, which counts the ticks that the holder's clock has missed.
     slip: u32,
 }
 
@@ -215,7 +245,7 @@ impl Lease {
         self.grants + acceptor * self.width
     }
 
-    /// The steps of clocks and leaders, some of which may change nothing.
+    /// Generates the steps of the clocks and the two leaders. Some may leave the state unchanged.
     fn leader_steps(&self, state: u64, each: &mut dyn FnMut(LeaseAction, u64)) {
         let model = &self.model;
         if state & ASKED == 0 {
@@ -242,7 +272,7 @@ impl Lease {
         }
     }
 
-    /// The same for one acceptor.
+    /// Generates the steps of one acceptor. Some may leave the state unchanged.
     fn acceptor_steps(&self, state: u64, acceptor: u32, each: &mut dyn FnMut(LeaseAction, u64)) {
         let model = &self.model;
         let is_in = |set| self.members(state, set) >> acceptor & 1 == 1;
@@ -302,7 +332,7 @@ impl Space for Lease {
         }
     }
 
-    // Its properties are not invariants that the simulator watches, so a violation is a wanted state.
+    // A `LeaseProperty` is not an `Invariant` of the simulator, so `is_wanted` reports its violations instead.
     fn broken(&self, _: u64) -> InvariantSet {
         InvariantSet::default()
     }

@@ -1,13 +1,18 @@
-//! The small states: nothing but the set of sent messages.
+//! The message encoding of single-decree Paxos: a small, fast state that stores only which messages were sent.
 //!
-//! While acceptors keep their rules, the messages say everything. An acceptor promises ever higher
-//! ballots, so one bit says whether it promised a ballot; a ballot has one value, so one bit says
-//! whether it voted there. Its promise is the highest ballot of the two kinds; its vote the
-//! highest ballot in which it voted, with that ballot's value; and what a promise reports is the
-//! highest vote below it, since no vote below a promise comes later.
+//! While acceptors follow the rules, everything else can be derived from the messages:
 //!
-//! These are rules of their own, written for speed. That they are the rules of `protocol` is not
-//! believed but tested, over whole state spaces, step by step.
+//! - An acceptor promises each ballot at most once, so one bit records its promise. A ballot has one value, so one bit
+//!   records its vote.
+//! - The acceptor's current promise is the highest ballot in which it promised or voted.
+//! - Its last vote is in the highest ballot in which it voted, for that ballot's value.
+//! - A promise reports the acceptor's highest vote below the promised ballot, because it cannot cast such a vote later.
+//!
+//! The key has one group of bits per ballot, lowest ballot first: whether `Prepare` was sent, the value of the `Accept`
+//! plus one (0 for none), the acceptors that promised, and the acceptors that voted.
+//!
+//! This file restates the rules of Paxos for speed. Tests compare it step by step, over whole state spaces, with the
+//! simulator's handlers and with the encoding in `full`, which covers the mutations that this one cannot.
 
 use crate::protocol::{Invariant, InvariantSet, Mutation};
 
@@ -18,8 +23,7 @@ use super::quorums::Sets;
 use super::space::Space;
 use super::wanted::{Tells, Wanted};
 
-/// The model with states of this kind. One group of bits for each ballot, the lowest ballot
-/// first: whether it was prepared, its value (0 is none), who promised, who voted.
+/// The state space of a [`Model`] in the message encoding, with keys of type `K`.
 pub(super) struct Messages<K> {
     acceptors: u32,
     ballots: u32,
@@ -29,7 +33,7 @@ pub(super) struct Messages<K> {
     promise_sets: Sets,
     vote_sets: Sets,
     choice: Choice,
-    /// The values that each ballot may propose if it is free, as bits.
+    /// For each ballot, the bit set of the values that it may propose if no vote is reported.
     free: Vec<u64>,
     value_width: u32,
     group: u32,
@@ -37,21 +41,21 @@ pub(super) struct Messages<K> {
     symmetric_acceptors: bool,
     symmetric_values: bool,
     wanted: Option<Wanted>,
-    /// Whether it is asked if two values can be chosen.
+    /// Whether agreement is checked.
     agrees: bool,
     key: std::marker::PhantomData<K>,
 }
 
-/// Which reported vote binds a proposer.
+/// The rule by which a proposer picks the reported vote whose value it adopts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 #[doc(hidden)]
 pub enum Choice {
     Highest,
     Lowest,
     Any,
-    /// The one whose value is reported most often.
+    /// The proposer adopts the value that is reported most often.
     Most,
-    /// None does.
+    /// The proposer ignores the reports and proposes its own value.
     Own,
 }
 
@@ -76,20 +80,20 @@ impl Choice {
 impl<K: Key> Messages<K> {
     pub(super) fn new(model: &Model) -> Result<Self, ModelError> {
         let value_width = bits_for(model.values + 1);
-        // One bit for the `Prepare`, the value and one, and two bits for each acceptor. Three acceptors,
-        // two values and four ballots take 36 bits: a state is one machine word.
+        // One bit for `Prepare`, the value plus one, and two bits per acceptor. Three acceptors, two values and four
+        // ballots take 36 bits, so such a state is one machine word.
         let group = 1 + value_width + 2 * model.acceptors;
         let bits = group * model.ballots;
         if bits > K::BITS {
             return Err(ModelError::TooWide { bits });
         }
-        // If promises report nothing, no proposer is bound: the same as if none cared.
+        // Promises that hide their votes have the same effect as proposers that ignore them.
         let hides = model.mutations.has(Mutation::PromiseHidesVote);
         Ok(Self {
             acceptors: model.acceptors,
             ballots: model.ballots,
             values: model.values,
-            // A promise can be received again and again, so that one is enough where they are counted.
+            // If the proposer counts messages instead of senders, duplicates of one promise make a quorum.
             phase1: if model.counts_messages() {
                 1
             } else {
@@ -144,7 +148,7 @@ impl<K: Key> Messages<K> {
         state.field(ballot * self.group, 1) != 0
     }
 
-    /// The value of a ballot and 1, or 0 if it has none yet.
+    /// Returns a ballot's value plus one, or 0 if no `Accept` was sent.
     pub(super) fn value(&self, state: K, ballot: u32) -> u64 {
         state.field(self.value_at(ballot), self.value_width)
     }
@@ -157,11 +161,11 @@ impl<K: Key> Messages<K> {
         state.field(self.votes_at(ballot), self.acceptors)
     }
 
-    /// The values that `Phase2a` of a ballot may send, as bits: those for which *some* phase-1
-    /// quorum of the acceptors that promised allows it.
+    /// Returns the bit set of the values that `Phase2a` may send in a ballot: those that *some* phase-1 quorum among
+    /// the promising acceptors allows.
     fn allowed(&self, state: K, ballot: u32, promised: u64) -> u64 {
-        // A search must try every quorum that could have answered first. It need not go through them: a
-        // value is allowed if enough acceptors are left that report nothing which would outrank it.
+        // Any quorum could have answered first, but there is no need to enumerate them. A reported value is allowed if
+        // the acceptors that report no preferred vote are still a quorum.
         if !self.may_propose(promised) {
             return 0;
         }
@@ -170,11 +174,11 @@ impl<K: Key> Messages<K> {
             return free;
         }
         let mut allowed = 0;
-        // From the highest vote down: `left` are those that report none, or one this low.
+        // Go through the lower ballots from the highest down.
         let mut left = promised;
         let mut above = 0;
         for lower in (0..ballot).rev() {
-            // `left` reports this ballot or a lower one: whoever voted in a higher ballot was taken out.
+            // `left` has the acceptors that report this ballot, a lower one or no vote.
             let here = left & self.votes(state, lower);
             if here == 0 {
                 continue;
@@ -190,7 +194,7 @@ impl<K: Key> Messages<K> {
             left &= !here;
             above |= here;
         }
-        // A quorum in which nobody has voted at all leaves the proposer free.
+        // If a quorum reports no vote at all, the proposer may propose its own value.
         if self.may_propose(promised & !above) {
             allowed |= free;
         }
@@ -243,14 +247,14 @@ impl<K: Key> Space for Messages<K> {
 
     #[inline(always)]
     fn steps(&self, state: K, mut each: impl FnMut(Action, K, InvariantSet)) {
-        // Who promised or voted in a higher ballot, and so takes no part in this one.
+        // The acceptors that promised or voted in a higher ballot, and so ignore this one.
         let mut gone = 0;
         for ballot in (0..self.ballots).rev() {
             let promised = self.promises(state, ballot);
             let voted = self.votes(state, ballot);
             if self.is_prepared(state, ballot) {
                 let at = self.promises_at(ballot);
-                // An acceptor that voted in this ballot without a promise has promised it by that.
+                // A vote in this ballot implies a promise, so a voter does not promise it again.
                 for acceptor in each_bit(self.all & !(gone | promised | voted)) {
                     let action = Action::Phase1b { acceptor, ballot };
                     each(action, state.with(at, 1 << acceptor), InvariantSet::EMPTY);
@@ -261,9 +265,9 @@ impl<K: Key> Space for Messages<K> {
             }
             let value = self.value(state, ballot);
             if value != 0 {
-                // A ballot with a value sends no other: the next thing that can happen to it is a vote.
+                // A ballot gets only one `Accept`, so the remaining steps are votes.
                 let (at, value) = (self.votes_at(ballot), value as u32 - 1);
-                // No promise of this ballot is needed to vote in it, only none of a higher one.
+                // An acceptor may vote without having promised this ballot, as long as it has promised no higher one.
                 for acceptor in each_bit(self.all & !(gone | voted)) {
                     let action = Action::Phase2b {
                         acceptor,
@@ -278,7 +282,7 @@ impl<K: Key> Space for Messages<K> {
                     each(Action::Phase2a { ballot, value }, next, InvariantSet::EMPTY);
                 }
             }
-            // Going down, so that one mask says who is bound by a higher ballot.
+            // The loop goes down the ballots, so that this one mask covers all higher ballots.
             gone |= promised | voted;
         }
     }
@@ -288,14 +292,14 @@ impl<K: Key> Space for Messages<K> {
         if !self.agrees {
             return InvariantSet::EMPTY;
         }
-        // Bit 0 stays unused: no ballot without a value has votes.
+        // Bit 0 stays clear, because a ballot without a value has no votes.
         let mut chosen = 0_u64;
         for ballot in 0..self.ballots {
             if self.chooses(self.votes(state, ballot)) {
                 chosen |= 1 << self.value(state, ballot);
             }
         }
-        // More than one bit is more than one chosen value.
+        // Agreement holds if at most one bit is set.
         InvariantSet::unless(chosen & chosen.wrapping_sub(1) == 0, Invariant::Agreement)
     }
 
@@ -324,8 +328,8 @@ impl<K: Key> Space for Messages<K> {
 
     fn canonical(&self, mut state: K) -> K {
         if self.symmetric_values {
-            // Values are numbered in the order of the ballots that have them.
-            // There are at most 16 values, and they are counted from 1.
+            // Renumber the values in the order in which the ballots first use them. There are at most 16 values,
+            // numbered from 1.
             let mut names = [0_u64; 1 << 5];
             let mut next = 1;
             for ballot in 0..self.ballots {
@@ -343,15 +347,14 @@ impl<K: Key> Space for Messages<K> {
             debug_assert!(next <= u64::from(self.values) + 1);
         }
         if self.symmetric_acceptors {
-            // What concerns one acceptor is a column; the columns are sorted.
+            // View the promises and votes as a matrix with one column per acceptor, and sort the columns.
             let mut columns = [0_u32; super::model::ACCEPTOR_LIMIT as usize];
             let columns = &mut columns[..self.acceptors as usize];
             for ballot in 0..self.ballots {
                 let (promised, voted) = (self.promises(state, ballot), self.votes(state, ballot));
                 for (acceptor, column) in columns.iter_mut().enumerate() {
                     let two = (promised >> acceptor & 1) << 1 | voted >> acceptor & 1;
-                    // Two bits for each of at most 16 ballots: a column is one number, which can be
-                    // compared.
+                    // With two bits for each of at most 16 ballots, a column fits in a `u32`.
                     *column = *column << 2 | two as u32;
                 }
             }

@@ -1,45 +1,69 @@
-//! All schedules instead of one: an exhaustive search of everything that can happen.
+//! A model checker: it visits every reachable state of a bounded protocol and checks a property in each.
+//!
+//! A simulation runs one schedule of messages, so it can miss a bug that needs a rare ordering. The model checker tries
+//! all schedules. It either shows that the property holds within the bounds, or returns a shortest counterexample. Call
+//! [`check`] to run a search to its end, or [`search`] to drive one in slices.
 //!
 //! # The model
 //!
-//! Lamport's TLA+ module `Paxos`, bounded in acceptors, values and ballots ([`Model`]). Every
-//! message that was ever sent can be received at any time, any number of times, or never: so
-//! loss, delay, reordering and duplication are all covered at once. An acceptor that has crashed
-//! is one that does nothing for a while; a crash that forgets is a step of its own.
+//! [`Model`] is Leslie Lamport's TLA+ module `Paxos` (in the repository tlaplus/Examples), with a fixed number of
+//! acceptors, values and ballots. A *ballot* is a proposal number, and a *vote* is an accepted proposal. A state
+//! consists of each acceptor's promise and last vote, and the set of all messages sent so far. A step is an [`Action`].
+//!
+//! Messages are never removed from the set, so each can be received at any time, any number of times, or never. That
+//! covers loss, delay, reordering and duplication at once. A crashed acceptor is one that takes no steps for a while.
+//! Only a crash that loses storage needs a step of its own.
+//!
+//! A *mutation* breaks one rule of the protocol on purpose, or replaces it with a safe variant.
 //!
 //! # The search
 //!
-//! Breadth-first, so that the first violation found is one of the fewest steps. A state is packed
-//! into a key of 64, 128 or 256 bits. There are two packings: `messages`, small and fast, for
-//! acceptors that keep their rules, and `full`, which has every variable of the specification and
-//! asks `protocol` what an acceptor does. [`search`] picks the smallest that does.
+//! The search is breadth-first. A *level* is the set of states at one distance from the initial state. The search
+//! *expands* each state of a level, which means that it generates the state's successors, before it starts the next
+//! level. The first violation that it finds therefore has the fewest steps. It stores each state and its parent, and
+//! reconstructs the steps only for a counterexample.
+//!
+//! # State encodings
+//!
+//! A state is packed into a [`Key`] of 64, 128 or 256 bits. Single-decree Paxos has two encodings, and [`search`] picks
+//! the smallest encoding and key that can represent the model:
+//!
+//! - The *message encoding* (`messages`) stores only which messages were sent, and derives the acceptors' state from
+//!   them. It is small and fast, but needs acceptors that follow the rules.
+//! - The *full encoding* (`full`) stores every variable of the specification and tabulates the simulator's real
+//!   acceptor, so it supports every mutation and invariant.
+//!
+//! # Symmetry reduction
+//!
+//! Paxos treats all acceptors alike, and all values. Two states that differ only by a renaming of those have equivalent
+//! successors and violate the same invariants. With [`Symmetry`], the search replaces each state by one *canonical*
+//! representative of its renamings, which shrinks the state space. This is unsound when a name matters, as with
+//! explicit quorum sets; see [`Symmetry::within`].
 //!
 //! # What a result means
 //!
-//! [`Verdict::Holds`]: no schedule of so many acceptors, values and ballots breaks the property.
-//! It says nothing of larger bounds: some mistakes take three ballots to show.
+//! [`Verdict::Holds`] means that no schedule within the bounds violates the property. It says nothing about larger
+//! bounds: some bugs need three ballots. [`Vacuous`] explains when a check could not have failed.
 //!
-//! Every step sends a message that there was not, or raises a promise, so a run comes to rest. One that
-//! does so with nothing chosen is stuck for ever; the search notes the shortest way there
-//! ([`Outcome::stuck`]), beside the verdict.
+//! With correct acceptors, every step sends a new message, so every run ends in a *terminal state*, which has no
+//! further step. If nothing is chosen there, the run is stuck forever. The search reports a shortest such run in
+//! [`Outcome::stuck`], in addition to the verdict.
 //!
-//! # Other protocols
+//! # Other models
 //!
-//! The search walks any `Space`. The naive ways have one of their own, `votes`; what is a ballot for
-//! Paxos is a proposal there: a value, and who asks for it.
+//! The same search runs on anything that implements the private trait `Space`: the naive protocol without ballots,
+//! Multi-Paxos ([`LogModel`]), leases ([`LeaseModel`]) and reconfiguration ([`ReconfigurationModel`]). Livelock needs
+//! unbounded ballots and a search for cycles, so [`duel()`] has its own search.
 //!
-//! `log` is the space of Multi-Paxos, `lease` and `reconfiguration` are those of its extensions, and `duel` is that of
-//! two proposers without a last ballot.
+//! # Speed and parallel search
 //!
-//! # Speed
+//! The search is limited by memory latency, so it expands 64 states at a time and reads all their hash table slots
+//! before it inserts any key. In the message encoding, each step adds one message, so only states of the same level can
+//! be equal. The table is then emptied after each level and stays small. A state costs its key, its parent's index, and
+//! a share of the table.
 //!
-//! The search is limited by memory latency, so it expands 64 states at a time and reads all their hash table slots before
-//! it inserts any key. In the `messages` packing, each step sets a bit and none clears one. Only states of the same level
-//! can then be equal, so the table is emptied after each level and stays small. A state costs its key, its parent's
-//! number, and a share of the table.
-//!
-//! Native threads (`threads`, `share`) and browser workers (`part`, `wire`, `lead`) divide the states by hash. Workers
-//! exchange them as bytes after each level, and `lead` joins their counts and traces.
+//! A parallel search divides the states by hash, either among native threads (`threads`) or among browser workers that
+//! share no memory ([`Part`] and [`Lead`]).
 
 mod action;
 mod begin;
@@ -98,10 +122,10 @@ pub use search::{Limits, Outcome, Progress, Search, Stop, Verdict};
 pub use vacuous::Vacuous;
 pub use wanted::{Fair, Term, Wanted};
 
-/// A search of this model that has not begun, on one thread.
+/// Creates a single-threaded search of the model. [`Search::advance`] runs it.
 ///
 /// # Errors
-/// If the model is out of range or its states are too wide.
+/// Fails if a size of the model is out of range, or a state does not fit the widest key.
 pub fn search<M: Bounded>(
     model: &M,
     limits: Limits,
@@ -109,10 +133,10 @@ pub fn search<M: Bounded>(
     model.search(1, limits)
 }
 
-/// The same on so many threads, which finds the same states and violations of as few steps.
+/// Creates a search on `threads` threads. It finds the same states as [`search`], and equally short counterexamples.
 ///
 /// # Errors
-/// As [`search`].
+/// Fails in the same cases as [`search`].
 #[cfg(not(target_arch = "wasm32"))]
 pub fn search_on<M: Bounded>(
     threads: usize,
@@ -122,10 +146,10 @@ pub fn search_on<M: Bounded>(
     model.search(threads, limits)
 }
 
-/// One of so many searchers of this model that share no memory, by its place from 0.
+/// Creates worker number `me`, counted from 0, of a search that is split among `parts` workers without shared memory.
 ///
 /// # Errors
-/// As [`search`].
+/// Fails in the same cases as [`search`].
 pub fn part<M: Bounded>(
     model: &M,
     limits: Limits,
@@ -135,10 +159,10 @@ pub fn part<M: Bounded>(
     model.part(limits, me, parts)
 }
 
-/// Who leads so many parts.
+/// Creates the coordinator of a search that is split among `parts` workers.
 ///
 /// # Errors
-/// As [`search`].
+/// Fails in the same cases as [`search`].
 pub fn lead<M: Bounded>(
     model: &M,
     limits: Limits,
@@ -147,10 +171,10 @@ pub fn lead<M: Bounded>(
     model.lead(limits, parts)
 }
 
-/// Searches this model to the end.
+/// Runs a single-threaded search of the model until it has a verdict.
 ///
 /// # Errors
-/// As [`search`].
+/// Fails in the same cases as [`search`].
 pub fn check<M: Bounded>(model: &M, limits: Limits) -> Result<Outcome<M::Action>, ModelError> {
     let mut search = search(model, limits)?;
     loop {

@@ -1,4 +1,5 @@
-//! What is checked: how many acceptors, values and ballots, which rules, which property.
+//! The parameters of a single-decree check: the numbers of acceptors, values and ballots, the quorums, the broken
+//! rules, the property and the symmetry reduction.
 
 use crate::base::Amnesia;
 use crate::protocol::{Invariant, InvariantSet, Mutation, Mutations, ProtocolName};
@@ -7,64 +8,64 @@ pub use super::error::{ACCEPTOR_LIMIT, ModelError};
 use super::quorums::Sets;
 use super::wanted::Wanted;
 
-/// The most values of a model.
+/// The largest number of values in a [`Model`].
 pub const VALUE_LIMIT: u32 = 16;
-/// The most ballots of a model.
+/// The largest number of ballots in a [`Model`].
 pub const BALLOT_LIMIT: u32 = 16;
-/// The most values that may stand for each other: all their orders are tried for each state.
+/// The largest number of values with symmetry reduction of values, which tries all their permutations for each state.
 pub const SYMMETRIC_VALUE_LIMIT: u32 = 6;
-/// The most times that an acceptor may forget, if that is limited.
+/// The largest limit that can be set on how often an acceptor loses its storage.
 pub const FORGET_LIMIT: u32 = 15;
 
-/// Lamport's `Paxos`, bounded: acceptors, values and ballots are numbered from 0.
+/// A bounded version of Lamport's TLA+ module `Paxos`. Acceptors, values and ballots are numbered from 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Model {
-    /// Which protocol it is of.
+    /// The protocol to check.
     pub protocol: ProtocolName,
     /// How many acceptors there are.
     pub acceptors: u32,
     /// How many values there are.
     pub values: u32,
-    /// How many ballots there are; if the protocol has none, how many proposals.
+    /// How many ballots there are, or how many proposals if the protocol has no ballots.
     pub ballots: u32,
     /// How many promises phase 1 needs.
     pub phase1: u32,
     /// How many votes phase 2 needs.
     pub phase2: u32,
-    /// The sets of which one has to promise, if the size does not decide.
+    /// The phase 1 quorums. If empty, any `phase1` acceptors are a quorum.
     pub promise_sets: Sets,
-    /// The same of votes.
+    /// The phase 2 quorums. If empty, any `phase2` acceptors are a quorum.
     pub vote_sets: Sets,
-    /// Which rules are broken.
+    /// The broken rules and safe variants.
     pub mutations: Mutations,
     /// The value that each ballot's proposer wants, if ballots belong to proposers. Otherwise
     /// any ballot may propose any value.
     pub own_values: Option<Vec<u32>>,
-    /// What is to hold.
+    /// The property to check.
     pub property: Property,
-    /// Which states count as one.
+    /// The symmetry reduction to apply.
     pub symmetry: Symmetry,
-    /// How often each acceptor may forget, where storage is broken; without it any number of times.
+    /// How often each acceptor may lose its state if a storage rule is broken. `None` means any number of times.
     pub forgets: Option<Vec<u32>>,
-    /// What is looked for, if the property is [`Property::Reach`] or [`Property::Decides`].
+    /// The target of the search, if the property is [`Property::Reach`] or [`Property::Decides`].
     pub wanted: Option<Wanted>,
 }
 
-/// What is to hold in every state.
+/// The property that a search checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Property {
-    /// This invariant.
+    /// This invariant always holds.
     One(Invariant),
-    /// All of them.
+    /// All invariants always hold.
     All,
-    /// A value is chosen in the end, if those go on who have to ([`Wanted::Rest`]).
+    /// A value is eventually chosen if the fair processes keep taking steps ([`Wanted::Rest`]).
     Decides,
-    /// None: a state is looked for ([`Wanted::State`]).
+    /// No invariant is checked. The search looks for a target state instead ([`Wanted::State`]).
     Reach,
 }
 
 impl Property {
-    /// The property with this name: an invariant's, or `all`.
+    /// Returns the property with this name: that of an invariant, `all` or `decides`.
     pub fn named(name: &str) -> Option<Self> {
         match name {
             "all" => Some(Property::All),
@@ -73,7 +74,7 @@ impl Property {
         }
     }
 
-    /// Its name.
+    /// Returns the property's name in options and reports.
     pub fn name(self) -> &'static str {
         match self {
             Property::One(invariant) => invariant.name(),
@@ -83,7 +84,7 @@ impl Property {
         }
     }
 
-    /// Whether this invariant is part of it.
+    /// Returns whether the property includes this invariant.
     pub fn asks(self, invariant: Invariant) -> bool {
         match self {
             Property::One(one) => one == invariant,
@@ -92,33 +93,35 @@ impl Property {
         }
     }
 
-    /// Broken, if it is part of the property and does not hold.
+    /// Returns a set with just `invariant` if the property includes it and `holds` returns `false`, or else the empty
+    /// set.
     pub(super) fn unless(self, invariant: Invariant, holds: impl FnOnce() -> bool) -> InvariantSet {
         InvariantSet::unless(!self.asks(invariant) || holds(), invariant)
     }
 }
 
-/// Which states count as one because they differ only in names.
+/// The kinds of symmetry reduction, which counts states that differ only in names as one state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Symmetry {
-    /// States that differ only in which acceptor is which.
+    /// Whether to merge states that differ only by a permutation of the acceptors.
     pub acceptors: bool,
-    /// States that differ only in which value is which.
+    /// Whether to merge states that differ only by a permutation of the values.
     pub values: bool,
 }
 
 impl Symmetry {
-    /// Every state counts.
+    /// No symmetry reduction.
     pub const NONE: Symmetry = Symmetry {
         acceptors: false,
         values: false,
     };
 
-    /// As much of it as is sound for a model: values are not alike where each ballot has one of its own.
+    /// Returns the part of this symmetry that is sound for a model. For example, values are not interchangeable if each
+    /// ballot has its own value.
     pub fn within(self, model: &Model) -> Self {
         let wanted = model.wanted.as_ref();
         let (acceptors, values) = wanted.map_or((true, true), Wanted::leaves_alike);
-        // Nor are acceptors alike where it matters who is in a quorum.
+        // Explicit quorum sets distinguish the acceptors.
         let sized = model.promise_sets.is_empty() && model.vote_sets.is_empty();
         Self {
             acceptors: self.acceptors && acceptors && sized,
@@ -126,7 +129,8 @@ impl Symmetry {
         }
     }
 
-    /// What is sound for a model and costs little: all orders of the values are tried for each state.
+    /// Returns the symmetry that is sound and cheap for a model. Values are included only if there are at most three,
+    /// because all their permutations are tried for each state.
     pub fn usual(model: &Model) -> Self {
         let few = model.values <= 3;
         let most = Self {
@@ -136,7 +140,7 @@ impl Symmetry {
         most.within(model)
     }
 
-    /// The symmetry with this name.
+    /// Returns the symmetry with this name: `none`, `acceptors`, `values` or `both`.
     pub fn named(name: &str) -> Option<Self> {
         let (acceptors, values) = match name {
             "none" => (false, false),
@@ -148,7 +152,7 @@ impl Symmetry {
         Some(Self { acceptors, values })
     }
 
-    /// Its name.
+    /// Returns the name that [`Symmetry::named`] accepts.
     pub fn name(self) -> &'static str {
         match (self.acceptors, self.values) {
             (false, false) => "none",
@@ -160,7 +164,8 @@ impl Symmetry {
 }
 
 impl Model {
-    /// Majorities, all rules kept, any value in any ballot; agreement is to hold.
+    /// Creates a model that checks agreement, with majority quorums and no broken rule. Any ballot may propose any
+    /// value.
     ///
     /// ```
     /// # use paxos_checker::checker::{check, Limits, Model, Verdict};
@@ -188,10 +193,10 @@ impl Model {
         }
     }
 
-    /// Whether all numbers are in range.
+    /// Checks that all numbers are in range.
     ///
     /// # Errors
-    /// The first that is not.
+    /// Reports the first number that is out of range.
     pub fn validate(&self) -> Result<(), ModelError> {
         let ranges = [
             ("acceptors", self.acceptors, ACCEPTOR_LIMIT),
@@ -201,7 +206,7 @@ impl Model {
             ("phase2", self.phase2, self.acceptors),
         ];
         in_range(&ranges)?;
-        // All orders of the values are tried for each state: of six there are 720.
+        // All permutations of the values are tried for each state, and six values already have 720.
         if self.symmetry.values && self.values > SYMMETRIC_VALUE_LIMIT {
             return Err(ModelError::OutOfRange {
                 field: "values",
@@ -211,7 +216,7 @@ impl Model {
         }
         if let Some(budgets) = &self.forgets {
             let most = budgets.iter().copied().max().unwrap_or(0);
-            // If nobody may forget, no storage is broken, and the model is another one.
+            // If every limit is 0, storage is not broken at all, which is a different model.
             if most == 0 || most > FORGET_LIMIT || budgets.len() != self.acceptors as usize {
                 return Err(ModelError::OutOfRange {
                     field: "forgets",
@@ -234,11 +239,10 @@ impl Model {
         Ok(())
     }
 
-    /// Whether the sent messages say everything: the promise and the vote of each acceptor, what
-    /// each promise reports and for what each vote is. So it is while acceptors keep their rules.
+    /// Returns whether the sent messages determine each acceptor's promise and last vote, each report, and the value of
+    /// each vote. If so, the message encoding can be used.
     pub(super) fn messages_say_all(&self) -> bool {
-        // A mutation that is not of these is searched with the full states, which ask the protocol's
-        // own acceptor.
+        // Any other mutation needs the full encoding, which uses the simulator's own acceptor.
         let is_said = |mutation| {
             matches!(
                 mutation,
@@ -254,82 +258,82 @@ impl Model {
         self.mutations.iter().all(is_said)
     }
 
-    /// The values that a ballot may propose if nothing binds it, as bits.
+    /// Returns the bit set of the values that a ballot may propose if no vote is reported.
     #[doc(hidden)]
     pub fn free_values(&self, ballot: u32) -> u64 {
         match &self.own_values {
             None => (1 << self.values) - 1,
-            // Whoever shares the ballot may propose in it.
+            // If ballots are reused, any proposer may propose its value in this one.
             Some(own_values) if self.mutations.reuses_ballots() => own_values
                 .iter()
-                // Nobody knows who of them prepared the ballot, so each may take its turn.
+                // The state does not record which proposer sent the `Prepare`.
                 .fold(0, |all, own_value| all | 1 << own_value),
             Some(own_values) => 1 << own_values[ballot as usize],
         }
     }
 
-    /// Whether a ballot may propose other values than another, if nothing else binds it.
+    /// Returns whether ballots are tied to particular values, rather than free to propose any value.
     pub fn binds_values(&self) -> bool {
         let Some(own_values) = &self.own_values else {
             return false;
         };
-        // If shared ballots can have every value that there is, none of them is bound to any.
+        // Reused ballots may each propose any proposer's value, so they are tied only if some value has no proposer.
         let wanted = |value| own_values.contains(&value);
         !self.mutations.reuses_ballots() || !(0..self.values).all(wanted)
     }
 
-    /// Whether this invariant is part of the property, and not one that a variant does without.
+    /// Returns whether this invariant is checked: the property includes it, and no safe variant gives it up.
     pub(super) fn asks(&self, invariant: Invariant) -> bool {
         self.property.asks(invariant) && !self.mutations.replaced().contains(invariant)
     }
 
-    /// Whether promises are counted, and not who gave them.
+    /// Returns whether proposers count promise messages instead of distinct senders.
     #[doc(hidden)]
     pub fn counts_messages(&self) -> bool {
         self.mutations.has(Mutation::CountsMessages)
     }
 
-    /// Whether these have promised enough for phase 2 to begin.
+    /// Returns whether promises from this bit set of acceptors let a proposer start phase 2.
     #[inline(always)]
     pub(crate) fn may_propose(&self, promised: u64) -> bool {
         match self.counts_messages() {
-            // A promise can be received again and again.
+            // Duplicates of one promise can add up to a quorum.
             true => promised != 0,
             false => self.promise_sets.has(self.phase1, promised),
         }
     }
 
-    /// Whether a value for which these have voted is chosen.
+    /// Returns whether votes from this bit set of acceptors choose a value.
     #[inline(always)]
     #[doc(hidden)]
     pub fn chooses(&self, voted: u64) -> bool {
         self.vote_sets.has(self.phase2, voted)
     }
 
-    /// Whether these acceptors are a quorum of both phases.
+    /// Returns whether this bit set of acceptors is a quorum of both phases.
     #[doc(hidden)]
     pub fn has_quorums(&self, acceptors: u64) -> bool {
         self.promise_sets.has(self.phase1, acceptors) && self.chooses(acceptors)
     }
 
-    /// Whether all ballots belong to one proposer, which leaves a ballot behind for a higher one.
+    /// Returns whether all ballots belong to one proposer, which abandons a ballot when it starts a higher one.
     #[doc(hidden)]
     pub fn has_one_proposer(&self) -> bool {
         self.mutations.has(Mutation::StalePromise)
     }
 
-    /// Whether all values may be exchanged for each other. Not if ballots have values of their own.
+    /// Returns whether symmetry reduction of values is requested, and ballots are not tied to particular values.
     pub(super) fn values_are_alike(&self) -> bool {
         self.symmetry.values && !self.binds_values()
     }
 
-    /// Whether this acceptor may forget once more, having done so this many times.
+    /// Returns whether an acceptor that has lost its storage `times` times may lose it again.
     pub(super) fn may_forget(&self, acceptor: u32, times: u32) -> bool {
         let budgets = self.forgets.as_ref();
         budgets.is_none_or(|budgets| times < budgets[acceptor as usize])
     }
 
-    /// What each crash may lose: one step for each rule of storage that is broken.
+    /// Returns what a crash may lose, with one entry for each broken storage rule.
     pub(super) fn crashes(&self) -> Vec<Amnesia> {
         let mutations = [
             (Mutation::Amnesia, Amnesia::ALL),
@@ -337,17 +341,17 @@ impl Model {
             (Mutation::AmnesiaVote, Amnesia::VOTE),
         ];
         let broken = mutations
-            // A broken rule allows a crash to take something, and does not force it to.
+            // A broken storage rule allows a crash to lose state, but does not force it to.
             .iter()
             .filter(|(mutation, _)| self.mutations.has(*mutation));
         broken.map(|(_, lost)| *lost).collect()
     }
 }
 
-/// Whether each field's value is from 1 to its most.
+/// Checks triples of a field's name, value and maximum. The minimum is 1.
 ///
 /// # Errors
-/// The first that is not.
+/// Reports the first value that is out of range.
 pub(super) fn in_range(ranges: &[(&'static str, u32, u32)]) -> Result<(), ModelError> {
     for &(field, value, most) in ranges {
         if value == 0 || value > most {
@@ -358,7 +362,7 @@ pub(super) fn in_range(ranges: &[(&'static str, u32, u32)]) -> Result<(), ModelE
     Ok(())
 }
 
-/// How many bits it takes to tell `count` things apart.
+/// Returns the number of bits needed to represent `count` distinct values.
 pub(super) fn bits_for(count: u32) -> u32 {
     count.next_power_of_two().trailing_zeros()
 }
@@ -388,7 +392,7 @@ mod tests {
         assert_eq!(Symmetry::named("all"), None);
     }
 
-    /// What is said of a model that this change makes impossible.
+    /// Applies `change` to a valid model, and returns the validation error or "fine".
     fn said(change: impl FnOnce(&mut Model)) -> String {
         let mut model = Model::new(3, 3, 2);
         change(&mut model);

@@ -1,10 +1,10 @@
-//! Names for the numbers of a model.
+//! Display names for a model's acceptors, proposers, ballots and values, which the model itself only numbers.
 
 use std::sync::Arc;
 
 use super::model::Model;
 
-/// Who plays the numbers of a model.
+/// The names of a model's processes and values, indexed by their numbers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ModelNames {
     /// The acceptors' names.
@@ -13,19 +13,19 @@ pub struct ModelNames {
     pub proposers: Vec<Arc<str>>,
     /// The learners' names.
     pub learners: Vec<Arc<str>>,
-    /// The values.
+    /// The text of each value.
     pub values: Vec<Arc<str>>,
 }
 
 impl ModelNames {
-    /// Names as in the literature: acceptors A, B, C; proposers P, Q, R; values Hello and World.
+    /// Returns the default names: acceptors A, B, C; proposers P, Q, R; values Hello and World.
     pub fn usual(model: &Model) -> Self {
         let mut names = Self::default();
         names.fill(model);
         names
     }
 
-    /// Gives a name to whatever of the model has none: the first that is free.
+    /// Gives each unnamed acceptor, proposer and value of the model the first default name that is free.
     pub fn fill(&mut self, model: &Model) {
         let mut taken: Vec<Arc<str>> = self.names().cloned().collect();
         let mut fill = |names: &mut Vec<Arc<str>>, letters: &str, count: u32| {
@@ -56,7 +56,7 @@ impl ModelNames {
         }
     }
 
-    /// The name of a ballot, as of a proposer that has used no other than those of the model.
+    /// Returns a ballot's name, such as `1.P`. The round counts that proposer's ballots in the model.
     pub fn ballot(&self, ballot: u32) -> String {
         let proposer = &self.proposers[ballot as usize];
         let before = self.proposers[..ballot as usize].iter();
@@ -64,7 +64,7 @@ impl ModelNames {
         format!("{round}.{proposer}")
     }
 
-    /// The names of all processes.
+    /// Returns the names of all processes.
     #[doc(hidden)]
     pub fn names(&self) -> impl Iterator<Item = &Arc<str>> {
         let all = [&self.acceptors, &self.proposers, &self.learners];
@@ -72,7 +72,7 @@ impl ModelNames {
     }
 }
 
-/// The first name of an endless series that is not taken.
+/// Returns the first name of an infinite series that is not taken.
 #[doc(hidden)]
 pub fn first_free(
     series: impl IntoIterator<Item = Arc<str>>,

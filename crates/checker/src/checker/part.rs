@@ -1,4 +1,7 @@
-//! One of several searchers that share no memory: a page has a worker for each.
+//! One worker of a parallel search without shared memory. In a browser, each runs in its own Web Worker.
+//!
+//! A worker owns the states whose hash maps to it, and exchanges successors with the other workers as bytes. `lead` has
+//! the coordinator and describes the rounds.
 
 use std::mem::take;
 
@@ -8,15 +11,15 @@ use super::share::{Found, Share};
 use super::space::Space;
 use super::wire::{Order, Told, put, put_found, put_key, take_found};
 
-/// Owns a share of the states, and does what a [`Lead`](super::Lead) orders.
+/// A worker of a parallel search. It owns a share of the states, and carries out the orders of a [`Lead`](super::Lead).
 pub trait Part {
-    /// Does what is ordered, with what each part found for this one in the last round. The first answer is
-    /// for the leader, and the others are for the parts, in their order.
+    /// Carries out one order. `received` has the successors that each worker found for this one in the last round.
+    /// Returns the reply to the coordinator, followed by the successors for each worker in order.
     fn round(&mut self, order: &[u8], received: &[Vec<u8>]) -> Vec<Vec<u8>>;
 }
 
-/// How many states are remembered that were sent, as a power of two. The same one is soon found again, by a way
-/// that goes through the same steps in another order.
+/// The base-2 logarithm of the size of the cache of sent states. A state is often generated again soon, by the same
+/// steps in another order.
 const SENT_BITS: u32 = 15;
 
 pub(super) struct Searcher<S: Space> {
@@ -24,17 +27,17 @@ pub(super) struct Searcher<S: Space> {
     share: Share<S::Key>,
     me: usize,
     limit: usize,
-    /// What it found for itself, which goes nowhere.
+    /// The successors that this worker owns itself, which need not be serialized.
     own: Vec<Found<S::Key>>,
     sent: Sent<S::Key>,
 }
 
-/// Some of the states that were sent to their owners, who need not hear of them again.
+/// A direct-mapped cache of states that were recently sent to their owners, and need not be sent again.
 struct Sent<K>(Vec<K>);
 
 impl<K: Key> Sent<K> {
     fn is_new(&mut self, state: K) -> bool {
-        // Neither the bits that say whose a state is nor those of its owner's table.
+        // Index by middle bits of the hash: the owner's table uses the high bits, and the choice of owner the low ones.
         let slot = (state.hash() >> 24) as usize & (self.0.len() - 1);
         let new = self.0[slot] != state;
         self.0[slot] = state;
@@ -53,7 +56,7 @@ impl<S: Space> Searcher<S> {
             space,
             share: Share::new(me, parts),
             me,
-            // Hashes spread the states evenly, and so the memory that they need.
+            // Hashing spreads the states evenly, so each worker gets an equal share of the memory.
             limit: (limits.memory() / parts).saturating_sub(sent.bytes()),
             own: Vec::new(),
             sent,
@@ -77,7 +80,7 @@ impl<S: Space> Searcher<S> {
         if next_level {
             share.next_level(space.is_graded());
         }
-        // Whatever else it would find takes a step more.
+        // After a violation in an inserted state, expanding further could only find longer counterexamples.
         let earlier = share.violation.is_some();
         if !earlier && !share.full {
             share.expand(space, *me, states as usize, *limit);
@@ -97,7 +100,8 @@ impl<S: Space> Searcher<S> {
         }
     }
 
-    /// A state of its own, and the number of the one from which it was found.
+    /// Serializes the parent's number and the key of the state with this number. Returns no bytes unless this worker
+    /// owns the state.
     fn name(&self, number: u64) -> Vec<u8> {
         let parts = self.share.sent.len();
         let (owner, index) = (number as usize % parts, number as usize / parts);

@@ -1,19 +1,19 @@
-//! Which acceptors are enough, where that is more than a number. Sets of acceptors are bits here.
+//! Quorums that are explicit sets of acceptors rather than a size. A set of acceptors is a bit set here.
 
-/// The most acceptors of which every set can be weighed.
+/// The largest number of acceptors for weighted quorums, because [`Sets::weighing`] enumerates all their subsets.
 pub const WEIGHED_LIMIT: u32 = 16;
 
-/// The sets that are a quorum of a phase; whatever contains one is a quorum, too.
+/// The quorums of one phase, each a bit set of acceptors. Any superset of one is a quorum too.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sets(pub Vec<u32>);
 
 impl Sets {
-    /// Whether sizes decide.
+    /// Returns whether there are no explicit sets, so that quorums are defined by their size.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Whether these are a quorum, of which there are so many if sizes decide.
+    /// Returns whether the acceptors in `who` are a quorum. `size` applies if there are no explicit sets.
     #[inline(always)]
     pub(super) fn has(&self, size: u32, who: u64) -> bool {
         match self.0.is_empty() {
@@ -22,7 +22,7 @@ impl Sets {
         }
     }
 
-    /// The first of them all of whose members are among these.
+    /// Returns the first quorum that is a subset of `who`.
     #[cold]
     #[doc(hidden)]
     pub fn contained_in(&self, who: u64) -> Option<u32> {
@@ -30,7 +30,7 @@ impl Sets {
         sets.find(|set| u64::from(**set) & !who == 0).copied()
     }
 
-    /// The smallest sets of acceptors that weigh so much together.
+    /// Returns the minimal sets of acceptors whose weights add up to at least `need`.
     pub fn weighing(need: u32, weights: &[u32]) -> Self {
         let weight = |set: u32| {
             let members = weights.iter().enumerate();

@@ -1,7 +1,32 @@
-//! The state space of a log that changes its own acceptors: `export/tla/Reconfig.tla`.
+//! A model of reconfiguration: a replicated log that changes its own set of acceptors.
 //!
-//! The change is a command. Once it is decided in slot `s`, the new configuration governs the slots from `s + alpha` on.
-//! A state holds only the messages and the decisions, because each acceptor's promise and votes follow from what it sent.
+//! # The problem
+//!
+//! A *configuration* is the set of acceptors that decides a slot of the log. Paxos is safe because quorums intersect,
+//! but majorities of two different configurations need not. If two leaders disagree about a slot's configuration, each
+//! can get a different value chosen there.
+//!
+//! # The protocol
+//!
+//! The change is itself a command in the log (Lamport, *Paxos Made Simple*, section 3):
+//!
+//! 1. If the change is decided in slot `s`, the new configuration governs the slots from `s + alpha` on. `alpha` is
+//!    called the *window*.
+//! 2. A leader uses slot `s` only once all slots up to `s - alpha` are decided, so it knows the configuration of `s`.
+//! 3. Both the promises and the votes for a slot must come from a majority of that slot's configuration.
+//!
+//! By induction over the slots, all leaders use the same configuration for a slot, which makes it an ordinary instance
+//! of Paxos. Each reconfiguration rule in [`ExtensionRule`] breaks one of these three rules.
+//!
+//! # The model
+//!
+//! The model mirrors `crates/view/src/export/tla/Reconfig.tla` rather than the simulator's handlers. Every sent message
+//! can be received at any time, any number of times, or never. A state holds only the messages and the decided values,
+//! because each acceptor's promise and votes follow from what it sent. The property is agreement: no slot is decided
+//! twice with different values.
+//!
+//! There is only one possible change, and all leaders see a decision at once. Replicas, no-ops, lost storage and
+//! symmetry reduction are not modeled.
 
 use crate::protocol::{ExtensionRule, ExtensionRules, Invariant, InvariantSet};
 
@@ -11,16 +36,17 @@ use super::log::LOG_LIMIT;
 use super::model::bits_for;
 use super::space::Space;
 
-/// The most acceptors of both configurations together.
+/// The largest number of acceptors in both configurations together.
 pub const RECONFIGURATION_ACCEPTORS: u32 = 10;
 
-/// A log with one possible change of its acceptors. Quorums are majorities, and the property is agreement.
+/// A bounded model of a replicated log with one possible change of its acceptors. Quorums are majorities, and the
+/// property is agreement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ReconfigurationModel {
-    /// The acceptors before the change, as bits.
+    /// Bit set of the acceptors before the change.
     pub old: u32,
-    /// The acceptors after it.
+    /// Bit set of the acceptors after the change.
     pub new: u32,
     /// The number of ordinary commands. The change is the value with this number.
     pub commands: u32,
@@ -35,7 +61,7 @@ pub struct ReconfigurationModel {
 }
 
 impl ReconfigurationModel {
-    /// A model with two commands, two slots, two ballots, a window of one slot and no broken rule.
+    /// Creates a model with two commands, two slots, two ballots, a window of one slot and no broken rule.
     pub fn new(old: u32, new: u32) -> Self {
         Self {
             old,
@@ -48,7 +74,7 @@ impl ReconfigurationModel {
         }
     }
 
-    /// The number of acceptors in either configuration.
+    /// Returns the number of acceptors, which is one more than the highest acceptor in either configuration.
     pub fn acceptors(&self) -> u32 {
         u32::BITS - (self.old | self.new).leading_zeros()
     }
@@ -60,7 +86,8 @@ impl ReconfigurationModel {
     /// Checks the sizes and the rules.
     ///
     /// # Errors
-    /// If a configuration is empty, a size is out of range, or two broken rules replace the same rule.
+    /// Fails if a configuration is empty, a size is out of range, two broken rules replace the same rule, or a state
+    /// needs more than 128 bits.
     #[cold]
     pub fn validate(&self) -> Result<(), ModelError> {
         for (field, members) in [("old", self.old), ("new", self.new)] {
@@ -102,9 +129,9 @@ impl ReconfigurationModel {
 /// One of the two configurations of a [`ReconfigurationModel`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Configuration {
-    /// Before the change.
+    /// The acceptors before the change.
     Old,
-    /// After it.
+    /// The acceptors after the change.
     New,
 }
 
@@ -113,7 +140,7 @@ pub enum Configuration {
 pub enum ReconfigurationAction {
     /// A leader sends `Prepare`.
     Phase1a {
-        /// Its ballot.
+        /// The leader's ballot.
         ballot: u32,
     },
     /// An acceptor promises.
@@ -123,11 +150,11 @@ pub enum ReconfigurationAction {
         /// The ballot.
         ballot: u32,
     },
-    /// A leader sends `Accept`, on the promises of a majority of this configuration.
+    /// A leader sends `Accept`, based on the promises of a majority of this configuration.
     Phase2a(SlotProposal, Configuration),
     /// This acceptor votes.
     Phase2b(SlotProposal, u32),
-    /// A leader announces a value as chosen, on the votes of a majority of this configuration.
+    /// A leader announces a value as chosen, based on the votes of a majority of this configuration.
     Decide(SlotProposal, Configuration),
 }
 
@@ -142,10 +169,11 @@ pub struct SlotProposal {
     pub value: u32,
 }
 
-/// The model with the sizes of its fields.
+/// The state space of a [`ReconfigurationModel`], with the widths of its fields.
 ///
-/// Each ballot has a block: its `Prepare`, who has promised, and for each slot the proposed value plus one and who has
-/// voted for it. After the blocks come the decided values of each slot.
+/// A key has one block per ballot: whether `Prepare` was sent, the acceptors that have promised, and for each slot the
+/// proposed value plus one and the acceptors that have voted. After the blocks comes each slot's bit set of decided
+/// values.
 pub(super) struct Reconfiguration {
     model: ReconfigurationModel,
     acceptors: u32,
@@ -201,8 +229,8 @@ impl Reconfiguration {
         }
     }
 
-    /// The configurations that a leader may use for a slot. With correct rules, that is one, or none while the slot is
-    /// beyond the window.
+    /// Returns the configurations that a leader may use for a slot. With correct rules there is exactly one, or none
+    /// while the slot is beyond the window.
     fn configurations(&self, state: u128, slot: u32) -> &'static [Configuration] {
         use Configuration::{New, Old};
         use ExtensionRule::{OldConfigForOneMoreSlot, TakesEffectAtOnce, WindowIgnored};
@@ -224,10 +252,10 @@ impl Reconfiguration {
         }
     }
 
-    /// The values that some majority of a configuration's promises lets a leader propose, as bits.
+    /// Returns the bit set of the values that the promises of some majority of `among` let a leader propose.
     fn safe_values(&self, state: u128, ballot: u32, slot: u32, among: Configuration) -> u64 {
         let promised = state.field(self.promises_at(ballot), self.acceptors);
-        // Those who have reported no vote above the ballot that is looked at.
+        // The promising acceptors that report no vote above the ballot `earlier`.
         let mut quiet = promised & self.members(among);
         let mut values = 0;
         for earlier in (0..ballot).rev() {

@@ -1,4 +1,21 @@
-//! Breadth-first search: level by level, so that the first violation has the fewest steps.
+//! The single-threaded breadth-first search, and the limits, progress and verdicts that all searches share.
+//!
+//! A *level* is the set of states at one distance from the initial state, and to *expand* a state is to generate its
+//! successors. [`Bfs`] appends each new state to one list, together with the index of its parent. That list is also the
+//! queue, and each level is a range of it. The search repeats these steps:
+//!
+//! 1. Expand the next [`BATCH`] states of the current level. With symmetry reduction, replace each successor by its
+//!    canonical state.
+//! 2. Check that all successors would fit in the memory limit, and prefetch their slots in the hash table of visited
+//!    states.
+//! 3. Append the successors that are new, and check the property in each.
+//!
+//! The property holds if a level produces no new state. The search stops at the first violation, which has the fewest
+//! steps because all earlier levels are complete. It then follows the parents back to the initial state, and generates
+//! the steps along that path again to find their actions.
+//!
+//! The search also records the first *stuck* state: one in which nothing is chosen, and no process that must keep
+//! running has a step. That decides liveness in a model whose runs all end; `duel` searches for cycles instead.
 
 use crate::protocol::{Invariant, InvariantSet};
 
@@ -9,23 +26,23 @@ use super::space::Space;
 use super::store::Store;
 use super::visited::Visited;
 
-/// When to give up.
+/// The limits at which a search stops without a verdict on the property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// The most distinct states.
+    /// The largest number of distinct states.
     pub states: u64,
-    /// The most bytes for states, table and parents together.
+    /// The largest number of bytes for the states, their parents and the hash table together.
     pub bytes: u64,
 }
 
 impl Limits {
-    /// [`Limits::bytes`] as far as this machine can count: a page has less than 4 GiB.
+    /// Returns [`Limits::bytes`] capped at `usize::MAX`, which is below 4 GiB in WebAssembly.
     pub(super) fn memory(&self) -> usize {
         usize::try_from(self.bytes).unwrap_or(usize::MAX)
     }
 }
 
-/// As many states as can be numbered, and 4 GiB.
+/// The default is 4 GiB, and as many states as a `u32` can number.
 impl Default for Limits {
     fn default() -> Self {
         Self {
@@ -35,76 +52,74 @@ impl Default for Limits {
     }
 }
 
-/// How far a search is.
+/// The statistics of a running or finished search.
 ///
-/// Once it has ended, the numbers are about whole levels, so that they do not depend on the order in
-/// which the last one was gone through, nor on the number of threads: of a violation, what was found
-/// before the level was begun whose steps lead to it; at a limit, what was found within it.
+/// The final numbers count whole levels of the breadth-first search, so that they depend neither on the order within
+/// the last level nor on the number of threads. After a violation, they cover the states that were known when the
+/// search started to expand the level that leads to it. At a limit, they cover the states found within the limit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// States found, each counted once.
+    /// The number of distinct states found.
     pub distinct: u64,
-    /// The initial state, and every step that changes a state, whether it leads to a new one or
-    /// not. Once it has ended, those of the levels that are whole.
+    /// One for the initial state, plus the number of steps that change a state, whether or not they lead to a new one.
+    /// The final number covers only fully expanded levels.
     pub generated: u64,
-    /// States on the longest shortest path so far, the initial one included.
+    /// The number of states on the longest shortest path so far, including the initial state.
     pub depth: u32,
-    /// States that are still to be expanded. Once it has ended, a level that was not gone through
-    /// to its end is counted whole.
+    /// The number of states that are still to be expanded. The final number includes all of a partly expanded level.
     pub frontier: u64,
-    /// The most bytes that were in use at once.
+    /// The peak memory use, in bytes.
     pub bytes: u64,
-    /// How many distinct states there will be in all, roughly, once the levels tell.
+    /// An estimate of the total number of distinct states, once enough levels are known.
     pub expected: Option<u64>,
 }
 
-/// How a search ended.
+/// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome<A = Action> {
-    /// What came out.
+    /// The verdict on the property.
     pub verdict: Verdict<A>,
-    /// How far it got.
+    /// The final statistics.
     pub progress: Progress,
-    /// The shortest way to a rest without a choice, if there is one: nothing is chosen, and whatever
-    /// could happen has happened. It breaks no invariant, and nobody will ever learn a value.
+    /// The shortest run found that ends in a terminal state with nothing chosen. It violates no invariant, but no
+    /// learner will ever learn a value.
     pub stuck: Option<Vec<A>>,
 }
 
-/// What a search found out.
+/// The conclusion of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict<A = Action> {
-    /// The property holds in every state that there is.
+    /// The property holds in every reachable state.
     Holds,
-    /// It does not, and no shorter way leads to a state without it.
+    /// An invariant is violated.
     Violated {
-        /// What is broken.
+        /// The violated invariant.
         invariant: Invariant,
-        /// The way there.
+        /// A shortest counterexample, as the steps from the initial state.
         trace: Vec<A>,
     },
-    /// There is what was looked for ([`Model::wanted`](super::Model::wanted)), and no shorter way leads
-    /// there.
+    /// The target of the search, such as [`Model::wanted`](super::Model::wanted), is reachable.
     Found {
-        /// The way there.
+        /// A shortest sequence of steps from the initial state to the target.
         trace: Vec<A>,
     },
     /// A limit was reached first. The property holds in all states found.
     Incomplete(Stop),
 }
 
-/// Why a search ended before its end.
+/// The reason why a search stopped before it had visited all states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stop {
-    /// [`Limits::states`].
+    /// It reached [`Limits::states`].
     States,
-    /// [`Limits::bytes`], or the machine has no more.
+    /// It reached [`Limits::bytes`], or an allocation failed.
     Memory,
-    /// Somebody asked for it.
+    /// The user stopped it.
     Asked,
 }
 
 impl Stop {
-    /// The name of the limit, which is also its option on the command line; nobody asks there.
+    /// Returns the command-line option of the limit that was reached, or `stopped`.
     pub fn name(self) -> &'static str {
         match self {
             Stop::States => "max-states",
@@ -114,18 +129,18 @@ impl Stop {
     }
 }
 
-/// A search of a model, whatever its states are. It does nothing by itself.
+/// A search in progress, independent of the state encoding. It runs only during calls to [`Search::advance`].
 pub trait Search<A = Action>: Send {
-    /// Expands so many states, or fewer if it ends; the verdict, once there is one.
+    /// Expands up to `states` states, and returns the verdict if the search has ended.
     fn advance(&mut self, states: usize) -> Option<Verdict<A>>;
 
-    /// How far it is.
+    /// Returns the progress of the search.
     fn progress(&self) -> Progress;
 
-    /// The shortest way to a rest without a choice, if one was found: see [`Outcome::stuck`].
+    /// Returns the shortest run found that ends in a terminal state with nothing chosen. See [`Outcome::stuck`].
     fn stuck(&self) -> Option<Vec<A>>;
 
-    /// What there is to say once there is a verdict.
+    /// Combines the verdict with the final statistics and the stuck run, if any.
     fn outcome(&self, verdict: Verdict<A>) -> Outcome<A> {
         Outcome {
             verdict,
@@ -135,43 +150,43 @@ pub trait Search<A = Action>: Send {
     }
 }
 
-/// States expanded together, so that their successors are looked up together.
+/// The number of states that are expanded together, so that the hash table lookups of their successors overlap.
 const BATCH: usize = 64;
 
-/// The search itself.
+/// The single-threaded breadth-first search.
 pub(super) struct Bfs<S: Space> {
     space: S,
     limits: Limits,
     visited: Visited<S::Key>,
     /// All states, in the order in which they were found.
     states: Store<S::Key>,
-    /// From which each was found.
+    /// The index of each state's parent in `states`.
     parents: Store<u32>,
-    /// The next state to expand, and where its level ends.
+    /// The index of the next state to expand. Its level ends at `level_end`.
     next: usize,
     level_end: usize,
     depth: u32,
     generated: u64,
-    /// How many states each level has that is known whole.
+    /// The size of each level that is completely known.
     levels: Vec<u64>,
-    /// Where the level begins, and what was generated before it.
+    /// The counts at the start of the current level.
     level: Level,
     ended: Option<Progress>,
     peak: usize,
-    /// The first state that has no step and no choice.
+    /// The index of the first terminal state in which nothing is chosen.
     stuck: Option<usize>,
     successors: Vec<(S::Key, u32)>,
     slots: Vec<u32>,
 }
 
-/// The beginning of a level.
+/// The counts at the moment when a search starts to expand a level.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Level {
-    /// States that were expanded before, which are all of the levels above.
+    /// The number of states in all earlier levels.
     pub(super) expanded: u64,
-    /// And those that were found, which are all of this level, too.
+    /// The number of states in this and all earlier levels.
     pub(super) found: u64,
-    /// What was generated.
+    /// The value of [`Progress::generated`].
     pub(super) generated: u64,
 }
 
@@ -183,7 +198,7 @@ impl Level {
         generated: 1,
     };
 
-    /// How far a search is that ends like this in this level.
+    /// Returns the final progress of a search that ends with `verdict` while it expands this level.
     pub(super) fn end<A>(self, verdict: &Verdict<A>, now: Progress) -> Progress {
         let distinct = match verdict {
             Verdict::Holds => return now,
@@ -194,7 +209,7 @@ impl Level {
             distinct,
             generated: self.generated,
             frontier: distinct - self.expanded,
-            // What was not gone through to its end would have had more.
+            // The estimate is of interest only if a limit cut the search short.
             expected: now
                 .expected
                 .filter(|_| matches!(verdict, Verdict::Incomplete(_))),
@@ -203,15 +218,15 @@ impl Level {
     }
 }
 
-/// How many states there will be in all, roughly, where these levels are known.
+/// Estimates the total number of states from the sizes of the known levels.
 pub(super) fn expected(levels: &[u64]) -> Option<u64> {
     let found: u64 = levels.iter().sum();
     estimate::rest(levels).map(|rest| found + rest)
 }
 
-/// A step into a state without the property, or into the one that is looked for.
+/// A step that violates the property, or leads to a state that violates it or is the target of the search.
 pub(super) struct Violation<K> {
-    /// What is broken, if something is.
+    /// The violated invariant, or `None` if `state` is the target.
     pub(super) invariant: Option<Invariant>,
     pub(super) parent: usize,
     pub(super) state: K,
@@ -237,7 +252,8 @@ impl<S: Space> Bfs<S> {
             successors: Vec::new(),
             slots: Vec::new(),
         };
-        // The initial state is not in the table: no step leads back to it.
+        // The initial state is not inserted in the table: its key, zero, marks an empty slot, and no step leads back to
+        // it.
         search.states.push(S::Key::default());
         search.parents.push(0);
         search
@@ -249,12 +265,13 @@ impl<S: Space> Bfs<S> {
         lists + self.visited.bytes() + batch + self.slots.capacity() * size_of::<u32>()
     }
 
-    /// Expands the states from `self.next` to `end`, which are of one level.
+    /// Expands the states from `self.next` to `end`, which are in one level. Returns the verdict as an error if the
+    /// search ends.
     fn batch(&mut self, end: usize) -> Result<(), Verdict<S::Action>> {
         let mut violation = self.generate(end);
         let more = self.successors.len();
-        // Memory is asked for before anything is kept, as if all successors were new: if it is not
-        // there, nothing is half done.
+        // Check the memory before storing anything, as if all successors were new, so that the limit never cuts a batch
+        // in half.
         let growth = self.states.growth(more) + self.parents.growth(more);
         let others = self.bytes() - self.visited.bytes() + growth;
         let room = self.limits.memory().saturating_sub(others);
@@ -267,7 +284,7 @@ impl<S: Space> Bfs<S> {
         } else {
             Some(Stop::Memory)
         };
-        // What was found is true whether or not there is room for more.
+        // A violation is real even if a limit was reached too.
         match (violation, stop) {
             (Some(violation), _) => Err(self.explain(&violation)),
             (None, Some(stop)) => Err(Verdict::Incomplete(stop)),
@@ -275,11 +292,11 @@ impl<S: Space> Bfs<S> {
         }
     }
 
-    /// Keeps those of `self.successors` that are new, until a limit is reached. The first that breaks
-    /// the property is noted, unless a step did so before.
+    /// Stores the new states among `self.successors`, until a limit is reached. Records the first that violates the
+    /// property, unless `violation` is already set.
     fn keep(&mut self, violation: &mut Option<Violation<S::Key>>) -> Option<Stop> {
         for (&(state, parent), &slot) in self.successors.iter().zip(&self.slots) {
-            // Seen before, and so reached by a way that is no longer: breadth first.
+            // The search is breadth-first, so a state that was seen before already has a shortest path.
             if !self.visited.insert(state, slot as usize) {
                 continue;
             }
@@ -296,7 +313,7 @@ impl<S: Space> Bfs<S> {
         None
     }
 
-    /// Fills `self.successors`; the first step that breaks the property by itself.
+    /// Fills `self.successors`, and returns the first step that itself violates the property.
     fn generate(&mut self, end: usize) -> Option<Violation<S::Key>> {
         let Self {
             space,
@@ -317,13 +334,13 @@ impl<S: Space> Bfs<S> {
                 } else {
                     next
                 };
-                // The first is as good as any other of this level: none has fewer steps.
+                // All violations in this level have equally many steps, so keep the first.
                 if !broken.is_empty() && violation.is_none() {
                     violation = Violation::of(broken, index, next);
                 }
                 successors.push((next, index as u32));
             });
-            // States come in the order of their levels: no shorter way leads to such a rest.
+            // States are expanded level by level, so the first stuck state is a nearest one.
             if rests && stuck.is_none() && !space.has_choice(state) {
                 *stuck = Some(index);
             }
@@ -333,15 +350,15 @@ impl<S: Space> Bfs<S> {
         violation
     }
 
-    /// Brings the slots of all successors near.
+    /// Prefetches the hash table slots of all successors.
     fn look_ahead(&mut self) {
         let states = self.successors.iter().map(|&(state, _)| state);
         self.visited.look_ahead(states, &mut self.slots);
     }
 
-    /// Whether there is a next level.
+    /// Starts the next level. Returns `false` if it is empty.
     fn next_level(&mut self) -> bool {
-        // The last level has brought nothing new, so there is nothing more that could be reached.
+        // The last level produced no new state, so all reachable states are known.
         if self.level_end == self.states.len() {
             return false;
         }
@@ -354,33 +371,32 @@ impl<S: Space> Bfs<S> {
             .push((self.states.len() - self.level_end) as u64);
         self.level_end = self.states.len();
         self.depth += 1;
-        // Where every way to a state is equally long, no later level can meet this one again.
+        // If all paths to a state are equally long, later levels cannot contain a state of this one.
         if self.space.is_graded() {
             self.visited.clear();
         }
         true
     }
 
-    /// A rest in which nothing is chosen, if that is looked for and the last level has one.
+    /// Returns the trace to a stuck state, if that is the target of the search and one was found.
     fn rest(&self) -> Option<Verdict<S::Action>> {
         let index = self.stuck.filter(|_| self.space.wants_rest())?;
         let trace = name_steps(&self.space, self.path_to(index), &|_, _| true);
         Some(Verdict::Found { trace })
     }
 
-    /// The steps to a violation.
+    /// Returns the verdict for a violation, with its trace.
     fn explain(&self, violation: &Violation<S::Key>) -> Verdict<S::Action> {
         let mut path = vec![violation.state];
         path.extend(self.path_to(violation.parent));
         explained(&self.space, path, violation.invariant)
     }
 
-    /// The states on the way to this one, the last first and the initial one left out.
+    /// Returns the path to the state at `index` in reverse order, without the initial state.
     fn path_to(&self, mut index: usize) -> Vec<S::Key> {
         let mut path = Vec::new();
         while index != 0 {
-            // Only states are kept, and from which each was found. What the steps were is found out
-            // again at the end, once.
+            // Only states and parents are stored. `name_steps` reconstructs the actions once, at the end.
             path.push(self.states.get(index));
             index = self.parents.get(index) as usize;
         }
@@ -388,8 +404,8 @@ impl<S: Space> Bfs<S> {
     }
 }
 
-/// The verdict about a path whose last step, to the first state of the list, breaks this invariant, or
-/// leads to what is looked for.
+/// Returns the verdict for a reversed path that ends in a violation of `invariant`, or in the target state if that is
+/// `None`.
 pub(super) fn explained<S: Space>(
     space: &S,
     path: Vec<S::Key>,
@@ -405,17 +421,18 @@ pub(super) fn explained<S: Space>(
     Verdict::Violated { invariant, trace }
 }
 
-/// The steps along a path, whose last state is the first of the list, by their names. Of several last
-/// steps the one that is meant is told by what it leads to and breaks.
+/// Reconstructs the actions along a reversed path. If several steps lead to the final state, `is_last` picks one, given
+/// its successor and the invariants that it violates.
 #[cold]
 #[inline(never)]
 pub(super) fn name_steps<S: Space>(
     space: &S,
     mut path: Vec<S::Key>,
-    // One function for all who ask: the steps of a space take much code.
+    // This is `dyn` so that all callers share one copy of the space's step function, which is large.
     is_last: &dyn Fn(S::Key, InvariantSet) -> bool,
 ) -> Vec<S::Action> {
-    // States that stand for others are not on one path: follow the steps of a real one.
+    // With symmetry reduction, consecutive canonical states need not be connected by a step. So follow a real run, and
+    // compare the canonical forms of its states.
     let mut state = S::Key::default();
     let mut trace = Vec::with_capacity(path.len());
     while let Some(wanted) = path.pop() {
@@ -435,8 +452,7 @@ pub(super) fn name_steps<S: Space>(
 
 impl<K> Violation<K> {
     pub(super) fn of(broken: InvariantSet, parent: usize, state: K) -> Option<Self> {
-        // If a step breaks several, the first of the list is named, whatever order they were found
-        // in.
+        // If a step violates several invariants, report the first in their declared order.
         let invariant = Some(broken.iter().next()?);
         Some(Self {
             invariant,
@@ -445,7 +461,7 @@ impl<K> Violation<K> {
         })
     }
 
-    /// What there is to say of a state that was found from this one.
+    /// Returns a violation if a new state violates the property or is the target of the search.
     #[inline(always)]
     pub(super) fn in_state<S: Space<Key = K>>(space: &S, parent: usize, state: K) -> Option<Self>
     where
@@ -466,7 +482,7 @@ impl<K> Violation<K> {
 impl<S: Space + Send> Search<S::Action> for Bfs<S> {
     fn advance(&mut self, states: usize) -> Option<Verdict<S::Action>> {
         let mut left = states;
-        // Nobody finds the initial state: it is there.
+        // The initial state is never generated as a successor, so it is tested here.
         if self.next == 0 && self.space.is_wanted(S::Key::default()) {
             let trace = Vec::new();
             return Some(Verdict::Found { trace });
@@ -484,7 +500,7 @@ impl<S: Space + Send> Search<S::Action> for Bfs<S> {
             let end = (self.next + BATCH.min(left)).min(self.level_end);
             left -= end - self.next;
             if let Err(verdict) = self.batch(end) {
-                // The state without the property is one step below the level that was expanded.
+                // The violating state is one level deeper than the one that was expanded.
                 if let Verdict::Violated { .. } | Verdict::Found { .. } = verdict {
                     self.depth += 1;
                 }

@@ -1,4 +1,7 @@
-//! What one of several searchers does that have the states among them.
+//! One thread's or worker's shard of a parallel search.
+//!
+//! A hash assigns each state to one shard, its *owner*. Only the owner stores the state and generates its successors,
+//! so no data is shared. `threads` and `part` move the successors between shards.
 
 use std::mem::take;
 
@@ -8,43 +11,43 @@ use super::space::Space;
 use super::store::Store;
 use super::visited::Visited;
 
-/// A successor and the number of the state that it comes from.
+/// A successor state and the number of its parent.
 pub(super) type Found<K> = (K, u32);
 
-/// The states that one of several searchers owns, chosen by their hash: table, list and parents.
+/// The states that one thread or worker owns, with their hash table and their parents' numbers.
 pub(super) struct Share<K> {
     visited: Visited<K>,
     pub(super) states: Store<K>,
     pub(super) parents: Store<u32>,
     pub(super) next: usize,
     pub(super) level_end: usize,
-    /// Successors on their way to their owners, by owner.
+    /// The successors that are waiting to be sent, indexed by owner.
     pub(super) sent: Vec<Vec<Found<K>>>,
     pub(super) received: Vec<Vec<Found<K>>>,
     slots: Vec<u32>,
     pub(super) generated: u64,
     pub(super) violation: Option<Violation<K>>,
-    /// The first of its states that has no step and no choice.
+    /// The number of this shard's first terminal state in which nothing is chosen.
     pub(super) stuck: Option<u32>,
     pub(super) full: bool,
 }
 
-/// Whose a state is. The table uses the high bits of the hash, so these are low ones.
+/// Returns the shard that owns a state. The hash table uses the high bits of the hash, so this uses lower ones.
 fn owner<K: Key>(state: K, shares: usize) -> usize {
     (state.hash() >> 8) as u32 as usize % shares
 }
 
-/// A state's number says whose it is and which of its states.
+/// Combines a shard and an index within it into a state's global number. Returns `None` if that overflows.
 fn number(index: usize, share: usize, shares: usize) -> Option<u32> {
     u32::try_from(index * shares + share).ok()
 }
 
 impl<K: Key> Share<K> {
-    /// That of this searcher among so many.
+    /// Creates shard `me` of `shares`. Shard 0 gets the initial state.
     pub(super) fn new(me: usize, shares: usize) -> Self {
         let (mut states, mut parents) = (Store::new(), Store::new());
         if me == 0 {
-            // The initial state is in no table: no step leads back to it.
+            // The initial state is not inserted in the table, because no step leads back to it.
             states.push(K::default());
             parents.push(0);
         }
@@ -64,7 +67,7 @@ impl<K: Key> Share<K> {
         }
     }
 
-    /// How many states of the level are still to be expanded.
+    /// Returns how many states of the current level are still to be expanded.
     pub(super) fn waiting(&self) -> usize {
         self.level_end - self.next
     }
@@ -75,7 +78,7 @@ impl<K: Key> Share<K> {
         lists + self.visited.bytes() + found.sum::<usize>() * size_of::<Found<K>>()
     }
 
-    /// Begins the next level; whether there is anything new in it.
+    /// Starts the next level, and returns whether this shard has any state in it.
     pub(super) fn next_level(&mut self, graded: bool) -> bool {
         let any = self.level_end < self.states.len();
         self.level_end = self.states.len();
@@ -85,7 +88,7 @@ impl<K: Key> Share<K> {
         any
     }
 
-    /// Expands up to `most` states, or fewer if their successors take too much of so many bytes.
+    /// Expands up to `most` states, or fewer if their successors would take too much of `limit` bytes.
     pub(super) fn expand<S: Space<Key = K>>(
         &mut self,
         space: &S,
@@ -93,16 +96,15 @@ impl<K: Key> Share<K> {
         most: usize,
         limit: usize,
     ) {
-        // They are there twice, sent and received, in lists that may be twice as long as what is in
-        // them: a quarter of all is for that.
+        // Successors get a quarter of the memory. Each is in an outgoing and an incoming list, whose capacity may be
+        // twice its length, hence the 16.
         let fit = self.generated + (limit / size_of::<Found<K>>() / 16) as u64;
         let first = self.next;
         let shares = self.sent.len();
         let end = self.level_end.min(self.next + most);
         let symmetric = space.is_symmetric();
         for index in first..end {
-            // At least one state, however little room there is: otherwise the search would never get
-            // on.
+            // Expand at least one state however little memory there is, so that the search makes progress.
             if self.generated >= fit && index > first {
                 break;
             }
@@ -132,11 +134,11 @@ impl<K: Key> Share<K> {
         }
     }
 
-    /// Takes in what the others found, within so many bytes.
+    /// Stores the new states among the received successors, within `limit` bytes.
     pub(super) fn absorb<S: Space<Key = K>>(&mut self, space: &S, limit: usize) {
         let all = self.bytes();
         let received = take(&mut self.received);
-        // What was received is out of the lists by now, and still in memory.
+        // The received lists were moved out of `self`, but still take memory.
         let held = all - self.bytes();
         for batch in received.iter().flat_map(|found| found.chunks(512)) {
             let growth = self.states.growth(batch.len()) + self.parents.growth(batch.len());
@@ -158,7 +160,7 @@ impl<K: Key> Share<K> {
             if !self.visited.insert(state, slot as usize) {
                 continue;
             }
-            // The others go on with their round; whoever called looks at all shares when it is over.
+            // The other shards finish their round. The caller then checks `full` on all of them.
             if !self.states.push(state) || !self.parents.push(parent) {
                 self.full = true;
                 return;

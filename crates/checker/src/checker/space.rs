@@ -1,4 +1,4 @@
-//! The graph that the search walks.
+//! The interface between a model and the search: a graph whose nodes are packed states and whose edges are steps.
 
 use crate::protocol::InvariantSet;
 
@@ -6,39 +6,40 @@ use super::key::Key;
 
 /// All states of a model and the steps between them.
 pub trait Space: Sync {
-    /// A packed state; the initial one is the default.
+    /// A packed state. The default key is the initial state.
     type Key: Key;
-    /// What a step is called.
+    /// The type that describes a step.
     type Action: Copy + Send;
 
-    /// Whether every step sends a message that was not sent before. A state is then reached by
-    /// paths of one length only, so that only states of the same depth can be equal.
+    /// Returns whether all paths to a state have the same length, as when every step sends a new message. Only states
+    /// of the same depth can then be equal, so the search can forget earlier levels.
     fn is_graded(&self) -> bool;
 
-    /// Hands over every step that changes the state: what it is, where it leads, and what of the
-    /// property the step itself breaks.
+    /// Calls `each` for every step that changes the state, with its action, its successor, and the checked invariants
+    /// that the step itself violates.
     fn steps(&self, state: Self::Key, each: impl FnMut(Self::Action, Self::Key, InvariantSet));
 
-    /// What of the property is broken in a state.
+    /// Returns the checked invariants that a state violates.
     fn broken(&self, state: Self::Key) -> InvariantSet;
 
-    /// Whether a value is chosen in a state.
+    /// Returns whether a value is chosen in a state.
     fn has_choice(&self, state: Self::Key) -> bool;
 
-    /// Whether a rest is looked for in which nothing is chosen.
+    /// Returns whether the target of the search is a terminal state in which nothing is chosen.
     fn wants_rest(&self) -> bool;
 
-    /// Whether a state is a rest although this step leads on: nobody has to take it.
+    /// Returns whether fairness lets a run end without taking this step. A state is terminal if that is true of all its
+    /// steps.
     fn may_stop(&self, action: &Self::Action) -> bool;
 
-    /// Whether a state is the one that is looked for.
+    /// Returns whether a state is the target of the search.
     fn is_wanted(&self, _: Self::Key) -> bool {
         false
     }
 
-    /// Whether [`Space::canonical`] has anything to do.
+    /// Returns whether symmetry reduction is on, so that [`Space::canonical`] can change a state.
     fn is_symmetric(&self) -> bool;
 
-    /// The one that stands for all states that differ only in names.
+    /// Returns the representative of all states that differ from this one only in the names of acceptors or values.
     fn canonical(&self, state: Self::Key) -> Self::Key;
 }

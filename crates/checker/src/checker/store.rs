@@ -1,10 +1,11 @@
-//! Long lists in pieces: they grow without being copied, and so without needing twice their room.
+//! An append-only list that is stored in fixed-size chunks. Unlike a `Vec`, it grows without copying its contents, so
+//! it never needs twice its size in memory.
 
-/// Entries of a piece, as a power of two.
+/// The base-2 logarithm of the number of entries in a chunk.
 const PIECE: u32 = 15;
 const SIZE: usize = 1 << PIECE;
 
-/// A list that only grows.
+/// An append-only list in chunks.
 #[derive(Debug)]
 pub(super) struct Store<T> {
     pieces: Vec<Vec<T>>,
@@ -27,7 +28,7 @@ impl<T: Copy> Store<T> {
         self.pieces[index >> PIECE][index & (SIZE - 1)]
     }
 
-    /// Adds an entry; `false` if there is no memory for it.
+    /// Appends an entry. Returns `false` if the allocation fails.
     pub(super) fn push(&mut self, entry: T) -> bool {
         if self.len & (SIZE - 1) == 0 && !self.add_piece() {
             return false;
@@ -42,7 +43,7 @@ impl<T: Copy> Store<T> {
 
     fn add_piece(&mut self) -> bool {
         let mut piece = Vec::new();
-        // The first piece grows as it needs to: most models are small.
+        // The first chunk starts small and grows, because most models are small.
         let room = if self.pieces.is_empty() { 64 } else { SIZE };
         let there = piece.try_reserve_exact(room).is_ok() && self.pieces.try_reserve(1).is_ok();
         if there {
@@ -51,21 +52,21 @@ impl<T: Copy> Store<T> {
         there
     }
 
-    /// How many bytes it uses.
+    /// Returns the number of allocated bytes.
     pub(super) fn bytes(&self) -> usize {
         let first = self.pieces.first().map_or(0, Vec::capacity);
         let others = self.pieces.len().saturating_sub(1) * SIZE;
         (first + others) * size_of::<T>()
     }
 
-    /// How many more bytes it takes, at most, to add so many entries.
+    /// Returns an upper bound on the extra bytes needed to append `more` entries.
     pub(super) fn growth(&self, more: usize) -> usize {
         let wanted = self.len + more;
         let pieces = wanted
             .div_ceil(SIZE)
             .saturating_sub(self.pieces.len().max(1));
         let first = self.pieces.first().map_or(0, Vec::capacity);
-        // The first piece is there twice while it grows.
+        // While the first chunk is reallocated, its old and new buffers both exist.
         let grown = match wanted.min(SIZE) {
             wanted if wanted > first => wanted.next_power_of_two().max(64),
             _ => 0,

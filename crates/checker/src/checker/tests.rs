@@ -1,5 +1,5 @@
-//! Whole state spaces, state by state: both packings are one model, and its steps are what the
-//! machines of `protocol` do.
+//! Tests over whole state spaces: the two encodings of single-decree Paxos are the same model, and its steps are those
+//! of the simulator's handlers.
 
 mod machines;
 mod monitor;
@@ -18,7 +18,7 @@ fn breaking(mutations: &[Mutation], acceptors: u32, values: u32, ballots: u32) -
     }
 }
 
-/// No rule, each rule, and any two of them.
+/// Returns every subset of `mutations` with at most two members.
 fn up_to_two(mutations: &[Mutation]) -> Vec<Vec<Mutation>> {
     let mut sets = vec![Vec::new()];
     for (index, &one) in mutations.iter().enumerate() {
@@ -28,7 +28,7 @@ fn up_to_two(mutations: &[Mutation]) -> Vec<Vec<Mutation>> {
     sets
 }
 
-/// The rules that leave acceptors what they are, so that the small states serve them.
+/// The mutations that the message encoding supports.
 const SMALL: [Mutation; 7] = [
     Mutation::OwnValueAlways,
     Mutation::LowestVote,

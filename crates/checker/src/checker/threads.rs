@@ -1,9 +1,21 @@
-//! The search on several threads.
+//! The breadth-first search on several native threads.
 //!
-//! Each thread owns a share of the states, chosen by their hash: table, list and parents. In a
-//! round every thread expands some of its states and sorts the successors by their owners; then
-//! every thread takes in what is its own. Nothing is shared and nothing is locked. Levels are
-//! finished together, so a violation found is one of the fewest steps, as with one thread.
+//! Threads that shared one hash table would contend for it. Instead, each thread owns a *shard*: the states whose hash
+//! maps to it, with their own table and parents. The search runs in rounds of three phases:
+//!
+//! 1. Each thread *expands* some of its states in the current level: it generates their successors, and sorts those
+//!    into one list per owner.
+//! 2. The calling thread hands each list to its owner.
+//! 3. Each thread inserts the successors that it received, and checks the property in the new ones.
+//!
+//! Scoped threads are started for phases 1 and 3 and joined after each, so nothing is locked. Small rounds run on the
+//! calling thread.
+//!
+//! A *level* is the set of states at one distance from the initial state. No shard starts the next level until all have
+//! finished the current one. So the search finds the same states as a single thread, and equally short counterexamples.
+//! A parent is stored as a number that encodes its shard and its index, so a counterexample can cross shards.
+//!
+//! Browsers run the same shards in workers, without shared memory: see `lead`.
 
 use std::mem::take;
 use std::thread::scope;
@@ -14,12 +26,12 @@ use super::search::{
 use super::share::Share;
 use super::space::Space;
 
-/// States that a thread expands in a round.
+/// The largest number of states that a thread expands in one round.
 const ROUND: usize = 8_192;
-/// With fewer to expand than this, threads cost more than they bring.
+/// With fewer states than this to expand, starting threads costs more than it saves.
 const ALONE: usize = 2_048;
 
-/// What a thread needs to be of use; with less memory there are fewer threads.
+/// The fewest bytes with which a thread is useful. A lower memory limit means fewer threads.
 const SHARE: usize = 256 << 10;
 
 pub(super) struct Threads<S: Space> {
@@ -27,9 +39,9 @@ pub(super) struct Threads<S: Space> {
     limits: Limits,
     shares: Vec<Share<S::Key>>,
     depth: u32,
-    /// How many states each level has that is known whole.
+    /// The size of each level that is completely known.
     levels: Vec<u64>,
-    /// Where the level begins.
+    /// The counts at the start of the current level.
     level: Level,
     ended: Option<Progress>,
     peak: usize,
@@ -55,7 +67,7 @@ impl<S: Space> Threads<S> {
         found.sum()
     }
 
-    /// The initial state, and every step.
+    /// Returns the number of generated steps, plus one for the initial state.
     fn generated(&self) -> u64 {
         let generated = self.shares.iter().map(|share| share.generated);
         1 + generated.sum::<u64>()
@@ -65,15 +77,15 @@ impl<S: Space> Threads<S> {
         self.shares.iter().map(Share::bytes).sum()
     }
 
-    /// One round; how many states it expanded.
+    /// Runs one round of about `most` states at most, and returns how many states it expanded.
     fn round(&mut self, most: usize) -> usize {
         let Self { space, shares, .. } = self;
         let (space, count) = (&*space, shares.len());
-        // The first levels have a handful of states; starting threads would take longer than they do.
+        // The first levels are so small that starting threads would take longer than expanding them.
         let waiting: usize = shares.iter().map(Share::waiting).sum();
         let alone = waiting < ALONE;
         let most = (most / count).clamp(1, ROUND);
-        // Hashes spread the states evenly, and so the memory that they need.
+        // Hashing spreads the states evenly, so each shard gets an equal share of the memory.
         let limit = self.limits.memory() / count;
         if alone {
             for (me, share) in shares.iter_mut().enumerate() {
@@ -86,7 +98,7 @@ impl<S: Space> Threads<S> {
                 }
             });
         }
-        // What was received is used up, so its lists take what is found next.
+        // Hand each outgoing list to its owner, and reuse the owner's old incoming list as the next outgoing one.
         for from in 0..count {
             for to in 0..count {
                 let place = count - 1 - from;
@@ -132,14 +144,14 @@ impl<S: Space> Threads<S> {
         any
     }
 
-    /// What the last round brought, if it was the last one.
+    /// Returns the verdict if the last round found a violation or reached a limit.
     fn verdict(&mut self) -> Option<Verdict<S::Action>> {
         let found = self
             .shares
             .iter_mut()
             .filter_map(|share| share.violation.take());
-        // All of them are equally long. The lowest key, so that the same is found with any number of
-        // threads.
+        // All these counterexamples are equally long. Take the lowest key, so that the order of the shards does not
+        // matter.
         if let Some(violation) = found.min_by_key(|violation| violation.state) {
             self.depth += 1;
             return Some(self.explain(&violation));
@@ -147,7 +159,7 @@ impl<S: Space> Threads<S> {
         if self.shares.iter().any(|share| share.full) {
             return Some(Verdict::Incomplete(Stop::Memory));
         }
-        // Asked after the round: what is found within it does not depend on which thread was quicker.
+        // The limit is checked only between rounds, so the result does not depend on which thread was faster.
         let full = self.found() > self.limits.states;
         full.then_some(Verdict::Incomplete(Stop::States))
     }
@@ -158,13 +170,13 @@ impl<S: Space> Threads<S> {
         explained(&self.space, path, violation.invariant)
     }
 
-    /// The states on the way to this one, the last first and the initial one left out.
+    /// Returns the path to the state with this number in reverse order, without the initial state.
     fn path_to(&self, mut number: usize) -> Vec<S::Key> {
         let count = self.shares.len();
         let mut path = Vec::new();
         while number != 0 {
             let (share, index) = (&self.shares[number % count], number / count);
-            // A number names the share and the place in it, so a path may lead through all shares.
+            // A number encodes a shard and an index, so a path may cross shards.
             path.push(share.states.get(index));
             number = share.parents.get(index) as usize;
         }
@@ -221,7 +233,7 @@ impl<S: Space + Send> Search<S::Action> for Threads<S> {
     }
 
     fn stuck(&self) -> Option<Vec<S::Action>> {
-        // Each share knows its first; the shortest way of all leads to one of them.
+        // Each shard knows its own first stuck state, and the nearest of all is among those.
         let firsts = self.shares.iter().filter_map(|share| share.stuck);
         let paths = firsts.map(|first| self.path_to(first as usize));
         let path = paths.min_by_key(|path| (path.len(), path.first().copied()))?;

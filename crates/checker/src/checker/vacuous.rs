@@ -1,9 +1,9 @@
-//! When "holds" says nothing.
+//! Detects *vacuous* single-decree checks, which pass only because they could not have failed.
 //!
-//! Two values cannot be chosen where one is proposed, a learner that adds up wrongly harms no
-//! agreement, and to take the wrong one of two votes takes two votes. That a property holds there is
-//! true and says nothing about Paxos. What it takes for a broken rule to do harm is a table here,
-//! with the reasons; a test compares it with searches of all small models.
+//! For example, two values cannot be chosen if only one is proposed, a learner that miscounts cannot violate agreement,
+//! and adopting the wrong one of two votes needs three ballots. A property that holds in such a model says nothing
+//! about Paxos. This file has a table of what each broken rule needs to violate each invariant, with the reasons. A
+//! test compares the table with searches of all small models.
 
 use std::fmt;
 
@@ -11,33 +11,33 @@ use crate::protocol::{Invariant, Mutation, Mutations, ProtocolName};
 
 use super::model::{Model, Property};
 
-/// Why it says nothing that a property holds.
+/// The reason why a passing check proves nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Vacuous {
-    /// Nothing can disagree.
+    /// Only one value is proposed, so two cannot be chosen.
     OneValue,
-    /// A ballot has one value.
+    /// There is only one ballot, so ballots cannot conflict.
     OneBallot,
-    /// Every quorum is the same acceptor.
+    /// There is only one acceptor, so all quorums are the same.
     OneAcceptor,
-    /// The model knows no way to break it, whatever rule is broken.
+    /// The model cannot violate validity, whichever rule is broken.
     Validity,
-    /// Learners of the model know what is chosen.
+    /// No learner's rule is broken, so the model's learners learn only chosen values.
     Learners,
-    /// The invariant does not apply: a variant does without it, or only Multi-Paxos has it.
+    /// The invariant does not apply: a safe variant gives it up, or only Multi-Paxos has it.
     Replaced(Invariant),
-    /// The protocol has no ballots, and the property is about them.
+    /// The property is about ballots, but the protocol has none.
     NoBallots(Property),
-    /// The broken rules, of which this is the first, have nothing to do with the property.
+    /// None of the broken rules can violate the property. This names the first of them.
     Untouched(Mutation, Property),
-    /// They do harm, and not with quorums of these sizes.
+    /// The broken rule can cause a violation, but not with these quorum sizes.
     Quorums(Mutation),
-    /// They do, with so many ballots.
+    /// The broken rule needs this many ballots to cause a violation.
     Ballots(Mutation, u32),
 }
 
 impl fmt::Display for Vacuous {
-    /// A sentence without its capital and its full stop.
+    /// Writes the reason as a lowercase clause without a period.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
             Vacuous::OneValue => f.write_str("only one value is proposed, so two values cannot be chosen"),
@@ -100,31 +100,32 @@ impl fmt::Display for Vacuous {
     }
 }
 
-/// A variant is meant to keep the property, as Paxos itself is. So is one that only harms progress.
+/// Returns whether a mutation is expected to violate safety. Safe variants are not, nor is `first-vote-only`, which
+/// only prevents progress.
 fn harms(rule: &Mutation) -> bool {
     !rule.is_variant() && *rule != Mutation::FirstVoteOnly
 }
 
-/// Whether only a replicated log has this invariant.
+/// Returns whether only a replicated log has this invariant.
 fn needs_log(invariant: Invariant) -> bool {
     !ProtocolName::default().invariants().contains(invariant)
 }
 
-/// What it takes for a broken rule to break an invariant.
+/// What a broken rule needs in order to violate an invariant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Takes {
-    /// So many ballots.
+    /// At least this many ballots.
     Ballots(u32),
-    /// Other quorums.
+    /// Other quorum sizes.
     Quorums,
-    /// Nothing does it.
+    /// No bounds suffice: the rule cannot violate the invariant.
     Nothing,
 }
 
 impl Model {
-    /// Why it would say nothing if the property held; `None` if it would say something.
+    /// Returns why a passing check would prove nothing, or `None` if it would be meaningful.
     pub fn vacuous(&self) -> Option<Vacuous> {
-        // A state that is not reached, or a choice that always comes, says what it says.
+        // Reachability and liveness results are meaningful within any bounds.
         if matches!(self.property, Property::Reach | Property::Decides) {
             return None;
         }
@@ -139,8 +140,8 @@ impl Model {
         }
     }
 
-    /// A broken rule that a passing safety check has failed to expose. This covers what the table below does not:
-    /// quorum sets, and rules that mask each other.
+    /// Returns a broken rule that a passing safety check has failed to expose. This covers the cases that the table
+    /// below does not: quorum sets, and rules that mask each other.
     #[doc(hidden)]
     pub fn unsafe_rule(&self) -> Option<Mutation> {
         let is_safety = matches!(self.property, Property::One(_) | Property::All);
@@ -151,7 +152,8 @@ impl Model {
         })
     }
 
-    /// The same of a protocol that has only votes: to forget one harms agreement, whatever the sizes.
+    /// Returns why a check of a protocol without ballots is vacuous. There, a lost vote violates agreement with any
+    /// quorum sizes.
     fn without_ballots(&self) -> Option<Vacuous> {
         match self.property {
             Property::All | Property::One(Invariant::Agreement) => {
@@ -165,8 +167,7 @@ impl Model {
         }
     }
 
-    /// A broken rule that cannot break the property with so few ballots and can with more, and how
-    /// many those are.
+    /// Returns a broken rule that needs more ballots than the model has to violate the property, and how many it needs.
     pub fn takes_more_ballots(&self) -> Option<(Mutation, u32)> {
         let sized = self.promise_sets.is_empty() && self.vote_sets.is_empty();
         if !self.protocol.has_ballots() || !sized {
@@ -180,10 +181,10 @@ impl Model {
             })
     }
 
-    /// What no rule could break within these bounds, or none that is broken here.
+    /// Returns why the bounds are too small for the property to fail, or why the model cannot violate it at all.
     fn too_small(&self) -> Option<Vacuous> {
         use Invariant::*;
-        // Of all of them, agreement is what one asks for: the others are there for its sake.
+        // For `all`, agreement decides, because the other invariants only exist to support it.
         let is_about = |some: &[Invariant]| match self.property {
             Property::All => some.contains(&Agreement),
             Property::One(one) => some.contains(&one),
@@ -191,8 +192,8 @@ impl Model {
         };
         let adds_up = self.mutations.has(Mutation::LearnerAddsBallots)
             || self.mutations.has(Mutation::OneVoteLearns);
-        // Where a rule takes more ballots, that says more than that there is one.
-        // In a shared ballot a second value could contradict the first one.
+        // If a rule needs more ballots, that is a more useful reason than having only one. A single reused ballot is
+        // enough, because it can get two values.
         let one_ballot = self.ballots == 1
             && !self.mutations.reuses_ballots()
             && self.takes_more_ballots().is_none();
@@ -217,9 +218,9 @@ impl Model {
         }
     }
 
-    /// Whether the rules that are broken could not have done harm.
+    /// Returns why the broken rules cannot violate the property in this model, or `None` if one can.
     fn harmless(&self) -> Option<Vacuous> {
-        // The table knows quorums by their sizes.
+        // The table covers only quorums that are defined by their size.
         if !self.promise_sets.is_empty() || !self.vote_sets.is_empty() {
             return None;
         }
@@ -229,18 +230,17 @@ impl Model {
             .filter(harms)
             .map(|mutation| (self.takes(mutation), mutation))
             .collect();
-        // While all rules are kept it is Paxos, and that a property holds there says much.
+        // With no broken rule, the model is real Paxos, and a passing check is meaningful.
         let &(_, first) = broken.first()?;
         let with_ballots = broken.iter().filter_map(|&(takes, mutation)| match takes {
             Takes::Ballots(ballots) => Some((ballots, mutation)),
             Takes::Quorums | Takes::Nothing => None,
         });
-        // Of several broken rules the one that needs the fewest ballots would have been the first
-        // to do harm.
+        // Among several broken rules, the one that needs the fewest ballots decides.
         if let Some((ballots, mutation)) = with_ballots.min() {
             return (ballots > self.ballots).then_some(Vacuous::Ballots(mutation, ballots));
         }
-        // No number of ballots helps, so it is up to the quorums, or nothing does it at all.
+        // No number of ballots helps, so either other quorum sizes are needed or no violation is possible.
         let with_quorums = broken.iter().find(|(takes, _)| *takes == Takes::Quorums);
         Some(match with_quorums {
             Some(&(_, mutation)) => Vacuous::Quorums(mutation),
@@ -248,7 +248,7 @@ impl Model {
         })
     }
 
-    /// How many values ballots may propose.
+    /// Returns the number of distinct values that ballots may propose.
     fn proposed(&self) -> u32 {
         match &self.own_values {
             None => self.values,
@@ -259,14 +259,14 @@ impl Model {
         }
     }
 
-    /// What it takes for a broken rule to break the property.
+    /// Returns what a broken rule needs to violate the property.
     fn takes(&self, mutation: Mutation) -> Takes {
         let takes = |invariant| self.takes_for(mutation, invariant);
         match self.property {
             Property::One(invariant) => takes(invariant),
             Property::Decides | Property::Reach => Takes::Nothing,
             Property::All => {
-                // All of them together are broken as soon as one is.
+                // `all` is violated as soon as one invariant is.
                 let all = Invariant::ALL.map(takes);
                 let least = all.iter().filter_map(|takes| match takes {
                     Takes::Ballots(ballots) => Some(*ballots),
@@ -281,13 +281,14 @@ impl Model {
         }
     }
 
-    /// The same of one invariant. Given two values, if it speaks of values.
+    /// Returns what a broken rule needs to violate one invariant. If the invariant is about values, this assumes two
+    /// values.
     fn takes_for(&self, mutation: Mutation, invariant: Invariant) -> Takes {
         use Invariant::*;
         let (all, promises, votes) = (self.acceptors, self.phase1, self.phase2);
         let usual = match (mutation, invariant) {
-            // Two values in one ballot, and each may get a quorum. What is safe is asked of lower
-            // ballots, so there has to be one.
+            // One ballot can get two values, each with a quorum. `AcceptIsSafe` compares different ballots, so it needs
+            // a second one.
             (
                 Mutation::SharedBallots | Mutation::ForgetfulProposer,
                 Agreement | OneValuePerBallot,
@@ -300,8 +301,8 @@ impl Model {
             {
                 return Takes::Nothing;
             }
-            // A late vote lowers the promise and the vote; that a promise then keeps the higher
-            // vote back takes one between the two, or one above both.
+            // A vote below the promise lowers both the promise and the last vote. A later promise hides the higher vote
+            // only with a third ballot, between the two or above both.
             (Mutation::AcceptIgnoresPromise, Agreement | AcceptIsSafe | PromiseNeverFalls) => 2,
             (Mutation::AcceptIgnoresPromise, ReportedVotesWereCast) => 3,
             (Mutation::AcceptKeepsPromise, _) => {
@@ -311,9 +312,8 @@ impl Model {
                 }
             }
             (Mutation::OwnValueAlways, Agreement | AcceptIsSafe) => 2,
-            // Two votes for two values, of which a third ballot hears. While all have to promise,
-            // the second ballot hears of the first; where all have to vote, nobody is left who
-            // could tell of the first alone.
+            // A third ballot must hear of two votes for different values. If all acceptors must promise, the second
+            // ballot always hears of the first vote. If all must vote, a chosen value replaces every older vote.
             (
                 Mutation::LowestVote
                 | Mutation::AnyVote
@@ -333,7 +333,7 @@ impl Model {
             ) => 2,
             (Mutation::PromiseAsVoteBallot, ReportedVotesWereCast) => 3,
             (Mutation::StalePromise, Agreement | AcceptIsSafe) => 2,
-            // One promise is as good as a quorum of them, if any one acceptor meets all who vote.
+            // If all acceptors must vote, any single one intersects every phase-2 quorum, so one promise is enough.
             (Mutation::CountsMessages, Agreement | AcceptIsSafe) if votes == all => {
                 return Takes::Quorums;
             }
@@ -345,7 +345,7 @@ impl Model {
                 return Takes::Quorums;
             }
             (Mutation::LearnerAddsBallots, LearnedImpliesChosen) => self.first_to_repeat(),
-            // Every mutation by name: a new one does not compile until somebody has thought about it.
+            // Every mutation is listed, so that adding one is a compile error until it has a place in this table.
             (
                 Mutation::SharedBallots
                 | Mutation::AcceptIgnoresPromise
@@ -373,25 +373,25 @@ impl Model {
             ) => return Takes::Nothing,
         };
         match invariant {
-            // Ballots below the first that wants another value are like that one.
+            // Leading ballots that all propose the same value count as one.
             Agreement | AcceptIsSafe => Takes::Ballots(usual + self.alike_at_first()),
             _ => Takes::Ballots(usual),
         }
     }
 
-    /// What it takes to break an invariant where a vote does not raise the promise.
+    /// Returns what a violation needs under `accept-keeps-promise`, in which a vote does not raise the promise.
     fn takes_votes_that_promise_nothing(&self, invariant: Invariant) -> Takes {
         use Invariant::*;
         let (all, promises, votes) = (self.acceptors, self.phase1, self.phase2);
         match invariant {
-            // Where all have to promise a ballot before there is anything to vote for in it, a vote
-            // has no promise to raise.
+            // If all acceptors must promise a ballot before its `Accept` is sent, a vote never needs to raise the
+            // promise.
             PromiseAtLeastVote | ReportedVotesWereCast if promises == all => Takes::Quorums,
             PromiseAtLeastVote => Takes::Ballots(1),
             ReportedVotesWereCast => Takes::Ballots(3),
-            // A vote in a ballot that was not promised, one below it over that, and a proposer that
-            // hears from nobody who promised the higher one and voted in it. It can only hear from
-            // those without the promise and those without the vote: they have to be a quorum.
+            // An acceptor votes in a ballot that it has not promised, and then overwrites that vote with a lower one. A
+            // third ballot must then avoid every acceptor that both promised the higher ballot and voted in it. So
+            // those that did not promise and those that did not vote must together be a quorum.
             Agreement | AcceptIsSafe if promises <= (all - promises) + (all - votes) => {
                 Takes::Ballots(3)
             }
@@ -399,15 +399,15 @@ impl Model {
             Validity | OneValuePerBallot | PromiseNeverFalls | LearnedImpliesChosen => {
                 Takes::Nothing
             }
-            // Of logs.
+            // Only Multi-Paxos has these invariants.
             PrefixConsistency | ExactlyOnce | AckedIsChosen | RealTimeOrder | FreshReads => {
                 Takes::Nothing
             }
         }
     }
 
-    /// With how many ballots two of them can have the same value: two, if the second may take over that
-    /// of the first.
+    /// Returns the fewest ballots among which two can have the same value. That is two if the second can adopt the
+    /// value of the first.
     fn first_to_repeat(&self) -> u32 {
         let never_adopts = [Mutation::OwnValueAlways, Mutation::PromiseHidesVote];
         let never_adopts = never_adopts
@@ -417,14 +417,13 @@ impl Model {
         let Some(own_values) = self.own_values.as_ref().filter(|_| bound) else {
             return 2;
         };
-        // Each ballot proposes what its own proposer wants: two have the same value only if two
-        // want it.
+        // Each ballot proposes its own proposer's value, so look for the first own value that repeats.
         let repeats = |at: &usize| own_values[..*at].contains(&own_values[*at]);
         let first = (0..own_values.len()).find(repeats);
         first.unwrap_or(own_values.len()) as u32 + 1
     }
 
-    /// How many ballots above the lowest can propose nothing but what that one does.
+    /// Returns how many ballots directly after the first have the same own value as the first.
     fn alike_at_first(&self) -> u32 {
         let Some(own_values) = self.own_values.as_ref().filter(|_| self.binds_values()) else {
             return 0;

@@ -1,17 +1,17 @@
-//! The set of states that were seen.
+//! The hash set of the states that the search has already visited.
 
 use super::key::Key;
 
-/// A set of keys other than zero: one flat table with open addressing, nothing but the keys in it.
+/// A set of nonzero keys: a flat hash table with linear probing, in which zero marks an empty slot.
 #[derive(Debug)]
 pub(super) struct Visited<K> {
     slots: Vec<K>,
-    /// How far a hash is shifted down to be a slot.
+    /// The number of bits by which a hash is shifted right to give a slot.
     shift: u32,
     len: usize,
 }
 
-/// The table would need more memory than there is.
+/// The error when the table cannot grow, because of the memory limit or a failed allocation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct OutOfMemory;
 
@@ -26,14 +26,13 @@ impl<K: Key> Visited<K> {
         }
     }
 
-    /// Where the search for a key begins.
+    /// Returns the slot at which probing for a key starts.
     pub(super) fn slot(&self, key: K) -> usize {
         (key.hash() >> self.shift) as usize
     }
 
-    /// Where the search for each key begins. The slots are read ahead of time, so that they are at hand
-    /// when [`Visited::insert`] needs them: many such reads wait for memory together, one after the
-    /// other they would wait in a row.
+    /// Stores each key's first slot in `slots`, and reads those slots so that they are cached for [`Visited::insert`].
+    /// The cache misses of independent reads overlap, whereas those of consecutive inserts would not.
     pub(super) fn look_ahead(&self, keys: impl Iterator<Item = K>, slots: &mut Vec<u32>) {
         let mut free = 0_usize;
         slots.clear();
@@ -42,11 +41,11 @@ impl<K: Key> Visited<K> {
             free += usize::from(self.slots[slot] == K::default());
             slots.push(slot as u32);
         }
-        // The reads have to happen although nobody needs the count.
+        // Keep the compiler from removing the reads, although the count is unused.
         std::hint::black_box(free);
     }
 
-    /// Adds a key, whose search begins at `slot`; `false` if it was there.
+    /// Inserts a key, probing from `slot`. Returns `false` if the key was already present.
     pub(super) fn insert(&mut self, key: K, mut slot: usize) -> bool {
         let mask = self.slots.len() - 1;
         loop {
@@ -54,7 +53,7 @@ impl<K: Key> Visited<K> {
             if *found == key {
                 return false;
             }
-            // A free slot ends the search: keys are never taken out one by one, so there are no gaps.
+            // An empty slot ends the probing, because single keys are never removed.
             if *found == K::default() {
                 *found = key;
                 self.len += 1;
@@ -64,16 +63,16 @@ impl<K: Key> Visited<K> {
         }
     }
 
-    /// Makes room for this many more keys.
+    /// Makes room for `more` additional keys, using at most `limit` bytes while the table grows.
     pub(super) fn reserve(&mut self, more: usize, limit: usize) -> Result<(), OutOfMemory> {
-        // At most three quarters are used, so that searches stay short.
+        // Keep the table at most three quarters full, so that probe sequences stay short.
         let wanted = (self.len + more).max(1) * 4 / 3 + 1;
         if wanted <= self.slots.len() {
             return Ok(());
         }
-        // A power of two, so that the high bits of a hash are a slot.
+        // The size is a power of two, so that the high bits of a hash are a slot.
         let size = wanted.next_power_of_two();
-        // Both tables are there while the keys move.
+        // The old and the new table both exist while the keys are moved.
         if (size + self.slots.len()) * size_of::<K>() > limit {
             return Err(OutOfMemory);
         }
@@ -91,13 +90,13 @@ impl<K: Key> Visited<K> {
         Ok(())
     }
 
-    /// Takes all keys out and keeps the room.
+    /// Removes all keys, and keeps the allocation.
     pub(super) fn clear(&mut self) {
         self.slots.fill(K::default());
         self.len = 0;
     }
 
-    /// How many bytes it uses.
+    /// Returns the size of the table in bytes.
     pub(super) fn bytes(&self) -> usize {
         self.slots.len() * size_of::<K>()
     }

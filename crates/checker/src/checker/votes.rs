@@ -1,7 +1,9 @@
-//! The states of the naive ways: who was asked to vote for what, and who has.
+//! The state space of the naive protocol, which has no ballots: each acceptor votes for the first proposal that it
+//! receives.
 //!
-//! A proposal of the model is a value and who asks for it. What an acceptor does with it is asked of
-//! `protocol::naive` itself.
+//! A *proposal* is one proposer's request to vote for its value. The acceptors' steps come from the simulator's own
+//! handler in `protocol::naive`. A value is chosen once a quorum has voted for it. With majorities that is safe, but
+//! the votes can split so that nothing is ever chosen.
 
 use crate::base::{Amnesia, Value};
 use crate::protocol::naive::{Step, on_suggest};
@@ -14,17 +16,19 @@ use super::model::{Model, ModelError, bits_for};
 use super::space::Space;
 use super::wanted::Wanted;
 
-/// The model with states of this kind: a block of bits for each acceptor, then one for each proposal:
-/// whether somebody has asked for it.
+/// The state space of the naive protocol, with keys of type `K`.
+///
+/// A key has one block per acceptor, followed by one bit per proposal that says whether it was sent. A block has the
+/// bit set of all values that the acceptor ever voted for, its current vote, and its number of storage losses.
 pub(super) struct Votes<K> {
     model: Model,
     /// The value of each proposal.
     proposals: Vec<u32>,
-    /// In a block after the values that it ever voted for, as bits: the vote that it has now.
+    /// The width of the current vote, which is stored as the value plus one.
     vote_width: u32,
-    /// And after that how often it has forgotten; no bits unless that is limited.
+    /// The width of the number of storage losses, which is 0 unless they are limited.
     forgotten_width: u32,
-    /// Which acceptors may stand for each other.
+    /// The groups of interchangeable acceptors.
     alike: Vec<Vec<u32>>,
     forgets: bool,
     key: std::marker::PhantomData<K>,
@@ -54,17 +58,17 @@ impl<K: Key> Votes<K> {
         self.model.values + self.vote_width + self.forgotten_width
     }
 
-    /// Where the bits of the proposals begin.
+    /// Returns the offset of the proposals' bits.
     fn asked_at(&self) -> u32 {
         self.block() * self.model.acceptors
     }
 
-    /// The values that an acceptor ever voted for, as bits.
+    /// Returns the bit set of the values that an acceptor has ever voted for.
     fn votes(&self, state: K, acceptor: u32) -> u64 {
         state.field(acceptor * self.block(), self.model.values)
     }
 
-    /// The vote that it has now.
+    /// Returns an acceptor's current vote.
     fn vote(&self, state: K, acceptor: u32) -> Option<Value> {
         let at = acceptor * self.block() + self.model.values;
         let number = state.field(at, self.vote_width) as u32;
@@ -78,7 +82,7 @@ impl<K: Key> Votes<K> {
         vote.map_or(state, |value| state.with(at, 1 << value.0))
     }
 
-    /// The state in which this acceptor has forgotten once more, if it may.
+    /// Returns the state after an acceptor loses its vote, or `None` if it may not.
     fn forgetting(&self, state: K, acceptor: u32) -> Option<K> {
         let at = acceptor * self.block() + self.model.values + self.vote_width;
         let times = state.field(at, self.forgotten_width);
@@ -87,15 +91,15 @@ impl<K: Key> Votes<K> {
             0 => state,
             width => state.put(at, width, times + 1),
         };
-        // The values that it ever voted for stay, since they decide what is chosen.
+        // The set of all its past votes stays, because that determines what is chosen.
         may.then(|| self.with_vote(counted, acceptor, None))
     }
 
-    /// The values that are chosen, as bits.
+    /// Returns the bit set of the chosen values.
     fn chosen(&self, state: K) -> u64 {
         let is_chosen = |value: &u32| {
             let acceptors = 0..self.model.acceptors;
-            // Whoever ever voted counts, also if it has forgotten: a choice is not taken back.
+            // Forgotten votes count too: a chosen value stays chosen.
             let voted = acceptors.filter(|&who| self.votes(state, who) >> value & 1 == 1);
             self.model.chooses(voted.fold(0, |all, who| all | 1 << who))
         };
@@ -108,7 +112,7 @@ impl<K: Key> Space for Votes<K> {
     type Key = K;
     type Action = Action;
 
-    /// Each step is a question or a vote that there was not, but for crashes that forget.
+    /// Each step sends a new proposal or vote, unless crashes can lose votes.
     fn is_graded(&self) -> bool {
         !self.forgets
     }
@@ -125,7 +129,7 @@ impl<K: Key> Space for Votes<K> {
                 );
             }
         }
-        // Every proposal that somebody has asked for may reach any acceptor next, or never.
+        // Each proposal that was sent may reach any acceptor next, or never.
         for acceptor in 0..self.model.acceptors {
             let before = self.vote(state, acceptor);
             for proposal in each_bit(asked) {
@@ -141,7 +145,7 @@ impl<K: Key> Space for Votes<K> {
                     each(action, next, InvariantSet::EMPTY);
                 }
             }
-            // Who has no vote loses nothing by a crash, and does not use one up.
+            // A crash of an acceptor without a vote loses nothing, and does not count toward its limit.
             if before.is_some()
                 && let Some(next) = self.forgetting(state, acceptor)
             {
@@ -152,7 +156,7 @@ impl<K: Key> Space for Votes<K> {
     }
 
     fn broken(&self, state: K) -> InvariantSet {
-        // Acceptors vote for nothing but what they are asked for, and learners hear of nothing but votes.
+        // Only agreement can fail: acceptors vote only for proposed values, and learners only count votes.
         let agree = || self.chosen(state).count_ones() <= 1;
         self.model.property.unless(Invariant::Agreement, agree)
     }
@@ -180,8 +184,7 @@ impl<K: Key> Space for Votes<K> {
         }
         let width = self.block();
         for group in &self.alike {
-            // All that concerns an acceptor is in its block, so two that may stand for each other
-            // trade blocks.
+            // A block holds everything about one acceptor, so sorting the blocks sorts the acceptors.
             let blocks = group.iter().map(|who| state.field(who * width, width));
             let mut blocks: Vec<u64> = blocks.collect();
             blocks.sort_unstable();

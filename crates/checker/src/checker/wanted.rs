@@ -1,29 +1,29 @@
-//! What a search can look for beside a broken invariant: a state of the acceptors, or a rest in which
-//! nothing is chosen.
+//! The targets that a search can look for instead of a violated invariant: a state that satisfies some conditions
+//! (`--reach`), or a terminal state in which nothing is chosen (`--property decides`).
 
 use super::action::Action;
 use super::key::each_bit;
 
-/// What is looked for.
+/// The target of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wanted {
-    /// A state in which all of this is so at once.
+    /// A state in which all these conditions hold.
     State(Vec<Term>),
-    /// A state in which nothing is chosen, and nobody who goes on can do anything more.
+    /// A terminal state: nothing is chosen, and no fair process can take a step.
     Rest(Fair),
 }
 
-/// Something that is so in a state, or not. Acceptors, ballots and values are numbered from 0.
+/// A condition on a state. Acceptors, ballots and values are numbered from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Term {
-    /// The last vote of an acceptor is this one: a ballot and a value; or it has none.
+    /// An acceptor's last vote is the given one.
     Vote {
         /// The acceptor.
         acceptor: u32,
-        /// Its vote.
+        /// The ballot and value of the vote, or `None` if the acceptor has no vote.
         vote: Option<(u32, u32)>,
     },
-    /// An acceptor has promised exactly this ballot, by a promise or by a vote.
+    /// An acceptor's current promise is exactly this ballot, as the result of a `Prepare` or a vote.
     Promise {
         /// The acceptor.
         acceptor: u32,
@@ -35,34 +35,34 @@ pub enum Term {
         /// The acceptor.
         acceptor: u32,
     },
-    /// This value is chosen; or none is.
+    /// This value is chosen. `None` means that no value is chosen.
     Chosen(Option<u32>),
-    /// A value is chosen in two ballots.
+    /// The same value is chosen in two ballots.
     ChosenTwice,
-    /// A proposer has asked for another value than its own, since one was reported to it.
+    /// A proposer has adopted a reported value instead of proposing its own.
     GaveWay,
 }
 
-/// Who goes on as long as there is something to do, as bits. Whoever else may stop at any time.
+/// The *fair* processes, which must keep taking steps as long as they can. All others may stop at any time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fair {
-    /// The acceptors that answer.
+    /// Bit set of the acceptors that must answer.
     pub acceptors: u32,
-    /// The ballots whose proposers send their `Prepare`.
+    /// Bit set of the ballots whose proposers must send `Prepare`.
     pub starts: u32,
-    /// And those whose proposers send an `Accept` once they may.
+    /// Bit set of the ballots whose proposers must send `Accept` once they can.
     pub proposes: u32,
 }
 
 impl Fair {
-    /// Everybody.
+    /// All processes are fair.
     pub const ALL: Self = Self {
         acceptors: u32::MAX,
         starts: u32::MAX,
         proposes: u32::MAX,
     };
 
-    /// Whether whoever takes this step takes it at some time, if it stays possible.
+    /// Returns whether this step must eventually be taken if it stays possible.
     fn takes(self, action: &Action) -> bool {
         match *action {
             Action::Phase1a { ballot } => self.starts >> ballot & 1 == 1,
@@ -71,28 +71,28 @@ impl Fair {
             | Action::Phase2b { acceptor, .. }
             | Action::Vote { acceptor, .. } => self.acceptors >> acceptor & 1 == 1,
             Action::Suggest { .. } => true,
-            // Nobody has to crash.
+            // A crash is never required.
             Action::Forget { .. } => false,
         }
     }
 }
 
-/// What a space can tell of a state.
+/// The queries on a packed state that are needed to evaluate a [`Term`].
 pub(super) trait Tells<K> {
-    /// The last vote of an acceptor.
+    /// Returns the ballot and value of an acceptor's last vote.
     fn vote_of(&self, state: K, acceptor: u32) -> Option<(u32, u32)>;
-    /// What it has promised.
+    /// Returns the ballot that an acceptor has promised.
     fn promise_of(&self, state: K, acceptor: u32) -> Option<u32>;
-    /// The values that are chosen in a ballot, as bits.
+    /// Returns the bit set of the values that are chosen in a ballot.
     fn chosen_in(&self, state: K, ballot: u32) -> u64;
-    /// Whether a value was sent in a ballot that its proposer does not want.
+    /// Returns whether a ballot's proposer has sent a value other than its own.
     fn gave_way_in(&self, state: K, ballot: u32) -> bool;
-    /// How many ballots there are.
+    /// Returns the number of ballots.
     fn ballots(&self) -> u32;
 }
 
 impl Wanted {
-    /// Whether a state is looked for.
+    /// Returns whether a state satisfies a [`Wanted::State`]. The search detects terminal states separately.
     #[cold]
     pub(super) fn is<K: Copy>(&self, space: &impl Tells<K>, state: K) -> bool {
         match self {
@@ -101,7 +101,8 @@ impl Wanted {
         }
     }
 
-    /// Whether the search is for a rest, and this step shows that there is none yet.
+    /// Returns whether a state in which this step is possible is not terminal. Without fairness, that is true of every
+    /// step.
     pub(super) fn goes_on(&self, action: &Action) -> bool {
         match self {
             Wanted::State(_) => true,
@@ -109,7 +110,8 @@ impl Wanted {
         }
     }
 
-    /// Whether acceptors, or values, may stand for each other: not if some of them are meant.
+    /// Returns whether the acceptors, and whether the values, remain interchangeable. They do not if the target singles
+    /// some out.
     pub(super) fn leaves_alike(&self) -> (bool, bool) {
         match self {
             Wanted::State(terms) => {

@@ -1,34 +1,36 @@
-//! What the parts of a search say to each other, as bytes: numbers one after the other.
+//! The messages between the coordinator and the workers of a parallel search, and their encoding as sequences of
+//! little-endian integers.
 
 use super::key::Key;
 use super::search::Violation;
 use super::share::Found;
 use crate::protocol::Invariant;
 
-/// What the leader has all parts do.
+/// An order from the coordinator to all workers.
 pub(super) enum Order {
-    /// Take in what the others found, begin the next level if need be, and expand so many states.
+    /// Insert the received successors, start the next level if `next_level` is set, and expand up to `states` states.
     Expand { next_level: bool, states: u64 },
-    /// Say which state has this number, and from which it was found: whose it is.
+    /// The owner of the state with this number replies with its parent's number and its key.
     Name { number: u64 },
 }
 
-/// How far a part is.
+/// A worker's status after a round.
 pub(super) struct Told<K> {
-    /// States that it owns, and those of them that are still to be expanded: all, and of this level.
+    /// The number of states that the worker owns. Of those, `left` are not yet expanded, and `waiting` are the
+    /// unexpanded ones in the current level.
     pub(super) found: u64,
     pub(super) left: u64,
     pub(super) waiting: u64,
-    /// Steps that it took.
+    /// The number of steps that the worker has generated.
     pub(super) generated: u64,
     pub(super) bytes: u64,
-    /// Whether it has no room for more.
+    /// Whether the worker has run out of memory or state numbers.
     pub(super) full: bool,
-    /// The first state without a step and without a choice.
+    /// The number of the worker's first terminal state in which nothing is chosen.
     pub(super) stuck: Option<u64>,
-    /// What it found broken, or the state that is looked for.
+    /// The violation or target state that the worker found.
     pub(super) violation: Option<Violation<K>>,
-    /// Whether that is in what it took in, and so of the round before.
+    /// Whether the violation is in a received state, which was generated in the previous round.
     pub(super) earlier: bool,
 }
 
@@ -69,7 +71,7 @@ impl<K: Key> Told<K> {
             self.generated,
             self.bytes,
             self.full.into(),
-            // One more than the number, since 0 is nothing.
+            // An optional number is written plus one, and 0 means none.
             self.stuck.map_or(0, |stuck| stuck + 1),
             violation.map_or(0, |violation| violation.parent as u64 + 1),
             place.map_or(0, |place| place as u64 + 1),
@@ -109,12 +111,12 @@ impl<K: Key> Told<K> {
     }
 }
 
-/// How many bytes a successor takes.
+/// Returns the number of bytes in an encoded successor.
 const fn size<K: Key>() -> usize {
     K::BITS as usize / 8 + 4
 }
 
-/// Writes successors, each with the number of the state that it comes from.
+/// Encodes successors, each with its parent's number. `most` is an upper bound on their count.
 pub(super) fn put_found<K: Key>(found: impl Iterator<Item = Found<K>>, most: usize) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(most * size::<K>());
     for (state, parent) in found {
@@ -124,7 +126,7 @@ pub(super) fn put_found<K: Key>(found: impl Iterator<Item = Found<K>>, most: usi
     bytes
 }
 
-/// Reads them.
+/// Decodes the successors that [`put_found`] wrote.
 pub(super) fn take_found<K: Key>(bytes: &[u8]) -> Vec<Found<K>> {
     let each = bytes.chunks_exact(size::<K>());
     let read = |bytes: &[u8]| {
@@ -144,7 +146,7 @@ pub(super) fn put_key<K: Key>(bytes: &mut Vec<u8>, key: K) {
     }
 }
 
-/// The next number; 0 where a text ends too early.
+/// Reads the next `u64`, or returns 0 if the input ends too early.
 pub(super) fn take(bytes: &mut &[u8]) -> u64 {
     match bytes.split_first_chunk() {
         Some((first, rest)) => {

@@ -1,4 +1,4 @@
-//! What is to hold, asked of the full states: of a state, or of a step into it.
+//! Evaluates the invariants of Paxos in the full state encoding. Some are conditions on a state, and others on a step.
 
 use crate::base::Vote;
 use crate::protocol::{Invariant, InvariantSet, Mutation};
@@ -8,10 +8,11 @@ use super::numbers::index;
 use crate::checker::key::{Key, each_bit};
 
 impl<K: Key> Full<K> {
-    /// What of the property does not hold in a state: the other invariants are about steps.
+    /// Returns the checked invariants that a state violates. Invariants about steps are checked when the step is
+    /// generated.
     pub(super) fn state_breaks(&self, state: K) -> InvariantSet {
         use Invariant::{Agreement, LearnedImpliesChosen};
-        // Both need it, and it takes long.
+        // Computing the chosen values is slow, so do it at most once for both invariants.
         let asks_choice =
             self.asked.contains(Agreement) || self.asked.contains(LearnedImpliesChosen);
         let chosen = if asks_choice { self.chosen(state) } else { 0 };
@@ -30,7 +31,8 @@ impl<K: Key> Full<K> {
         InvariantSet::unless(!self.asked.contains(invariant) || holds(), invariant)
     }
 
-    /// Whether a promise tells the truth, and all of it.
+    /// Returns whether a promise for ballot `of` reports a vote that the acceptor really cast, and hides no later vote
+    /// below `of`.
     pub(super) fn reports_truly(
         &self,
         state: K,
@@ -42,14 +44,13 @@ impl<K: Key> Full<K> {
             let votes = self.votes(state, acceptor, index(vote.ballot));
             votes & 1 << vote.value.0 != 0
         });
-        // A promise speaks for all ballots below it, so the last vote among them is the one to
-        // report.
+        // A promise covers all lower ballots, so the report must be at least as recent as the last vote among them.
         let mut below = (0..of).rev();
         let last = below.find(|&ballot| self.votes(state, acceptor, ballot) != 0);
         names && last <= reported.map(|vote| index(vote.ballot))
     }
 
-    /// Whether `Accept(at, value)` is safe, as [`Invariant::AcceptIsSafe`] says.
+    /// Returns whether `Accept(at, value)` satisfies [`Invariant::AcceptIsSafe`].
     pub(super) fn is_safe(&self, state: K, at: u32, value: u32) -> bool {
         let others = !(1 << value);
         let shared = self.mutations().reuses_ballots();
@@ -61,8 +62,8 @@ impl<K: Key> Full<K> {
                 }
                 continue;
             }
-            // In a model nobody gives up a ballot: whatever has no value yet may still get any that is wanted.
-            // One proposer that sends in this ballot has left all lower ones behind.
+            // Proposers in the model never abandon a ballot, so a ballot without a value may still get any proposer's
+            // value. The exception is a single proposer that owns all ballots: it has abandoned the lower ones.
             let is_open = (sent == 0 || shared) && !self.model.has_one_proposer();
             let may_send = match is_open {
                 true => self.wanted,
@@ -78,14 +79,15 @@ impl<K: Key> Full<K> {
         true
     }
 
-    /// Whether as many as phase 2 needs voted for it or have promised no more.
+    /// Returns whether a value is or could still be chosen in a ballot: a phase-2 quorum has voted for it or has
+    /// promised no higher ballot.
     fn could_choose(&self, state: K, ballot: u32, value: u32) -> bool {
         let mut could = 0_u64;
         for acceptor in 0..self.model.acceptors {
-            // Promises are numbered from 1.
+            // The promised ballot is stored plus one.
             let promised = state.field(acceptor * self.block, self.promise_width);
             let voted = self.votes(state, acceptor, ballot) & 1 << value != 0;
-            // Its vote may still come: a promise of this ballot or a lower one does not forbid it.
+            // The acceptor may still vote, because a promise of this or a lower ballot does not forbid it.
             let may = promised <= u64::from(ballot) + 1;
             could |= u64::from(voted || may) << acceptor;
         }
@@ -100,9 +102,9 @@ impl<K: Key> Full<K> {
         voted & voted.wrapping_sub(1) == 0
     }
 
-    /// The values that are chosen in some ballot, as bits.
+    /// Returns the bit set of the values that are chosen in some ballot.
     pub(super) fn chosen(&self, state: K) -> u64 {
-        // In one ballot, and not in several together: votes of different ballots never add up.
+        // Count each ballot separately: votes from different ballots never add up to a quorum.
         let mut chosen = 0;
         for ballot in 0..self.model.ballots {
             chosen |= self.chosen_in_ballot(state, ballot);
@@ -110,7 +112,8 @@ impl<K: Key> Full<K> {
         chosen
     }
 
-    /// The values that are chosen in this one. Validity checks that no vote is for a value that was not proposed.
+    /// Returns the bit set of the values that are chosen in a ballot. Only proposed values are considered, because
+    /// validity checks that there are no votes for others.
     #[inline(always)]
     pub(super) fn chosen_in_ballot(&self, state: K, ballot: u32) -> u64 {
         let mut chosen = 0;
@@ -125,7 +128,8 @@ impl<K: Key> Full<K> {
         chosen
     }
 
-    /// The values that a learner can believe to be chosen, as bits, where these are.
+    /// Returns the bit set of the values that a learner could learn, given the `chosen` ones. The two differ only if a
+    /// learner's rule is broken.
     fn learnable(&self, state: K, chosen: u64) -> u64 {
         let (adds, believes) = (
             self.mutations().has(Mutation::LearnerAddsBallots),
@@ -151,10 +155,10 @@ impl<K: Key> Full<K> {
         values.fold(0, |all, value| all | 1 << value)
     }
 
-    /// Whether all votes are for values that were proposed in their ballots, and those are values
-    /// that some ballot's proposer wants.
+    /// Returns whether every vote is for a value that was proposed in its ballot, and every proposed value is some
+    /// proposer's own value.
     fn is_valid(&self, state: K) -> bool {
-        // A model whose votes take more than a word does not fit the widest key.
+        // This is at most 64 bits, because a model with more would not fit the widest key.
         let width = self.model.ballots * self.model.values;
         let mut voted = 0;
         for acceptor in 0..self.model.acceptors {
@@ -172,7 +176,7 @@ mod tests {
     use super::*;
     use crate::checker::Model;
 
-    /// No rule that can be broken leads to such a state, so no search would miss this check.
+    /// No mutation leads to an invalid state, so no search would notice if this check were missing.
     #[test]
     fn a_value_that_nobody_wants_or_that_was_not_proposed_is_not_valid() {
         let model = Model {

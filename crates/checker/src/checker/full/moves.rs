@@ -1,4 +1,5 @@
-//! What the protocol's acceptor does in each of its states, asked once before a search begins.
+//! Tabulates how the simulator's real acceptor answers each message in each of its states. The full state encoding
+//! builds this table once, before the search starts.
 
 use crate::base::{Value, Vote};
 use crate::checker::model::Model;
@@ -6,7 +7,7 @@ use crate::protocol::single::{Acceptor, AcceptorStep};
 
 use super::numbers::{ballot, vote};
 
-/// A message that an acceptor answers, and its state afterward.
+/// An acceptor's answer to one message, with its state before and after.
 pub(super) struct Move {
     pub(super) ballot: u32,
     pub(super) answer: Answer,
@@ -14,7 +15,7 @@ pub(super) struct Move {
     pub(super) after: Acceptor,
 }
 
-/// What an acceptor sends.
+/// The message that an acceptor sends in reply.
 #[derive(Clone, Copy)]
 pub(super) enum Answer {
     /// A promise that reports this vote.
@@ -23,7 +24,7 @@ pub(super) enum Answer {
     Vote(u32),
 }
 
-/// The moves of an acceptor whose promise and vote have these numbers, ordered by ballot.
+/// Returns the moves of an acceptor with this encoded promise and last vote (0 for none), ordered by ballot.
 #[cold]
 pub(super) fn moves(model: &Model, promised: u32, voted: u32) -> Vec<Move> {
     let before = Acceptor::stored(

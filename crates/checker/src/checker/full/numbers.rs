@@ -1,9 +1,10 @@
-//! Votes and ballots as the numbers that a packed state has for them, and what may stand for what.
+//! Converts ballots and votes to and from their numbers in the full state encoding, and lists the groups of acceptors
+//! and permutations of values that symmetry reduction uses.
 
 use crate::base::{Ballot, ProcessId, Round, Value, Vote};
 use crate::checker::model::Model;
 
-/// What a promise reports, by number: no vote, or one.
+/// Encodes the vote that a promise reports: 0 for no vote, and then by ballot and value.
 pub(super) fn report(vote: Option<Vote>, values: u32) -> u32 {
     vote.map_or(0, |vote| 1 + index(vote.ballot) * values + vote.value.0)
 }
@@ -18,8 +19,7 @@ pub(super) fn vote(report: u32, values: u32) -> Option<Vote> {
 
 pub(super) fn ballot(index: u32) -> Ballot {
     Ballot {
-        // The model only compares ballots. One proposer for all of them keeps their order that of
-        // the rounds.
+        // The model only compares ballots. Giving them all the same proposer orders them by round.
         round: Round(index + 1),
         proposer: ProcessId(0),
     }
@@ -29,7 +29,7 @@ pub(super) fn index(ballot: Ballot) -> u32 {
     ballot.round.0 - 1
 }
 
-/// The acceptors in groups of those that may forget as often.
+/// Groups the acceptors by their limit on storage losses. Those in one group are interchangeable.
 #[cold]
 pub(in crate::checker) fn alike(model: &Model) -> Vec<Vec<u32>> {
     let budget = |acceptor: u32| {
@@ -38,8 +38,7 @@ pub(in crate::checker) fn alike(model: &Model) -> Vec<Vec<u32>> {
     };
     let mut groups: Vec<Vec<u32>> = Vec::new();
     for acceptor in 0..model.acceptors {
-        // Whoever may forget more often than another could do what that one cannot, so they are not
-        // alike.
+        // An acceptor with a higher limit can take steps that another cannot, so the two are not symmetric.
         let same = |group: &&mut Vec<u32>| budget(group[0]) == budget(acceptor);
         match groups.iter_mut().find(same) {
             Some(group) => group.push(acceptor),
@@ -49,12 +48,12 @@ pub(in crate::checker) fn alike(model: &Model) -> Vec<Vec<u32>> {
     groups
 }
 
-/// All orders of so many values.
+/// Returns all permutations of `0..values`.
 pub(in crate::checker) fn orders(values: u32) -> Vec<Vec<u32>> {
     let mut orders = vec![Vec::new()];
     for value in 0..values {
         let longer = orders.iter().flat_map(|order: &Vec<u32>| {
-            // The next value at every place of every order of those before it.
+            // Insert the next value at every position of every permutation of the previous values.
             (0..=order.len()).map(move |place| {
                 let mut order = order.clone();
                 order.insert(place, value);

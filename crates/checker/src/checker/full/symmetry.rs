@@ -1,4 +1,5 @@
-//! States of which one stands for all that differ only in names.
+//! Symmetry reduction for the full state encoding: renames values and sorts acceptors, so that states that differ only
+//! in those names map to one canonical state.
 
 use crate::base::{Value, Vote};
 
@@ -8,7 +9,7 @@ use crate::checker::ACCEPTOR_LIMIT;
 use crate::checker::key::{Key, each_bit};
 
 impl<K: Key> Full<K> {
-    /// The state with its values renamed: `order[v]` is what `v` is called.
+    /// Returns the state with each value `v` renamed to `order[v]`.
     pub(super) fn renamed(&self, state: K, order: &[u32]) -> K {
         let values = self.model.values;
         let rename = |mask: u64| each_bit(mask).fold(0, |all, v| all | 1 << order[v as usize]);
@@ -19,8 +20,7 @@ impl<K: Key> Full<K> {
             });
             report(renamed, values)
         };
-        // Whatever speaks of a value is renamed: the vote of each acceptor, what its promises have
-        // reported, what it has voted for, and what was proposed.
+        // Values occur in each acceptor's last vote, its reports and its sent votes, and in the `Accept` messages.
         let mut renamed = state;
         for acceptor in 0..self.model.acceptors {
             let at = acceptor * self.block;
@@ -44,14 +44,14 @@ impl<K: Key> Full<K> {
         renamed
     }
 
-    /// The state with its acceptors' blocks sorted, among those that may stand for each other.
+    /// Returns the state with the acceptors' blocks sorted within each group of interchangeable acceptors.
     pub(super) fn sorted(&self, state: K) -> K {
         let groups = self.alike.iter();
         groups.fold(state, |state, group| self.sorted_among(state, group))
     }
 
     fn sorted_among(&self, state: K, group: &[u32]) -> K {
-        // A field is at most one word, and the block of an acceptor may be longer.
+        // A block may be longer than the 64 bits that a field can have, so copy it word by word.
         let words = self.block.div_ceil(64);
         let width = |word: u32| (self.block - word * 64).min(64);
         let at = |acceptor: u32, word: u32| acceptor * self.block + word * 64;
@@ -67,11 +67,10 @@ impl<K: Key> Full<K> {
         let mut blocks = [K::default(); ACCEPTOR_LIMIT as usize];
         let blocks = &mut blocks[..group.len()];
         for (place, &acceptor) in blocks.iter_mut().zip(group) {
-            // A block has all that concerns one acceptor, so two of them trade places by trading
-            // blocks.
+            // A block holds everything about one acceptor, so swapping blocks swaps the acceptors.
             *place = block(acceptor);
         }
-        // Most states are sorted already, for most steps change one acceptor.
+        // The blocks are usually still sorted, because a step changes at most one acceptor.
         if blocks.is_sorted() {
             return state;
         }

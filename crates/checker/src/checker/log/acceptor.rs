@@ -1,4 +1,5 @@
-//! What acceptors do. `tests` compares every step with the simulator's acceptor.
+//! The acceptors' steps in the Multi-Paxos model: promises, votes and crashes that lose storage. `tests` compares every
+//! step with the simulator's acceptor.
 
 use crate::protocol::multi::Mutation;
 
@@ -8,7 +9,7 @@ use super::state::State;
 use super::{Log, LogAction};
 
 impl<K: Key> Log<K> {
-    /// The steps of acceptors whose state follows from the messages.
+    /// Generates the steps of acceptors whose state follows from the messages.
     pub(super) fn derived_acceptors(
         &self,
         key: K,
@@ -52,7 +53,7 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// The steps of acceptors with explicit state.
+    /// Generates the steps of acceptors whose state is stored in a [`Block`].
     pub(super) fn stored_acceptors(
         &self,
         block: &Block,
@@ -103,7 +104,7 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// The state after a `Prepare`, if the acceptor answers it.
+    /// Returns an acceptor's state after a `Prepare`, or `None` if it does not promise.
     fn promise(&self, mut disk: Disk, ballot: u32) -> Option<Disk> {
         let number = ballot as u8 + 1;
         let answers = number > disk.promise
@@ -113,7 +114,7 @@ impl<K: Key> Log<K> {
         answers.then_some(disk)
     }
 
-    /// The state after an `Accept`, if the acceptor votes.
+    /// Returns an acceptor's state after an `Accept`, or `None` if it does not vote.
     fn vote(&self, mut disk: Disk, ballot: u32, slot: usize) -> Option<Disk> {
         let number = ballot as u8 + 1;
         let ignores_promise = self.has(Mutation::AcceptIgnoresPromise)
@@ -131,7 +132,7 @@ impl<K: Key> Log<K> {
         (may || ignores_promise).then_some(disk)
     }
 
-    /// The crashes that lose something.
+    /// Generates an acceptor's crashes that lose state.
     fn crash(
         &self,
         block: &Block,
@@ -163,7 +164,7 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// What an acceptor has on disk.
+    /// Returns an acceptor's durable state, whether it is stored or derived from the messages.
     pub(super) fn disk(&self, key: K, state: &State, acceptor: u32) -> Disk {
         match &self.layout.block {
             Some(block) => block.read(key, self.layout.block_of(block, acceptor)),

@@ -1,8 +1,10 @@
-//! One acceptor's explicit state, for rules under which it does not follow from the messages.
+//! Stores one acceptor's state in a packed Multi-Paxos state, for the mutations under which it does not follow from the
+//! sent messages.
 //!
-//! A correct acceptor's promise is the highest ballot that it took part in, and its promises report its earlier votes.
-//! Late votes, amnesia and most variants break that, so the state then stores the promise, the last votes and the
-//! reports. Ballots are numbered from 1 here, and 0 is none.
+//! A correct acceptor's promise is the highest ballot that it took part in, and each of its promises reports its
+//! earlier votes. Votes below the promise, lost storage (amnesia) and most safe variants break that. Each acceptor then
+//! gets a *block* of bits with its promise, its last votes and the reports that it has sent. Ballots are numbered from
+//! 1 here, and 0 means none.
 
 use crate::protocol::multi::Mutation;
 
@@ -12,7 +14,8 @@ use super::model::{LOG_LIMIT, LogModel};
 
 const MOST: usize = LOG_LIMIT as usize;
 
-/// What an acceptor has on disk. A ballot has one value per slot, so a vote needs only its ballot.
+/// An acceptor's durable state: its promise, and the ballot of its last vote in each slot. A ballot has one value per
+/// slot, so the ballot identifies the vote.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Disk {
     pub(super) promise: u8,
@@ -29,13 +32,15 @@ pub(super) struct Block {
     /// The width of the amnesia count, which is 0 unless amnesia is limited.
     count: u32,
     reports: Vec<Reports>,
-    /// Whether an acceptor can answer one ballot several times. Its reports are then a set, and otherwise one number.
+    /// Whether an acceptor can promise one ballot several times. Its reports for a ballot are then a bit set instead of
+    /// one number.
     repeats: bool,
-    /// Whether a report depends on the promise before it.
+    /// Whether a report depends on the acceptor's previous promise, as under `promise-as-vote-ballot`.
     reports_promise: bool,
 }
 
-/// Where the reports for one ballot are. A report is a number with one digit per slot.
+/// The field that holds the reports for one ballot. A report is a number in `base` with one digit per slot: the ballot
+/// of the last vote there.
 #[derive(Clone, Copy, Debug)]
 struct Reports {
     at: u32,
@@ -44,7 +49,7 @@ struct Reports {
 }
 
 impl Block {
-    /// The layout for this model, if its acceptors need one.
+    /// Returns the layout for this model, or `None` if the acceptors' state follows from the messages.
     pub(super) fn of(model: &LogModel) -> Option<Self> {
         let has = |mutation| model.mutations.has(mutation);
         let lost = model.mutations.amnesia();
@@ -95,7 +100,7 @@ impl Block {
         })
     }
 
-    /// Whether each of its fields fits a word.
+    /// Returns whether each field fits in 64 bits.
     pub(super) fn fits(&self) -> bool {
         self.reports.iter().all(|reports| reports.width <= 64)
     }
@@ -127,11 +132,11 @@ impl Block {
         (times < most.into()).then(|| key.put(at, self.count, times + 1))
     }
 
-    /// Records that an acceptor in this state answered a ballot, which is numbered from 0.
+    /// Records that an acceptor in state `disk` sent a promise for `ballot`, which is numbered from 0.
     pub(super) fn add_report<K: Key>(&self, key: K, at: u32, ballot: u32, disk: &Disk) -> K {
         let reports = self.reports[ballot as usize];
         let votes = &disk.votes[..self.slots as usize];
-        // Without votes the promise is not reported, and must not tell two states apart.
+        // Without votes, the promise is not part of the report and must not distinguish two states.
         let is_reported = self.reports_promise && votes.iter().any(|vote| *vote != 0);
         let first = if is_reported { disk.promise.into() } else { 0 };
         let number = votes.iter().rev().fold(first, |all: u32, vote| {
@@ -144,7 +149,7 @@ impl Block {
         }
     }
 
-    /// The states in which an acceptor answered a ballot, given that it did.
+    /// Returns the states that an acceptor was in when it promised a ballot. It must have promised that ballot.
     pub(super) fn reports<K: Key>(
         &self,
         key: K,

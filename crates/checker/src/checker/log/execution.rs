@@ -1,4 +1,5 @@
-//! Who executes the log, and who is answered: `tla/MultiPaxosExec.tla`.
+//! Replicas and clients in the Multi-Paxos model: executing chosen commands, answering clients, and the properties
+//! about both. This mirrors `tests/tla/MultiPaxosExec.tla`.
 
 use crate::protocol::multi::{Mutation, Property};
 
@@ -7,7 +8,7 @@ use super::layout::replicas;
 use super::state::{MOST, State, bit};
 use super::{Log, LogAction};
 
-/// What a replica has executed, in its order: slots from 0, and values.
+/// The entries that a replica has executed, in execution order. Each is a slot, from 0, and a value.
 #[derive(Clone, Copy, Default)]
 struct Executed {
     entries: [(u8, u8); MOST],
@@ -39,7 +40,7 @@ impl<K: Key> Log<K> {
         executed
     }
 
-    /// Commands that were answered, as bits; nothing if nobody is.
+    /// Returns the bit set of the commands that were answered, which is empty if the model has no replicas.
     fn answered(&self, key: K) -> u8 {
         match self.executes {
             true => key.field(self.layout.answered, self.model.commands) as u8,
@@ -47,8 +48,8 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// The values that leaders may know of, as bits. Where the order counts, the first two commands are of one client,
-    /// which issues the second when the first was answered.
+    /// Returns the bit set of the values that leaders may propose. If real-time order is checked, one client issues the
+    /// first two commands, and the second only after the first was answered.
     pub(super) fn issued(&self, key: K) -> u8 {
         match self.is_sequential && self.answered(key) & bit(1) == 0 {
             true => self.values & !bit(2),
@@ -56,7 +57,7 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// What replicas and clients do.
+    /// Generates the replicas' steps: executing a slot, answering a client and answering a read.
     pub(super) fn execute(&self, key: K, state: &State, each: &mut dyn FnMut(LogAction, K)) {
         let out_of_order = self.has(Mutation::ExecutesOutOfOrder);
         for replica in 0..replicas(&self.model) {
@@ -95,7 +96,8 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// The last ballot's leader answers a read from its own state. Only a stale read changes the state.
+    /// Generates the step in which the last ballot's leader answers a stale read from its own state. Fresh reads change
+    /// no state, so they are left out.
     fn read(
         &self,
         key: K,
@@ -123,7 +125,7 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// The leader in whose ballot a command was chosen answers, once it has executed it.
+    /// Generates the steps in which a leader answers a command that was chosen in its ballot, once it has executed it.
     fn answer(
         &self,
         key: K,
@@ -160,7 +162,7 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// Whether what was executed and answered breaks the property.
+    /// Returns whether the executed and answered commands violate a property.
     pub(super) fn is_executed_wrongly(&self, property: Property, key: K, state: &State) -> bool {
         let replicas = 0..replicas(&self.model);
         let mut logs = replicas.map(|replica| self.executed(key, replica));
@@ -184,7 +186,7 @@ impl<K: Key> Log<K> {
                 logs.iter()
                     .any(|one| logs.iter().any(|other| differ(one, other)))
             }
-            // With sessions a replica skips what it has executed before.
+            // With client sessions, a replica skips a command that it has already executed.
             Property::ExactlyOnce => {
                 self.has(Mutation::NoSessions)
                     && logs.any(|log| {
@@ -213,7 +215,7 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// Where what replicas executed is kept: the values.
+    /// Returns the offsets of the values in all replicas' executed entries.
     pub(super) fn executed_values(&self) -> impl Iterator<Item = u32> {
         let replicas = match self.executes {
             true => replicas(&self.model),
@@ -224,7 +226,7 @@ impl<K: Key> Log<K> {
         places.map(|(replica, place)| self.layout.executed(replica, place) + self.layout.slot)
     }
 
-    /// The answered commands under their new names.
+    /// Renames the commands in the set of answered commands: value `v` becomes `names[v]`.
     pub(super) fn rename_answered(&self, key: K, names: &[u64; 8]) -> K {
         let answered = self.answered(key);
         if answered == 0 {

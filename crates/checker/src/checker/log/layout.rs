@@ -1,4 +1,4 @@
-//! Where each variable is in a packed Multi-Paxos state.
+//! The position of each variable in a packed Multi-Paxos state.
 
 use crate::protocol::multi::{Mutation, Property};
 
@@ -6,35 +6,36 @@ use super::super::model::bits_for;
 use super::block::Block;
 use super::model::LogModel;
 
-/// Where everything is in a packed state. What all acceptors did is a mask of them.
+/// The bit offsets and widths of the fields of a key. A *mask* is a field with one bit per acceptor.
 #[derive(Clone, Debug)]
 pub(super) struct Layout {
     pub(super) acceptors: u32,
     pub(super) slots: u32,
     pub(super) ballots: u32,
-    /// The width of a value; 0 is none.
+    /// The width of a value field, in which 0 means no value.
     pub(super) value: u32,
-    /// Who has promised, by ballot.
+    /// The offset of the masks of acceptors that have promised, one per ballot.
     promised: u32,
-    /// By whose promises a leader goes, by ballot; no bits if that is not one quorum.
+    /// The offset of the masks of the quorum whose promises the leader uses, one per ballot. `None` if leaders are not
+    /// tied to one quorum.
     view: Option<u32>,
-    /// Who has voted, by ballot and slot.
+    /// The offset of the masks of acceptors that have voted, one per ballot and slot.
     voted: u32,
-    /// What was asked for, by ballot and slot.
+    /// The offset of the values sent in `Accept`, one per ballot and slot.
     sent: u32,
-    /// Whose leader has begun, a bit for each ballot.
+    /// The offset of the bit set of the ballots whose `Prepare` was sent.
     pub(super) prepared: u32,
-    /// Where the acceptors' blocks begin.
+    /// The offset of the acceptors' blocks.
     blocks: u32,
     /// The layout of each acceptor's state, unless that follows from the messages.
     pub(super) block: Option<Block>,
-    /// What replicas have executed, an entry for each slot.
+    /// The offset of the entries that the replicas have executed. Each replica has room for one entry per slot.
     log: u32,
-    /// In an entry, which slot it is of; no bits if they come in order.
+    /// The width of the slot number in an executed entry, which is 0 if replicas execute in order.
     pub(super) slot: u32,
-    /// Which commands were answered.
+    /// The offset of the bit set of answered commands.
     pub(super) answered: u32,
-    /// Whether a read has missed one of them, if that is checked.
+    /// The offset of the flag that a read has missed an answered command. It exists only if that is checked.
     pub(super) stale: u32,
     pub(super) bits: u32,
 }
@@ -107,25 +108,25 @@ impl Layout {
         self.sent + (ballot * self.slots + slot) * self.value
     }
 
-    /// Where an acceptor's block begins.
+    /// Returns the offset of an acceptor's block.
     pub(super) fn block_of(&self, block: &Block, acceptor: u32) -> u32 {
         self.blocks + acceptor * block.width
     }
 
-    /// What a replica executed first, second, …
+    /// Returns the offset of the entry that a replica executed at position `place`, from 0.
     pub(super) fn executed(&self, replica: u32, place: u32) -> u32 {
         self.log + (replica * self.slots + place) * (self.slot + self.value)
     }
 
-    /// All masks of acceptors.
+    /// Returns the offsets of all masks.
     pub(super) fn masks(&self) -> impl DoubleEndedIterator<Item = u32> {
         let ballots = self.ballots * if self.view.is_some() { 2 } else { 1 };
-        // They stand one after the other.
+        // The masks are contiguous and start at bit 0.
         (0..ballots + self.ballots * self.slots).map(|place| place * self.acceptors)
     }
 }
 
-/// Each ballot is led by a replica of its own, and there are two at least.
+/// Returns the number of replicas: one for each ballot's leader, and at least two.
 pub(super) fn replicas(model: &LogModel) -> u32 {
     model.ballots.max(2)
 }

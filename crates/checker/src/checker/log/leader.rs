@@ -1,4 +1,5 @@
-//! What a leader may send, by the promises that it has: the rules of `tla/MultiPaxos.tla`, slot by slot.
+//! Computes which values a leader of the Multi-Paxos model may propose in each slot, given the promises for its ballot.
+//! This mirrors the rules of `tests/tla/MultiPaxos.tla`, including the broken ones.
 
 use crate::protocol::multi::{Mutation, Style};
 
@@ -7,25 +8,26 @@ use super::Log;
 use super::block::Disk;
 use super::state::{MOST, State, bit};
 
-/// The vote that a promise reports for each slot: its ballot, from 1, and its value; 0 is none.
+/// The vote that a promise reports for each slot, as a ballot and a value. Both are numbered from 1, and 0 means none.
 type Report = [(u8, u8); MOST];
 
 /// A promise: its sender as a bit, and its report.
 type Promise = (u8, Report);
 
-/// What the promises of one quorum let a leader send.
+/// The constraints that one quorum's promises put on a leader.
 struct Bound {
-    /// The values of the votes with the highest ballot, by slot, as bits.
+    /// For each slot, the bit set of the values of the highest reported votes.
     best: [u8; MOST],
-    /// Those that bind the leader: the same, as long as no rule is broken.
+    /// For each slot, the bit set of the values that the leader must pick from, or 0 if it is free. This equals `best`
+    /// unless a rule is broken.
     binding: [u8; MOST],
-    /// How many slots there are up to the last one that is bound.
+    /// The number of slots up to and including the last constrained one.
     top: usize,
 }
 
 impl<K: Key> Log<K> {
-    /// Hands over what a leader may send in its ballot: the quorum by whose promises, if that is to be kept, the slot,
-    /// and the values as bits.
+    /// Calls `each` with the proposals that a ballot's leader may send: the quorum that it must remember as its view
+    /// (or 0), the slot, and the bit set of allowed values.
     pub(super) fn may_send(
         &self,
         key: K,
@@ -86,7 +88,7 @@ impl<K: Key> Log<K> {
                 }
             }
         }
-        // Which quorum it was is not kept: whatever one of them allows is one step.
+        // Without views, the quorum is not stored, so a value that several quorums allow is only one step.
         for (slot, values) in any.into_iter().enumerate() {
             if values != 0 {
                 each(0, slot, values);
@@ -94,7 +96,7 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// What an acceptor in this state reports in a promise.
+    /// Returns the report that an acceptor in state `disk` sends in a promise.
     fn report(&self, state: &State, disk: &Disk) -> Report {
         let mut report = [(0, 0); MOST];
         let slots = self.model.slots as usize;
@@ -125,7 +127,8 @@ impl<K: Key> Log<K> {
         report
     }
 
-    /// The values that a leader may pick by itself in a slot, as bits.
+    /// Returns the bit set of the values that a leader may pick for an unconstrained slot. In the contested slot, its
+    /// own command is the only command.
     fn own(&self, ballot: usize, slot: usize) -> u8 {
         match self.contested_slot == Some(slot as u32) {
             true => self.own_command(ballot) | !self.commands,
@@ -133,7 +136,7 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// What these promises let a leader send in each slot, as bits.
+    /// Returns for each slot the bit set of the values that a quorum's promises allow.
     fn allowed(
         &self,
         sent: &[u8; MOST],
@@ -153,7 +156,7 @@ impl<K: Key> Log<K> {
         allowed
     }
 
-    /// What the votes bind that a quorum reports.
+    /// Computes the constraints from the votes that a quorum reports.
     fn bound(&self, quorum: u8, reports: &[Promise]) -> Bound {
         let mut bound = Bound {
             best: [0; MOST],
@@ -188,7 +191,7 @@ impl<K: Key> Log<K> {
         bound
     }
 
-    /// What a leader may put into a slot that nothing binds.
+    /// Returns the bit set of the values that a leader may propose in an unconstrained slot.
     fn fresh(&self, sent: &[u8; MOST], slot: usize, bound: &Bound) -> u8 {
         if self.model.style == Style::Free {
             return self.values;
@@ -208,7 +211,7 @@ impl<K: Key> Log<K> {
         if (0..slot).any(|below| sent[below] == 0 && !left_open(below)) {
             return 0;
         }
-        // Without sessions it cannot tell a command that a client repeats from a new one.
+        // Without client sessions, the leader cannot tell a retried command from a new one.
         let once = match self.has(Mutation::NoSessions) {
             true => 0,
             false => sent.iter().fold(0, |all, sent| all | bit(*sent)),
@@ -216,7 +219,8 @@ impl<K: Key> Log<K> {
         self.commands & !once
     }
 
-    /// The same by the whole log of a promise with the highest vote: what that lacks may be anything.
+    /// Returns the allowed values under `takes-one-whole-log`: the leader copies all votes from one promise with the
+    /// highest vote, and is free in the slots where that promise has none.
     fn whole_log(&self, ballot: usize, quorum: u8, reports: &[Promise]) -> [u8; MOST] {
         let reports = sent_by(quorum, reports);
         let most = reports.clone().map(highest).max();
@@ -233,12 +237,12 @@ impl<K: Key> Log<K> {
     }
 }
 
-/// The highest ballot of a report.
+/// Returns the highest ballot in a report.
 fn highest(report: &Report) -> u8 {
     report.iter().map(|vote| vote.0).max().unwrap_or(0)
 }
 
-/// The reports that the members of a quorum sent.
+/// Returns the reports that the members of a quorum sent.
 fn sent_by(quorum: u8, promises: &[Promise]) -> impl Iterator<Item = &Report> + Clone {
     promises
         .iter()

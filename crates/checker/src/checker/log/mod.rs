@@ -1,7 +1,42 @@
-//! All schedules of a log: Multi-Paxos, as `tla/MultiPaxos.tla` has it, and above it those who execute the log.
+//! The model of Multi-Paxos, which agrees on a replicated log of commands.
 //!
-//! As with one decree, every message that was sent can be received at any time, any number of times, or never. The
-//! state of a correct acceptor follows from the messages; `block` stores it for the rules under which it does not.
+//! # The protocol
+//!
+//! Each position of the log, a *slot*, is one instance of Paxos (Lamport, *Paxos Made Simple*, section 3). Each ballot
+//! (proposal number) has its own leader, which runs phase 1 once for all slots:
+//!
+//! 1. The leader sends `Prepare`. An acceptor promises to reject lower ballots in every slot, and reports its last vote
+//!    (accepted proposal) in each slot.
+//! 2. With a quorum of promises, the leader sends one `Accept` per slot. In a slot with reported votes, it must propose
+//!    the value of the highest one. It fills the gaps below those slots with a *no-op*, and proposes new commands above
+//!    them. In style `free`, it may instead propose any command in any
+//!    slot without a reported vote.
+//! 3. An acceptor votes unless it has promised a higher ballot. A value is *chosen* in a slot once a quorum has voted
+//!    for it there in one ballot.
+//! 4. Replicas execute the chosen values in slot order. A leader answers the client after executing its command.
+//!
+//! Each slot is safe for the same reason as single-decree Paxos: a later leader's quorum of promises intersects any
+//! quorum that chose a value, so that leader proposes the value again.
+//!
+//! # The model
+//!
+//! The model mirrors `tests/tla/MultiPaxos.tla`. Step 4 mirrors `tests/tla/MultiPaxosExec.tla`, and is included only if
+//! the property needs it. Every sent message can be received at any time, any number of times, or never. A leader's
+//! possible steps follow from the promises that were sent to it. In the default style, it also remembers its *view*:
+//! the one quorum whose promises it uses for all slots.
+//!
+//! A key stores the sent messages (see `layout`). The state of a correct acceptor follows from them. Under mutations
+//! (broken rules or safe variants) for which it does not, `block` stores that state as well. Symmetry reduction sorts
+//! the acceptors and renumbers the commands.
+//!
+//! In a key, value 0 means none, the commands are numbered from 1, and the no-op follows the last command. In a bit set
+//! of values, value `v` is bit `v - 1`.
+//!
+//! # Not modeled
+//!
+//! There are no timers, rejections or catch-up messages: a replica may execute a value as soon as it is chosen. Leases
+//! and reconfiguration have their own models. The steps are written separately for speed, so `tests` compares those of
+//! acceptors and leaders with the simulator's handlers.
 
 mod acceptor;
 mod block;
@@ -29,57 +64,57 @@ use state::{State, bit};
 
 pub use model::{LOG_LIMIT, LogModel};
 
-/// A step of the log's model. A command that is none is the no-op.
+/// A step of a [`LogModel`]. Everything is numbered from 0, and a `command` of `None` is the no-op.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LogAction {
-    /// `Prepare(b)` is sent.
+    /// A leader sends `Prepare(b)`.
     Phase1a {
         /// The ballot.
         ballot: u32,
     },
-    /// An acceptor receives it, and promises, for all slots.
+    /// An acceptor receives `Prepare(b)` and promises, for all slots.
     Phase1b {
-        /// Who.
+        /// The acceptor that promises.
         acceptor: u32,
         /// The ballot.
         ballot: u32,
     },
-    /// `Accept(b, slot, command)` is sent.
+    /// A leader sends `Accept(b, slot, command)`.
     Phase2a {
         /// The ballot.
         ballot: u32,
-        /// Which slot, from 0.
+        /// The slot.
         slot: u32,
-        /// What is to be there.
+        /// The proposed command.
         command: Option<u32>,
     },
-    /// An acceptor receives it, and votes.
+    /// An acceptor receives `Accept(b, slot, command)` and votes.
     Phase2b {
-        /// Who.
+        /// The acceptor that votes.
         acceptor: u32,
         /// The ballot.
         ballot: u32,
-        /// Which slot.
+        /// The slot.
         slot: u32,
-        /// What is to be there.
+        /// The command that it votes for.
         command: Option<u32>,
     },
-    /// A replica executes what is chosen in a slot.
+    /// A replica executes the value that is chosen in a slot.
     Execute {
-        /// Who: the leader of the ballot with this number.
+        /// The replica. Replica `n` also leads ballot `n`.
         replica: u32,
-        /// Which slot.
+        /// The slot.
         slot: u32,
-        /// What is there.
+        /// The chosen command.
         command: Option<u32>,
     },
     /// The leader of a ballot tells the client that its command was executed.
     Answer {
         /// The ballot.
         ballot: u32,
-        /// Where the command stands.
+        /// The slot in which the leader proposed the command.
         slot: u32,
-        /// Which it is.
+        /// The command.
         command: u32,
     },
     /// The leader of a ballot answers a read that misses an acknowledged command.
@@ -89,9 +124,9 @@ pub enum LogAction {
     },
     /// An acceptor crashes, loses durable state and restarts.
     Forget {
-        /// Which acceptor.
+        /// The acceptor that crashes.
         acceptor: u32,
-        /// What it loses.
+        /// The state that it loses.
         lost: Amnesia,
     },
 }
@@ -105,13 +140,13 @@ const INVARIANTS: [(Property, Invariant); 5] = [
     (Property::RealTimeOrder, Invariant::RealTimeOrder),
 ];
 
-/// The model with states of this kind.
+/// The state space of a [`LogModel`], with keys of type `K`.
 pub(super) struct Log<K> {
     model: LogModel,
     layout: Layout,
     /// The sets of acceptors that can elect a leader.
     quorums: Vec<u8>,
-    /// One bit for each set of acceptors: whether it is a quorum of phase 1, and of phase 2.
+    /// Lookup tables with one bit per set of acceptors: whether the set is a phase-1 quorum, and a phase-2 quorum.
     elects: u64,
     chooses: u64,
     crashes: Vec<Amnesia>,
@@ -122,7 +157,7 @@ pub(super) struct Log<K> {
     contested_slot: Option<u32>,
     /// The groups of acceptors that are interchangeable.
     groups: Vec<Vec<u32>>,
-    /// What can stand in a slot, as bits: commands, and the no-op above them.
+    /// Bit set of all values that a slot can hold: the commands, followed by the no-op unless the style is `free`.
     values: u8,
     commands: u8,
     alike: Symmetry,
@@ -182,13 +217,14 @@ impl<K: Key> Log<K> {
         self.model.mutations.has(mutation)
     }
 
-    /// A value as an action says it.
+    /// Converts a value of a key to the `command` of an action, which is `None` for the no-op.
     fn command(&self, value: u8) -> Option<u32> {
         let command = u32::from(value) - 1;
         (command < self.model.commands).then_some(command)
     }
 
-    /// Hands over every step. Only once in a program for each key, though many search: a page has to load it.
+    /// Calls `each` with every step and its successor. This is compiled once per key type rather than once per kind of
+    /// search, to keep the WebAssembly download small.
     #[inline(never)]
     fn all_steps(&self, key: K, each: &mut dyn FnMut(LogAction, K)) {
         let state = State::read(key, &self.layout);
@@ -202,7 +238,7 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// What leaders do.
+    /// Generates the leaders' steps: sending `Prepare` and `Accept`.
     fn leaders(&self, key: K, state: &State, each: &mut dyn FnMut(LogAction, K)) {
         let issued = self.issued(key);
         for ballot in 0..self.model.ballots {
@@ -231,7 +267,7 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// The value that a ballot has chosen in a slot, as a bit.
+    /// Returns the value that a ballot has chosen in a slot, as a bit set with at most one member.
     fn chosen_by(&self, state: &State, ballot: usize, slot: usize) -> u8 {
         let is_chosen = self.chooses >> state.voted[ballot][slot] & 1 == 1;
         if is_chosen {
@@ -241,18 +277,18 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// The values that are chosen in a slot, as bits.
+    /// Returns the bit set of the values that are chosen in a slot.
     fn chosen_in(&self, state: &State, slot: usize) -> u8 {
         let ballots = 0..self.model.ballots as usize;
         ballots.fold(0, |all, ballot| all | self.chosen_by(state, ballot, slot))
     }
 
-    /// The same for each slot.
+    /// Returns the bit set of chosen values for each slot.
     fn chosen<'a>(&'a self, state: &'a State) -> impl Iterator<Item = u8> + Clone + 'a {
         (0..self.model.slots as usize).map(|slot| self.chosen_in(state, slot))
     }
 
-    /// Whether a state violates a safety property.
+    /// Returns whether a state violates a safety property.
     fn violates(&self, property: Property, key: K, state: &State) -> bool {
         match property {
             Property::Agreement => self.chosen(state).any(|chosen| chosen.count_ones() > 1),
@@ -268,11 +304,11 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// Whether the log has begun and what is chosen has no gap below it.
+    /// Returns whether the first slot is chosen, and no chosen slot has a gap below it.
     fn is_whole(&self, state: &State) -> bool {
         let mut chosen = self.chosen(state);
         let begins = chosen.next().is_some_and(|first| first != 0);
-        // Behind the first slot that is open nothing may be chosen.
+        // Nothing may be chosen after the first slot without a chosen value.
         let mut behind = chosen.skip_while(|chosen| *chosen != 0);
         begins && behind.all(|chosen| chosen == 0)
     }
@@ -290,7 +326,7 @@ impl<K: Key> Space for Log<K> {
     fn steps(&self, key: K, mut each: impl FnMut(LogAction, K, InvariantSet)) {
         let each: &mut dyn FnMut(LogAction, K) =
             &mut |action, next| each(action, next, InvariantSet::EMPTY);
-        // Otherwise the compiler makes a copy of all that follows for each searcher.
+        // Without `black_box`, the compiler would specialize all the step functions for each kind of search.
         self.all_steps(key, std::hint::black_box(each));
     }
 

@@ -1,4 +1,5 @@
-//! What is checked of a log: how many acceptors, commands, slots and ballots, which rules, which property.
+//! The parameters of a Multi-Paxos check: the numbers of acceptors, commands, slots and ballots, the quorums, the
+//! broken rules and the property.
 
 use crate::protocol::multi::{Mutation, Mutations, Property, Style};
 
@@ -6,10 +7,10 @@ use super::super::model::{Model, ModelError, Symmetry, in_range};
 use super::super::quorums::Sets;
 use super::super::wanted::{Fair, Term, Wanted};
 
-/// The most acceptors, commands, slots and ballots of a log that is checked.
+/// The maximum for each size of a [`LogModel`]: acceptors, commands, slots and ballots.
 pub const LOG_LIMIT: u32 = 6;
 
-/// Multi-Paxos, bounded: acceptors, commands, slots and ballots are numbered from 0.
+/// A bounded model of Multi-Paxos. Acceptors, commands, slots and ballots are numbered from 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogModel {
     /// How many acceptors there are.
@@ -24,31 +25,31 @@ pub struct LogModel {
     pub phase1: u32,
     /// How many votes a command needs.
     pub phase2: u32,
-    /// The phase 1 quorums, unless `phase1` decides.
+    /// The phase 1 quorums. If empty, any `phase1` acceptors are a quorum.
     pub promise_sets: Sets,
-    /// The phase 2 quorums, unless `phase2` decides.
+    /// The phase 2 quorums. If empty, any `phase2` acceptors are a quorum.
     pub vote_sets: Sets,
-    /// How much a leader keeps to.
+    /// The restrictions on what a leader proposes.
     pub style: Style,
-    /// Which rules are broken.
+    /// The broken rules and safe variants.
     pub mutations: Mutations,
-    /// What is to hold.
+    /// The property to check.
     pub property: Property,
-    /// Who goes on, if the property is [`Property::Decides`].
+    /// The processes that must keep taking steps, if the property is [`Property::Decides`].
     pub fair: Fair,
-    /// Which states count as one.
+    /// The requested symmetry reduction. The search applies only the part that is sound for the model.
     pub symmetry: Symmetry,
     /// How often each acceptor may lose its state if a storage rule is broken; by default, any number of times.
     pub forgets: Option<Vec<u32>>,
-    /// What [`Property::Reach`] searches for: conditions on slots, which must all hold. The value after the last command
-    /// is the no-op.
+    /// The target of [`Property::Reach`]: pairs of a slot and a condition on it, which must all hold. The value after
+    /// the last command is the no-op.
     pub wanted: Vec<(u32, Wanted)>,
     /// For [`Property::FreshReads`]: whether the leaseholder breaks the rule `reads-before-recovery`.
     pub reads_before_recovery: bool,
 }
 
 impl LogModel {
-    /// Majorities, all rules kept, a leader with one view; agreement is to hold.
+    /// Creates a model that checks agreement, with majority quorums, no broken rule and the default [`Style`].
     ///
     /// ```
     /// # use paxos_checker::checker::{check, Limits, LogModel, Verdict};
@@ -58,7 +59,7 @@ impl LogModel {
     /// ```
     pub fn new(acceptors: u32, commands: u32, slots: u32, ballots: u32) -> Self {
         let majority = acceptors / 2 + 1;
-        // Nobody outbids the last ballot's leader.
+        // The fair leader is that of the last ballot, which no other leader can preempt.
         let last = 1 << (ballots.clamp(1, LOG_LIMIT) - 1);
         Self {
             acceptors,
@@ -84,10 +85,11 @@ impl LogModel {
         }
     }
 
-    /// Whether all numbers are in range.
+    /// Checks that the model can be searched.
     ///
     /// # Errors
-    /// The first that is not.
+    /// Fails if a size is out of range, or if the property is [`Property::Decides`] and a broken rule lets runs loop
+    /// forever.
     pub fn validate(&self) -> Result<(), ModelError> {
         let ranges = [
             ("acceptors", self.acceptors, LOG_LIMIT),
@@ -121,12 +123,12 @@ impl LogModel {
         }
     }
 
-    /// Whether a leader takes one quorum's promises for all slots.
+    /// Returns whether a leader uses one quorum's promises, its *view*, for all slots.
     pub fn has_views(&self) -> bool {
         self.style == Style::View && !self.mutations.has(Mutation::LeaderMixesViews)
     }
 
-    /// The single-decree model with the same sizes, quorums, variants and storage faults.
+    /// Returns the single-decree model with the same sizes, quorums, variants and storage faults.
     pub fn one_slot(&self) -> Model {
         Model {
             phase1: self.phase1,
@@ -139,8 +141,8 @@ impl LogModel {
         }
     }
 
-    /// The sets of acceptors whose promises can elect a leader, as bits. A leader stops counting at the first quorum, so
-    /// the last promise must have been necessary.
+    /// Returns the bit sets of acceptors whose promises can elect a leader. A leader stops counting at the first
+    /// quorum, so each set has a member without which it is not a quorum.
     pub fn electorates(&self) -> Vec<u32> {
         let is_quorum = |set: u32| self.promise_sets.has(self.phase1, set.into());
         let is_needed = |set: u32| (0..self.acceptors).any(|one| !is_quorum(set & !(1 << one)));
@@ -149,7 +151,7 @@ impl LogModel {
             .collect()
     }
 
-    /// The part of the requested symmetry that is sound for this model.
+    /// Returns the part of the requested symmetry that is sound for this model.
     #[doc(hidden)]
     pub fn alike(&self) -> Symmetry {
         let wanted = || self.wanted.iter().map(|(_, wanted)| wanted.leaves_alike());
@@ -166,7 +168,7 @@ impl LogModel {
         }
     }
 
-    /// Whether the second command is issued when the first was answered.
+    /// Returns whether the second command is issued only after the first was answered.
     pub fn is_sequential(&self) -> bool {
         match self.property {
             Property::RealTimeOrder => true,
@@ -176,8 +178,8 @@ impl LogModel {
         }
     }
 
-    /// Whether the state includes replicas and replies. With one slot, correct replicas can only execute and acknowledge
-    /// what is chosen, so `all` reduces to agreement.
+    /// Returns whether the state includes replicas and replies. With one slot, correct replicas can only execute and
+    /// acknowledge what is chosen, so `all` reduces to agreement.
     pub fn executes(&self) -> bool {
         let is_about_replicas = |rule: Mutation| {
             rule.breaks()
@@ -189,7 +191,7 @@ impl LogModel {
         }
     }
 
-    /// Whether a search checks this property, by itself or as a part of `all`.
+    /// Returns whether a search checks this property, by itself or as a part of `all`.
     pub fn checks(&self, property: Property) -> bool {
         match (self.property, property) {
             (Property::All, Property::Agreement) => true,
@@ -202,7 +204,8 @@ impl LogModel {
         }
     }
 
-    /// The slot in which each leader has one command of its own, if the search is for a leader that adopts another.
+    /// Returns the slot in which each leader has its own command. There is one only if the search is for a leader that
+    /// adopts another leader's command ([`Term::GaveWay`]).
     #[doc(hidden)]
     pub fn contested_slot(&self) -> Option<u32> {
         let mut wanted = self.wanted.iter();

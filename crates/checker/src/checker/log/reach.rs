@@ -1,11 +1,11 @@
-//! Evaluates the terms of `--reach`, each on one slot.
+//! Evaluates the conditions of `paxos check --reach` in a Multi-Paxos state. Each condition is about one slot.
 
 use super::super::key::Key;
 use super::super::wanted::Tells;
 use super::Log;
 use super::state::{State, bit};
 
-/// One slot of a state, seen as a single decree.
+/// One slot of a state, viewed as an instance of single-decree Paxos.
 struct Slot<'a, K> {
     log: &'a Log<K>,
     state: &'a State,
@@ -13,7 +13,7 @@ struct Slot<'a, K> {
 }
 
 impl<K: Key> Log<K> {
-    /// Whether this is the state that the search is for.
+    /// Returns whether a state satisfies all conditions of the search.
     pub(super) fn is_reached(&self, key: K) -> bool {
         let state = &State::read(key, &self.layout);
         self.model.wanted.iter().all(|(slot, wanted)| {
@@ -28,7 +28,7 @@ impl<K: Key> Log<K> {
         })
     }
 
-    /// The command that a ballot's leader wants in the contested slot, as a bit.
+    /// Returns the command that a ballot's leader wants in the contested slot, as a bit set with one member.
     pub(super) fn own_command(&self, ballot: usize) -> u8 {
         1 << (ballot as u32 % self.model.commands)
     }

@@ -1,4 +1,4 @@
-//! A packed state taken apart.
+//! Unpacks the sent messages of a Multi-Paxos state into arrays, and derives the state of correct acceptors from them.
 
 use super::super::key::{Key, each_bit};
 use super::block::Disk;
@@ -7,18 +7,19 @@ use super::model::LOG_LIMIT;
 
 pub(super) const MOST: usize = LOG_LIMIT as usize;
 
-/// What was sent and who has done what; acceptors and ballots are bits.
+/// The messages that were sent. Sets of acceptors and of ballots are bit sets.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct State {
-    /// Whose leader has sent its `Prepare`.
+    /// Bit set of the ballots whose `Prepare` was sent.
     pub(super) prepared: u8,
-    /// Who has promised, by ballot.
+    /// The acceptors that have promised, by ballot.
     pub(super) promised: [u8; MOST],
-    /// By whose promises the leader goes, by ballot; nobody's yet, or no quorum in particular.
+    /// The quorum whose promises the leader uses, by ballot. It is 0 before the leader's first `Accept`, and in models
+    /// without views.
     pub(super) view: [u8; MOST],
-    /// What an `Accept` asks for, by ballot and slot, from 1; the highest is the no-op, and 0 is nothing.
+    /// The value sent in `Accept`, by ballot and slot: 0 for none, then the commands, then the no-op.
     pub(super) sent: [[u8; MOST]; MOST],
-    /// Who has voted for it.
+    /// The acceptors that have voted, by ballot and slot.
     pub(super) voted: [[u8; MOST]; MOST],
 }
 
@@ -35,7 +36,7 @@ impl State {
             state.view[place] = layout.view(ballot).map_or(0, mask);
             for slot in 0..layout.slots {
                 let sent = key.field(layout.sent(ballot, slot), layout.value) as u8;
-                // Nobody votes for what nobody asks for.
+                // There are no votes without an `Accept`.
                 if sent != 0 {
                     state.sent[place][slot as usize] = sent;
                     state.voted[place][slot as usize] = mask(layout.voted(ballot, slot));
@@ -45,7 +46,8 @@ impl State {
         state
     }
 
-    /// The highest ballot that each acceptor has promised, by a promise or by a vote, from 1; 0 is none.
+    /// Returns the highest ballot in which each acceptor has promised or voted. Ballots are numbered from 1 here, and 0
+    /// means none.
     pub(super) fn promises(&self) -> [u8; MOST] {
         let mut promises = [0; MOST];
         for (number, (promised, voted)) in (1..).zip(self.promised.iter().zip(&self.voted)) {
@@ -57,7 +59,7 @@ impl State {
         promises
     }
 
-    /// What a correct acceptor had on disk before it took part in this ballot or a higher one.
+    /// Returns the durable state of a correct acceptor before it took part in `ballot` or a higher one.
     pub(super) fn disk_before(&self, acceptor: u32, ballot: usize, slots: usize) -> Disk {
         let mut disk = Disk::default();
         for (number, (promised, voted)) in
@@ -76,7 +78,7 @@ impl State {
     }
 }
 
-/// A value that is numbered from 1, as a bit.
+/// Converts a value, numbered from 1, to a bit set with that one member. Value 0 gives the empty set.
 pub(super) fn bit(value: u8) -> u8 {
     (1_u16 << value >> 1) as u8
 }

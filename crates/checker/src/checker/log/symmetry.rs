@@ -1,11 +1,13 @@
-//! Picks one state to represent all that differ only in the names of acceptors or commands.
+//! Symmetry reduction for the Multi-Paxos model: maps states that differ only in the names of acceptors or commands to
+//! one canonical state.
 
 use super::super::key::Key;
 use super::Log;
 use super::state::MOST;
 
 impl<K: Key> Log<K> {
-    /// The words of an acceptor's block, as offsets and widths. With two acceptors, a block has at most two words.
+    /// Returns the offset and width of each 64-bit word of an acceptor's block. With two or more acceptors, a block has
+    /// at most two words.
     fn words(&self, acceptor: u32) -> impl Iterator<Item = (u32, u32)> {
         let block = self.layout.block.as_ref();
         let (at, width) = block.map_or((0, 0), |block| {
@@ -16,7 +18,7 @@ impl<K: Key> Log<K> {
             .map(move |done| (at + done, (width - done).min(64)))
     }
 
-    /// Everything that an acceptor has done.
+    /// Returns an acceptor's sort key: its bit from each mask, followed by its block.
     fn signature(&self, key: K, acceptor: u32) -> [u64; 3] {
         let masks = self.layout.masks();
         let mut signature = [
@@ -30,7 +32,7 @@ impl<K: Key> Log<K> {
         signature
     }
 
-    /// Sorts each group of interchangeable acceptors by what they have done.
+    /// Sorts each group of interchangeable acceptors by signature.
     pub(super) fn sort_acceptors(&self, mut key: K) -> K {
         for group in self.groups.iter().filter(|group| group.len() > 1) {
             let mut signatures = [[0; 3]; MOST];
@@ -54,14 +56,14 @@ impl<K: Key> Log<K> {
         key
     }
 
-    /// Numbers commands in the order in which they were first asked for.
+    /// Renumbers the commands in the order of their first `Accept`, by ballot and then by slot.
     pub(super) fn sort_commands(&self, key: K) -> K {
         let width = self.layout.value;
         let ballots = 0..self.model.ballots;
         let sent = ballots.flat_map(|ballot| {
             (0..self.model.slots).map(move |slot| self.layout.sent(ballot, slot))
         });
-        // What is no command keeps its number: nothing, and the no-op.
+        // The no-op and 0, which means no value, keep their numbers.
         let mut names = [0; 8];
         names[self.model.commands as usize + 1] = u64::from(self.model.commands) + 1;
         let mut next = 1;

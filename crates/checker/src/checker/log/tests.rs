@@ -17,7 +17,7 @@ struct World {
     acceptors: Vec<Acceptor>,
     crashes: Vec<u32>,
     prepared: Vec<u32>,
-    /// Each as a ballot, a slot and a command.
+    /// The `Accept` messages, each as a ballot, a slot and a command.
     accepts: Vec<(u32, u32, Option<u32>)>,
     promises: Vec<(u32, u32, Arc<[SlotVote]>)>,
     votes: Vec<(u32, u32, Vote)>,
@@ -60,7 +60,7 @@ fn quorums(model: &LogModel) -> Quorums {
 }
 
 impl World {
-    /// The world after an action, as the real acceptor takes it.
+    /// Returns the world after an action, which the real acceptor handles.
     fn after(&self, model: &LogModel, action: LogAction) -> Self {
         let mut next = self.clone();
         match action {
@@ -118,7 +118,7 @@ impl World {
         next
     }
 
-    /// Every delivery and crash that changes something.
+    /// Returns every delivery to an acceptor and every crash that changes the world.
     fn acceptor_steps(&self, model: &LogModel) -> HashSet<LogAction> {
         let crashes = model.one_slot().crashes();
         let of = |acceptor| {
@@ -146,7 +146,7 @@ impl World {
             .collect()
     }
 
-    /// Every log that a real leader asks for, given any order of promises and of commands.
+    /// Returns every log that a real leader may propose in ballot `of`, over all orders of promises and of commands.
     fn plans(&self, model: &LogModel, of: u32) -> HashSet<Vec<(u32, Value)>> {
         let promises: Vec<_> = self
             .promises
@@ -179,7 +179,7 @@ impl World {
         plans
     }
 
-    /// What a real replica learns in a slot from all votes.
+    /// Returns the value that a real replica learns in a slot from all votes.
     fn learned(&self, model: &LogModel, slot: u32) -> Option<Value> {
         let mut replica = Replica::default();
         for &(acceptor, slot, vote) in &self.votes {
@@ -199,7 +199,7 @@ fn steps(log: &Log<u128>, key: u128) -> Vec<(LogAction, u128)> {
     steps
 }
 
-/// Every log that the model lets a leader ask for from here, in slot order.
+/// Returns every log that the model lets ballot `of` propose, in slot order, starting at slot `from`.
 fn model_plans(log: &Log<u128>, key: u128, of: u32, from: u32) -> HashSet<Vec<(u32, Value)>> {
     let mut plans = HashSet::new();
     for (action, next) in steps(log, key) {
@@ -252,7 +252,7 @@ fn compare_leaders(log: &Log<u128>, key: u128, world: &World) {
     }
 }
 
-/// Walks the whole state space beside the real handlers, and returns the number of states.
+/// Compares every state of the model with the real handlers, and returns the number of states.
 fn compare(model: &LogModel, with_leaders: bool) -> usize {
     let log = Log::<u128>::new(model).unwrap();
     let count = model.acceptors as usize;
@@ -317,7 +317,7 @@ fn compare(model: &LogModel, with_leaders: bool) -> usize {
     seen.len()
 }
 
-/// Two acceptors, of which one elects a leader and one chooses, so that reports conflict in a small state space.
+/// Returns a model with two acceptors and quorums of one, so that reports conflict in a small state space.
 fn small(rules: &[Mutation], slots: u32, ballots: u32) -> LogModel {
     LogModel {
         mutations: Mutations::of(rules.iter().copied()),

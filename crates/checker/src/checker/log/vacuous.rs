@@ -1,4 +1,5 @@
-//! Which properties the broken rules of a Multi-Paxos model threaten, and when a passing search proves nothing.
+//! Detects *vacuous* Multi-Paxos checks, which pass only because they could not have failed: the bounds are too small,
+//! or the broken rules threaten a property that is not checked.
 
 use crate::protocol::multi::{Mutation, Mutations, Property};
 
@@ -6,7 +7,8 @@ use super::super::vacuous::Vacuous;
 use super::model::{LOG_LIMIT, LogModel};
 
 impl LogModel {
-    /// Why it would say nothing if the property held: a sentence without its capital and its full stop.
+    /// Returns why a passing check would prove nothing, as a lowercase clause without a period. Returns `None` if it
+    /// would be meaningful.
     #[cold]
     pub fn vacuous(&self) -> Option<String> {
         if self.property == Property::Reach {
@@ -45,7 +47,8 @@ impl LogModel {
         }
     }
 
-    /// A broken rule that can do no harm within these bounds, and how many ballots and slots it takes.
+    /// Returns a broken rule that cannot cause a violation within these bounds, with the numbers of ballots and slots
+    /// that it needs.
     #[cold]
     pub fn takes_more(&self) -> Option<(Mutation, u32, u32)> {
         self.mutations.iter().find_map(|mutation| {
@@ -55,7 +58,7 @@ impl LogModel {
         })
     }
 
-    /// The first property that the broken rules or the quorums threaten, or else agreement.
+    /// Returns the first property that the broken rules or the quorums threaten, or else agreement.
     #[cold]
     #[doc(hidden)]
     pub fn default_property(&self) -> Property {
@@ -86,7 +89,7 @@ impl LogModel {
         rules.find(threatens).map(Mutation::name)
     }
 
-    /// Whether a property is the one asked for, or would be a part of it with larger bounds.
+    /// Returns whether a property is the checked one, or would be a part of it with larger bounds.
     fn covers(&self, property: Property) -> bool {
         let is_invariant = property == Property::Agreement || property.is_about_execution();
         property == self.property || self.property == Property::All && is_invariant
@@ -100,7 +103,8 @@ impl LogModel {
         !(0..=all).any(is_split)
     }
 
-    /// Like [`Mutation::breaks`], but takes the other broken rules into account.
+    /// Returns the property that a rule violates and the ballots and slots that it needs. Unlike [`Mutation::breaks`],
+    /// this takes the other broken rules into account.
     fn breaks(&self, rule: Mutation) -> Option<(Property, u32, u32)> {
         match rule {
             // An early answer lets a later command take an open slot below it: either the next leader fills the gap

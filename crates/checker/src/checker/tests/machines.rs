@@ -1,12 +1,11 @@
-//! The steps of each state are what the machines of `protocol` do there, and no others.
+//! Tests that the model's steps in each state are exactly those of the simulator's acceptor and proposer.
 //!
-//! Acceptors are asked with each message that was sent. For `Phase2a` a [`Proposer`] that has
-//! started the ballot gets the promises of each set of acceptors in each order.
+//! Each acceptor receives each message that was sent. For `Phase2a`, a [`Proposer`] that has started the ballot
+//! receives the promises of each set of acceptors in each order.
 //!
-//! Where an acceptor has sent several promises in one ballot, which takes a broken rule, the model
-//! and a proposer differ: Lamport's `Phase2a` looks at all promises of a quorum's members, and a
-//! proposer counts the first that comes from each. So all that the model allows is what some
-//! proposer would send, but a proposer may send more.
+//! Under a mutation, an acceptor can send several promises in one ballot, and then the two differ. Lamport's `Phase2a`
+//! considers all promises of a quorum's members, but a proposer counts only the first from each. In that case, every
+//! value that the model allows is one that a proposer may send, but a proposer may send others too.
 
 use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
@@ -22,13 +21,13 @@ use crate::checker::model::Model;
 use crate::protocol::Mutation;
 use crate::protocol::single::{AcceptorStep, Message, Proposer, ProposerStep};
 
-/// What `protocol` does in the states of a model.
+/// Computes what the simulator's handlers do in the states of a model.
 struct Machines<'a> {
     model: &'a Model,
     quorums: Quorums,
-    /// What proposers of a ballot send, found out once for equal promises.
+    /// A cache of the values that proposers send, by ballot and promises.
     sent: HashMap<(u32, Vec<Set>), Set>,
-    /// In how many states a proposer can send what the model does not allow.
+    /// The number of cases in which a proposer can send a value that the model does not allow.
     beyond: usize,
 }
 
@@ -44,7 +43,7 @@ impl<'a> Machines<'a> {
         }
     }
 
-    /// Every step but `Phase2a`.
+    /// Returns every step except `Phase2a`, with its successor.
     fn steps(&self, plain: &Plain) -> HashMap<Action, Plain> {
         let mut steps = HashMap::new();
         for number in 0..self.model.ballots {
@@ -75,7 +74,7 @@ impl<'a> Machines<'a> {
                     };
                     next.promises[of][who] |= 1 << report(vote, self.model);
                     let ballot = number;
-                    // To say the same once more is no step.
+                    // Repeating an identical promise is not a step.
                     if next != *plain {
                         steps.insert(Action::Phase1b { acceptor, ballot }, next);
                     }
@@ -94,7 +93,7 @@ impl<'a> Machines<'a> {
                         ballot,
                         value,
                     };
-                    // A vote that is only told once more is none, either.
+                    // Repeating an identical vote is not a step.
                     if next != *plain {
                         steps.insert(action, next);
                     }
@@ -121,8 +120,8 @@ impl<'a> Machines<'a> {
         }
     }
 
-    /// The values that some proposer of a ballot sends, whichever of its promises come to it, one
-    /// from each acceptor, in whatever order.
+    /// Returns the values that a ballot's proposer may send, over all orders of all selections of one promise per
+    /// acceptor.
     fn sent(&mut self, number: u32, promises: &[Set]) -> Set {
         let key = (number, promises.to_vec());
         if let Some(&known) = self.sent.get(&key) {
@@ -141,8 +140,8 @@ impl<'a> Machines<'a> {
         sent
     }
 
-    /// One more of the promises comes, each in its turn; `heard` are the acceptors that came, and how
-    /// many promises.
+    /// Tries each promise as the next to arrive, recursively, and adds the values that are sent to `all`. `heard` is
+    /// the bit set of the senders so far and the number of promises so far.
     fn hear(&self, proposer: &Proposer, promises: &[Set], heard: (u32, u32), all: &mut Set) {
         let (quorums, mutations) = (&self.quorums, self.model.mutations);
         let of = proposer.ballot().unwrap();
@@ -162,7 +161,7 @@ impl<'a> Machines<'a> {
                     Some(other) => panic!("{other:?}"),
                     None => assert!(heard.1 != self.model.phase1, "{step:?}"),
                 }
-                // The second time it changes nothing.
+                // A duplicate of the promise changes nothing.
                 let mut told = proposer.clone();
                 let twice = told.on_promise(from, of, vote, quorums, mutations);
                 let ignored = matches!(twice, ProposerStep::PromiseIgnored { .. });
@@ -172,7 +171,7 @@ impl<'a> Machines<'a> {
         }
     }
 
-    /// The promises that count for a ballot, by acceptor.
+    /// Returns the reports that count toward a ballot, by acceptor.
     fn counted(&self, plain: &Plain, number: u32) -> Vec<Set> {
         let own = plain.promises[number as usize].clone();
         if !self.model.has_one_proposer() {
@@ -192,7 +191,7 @@ impl<'a> Machines<'a> {
         let once_each = promises.iter().all(|given| given.count_ones() <= 1);
         let shared = self.model.mutations.reuses_ballots();
         let left = self.model.has_one_proposer() && plain.prepared >> number != 1;
-        // A proposer uses a ballot once, and nobody else does.
+        // A ballot gets only one `Accept`, unless it is reused.
         let sent = match proposed {
             _ if left => 0,
             0 => self.sent(number, promises),
@@ -207,7 +206,7 @@ impl<'a> Machines<'a> {
     }
 }
 
-/// Compares all steps of all states; how many times a proposer can send more than the model.
+/// Compares all steps of all states, and returns how often a proposer can send more than the model allows.
 fn compare<S: Unpack>(space: &S, model: &Model) -> usize
 where
     S::Key: Hash,
@@ -267,7 +266,7 @@ fn in_the_small_states_with_more_acceptors_other_quorums_and_own_values() {
         let mut model = breaking(&[mutation], 4, 1, 2);
         (model.phase1, model.phase2) = (3, 2);
         compare(&Messages::<u64>::new(&model).unwrap(), &model);
-        // With two reported votes to choose from.
+        // Three ballots give a proposer two reported votes to choose from.
         let mut model = breaking(&[mutation], 3, 2, 3);
         (model.phase1, model.phase2) = (2, 3);
         model.own_values = Some(vec![0, 1, 0]);

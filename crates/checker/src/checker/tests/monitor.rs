@@ -1,7 +1,7 @@
-//! The checker and the live monitor break the same invariants at the same steps.
+//! Tests that the model checker and the simulator's invariant monitor detect the same violations at the same steps.
 //!
-//! Random walks through the full states, with the monitor told of each step as the cluster tells
-//! it. For each invariant the first step that breaks it is the same for both, or there is none.
+//! Each test takes random walks through the full encoding, and reports each step to the monitor as the cluster would.
+//! For each invariant, both must name the same first violating step, or none.
 
 use super::breaking;
 use super::plain::{ballot, vote};
@@ -16,7 +16,7 @@ use crate::protocol::{Invariant, InvariantSet, Mutation, Mutations};
 use rand_core::{Rng as _, SeedableRng as _};
 use rand_pcg::Pcg32;
 
-/// For each invariant, the step that broke it first.
+/// For each invariant, the first step that violated it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Firsts([Option<usize>; Invariant::ALL.len()]);
 
@@ -28,7 +28,7 @@ impl Firsts {
     }
 }
 
-/// The monitor, what it is told with, and a learner that hears of every vote at once.
+/// The monitor and its inputs, with a learner that receives every vote immediately.
 struct Live {
     mutations: Mutations,
     monitor: Monitor,
@@ -56,8 +56,9 @@ impl Live {
         }
     }
 
-    /// This step was taken; an acceptor that took it is now this, and it promised with that
-    /// report. These are the ballots that had sent no `Accept`, or could send another one.
+    /// Reports a step to the monitor, and returns the invariants that it violates. `now` is the acceptor's state after
+    /// the step, `reported` is the vote in its promise, and `undecided` has the ballots that may still send an
+    /// `Accept`.
     fn saw(
         &mut self,
         action: Action,
@@ -125,13 +126,13 @@ fn undecided(space: &Full<Wide>, model: &Model, state: Wide, action: Action) -> 
     };
     let shared = model.mutations.reuses_ballots();
     let is_open = |of: &u32| match model.has_one_proposer() {
-        // It has left all lower ones behind.
+        // A single proposer has abandoned all lower ballots.
         true => *of > at,
         false => shared || space.proposed(state, *of) == 0,
     };
     Undecided {
         below: (0..at).rev().find(is_open).map(ballot),
-        // Of the ballot itself it is the last Accept, unless it is shared.
+        // Ballot `at` sends no further `Accept`, unless it is reused.
         lowest: (0..model.ballots)
             .filter(|of| shared || *of != at)
             .find(is_open)
@@ -139,7 +140,7 @@ fn undecided(space: &Full<Wide>, model: &Model, state: Wide, action: Action) -> 
     }
 }
 
-/// One walk to where it ends, or this far; what the checker and the monitor said of it.
+/// Takes a random walk of at most `longest` steps. Returns the checker's first violations, the monitor's, and the path.
 fn walk(model: &Model, seed: u64, longest: usize) -> (Firsts, Firsts, Vec<Action>) {
     let space = Full::<Wide>::new(model).unwrap();
     let mut random = Pcg32::seed_from_u64(seed);
@@ -185,7 +186,7 @@ fn walk(model: &Model, seed: u64, longest: usize) -> (Firsts, Firsts, Vec<Action
     (checker, monitor, path)
 }
 
-/// Walks many ways; for each invariant how many of them broke it.
+/// Compares both on `walks` random walks, and returns for each invariant how many walks violated it.
 fn compare(model: &Model, walks: u64) -> [usize; Invariant::ALL.len()] {
     let mut broke = [0; Invariant::ALL.len()];
     for seed in 0..walks {
@@ -240,7 +241,7 @@ fn each_broken_rule_breaks_the_same_for_both() {
         (Mutation::OneVoteLearns, Invariant::LearnedImpliesChosen),
     ];
     for (mutation, invariant) in known {
-        // With the wrong vote of several it takes more ballots to go wrong.
+        // Adopting the wrong one of several votes needs more ballots to cause a violation.
         let (ballots, walks) = match invariant {
             Invariant::AcceptIsSafe => (4, 3_000),
             _ => (3, 1_000),
@@ -248,7 +249,7 @@ fn each_broken_rule_breaks_the_same_for_both() {
         let broke = compare(&watched(&[mutation], 3, 2, ballots), walks);
         assert!(broke[invariant as usize] > 0, "{mutation:?} {broke:?}");
         compare(&watched(&[mutation], 2, 3, 3), 200);
-        // Alone, an acceptor meets with more, and nobody else's mistake comes first.
+        // A single acceptor gets more of the steps, and no other acceptor's violation comes first.
         compare(&watched(&[mutation], 1, 2, 4), 1_000);
     }
 }
@@ -261,7 +262,7 @@ fn any_two_broken_rules_break_the_same_for_both() {
     }
 }
 
-/// Every pair of quorum sizes of three acceptors.
+/// Returns every pair of quorum sizes for three acceptors.
 fn quorum_sizes() -> impl Iterator<Item = (u32, u32)> {
     (1..=3).flat_map(|phase1| (1..=3).map(move |phase2| (phase1, phase2)))
 }

@@ -1,7 +1,7 @@
-//! The small states are the full states.
+//! Tests that the message encoding and the full encoding describe the same state graph.
 //!
-//! Both are walked together from the initial state: wherever one has a step the other has the
-//! same, the two successors belong together and to nobody else, and unpacked they are equal.
+//! Both are traversed together from the initial state. They must have the same steps, their successors must correspond
+//! one to one, and corresponding states must be equal when unpacked.
 
 use std::collections::hash_map::{Entry, HashMap};
 
@@ -17,18 +17,18 @@ use crate::protocol::{InvariantSet, Mutation};
 fn steps<S: Space<Action = Action>>(space: &S, state: S::Key) -> HashMap<Action, S::Key> {
     let mut steps = HashMap::new();
     space.steps(state, |action, next, broken| {
-        // Agreement is asked for: no step breaks it by itself.
+        // Only agreement is checked, which is an invariant of states and not of steps.
         assert_eq!(broken, InvariantSet::EMPTY);
         assert!(steps.insert(action, next).is_none(), "{action:?} twice");
     });
     steps
 }
 
-/// Walks both together; how many states there are.
+/// Traverses both encodings together, asserts that they match, and returns the number of states.
 fn are_one(model: &Model) -> usize {
     let small = Messages::<u128>::new(model).unwrap();
     let full = Full::<u128>::new(model).unwrap();
-    // For each small state its full one, and the number of its messages.
+    // Maps each state of the message encoding to its full state and its number of messages.
     let mut known = HashMap::from([(0, (0, 0))]);
     let mut by_full = HashMap::from([(0, 0)]);
     let mut left = vec![0];
@@ -42,7 +42,7 @@ fn are_one(model: &Model) -> usize {
             let Some(next_other) = others.remove(&action) else {
                 panic!("{action:?} of the small states alone, in {plain:?} of {model:?}");
             };
-            // Every path to a state is as long: what lets the small search forget old levels.
+            // All paths to a state are equally long, which lets the search forget earlier levels.
             let pair = (next_other, sent + 1);
             match known.entry(next) {
                 Entry::Occupied(before) => assert_eq!(*before.get(), pair, "{action:?}"),
@@ -87,7 +87,7 @@ fn with_three_ballots_and_votes_to_choose_from() {
     for model in &mut models {
         model.own_values = Some(vec![0, 1, 0]);
     }
-    // The two rules differ, and from Paxos, so that this is not the same thrice.
+    // The state counts differ, which shows that these are really different models.
     let mut paxos = Model::new(3, 2, 3);
     paxos.own_values = Some(vec![0, 1, 0]);
     let [lowest, any] = models.each_ref().map(are_one);
@@ -111,7 +111,8 @@ fn with_quorums_of_any_size_and_ballots_with_values_of_their_own() {
 #[test]
 fn the_lowest_vote_binds_though_an_acceptor_has_several_below_another() {
     let space = Messages::<u128>::new(&breaking(&[Mutation::LowestVote], 3, 2, 4)).unwrap();
-    // Acceptor 0 votes for 0 in ballots 0 and 1, acceptor 1 for 1 in ballot 2; both promise 3.
+    // Acceptor 0 votes for value 0 in ballots 0 and 1, and acceptor 1 for value 1 in ballot 2. Both then promise ballot
+    // 3.
     let promise = |acceptor, ballot| Action::Phase1b { acceptor, ballot };
     let ask = |ballot| Action::Phase1a { ballot };
     let voted = |acceptor, ballot, value| {

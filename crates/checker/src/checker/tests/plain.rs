@@ -1,4 +1,5 @@
-//! States unpacked: every variable of the specification, and nothing in fewer bits than it takes to be read.
+//! Unpacks the states of both encodings into one readable form, with every variable of Lamport's specification, so that
+//! tests can compare them.
 
 use crate::base::{Ballot, ProcessId, Round, Value, Vote};
 use crate::checker::Action;
@@ -10,14 +11,14 @@ use crate::checker::space::Space;
 use crate::protocol::Mutation;
 use crate::protocol::single::Acceptor;
 
-/// A set of small numbers, as bits.
+/// A bit set of small numbers.
 pub(super) type Set = u64;
 
 pub(super) fn each(set: Set) -> impl Iterator<Item = u32> {
     (0..Set::BITS - set.leading_zeros()).filter(move |number| set >> number & 1 == 1)
 }
 
-/// All variables. Acceptors, ballots and values are numbered from 0.
+/// All variables of the specification. Acceptors, ballots and values are numbered from 0.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Plain {
     /// Each acceptor's `maxBal`, `maxVBal` and `maxVal`.
@@ -32,7 +33,7 @@ pub(super) struct Plain {
     pub(super) votes: Vec<Vec<Set>>,
 }
 
-/// What a promise reports, as a number: 0 for no vote, and then by ballot and value.
+/// Encodes the vote that a promise reports: 0 for no vote, and then by ballot and value.
 pub(super) fn report(vote: Option<Vote>, model: &Model) -> u32 {
     vote.map_or(0, |vote| {
         1 + (vote.ballot.round.0 - 1) * model.values + vote.value.0
@@ -44,7 +45,7 @@ pub(super) fn reported(report: u32, model: &Model) -> Option<Vote> {
     Some(vote((number / model.values, number % model.values)))
 }
 
-/// A packing that can be unpacked.
+/// A state encoding that can be unpacked.
 pub(super) trait Unpack: Space<Action = Action> {
     fn plain(&self, state: Self::Key, model: &Model) -> Plain;
 }
@@ -63,7 +64,7 @@ pub(super) fn vote((number, value): (u32, u32)) -> Vote {
     }
 }
 
-/// What `of` is for each ballot and each acceptor.
+/// Tabulates `of(acceptor, ballot)`, by ballot and then by acceptor.
 fn table(model: &Model, of: impl Fn(u32, u32) -> Set) -> Vec<Vec<Set>> {
     let row = |ballot| (0..model.acceptors).map(|a| of(a, ballot)).collect();
     (0..model.ballots).map(row).collect()
@@ -89,7 +90,7 @@ impl<K: Key> Unpack for Full<K> {
 }
 
 impl<K: Key> Unpack for Messages<K> {
-    /// What the small states leave out follows from the messages, by the words of their module.
+    /// Derives the variables that the message encoding omits, by the rules in its module comment.
     fn plain(&self, state: K, model: &Model) -> Plain {
         let promised = |a: u32, b: u32| self.promises(state, b) >> a & 1 == 1;
         let voted = |a: u32, b: u32| self.votes(state, b) >> a & 1 == 1;

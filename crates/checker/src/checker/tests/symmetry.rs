@@ -1,5 +1,5 @@
-//! All states that differ only in what acceptors and values are called have one form, which is one
-//! of them.
+//! Tests symmetry reduction: all states that differ only in the names of acceptors and values have the same canonical
+//! state, which is one of them.
 
 use rand_core::Rng as _;
 use rand_pcg::Pcg32;
@@ -13,7 +13,7 @@ use crate::checker::model::{Model, Symmetry};
 use crate::checker::space::Space;
 use crate::protocol::Mutation;
 
-/// What is done by acceptors and with values of other names.
+/// Returns an action with its acceptor and value renamed.
 fn renamed(action: Action, acceptors: &[u32], values: &[u32]) -> Action {
     let who = |acceptor: u32| acceptors[acceptor as usize];
     let what = |value: u32| values[value as usize];
@@ -52,7 +52,7 @@ fn renamed(action: Action, acceptors: &[u32], values: &[u32]) -> Action {
     }
 }
 
-/// Walks at random, and takes each step under all other names, too.
+/// Takes random walks under every renaming in lockstep, and asserts that their states have the same canonical state.
 fn have_one_form<S: Space<Key: std::fmt::Debug, Action = Action>>(
     space: &S,
     model: &Model,
