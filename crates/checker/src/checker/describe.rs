@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_value_is_cut() {
+    fn long_value_is_truncated() {
         let mut names = ModelNames::usual(&Model::new(3, 2, 2));
         names.values[1] = "x".repeat(10_000).into();
         let long = Action::Phase2a {
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn each_step_of_paxos_is_a_sentence_a_name_and_numbers() {
+    fn paxos_actions_have_a_sentence_a_name_and_numbers() {
         let (acceptor, ballot, value) = (2, 1, 0);
         check(&[
             (
@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn so_is_each_crash_that_forgets() {
+    fn storage_losses_have_a_sentence_a_name_and_numbers() {
         let forget = |lost| Action::Forget { acceptor: 2, lost };
         check(&[
             (
@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn so_is_each_step_without_ballots() {
+    fn naive_actions_have_a_sentence_a_name_and_numbers() {
         let (acceptor, value) = (2, 0);
         check(&[
             (

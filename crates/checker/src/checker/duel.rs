@@ -216,8 +216,8 @@ impl Rules {
                 steps.push((DuelStep::Starts { proposer }, next.ranked()));
             }
             for acceptor in 0..self.acceptors {
-                let asked = self.asked(state, proposer, acceptor);
-                steps.extend(asked.map(|(step, next)| (step, next.ranked())));
+                let request = self.request(state, proposer, acceptor);
+                steps.extend(request.map(|(step, next)| (step, next.ranked())));
             }
         }
         steps
@@ -225,7 +225,12 @@ impl Rules {
 
     /// Sends the proposer's current request to an acceptor and handles the reply. Returns `None` if the proposer has no
     /// request, or the acceptor has already granted it.
-    fn asked(&self, state: &State, proposer: usize, acceptor: usize) -> Option<(DuelStep, State)> {
+    fn request(
+        &self,
+        state: &State,
+        proposer: usize,
+        acceptor: usize,
+    ) -> Option<(DuelStep, State)> {
         let mut next = *state;
         let me = &mut next.proposers[proposer];
         let its = &mut next.acceptors[acceptor];
@@ -305,13 +310,13 @@ impl Graph {
     }
 
     /// Returns the steps from a state after which still no value is chosen, with the indices of their target states.
-    fn open(&self, from: usize) -> impl Iterator<Item = (DuelStep, usize)> {
+    fn undecided_steps(&self, from: usize) -> impl Iterator<Item = (DuelStep, usize)> {
         let steps = self.steps[from].iter().copied();
         steps.filter(|&(_, to)| !self.states[to].is_done())
     }
 
     /// Returns the bit set of the proposers that have no step in a state. For fairness, that counts as their turn.
-    fn idle(&self, state: usize) -> usize {
+    fn disabled_proposers(&self, state: usize) -> usize {
         let can = |who| {
             self.steps[state]
                 .iter()
@@ -322,7 +327,7 @@ impl Graph {
 
     /// Returns the shortest path of at most `most` steps from `start` to a node that satisfies `is_end`, on which no
     /// value is chosen. A node is a state's index and the bit set of the proposers that have had a turn on the path.
-    fn way(
+    fn shortest_path(
         &self,
         start: (usize, usize),
         most: usize,
@@ -334,18 +339,21 @@ impl Graph {
             if length == most {
                 return None;
             }
-            for (step, to) in self.open(at.0) {
-                let next = (to, at.1 | 1 << step.proposer() | self.idle(to));
+            for (step, to) in self.undecided_steps(at.0) {
+                let next = (
+                    to,
+                    at.1 | 1 << step.proposer() | self.disabled_proposers(to),
+                );
                 if is_end(next) {
-                    let mut way = vec![step];
+                    let mut path = vec![step];
                     let mut place = at;
                     while place != start {
                         let (step, from) = before[&place];
-                        way.push(step);
+                        path.push(step);
                         place = from;
                     }
-                    way.reverse();
-                    return Some(way);
+                    path.reverse();
+                    return Some(path);
                 }
                 if next != start && !before.contains_key(&next) {
                     before.insert(next, (step, at));
@@ -359,25 +367,28 @@ impl Graph {
     /// Returns the shortest fair cycle through a state, if it has at most `most` steps. Both proposers have a turn in
     /// it.
     fn cycle(&self, state: usize, most: usize) -> Option<Vec<DuelStep>> {
-        let start = (state, self.idle(state));
-        self.way(start, most, |next| next == (state, 0b11))
+        let start = (state, self.disabled_proposers(state));
+        self.shortest_path(start, most, |next| next == (state, 0b11))
     }
 
     /// Marks the states that may be on a cycle in which nothing is chosen. Repeatedly removes each state that has no
     /// predecessor or no successor among the remaining states.
-    fn circular(&self) -> Vec<bool> {
+    fn cycle_candidates(&self) -> Vec<bool> {
         let mut left: Vec<bool> = self.states.iter().map(|state| !state.is_done()).collect();
         loop {
             let mut entered = vec![false; left.len()];
             for from in (0..left.len()).filter(|&from| left[from]) {
-                self.open(from).for_each(|(_, to)| entered[to] = true);
+                self.undecided_steps(from)
+                    .for_each(|(_, to)| entered[to] = true);
             }
-            let stays = |state: usize| entered[state] && self.open(state).any(|(_, to)| left[to]);
-            let kept: Vec<bool> = (0..left.len()).map(|it| left[it] && stays(it)).collect();
-            if kept == left {
+            let stays = |state: usize| {
+                entered[state] && self.undecided_steps(state).any(|(_, to)| left[to])
+            };
+            let remaining: Vec<bool> = (0..left.len()).map(|it| left[it] && stays(it)).collect();
+            if remaining == left {
                 return left;
             }
-            left = kept;
+            left = remaining;
         }
     }
 }
@@ -392,10 +403,10 @@ pub fn duel(acceptors: u32, patience: Patience) -> Duel {
         patience,
     };
     let graph = Graph::of(&rules);
-    let circular = graph.circular();
+    let cycle_candidates = graph.cycle_candidates();
     let mut shortest: Option<(usize, Vec<DuelStep>)> = None;
     // The states are in breadth-first order, so shorter stems come first.
-    for state in (0..graph.states.len()).filter(|&state| circular[state]) {
+    for state in (0..graph.states.len()).filter(|&state| cycle_candidates[state]) {
         let stem = graph.depths[state] - 1;
         let most = match &shortest {
             Some((known, cycle)) => {
@@ -413,7 +424,7 @@ pub fn duel(acceptors: u32, patience: Patience) -> Duel {
     let lasso = shortest.map(|(state, cycle)| {
         let stem = match state {
             0 => Some(Vec::new()),
-            _ => graph.way((0, 0), usize::MAX, |(at, _)| at == state),
+            _ => graph.shortest_path((0, 0), usize::MAX, |(at, _)| at == state),
         };
         (stem.unwrap_or_default(), cycle)
     });
@@ -430,7 +441,7 @@ mod tests {
 
     /// The expected numbers come from TLC, the model checker for TLA+.
     #[test]
-    fn a_duel_goes_round_for_ever_and_one_leader_or_patience_ends_it() {
+    fn only_unrestricted_retries_livelock() {
         let count = |acceptors, patience| {
             let found = duel(acceptors, patience);
             let lengths = found.lasso.map(|(stem, cycle)| (stem.len(), cycle.len()));

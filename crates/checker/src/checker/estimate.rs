@@ -2,14 +2,14 @@
 //! set of states at one depth of the breadth-first search.
 
 /// The fewest levels that give a useful estimate.
-const LEAST: usize = 9;
+const MIN_LEVELS: usize = 9;
 
 /// Estimates the number of states in all future levels, given the sizes of the known levels.
 ///
 /// Level sizes rise and then fall, and their logarithms are close to a parabola. This extrapolates the parabola from
 /// the last six levels. Halfway through a search, the total is usually right within a factor of two.
-pub(super) fn rest(levels: &[u64]) -> Option<u64> {
-    if levels.len() < LEAST {
+pub(super) fn remaining_states(levels: &[u64]) -> Option<u64> {
+    if levels.len() < MIN_LEVELS {
         return None;
     }
     let logs: Vec<f64> = levels[levels.len() - 6..]
@@ -44,16 +44,16 @@ mod tests {
     ];
 
     #[test]
-    fn half_way_it_is_right_within_a_factor_of_two() {
+    fn estimate_is_within_a_factor_of_two_from_halfway_on() {
         let all: u64 = LEVELS.iter().sum();
         for known in 13..25 {
             let found: u64 = LEVELS[..known].iter().sum();
-            let expected = found + rest(&LEVELS[..known]).unwrap();
+            let expected = found + remaining_states(&LEVELS[..known]).unwrap();
             assert!(
                 expected < 2 * all && all < 2 * expected,
                 "{known} {expected}"
             );
         }
-        assert_eq!(rest(&LEVELS[..5]), None);
+        assert_eq!(remaining_states(&LEVELS[..5]), None);
     }
 }

@@ -26,10 +26,10 @@ use super::key::{Key, each_bit, ones};
 use super::messages::Choice;
 use super::model::{ACCEPTOR_LIMIT, Model, ModelError, bits_for};
 use super::space::Space;
-use super::wanted::{Tells, Wanted};
+use super::wanted::{StateQueries, Wanted};
 
 use moves::{Answer, Move};
-pub(super) use numbers::{alike, orders};
+pub(super) use numbers::{acceptor_groups, permutations};
 use numbers::{ballot, index, report, vote};
 
 /// The state space of a [`Model`] in the full encoding, with keys of type `K`.
@@ -38,22 +38,22 @@ pub(super) struct Full<K> {
     choice: Choice,
     crashes: Vec<Amnesia>,
     /// The invariants to check.
-    asked: InvariantSet,
+    checked: InvariantSet,
     promise_width: u32,
     vote_width: u32,
     /// For each ballot, two fields of a block: the set of reports that the acceptor has sent in promises, and the set
     /// of values that it has voted for.
-    promises: Vec<Part>,
-    votes: Vec<Part>,
+    promises: Vec<Field>,
+    votes: Vec<Field>,
     /// The field that counts the acceptor's storage losses. Its width is 0 unless they are limited.
-    forgotten: Part,
+    forgotten: Field,
     block: u32,
     /// The groups of interchangeable acceptors: those with the same limit on storage losses.
-    alike: Vec<Vec<u32>>,
+    acceptor_groups: Vec<Vec<u32>>,
     /// The offset of the `Prepare` bits, which follow the blocks.
     prepared: u32,
     values: u32,
-    orders: Vec<Vec<u32>>,
+    permutations: Vec<Vec<u32>>,
     /// The possible moves of an acceptor, indexed by the bits of its promise and last vote.
     moves: Vec<Vec<PackedMove>>,
     /// Bit set of the values that some proposer wants to propose.
@@ -75,7 +75,7 @@ struct PackedMove {
 }
 
 #[derive(Clone, Copy)]
-struct Part {
+struct Field {
     at: u32,
     width: u32,
 }
@@ -93,10 +93,10 @@ impl<K: Key> Full<K> {
         let vote_width = bits_for(ballots * values + 1);
         // Each acceptor's bits are contiguous, so that symmetry reduction can swap acceptors by swapping blocks.
         let mut block = promise_width + vote_width;
-        let mut part = |width| {
+        let mut field = |width| {
             let at = block;
             block += width;
-            Part { at, width }
+            Field { at, width }
         };
         // Only these mutations let a promise report a vote from a ballot above the promised one.
         let above = [
@@ -107,21 +107,21 @@ impl<K: Key> Full<K> {
         let above = above.iter().any(|&mutation| mutations.has(mutation));
         let equal = u32::from(mutations.has(Mutation::AnswersEqualPrepare));
         let reported = |ballot: u32| if above { ballots } else { ballot + equal };
-        let promises: Vec<Part> = (0..ballots)
-            .map(|ballot| part(1 + reported(ballot) * values))
+        let promises: Vec<Field> = (0..ballots)
+            .map(|ballot| field(1 + reported(ballot) * values))
             .collect();
-        let votes: Vec<Part> = (0..ballots).map(|_| part(values)).collect();
+        let votes: Vec<Field> = (0..ballots).map(|_| field(values)).collect();
         let most = model.forgets.iter().flatten().max();
-        let forgotten = part(most.map_or(0, |&most| bits_for(most + 1)));
+        let forgotten = field(most.map_or(0, |&most| bits_for(most + 1)));
         let prepared = block * acceptors;
         let bits = prepared + ballots + ballots * values;
         // A field must fit in 64 bits.
-        let widest = promises.iter().map(|part| part.width).max().unwrap_or(0);
+        let widest = promises.iter().map(|field| field.width).max().unwrap_or(0);
         if bits > K::BITS || widest > 64 {
             return Err(ModelError::TooWide { bits });
         }
-        let orders = match model.values_are_alike() {
-            true => orders(values),
+        let permutations = match model.values_are_symmetric() {
+            true => permutations(values),
             false => Vec::new(),
         };
         let mut full = Self {
@@ -129,7 +129,7 @@ impl<K: Key> Full<K> {
             wanted: (0..ballots).fold(0, |all, ballot| all | model.free_values(ballot)),
             choice: Choice::of(model),
             crashes: model.crashes(),
-            asked: InvariantSet::of(Invariant::ALL.into_iter().filter(|it| model.asks(*it))),
+            checked: InvariantSet::of(Invariant::ALL.into_iter().filter(|it| model.checks(*it))),
             model: model.clone(),
             promise_width,
             vote_width,
@@ -137,10 +137,10 @@ impl<K: Key> Full<K> {
             votes,
             forgotten,
             block,
-            alike: alike(model),
+            acceptor_groups: acceptor_groups(model),
             prepared,
             values: prepared + ballots,
-            orders,
+            permutations,
             key: std::marker::PhantomData,
         };
         full.moves = (0..1 << (promise_width + vote_width))
@@ -220,13 +220,13 @@ impl<K: Key> Full<K> {
 
     /// Returns the bit set of the reports that an acceptor has sent in its promises for a ballot.
     pub(super) fn promises(&self, state: K, acceptor: u32, ballot: u32) -> u64 {
-        let Part { at, width } = self.promises[ballot as usize];
+        let Field { at, width } = self.promises[ballot as usize];
         state.field(acceptor * self.block + at, width)
     }
 
     /// Returns the bit set of the values that an acceptor has voted for in a ballot.
     pub(super) fn votes(&self, state: K, acceptor: u32, ballot: u32) -> u64 {
-        let Part { at, width } = self.votes[ballot as usize];
+        let Field { at, width } = self.votes[ballot as usize];
         state.field(acceptor * self.block + at, width)
     }
 
@@ -345,8 +345,8 @@ impl<K: Key> Full<K> {
     }
 
     /// Counts one more storage loss of an acceptor. Returns `None` if the acceptor has reached its limit.
-    fn forgetting(&self, state: K, acceptor: u32) -> Option<K> {
-        let Part { at, width } = self.forgotten;
+    fn count_storage_loss(&self, state: K, acceptor: u32) -> Option<K> {
+        let Field { at, width } = self.forgotten;
         if width == 0 {
             // There is no counter if the losses are unlimited, or if every limit is 0.
             return self.model.may_forget(acceptor, 0).then_some(state);
@@ -453,7 +453,7 @@ impl<K: Key> Full<K> {
             return;
         }
         let before = self.acceptor(state, acceptor);
-        let Some(counted) = self.forgetting(state, acceptor) else {
+        let Some(counted) = self.count_storage_loss(state, acceptor) else {
             return;
         };
         for &lost in &self.crashes {
@@ -470,7 +470,7 @@ impl<K: Key> Full<K> {
     }
 }
 
-impl<K: Key> Tells<K> for Full<K> {
+impl<K: Key> StateQueries<K> for Full<K> {
     fn vote_of(&self, state: K, acceptor: u32) -> Option<(u32, u32)> {
         let vote = self.acceptor(state, acceptor).vote()?;
         Some((index(vote.ballot), vote.value.0))
@@ -484,7 +484,7 @@ impl<K: Key> Tells<K> for Full<K> {
         self.chosen_in_ballot(state, ballot)
     }
 
-    fn gave_way_in(&self, state: K, ballot: u32) -> bool {
+    fn adopted_value_in(&self, state: K, ballot: u32) -> bool {
         self.proposed(state, ballot) & !self.model.free_values(ballot) != 0
     }
 
@@ -500,7 +500,7 @@ impl<K: Key> Space for Full<K> {
     /// Under a mutation that affects acceptors, a step may send no new message: it may repeat an earlier vote, or be a
     /// crash.
     fn is_graded(&self) -> bool {
-        self.model.messages_say_all()
+        self.model.messages_determine_state()
     }
 
     fn steps(&self, state: K, mut each_step: impl FnMut(Action, K, InvariantSet)) {
@@ -523,27 +523,27 @@ impl<K: Key> Space for Full<K> {
         self.state_breaks(state)
     }
 
-    fn has_choice(&self, state: K) -> bool {
+    fn has_chosen_value(&self, state: K) -> bool {
         self.chosen(state) != 0
     }
 
-    fn wants_rest(&self) -> bool {
+    fn wants_terminal_state(&self) -> bool {
         matches!(self.model.wanted, Some(Wanted::Rest(_)))
     }
 
-    fn may_stop(&self, action: &Action) -> bool {
+    fn is_optional(&self, action: &Action) -> bool {
         let wanted = self.model.wanted.as_ref();
-        wanted.is_some_and(|wanted| !wanted.goes_on(action))
+        wanted.is_some_and(|wanted| !wanted.is_required(action))
     }
 
     #[inline(always)]
     fn is_wanted(&self, state: K) -> bool {
         let wanted = self.model.wanted.as_ref();
-        wanted.is_some_and(|it| it.is(self, state))
+        wanted.is_some_and(|it| it.is_satisfied(self, state))
     }
 
     fn is_symmetric(&self) -> bool {
-        self.model.symmetry.acceptors || !self.orders.is_empty()
+        self.model.symmetry.acceptors || !self.permutations.is_empty()
     }
 
     fn canonical(&self, state: K) -> K {
@@ -552,7 +552,10 @@ impl<K: Key> Space for Full<K> {
             false => state,
         };
         // The canonical state is the smallest key among all renamings of the values, each with its acceptors sorted.
-        let renamed = self.orders.iter().map(|order| self.renamed(state, order));
+        let renamed = self
+            .permutations
+            .iter()
+            .map(|order| self.renamed(state, order));
         renamed.map(sorted).min().unwrap_or_else(|| sorted(state))
     }
 }

@@ -133,7 +133,7 @@ fn mix(hash: u64, word: u64) -> u64 {
 mod tests {
     use super::*;
 
-    fn fields_stay_apart<K: Key + std::fmt::Debug>() {
+    fn assert_fields_are_independent<K: Key + std::fmt::Debug>() {
         for width in [1, 3, 20, 63, 64] {
             for offset in 0..=(K::BITS - width) {
                 let low = ones(offset.min(64));
@@ -151,14 +151,14 @@ mod tests {
     }
 
     #[test]
-    fn a_field_is_read_as_it_was_put_and_leaves_the_others_alone() {
-        fields_stay_apart::<u64>();
-        fields_stay_apart::<u128>();
-        fields_stay_apart::<Wide>();
+    fn field_round_trips_without_changing_other_bits() {
+        assert_fields_are_independent::<u64>();
+        assert_fields_are_independent::<u128>();
+        assert_fields_are_independent::<Wide>();
     }
 
     #[test]
-    fn every_bit_moves_the_hash_where_a_table_looks() {
+    fn every_key_bit_changes_the_high_bits_of_the_hash() {
         fn high_bits_differ<K: Key>() {
             let hashes = (0..K::BITS).map(|bit| K::default().with(bit, 1).hash() >> 40);
             let mut hashes: Vec<u64> = hashes.collect();

@@ -344,15 +344,15 @@ impl Space for Lease {
         }
     }
 
-    fn has_choice(&self, state: u64) -> bool {
+    fn has_chosen_value(&self, state: u64) -> bool {
         self.is_majority(state, Set::Voted)
     }
 
-    fn wants_rest(&self) -> bool {
+    fn wants_terminal_state(&self) -> bool {
         false
     }
 
-    fn may_stop(&self, _: &LeaseAction) -> bool {
+    fn is_optional(&self, _: &LeaseAction) -> bool {
         false
     }
 

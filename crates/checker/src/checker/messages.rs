@@ -21,7 +21,7 @@ use super::key::{Key, each_bit, ones};
 use super::model::{Model, ModelError, bits_for};
 use super::quorums::Sets;
 use super::space::Space;
-use super::wanted::{Tells, Wanted};
+use super::wanted::{StateQueries, Wanted};
 
 /// The state space of a [`Model`] in the message encoding, with keys of type `K`.
 pub(super) struct Messages<K> {
@@ -42,7 +42,7 @@ pub(super) struct Messages<K> {
     symmetric_values: bool,
     wanted: Option<Wanted>,
     /// Whether agreement is checked.
-    agrees: bool,
+    checks_agreement: bool,
     key: std::marker::PhantomData<K>,
 }
 
@@ -100,7 +100,7 @@ impl<K: Key> Messages<K> {
                 model.phase1
             },
             phase2: model.phase2,
-            agrees: model.property.asks(Invariant::Agreement),
+            checks_agreement: model.property.asks(Invariant::Agreement),
             promise_sets: match model.counts_messages() {
                 true => Sets::default(),
                 false => model.promise_sets.clone(),
@@ -116,7 +116,7 @@ impl<K: Key> Messages<K> {
             group,
             all: ones(model.acceptors),
             symmetric_acceptors: model.symmetry.acceptors,
-            symmetric_values: model.values_are_alike(),
+            symmetric_values: model.values_are_symmetric(),
             wanted: model.wanted.clone(),
             key: std::marker::PhantomData,
         })
@@ -206,7 +206,7 @@ impl<K: Key> Messages<K> {
     }
 }
 
-impl<K: Key> Tells<K> for Messages<K> {
+impl<K: Key> StateQueries<K> for Messages<K> {
     fn vote_of(&self, state: K, acceptor: u32) -> Option<(u32, u32)> {
         let mut voted = (0..self.ballots).rev();
         let last = voted.find(|&ballot| self.votes(state, ballot) >> acceptor & 1 == 1)?;
@@ -226,7 +226,7 @@ impl<K: Key> Tells<K> for Messages<K> {
         }
     }
 
-    fn gave_way_in(&self, state: K, ballot: u32) -> bool {
+    fn adopted_value_in(&self, state: K, ballot: u32) -> bool {
         let value = self.value(state, ballot).checked_sub(1);
         value.is_some_and(|value| self.free[ballot as usize] >> value & 1 == 0)
     }
@@ -289,7 +289,7 @@ impl<K: Key> Space for Messages<K> {
 
     #[inline(always)]
     fn broken(&self, state: K) -> InvariantSet {
-        if !self.agrees {
+        if !self.checks_agreement {
             return InvariantSet::EMPTY;
         }
         // Bit 0 stays clear, because a ballot without a value has no votes.
@@ -303,23 +303,25 @@ impl<K: Key> Space for Messages<K> {
         InvariantSet::unless(chosen & chosen.wrapping_sub(1) == 0, Invariant::Agreement)
     }
 
-    fn has_choice(&self, state: K) -> bool {
+    fn has_chosen_value(&self, state: K) -> bool {
         let mut ballots = 0..self.ballots;
         ballots.any(|ballot| self.chooses(self.votes(state, ballot)))
     }
 
-    fn wants_rest(&self) -> bool {
+    fn wants_terminal_state(&self) -> bool {
         matches!(self.wanted, Some(Wanted::Rest(_)))
     }
 
-    fn may_stop(&self, action: &Action) -> bool {
+    fn is_optional(&self, action: &Action) -> bool {
         let wanted = self.wanted.as_ref();
-        wanted.is_some_and(|wanted| !wanted.goes_on(action))
+        wanted.is_some_and(|wanted| !wanted.is_required(action))
     }
 
     #[inline(always)]
     fn is_wanted(&self, state: K) -> bool {
-        self.wanted.as_ref().is_some_and(|it| it.is(self, state))
+        self.wanted
+            .as_ref()
+            .is_some_and(|it| it.is_satisfied(self, state))
     }
 
     fn is_symmetric(&self) -> bool {

@@ -66,41 +66,41 @@
 //! share no memory ([`Part`] and [`Lead`]).
 
 mod action;
-mod begin;
+mod bounded;
+mod chunked_list;
+mod coordinator;
 mod describe;
 mod duel;
 mod error;
 mod estimate;
 mod full;
 mod key;
-mod lead;
 mod lease;
 mod log;
 mod messages;
 mod model;
+mod naive;
 mod names;
-mod part;
 mod quorums;
 mod reconfiguration;
 mod search;
-mod share;
+mod shard;
 mod space;
-mod store;
 #[cfg(test)]
 mod tests;
 #[cfg(not(target_arch = "wasm32"))]
 mod threads;
 mod vacuous;
 mod visited;
-mod votes;
 mod wanted;
 mod wire;
+mod worker;
 
 pub use action::Action;
-pub use begin::Bounded;
+pub use bounded::Bounded;
+pub use coordinator::Lead;
 pub use duel::{DUEL_ACCEPTORS, Duel, DuelStep, Patience, duel};
 pub use key::{Key, Wide};
-pub use lead::Lead;
 pub use lease::{LeaseAction, LeaseModel, LeaseProperty};
 pub use log::{LOG_LIMIT, LogAction, LogModel};
 #[doc(hidden)]
@@ -112,7 +112,6 @@ pub use model::{
 pub use names::ModelNames;
 #[doc(hidden)]
 pub use names::first_free;
-pub use part::Part;
 pub use quorums::{Sets, WEIGHED_LIMIT};
 pub use reconfiguration::{
     Configuration, RECONFIGURATION_ACCEPTORS, ReconfigurationAction, ReconfigurationModel,
@@ -121,6 +120,7 @@ pub use reconfiguration::{
 pub use search::{Limits, Outcome, Progress, Search, Stop, Verdict};
 pub use vacuous::Vacuous;
 pub use wanted::{Fair, Term, Wanted};
+pub use worker::Part;
 
 /// Creates a single-threaded search of the model. [`Search::advance`] runs it.
 ///

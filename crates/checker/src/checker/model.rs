@@ -120,7 +120,7 @@ impl Symmetry {
     /// ballot has its own value.
     pub fn within(self, model: &Model) -> Self {
         let wanted = model.wanted.as_ref();
-        let (acceptors, values) = wanted.map_or((true, true), Wanted::leaves_alike);
+        let (acceptors, values) = wanted.map_or((true, true), Wanted::interchangeable);
         // Explicit quorum sets distinguish the acceptors.
         let sized = model.promise_sets.is_empty() && model.vote_sets.is_empty();
         Self {
@@ -241,9 +241,9 @@ impl Model {
 
     /// Returns whether the sent messages determine each acceptor's promise and last vote, each report, and the value of
     /// each vote. If so, the message encoding can be used.
-    pub(super) fn messages_say_all(&self) -> bool {
+    pub(super) fn messages_determine_state(&self) -> bool {
         // Any other mutation needs the full encoding, which uses the simulator's own acceptor.
-        let is_said = |mutation| {
+        let is_supported = |mutation| {
             matches!(
                 mutation,
                 Mutation::OwnValueAlways
@@ -255,7 +255,7 @@ impl Model {
                     | Mutation::OneVoteLearns
             )
         };
-        self.mutations.iter().all(is_said)
+        self.mutations.iter().all(is_supported)
     }
 
     /// Returns the bit set of the values that a ballot may propose if no vote is reported.
@@ -283,7 +283,7 @@ impl Model {
     }
 
     /// Returns whether this invariant is checked: the property includes it, and no safe variant gives it up.
-    pub(super) fn asks(&self, invariant: Invariant) -> bool {
+    pub(super) fn checks(&self, invariant: Invariant) -> bool {
         self.property.asks(invariant) && !self.mutations.replaced().contains(invariant)
     }
 
@@ -323,7 +323,7 @@ impl Model {
     }
 
     /// Returns whether symmetry reduction of values is requested, and ballots are not tied to particular values.
-    pub(super) fn values_are_alike(&self) -> bool {
+    pub(super) fn values_are_symmetric(&self) -> bool {
         self.symmetry.values && !self.binds_values()
     }
 
@@ -372,7 +372,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_lead_back_to_what_they_name() {
+    fn property_and_symmetry_names_round_trip() {
         assert_eq!(Property::named("all"), Some(Property::All));
         assert_eq!(Property::All.name(), "all");
         let agreement = Property::One(Invariant::Agreement);
@@ -393,7 +393,7 @@ mod tests {
     }
 
     /// Applies `change` to a valid model, and returns the validation error or "fine".
-    fn said(change: impl FnOnce(&mut Model)) -> String {
+    fn validation_message(change: impl FnOnce(&mut Model)) -> String {
         let mut model = Model::new(3, 3, 2);
         change(&mut model);
         model
@@ -402,29 +402,35 @@ mod tests {
     }
 
     #[test]
-    fn numbers_have_ranges() {
-        assert_eq!(said(|_| ()), "fine");
+    fn sizes_out_of_range_are_rejected() {
+        assert_eq!(validation_message(|_| ()), "fine");
         let most = |field: &str, number: u32, most: u32| {
             format!("{field} is {number}, but must be from 1 to {most}")
         };
         let few = |field| most(field, 0, 3);
-        assert_eq!(said(|model| model.phase1 = 0), few("phase1"));
-        assert_eq!(said(|model| model.phase1 = 3), "fine");
-        assert_eq!(said(|model| model.phase1 = 4), most("phase1", 4, 3));
-        assert_eq!(said(|model| model.phase2 = 4), most("phase2", 4, 3));
+        assert_eq!(validation_message(|model| model.phase1 = 0), few("phase1"));
+        assert_eq!(validation_message(|model| model.phase1 = 3), "fine");
+        assert_eq!(
+            validation_message(|model| model.phase1 = 4),
+            most("phase1", 4, 3)
+        );
+        assert_eq!(
+            validation_message(|model| model.phase2 = 4),
+            most("phase2", 4, 3)
+        );
         let above = |field, limit| most(field, limit + 1, limit);
-        let acceptors = said(|model| model.acceptors = ACCEPTOR_LIMIT + 1);
+        let acceptors = validation_message(|model| model.acceptors = ACCEPTOR_LIMIT + 1);
         assert_eq!(acceptors, above("acceptors", ACCEPTOR_LIMIT));
-        let ballots = said(|model| model.ballots = BALLOT_LIMIT + 1);
+        let ballots = validation_message(|model| model.ballots = BALLOT_LIMIT + 1);
         assert_eq!(ballots, above("ballots", BALLOT_LIMIT));
-        let values = said(|model| model.values = VALUE_LIMIT + 1);
+        let values = validation_message(|model| model.values = VALUE_LIMIT + 1);
         assert_eq!(values, above("values", VALUE_LIMIT));
     }
 
     #[test]
-    fn fewer_values_can_be_exchanged_for_each_other() {
+    fn value_symmetry_lowers_the_value_limit() {
         let with = |values| {
-            said(|model| {
+            validation_message(|model| {
                 model.values = values;
                 model.symmetry.values = true;
             })
@@ -436,9 +442,10 @@ mod tests {
     }
 
     #[test]
-    fn every_ballot_has_a_value_that_there_is() {
-        let own_values =
-            |own_values: &[u32]| said(|model| model.own_values = Some(own_values.into()));
+    fn own_values_must_give_each_ballot_an_existing_value() {
+        let own_values = |own_values: &[u32]| {
+            validation_message(|model| model.own_values = Some(own_values.into()))
+        };
         assert_eq!(own_values(&[0, 2]), "fine");
         let short = "own_values is 1, but must be from 1 to 2";
         assert_eq!(own_values(&[0]), short);
@@ -447,7 +454,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ballot_that_is_shared_may_propose_the_value_of_any() {
+    fn shared_ballot_may_propose_any_proposers_value() {
         let mut model = Model::new(3, 3, 2);
         assert_eq!(model.free_values(0), 0b111);
         model.own_values = Some(vec![2, 0]);
@@ -460,7 +467,7 @@ mod tests {
     }
 
     #[test]
-    fn to_tell_things_apart_takes_bits() {
+    fn bits_for_rounds_the_logarithm_up() {
         assert_eq!([1, 2, 3, 4, 5, 8, 9].map(bits_for), [0, 1, 2, 2, 3, 3, 4]);
     }
 }

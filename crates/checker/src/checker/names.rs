@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn whatever_has_no_name_gets_the_first_that_is_free() {
+    fn missing_names_get_the_first_free_default() {
         let model = Model::new(3, 4, 2);
         let usual = ModelNames::usual(&model);
         assert_eq!(usual.acceptors, list("A B C"));
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn after_the_letters_come_numbers() {
+    fn names_are_numbered_once_the_letters_run_out() {
         let mut names = ModelNames {
             learners: list("P Q R S T U P3 A B C D E F G"),
             ..ModelNames::default()

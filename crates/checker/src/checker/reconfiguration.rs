@@ -369,15 +369,15 @@ impl Space for Reconfiguration {
         InvariantSet::unless(agree, Invariant::Agreement)
     }
 
-    fn has_choice(&self, state: u128) -> bool {
+    fn has_chosen_value(&self, state: u128) -> bool {
         self.decided(state, 0) != 0
     }
 
-    fn wants_rest(&self) -> bool {
+    fn wants_terminal_state(&self) -> bool {
         false
     }
 
-    fn may_stop(&self, _: &ReconfigurationAction) -> bool {
+    fn is_optional(&self, _: &ReconfigurationAction) -> bool {
         false
     }
 

@@ -20,10 +20,10 @@
 use crate::protocol::{Invariant, InvariantSet};
 
 use super::action::Action;
+use super::chunked_list::ChunkedList;
 use super::estimate;
 use super::key::Key;
 use super::space::Space;
-use super::store::Store;
 use super::visited::Visited;
 
 /// The limits at which a search stops without a verdict on the property.
@@ -159,9 +159,9 @@ pub(super) struct Bfs<S: Space> {
     limits: Limits,
     visited: Visited<S::Key>,
     /// All states, in the order in which they were found.
-    states: Store<S::Key>,
+    states: ChunkedList<S::Key>,
     /// The index of each state's parent in `states`.
-    parents: Store<u32>,
+    parents: ChunkedList<u32>,
     /// The index of the next state to expand. Its level ends at `level_end`.
     next: usize,
     level_end: usize,
@@ -221,7 +221,7 @@ impl Level {
 /// Estimates the total number of states from the sizes of the known levels.
 pub(super) fn expected(levels: &[u64]) -> Option<u64> {
     let found: u64 = levels.iter().sum();
-    estimate::rest(levels).map(|rest| found + rest)
+    estimate::remaining_states(levels).map(|rest| found + rest)
 }
 
 /// A step that violates the property, or leads to a state that violates it or is the target of the search.
@@ -238,8 +238,8 @@ impl<S: Space> Bfs<S> {
             space,
             limits,
             visited: Visited::new(),
-            states: Store::new(),
-            parents: Store::new(),
+            states: ChunkedList::new(),
+            parents: ChunkedList::new(),
             next: 0,
             level_end: 1,
             depth: 1,
@@ -279,8 +279,8 @@ impl<S: Space> Bfs<S> {
             && self.visited.reserve(self.successors.len(), room).is_ok();
         let stop = if fits {
             self.peak = self.peak.max(self.bytes());
-            self.look_ahead();
-            self.keep(&mut violation)
+            self.prefetch();
+            self.store_new_states(&mut violation)
         } else {
             Some(Stop::Memory)
         };
@@ -294,7 +294,7 @@ impl<S: Space> Bfs<S> {
 
     /// Stores the new states among `self.successors`, until a limit is reached. Records the first that violates the
     /// property, unless `violation` is already set.
-    fn keep(&mut self, violation: &mut Option<Violation<S::Key>>) -> Option<Stop> {
+    fn store_new_states(&mut self, violation: &mut Option<Violation<S::Key>>) -> Option<Stop> {
         for (&(state, parent), &slot) in self.successors.iter().zip(&self.slots) {
             // The search is breadth-first, so a state that was seen before already has a shortest path.
             if !self.visited.insert(state, slot as usize) {
@@ -326,9 +326,9 @@ impl<S: Space> Bfs<S> {
         let mut violation = None;
         for index in self.next..end {
             let state = self.states.get(index);
-            let mut rests = true;
+            let mut is_terminal = true;
             space.steps(state, |action, next, broken| {
-                rests = rests && space.may_stop(&action);
+                is_terminal = is_terminal && space.is_optional(&action);
                 let next = if symmetric {
                     space.canonical(next)
                 } else {
@@ -341,7 +341,7 @@ impl<S: Space> Bfs<S> {
                 successors.push((next, index as u32));
             });
             // States are expanded level by level, so the first stuck state is a nearest one.
-            if rests && stuck.is_none() && !space.has_choice(state) {
+            if is_terminal && stuck.is_none() && !space.has_chosen_value(state) {
                 *stuck = Some(index);
             }
         }
@@ -351,9 +351,9 @@ impl<S: Space> Bfs<S> {
     }
 
     /// Prefetches the hash table slots of all successors.
-    fn look_ahead(&mut self) {
+    fn prefetch(&mut self) {
         let states = self.successors.iter().map(|&(state, _)| state);
-        self.visited.look_ahead(states, &mut self.slots);
+        self.visited.prefetch(states, &mut self.slots);
     }
 
     /// Starts the next level. Returns `false` if it is empty.
@@ -379,9 +379,9 @@ impl<S: Space> Bfs<S> {
     }
 
     /// Returns the trace to a stuck state, if that is the target of the search and one was found.
-    fn rest(&self) -> Option<Verdict<S::Action>> {
-        let index = self.stuck.filter(|_| self.space.wants_rest())?;
-        let trace = name_steps(&self.space, self.path_to(index), &|_, _| true);
+    fn stuck_verdict(&self) -> Option<Verdict<S::Action>> {
+        let index = self.stuck.filter(|_| self.space.wants_terminal_state())?;
+        let trace = actions_along(&self.space, self.path_to(index), &|_, _| true);
         Some(Verdict::Found { trace })
     }
 
@@ -389,14 +389,14 @@ impl<S: Space> Bfs<S> {
     fn explain(&self, violation: &Violation<S::Key>) -> Verdict<S::Action> {
         let mut path = vec![violation.state];
         path.extend(self.path_to(violation.parent));
-        explained(&self.space, path, violation.invariant)
+        verdict_for_path(&self.space, path, violation.invariant)
     }
 
     /// Returns the path to the state at `index` in reverse order, without the initial state.
     fn path_to(&self, mut index: usize) -> Vec<S::Key> {
         let mut path = Vec::new();
         while index != 0 {
-            // Only states and parents are stored. `name_steps` reconstructs the actions once, at the end.
+            // Only states and parents are stored. `actions_along` reconstructs the actions once, at the end.
             path.push(self.states.get(index));
             index = self.parents.get(index) as usize;
         }
@@ -406,16 +406,16 @@ impl<S: Space> Bfs<S> {
 
 /// Returns the verdict for a reversed path that ends in a violation of `invariant`, or in the target state if that is
 /// `None`.
-pub(super) fn explained<S: Space>(
+pub(super) fn verdict_for_path<S: Space>(
     space: &S,
     path: Vec<S::Key>,
     invariant: Option<Invariant>,
 ) -> Verdict<S::Action> {
     let Some(invariant) = invariant else {
-        let trace = name_steps(space, path, &|next, _| space.is_wanted(next));
+        let trace = actions_along(space, path, &|next, _| space.is_wanted(next));
         return Verdict::Found { trace };
     };
-    let trace = name_steps(space, path, &|next, broken| {
+    let trace = actions_along(space, path, &|next, broken| {
         broken.union(space.broken(next)).contains(invariant)
     });
     Verdict::Violated { invariant, trace }
@@ -425,7 +425,7 @@ pub(super) fn explained<S: Space>(
 /// its successor and the invariants that it violates.
 #[cold]
 #[inline(never)]
-pub(super) fn name_steps<S: Space>(
+pub(super) fn actions_along<S: Space>(
     space: &S,
     mut path: Vec<S::Key>,
     // This is `dyn` so that all callers share one copy of the space's step function, which is large.
@@ -489,9 +489,9 @@ impl<S: Space + Send> Search<S::Action> for Bfs<S> {
         }
         while left > 0 {
             if self.next == self.level_end {
-                if let Some(rest) = self.rest() {
-                    self.ended = Some(self.level.end(&rest, self.progress()));
-                    return Some(rest);
+                if let Some(verdict) = self.stuck_verdict() {
+                    self.ended = Some(self.level.end(&verdict, self.progress()));
+                    return Some(verdict);
                 }
                 if !self.next_level() {
                     return Some(Verdict::Holds);
@@ -527,6 +527,6 @@ impl<S: Space + Send> Search<S::Action> for Bfs<S> {
 
     fn stuck(&self) -> Option<Vec<S::Action>> {
         let path = self.path_to(self.stuck?);
-        Some(name_steps(&self.space, path, &|_, _| true))
+        Some(actions_along(&self.space, path, &|_, _| true))
     }
 }

@@ -23,14 +23,14 @@ pub trait Space: Sync {
     fn broken(&self, state: Self::Key) -> InvariantSet;
 
     /// Returns whether a value is chosen in a state.
-    fn has_choice(&self, state: Self::Key) -> bool;
+    fn has_chosen_value(&self, state: Self::Key) -> bool;
 
     /// Returns whether the target of the search is a terminal state in which nothing is chosen.
-    fn wants_rest(&self) -> bool;
+    fn wants_terminal_state(&self) -> bool;
 
     /// Returns whether fairness lets a run end without taking this step. A state is terminal if that is true of all its
     /// steps.
-    fn may_stop(&self, action: &Self::Action) -> bool;
+    fn is_optional(&self, action: &Self::Action) -> bool;
 
     /// Returns whether a state is the target of the search.
     fn is_wanted(&self, _: Self::Key) -> bool {

@@ -1,11 +1,11 @@
 //! Tests over whole state spaces: the two encodings of single-decree Paxos are the same model, and its steps are those
 //! of the simulator's handlers.
 
-mod machines;
+mod encodings;
+mod handlers;
 mod monitor;
-mod packings;
-mod plain;
 mod symmetry;
+mod unpacked;
 
 use crate::protocol::{Mutation, Mutations};
 
@@ -29,7 +29,7 @@ fn up_to_two(mutations: &[Mutation]) -> Vec<Vec<Mutation>> {
 }
 
 /// The mutations that the message encoding supports.
-const SMALL: [Mutation; 7] = [
+const MESSAGE_ENCODING_MUTATIONS: [Mutation; 7] = [
     Mutation::OwnValueAlways,
     Mutation::LowestVote,
     Mutation::AnyVote,

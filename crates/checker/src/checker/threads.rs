@@ -15,29 +15,30 @@
 //! finished the current one. So the search finds the same states as a single thread, and equally short counterexamples.
 //! A parent is stored as a number that encodes its shard and its index, so a counterexample can cross shards.
 //!
-//! Browsers run the same shards in workers, without shared memory: see `lead`.
+//! Browsers run the same shards in workers, without shared memory: see `coordinator`.
 
 use std::mem::take;
 use std::thread::scope;
 
 use super::search::{
-    Level, Limits, Progress, Search, Stop, Verdict, Violation, expected, explained, name_steps,
+    Level, Limits, Progress, Search, Stop, Verdict, Violation, actions_along, expected,
+    verdict_for_path,
 };
-use super::share::Share;
+use super::shard::Shard;
 use super::space::Space;
 
 /// The largest number of states that a thread expands in one round.
-const ROUND: usize = 8_192;
+const ROUND_STATES: usize = 8_192;
 /// With fewer states than this to expand, starting threads costs more than it saves.
-const ALONE: usize = 2_048;
+const MIN_PARALLEL_STATES: usize = 2_048;
 
 /// The fewest bytes with which a thread is useful. A lower memory limit means fewer threads.
-const SHARE: usize = 256 << 10;
+const MIN_SHARD_BYTES: usize = 256 << 10;
 
 pub(super) struct Threads<S: Space> {
     space: S,
     limits: Limits,
-    shares: Vec<Share<S::Key>>,
+    shards: Vec<Shard<S::Key>>,
     depth: u32,
     /// The size of each level that is completely known.
     levels: Vec<u64>,
@@ -49,11 +50,11 @@ pub(super) struct Threads<S: Space> {
 
 impl<S: Space> Threads<S> {
     pub(super) fn new(space: S, limits: Limits, threads: usize) -> Self {
-        let threads = threads.min(limits.memory() / SHARE).max(1);
+        let threads = threads.min(limits.memory() / MIN_SHARD_BYTES).max(1);
         Self {
             space,
             limits,
-            shares: (0..threads).map(|me| Share::new(me, threads)).collect(),
+            shards: (0..threads).map(|me| Shard::new(me, threads)).collect(),
             depth: 1,
             levels: vec![1],
             level: Level::FIRST,
@@ -63,38 +64,38 @@ impl<S: Space> Threads<S> {
     }
 
     fn found(&self) -> u64 {
-        let found = self.shares.iter().map(|share| share.states.len() as u64);
+        let found = self.shards.iter().map(|shard| shard.states.len() as u64);
         found.sum()
     }
 
     /// Returns the number of generated steps, plus one for the initial state.
     fn generated(&self) -> u64 {
-        let generated = self.shares.iter().map(|share| share.generated);
+        let generated = self.shards.iter().map(|shard| shard.generated);
         1 + generated.sum::<u64>()
     }
 
     fn bytes(&self) -> usize {
-        self.shares.iter().map(Share::bytes).sum()
+        self.shards.iter().map(Shard::bytes).sum()
     }
 
     /// Runs one round of about `most` states at most, and returns how many states it expanded.
     fn round(&mut self, most: usize) -> usize {
-        let Self { space, shares, .. } = self;
-        let (space, count) = (&*space, shares.len());
+        let Self { space, shards, .. } = self;
+        let (space, count) = (&*space, shards.len());
         // The first levels are so small that starting threads would take longer than expanding them.
-        let waiting: usize = shares.iter().map(Share::waiting).sum();
-        let alone = waiting < ALONE;
-        let most = (most / count).clamp(1, ROUND);
+        let waiting: usize = shards.iter().map(Shard::waiting).sum();
+        let sequential = waiting < MIN_PARALLEL_STATES;
+        let most = (most / count).clamp(1, ROUND_STATES);
         // Hashing spreads the states evenly, so each shard gets an equal share of the memory.
         let limit = self.limits.memory() / count;
-        if alone {
-            for (me, share) in shares.iter_mut().enumerate() {
-                share.expand(space, me, most, limit);
+        if sequential {
+            for (me, shard) in shards.iter_mut().enumerate() {
+                shard.expand(space, me, most, limit);
             }
         } else {
             scope(|scope| {
-                for (me, share) in shares.iter_mut().enumerate() {
-                    scope.spawn(move || share.expand(space, me, most, limit));
+                for (me, shard) in shards.iter_mut().enumerate() {
+                    scope.spawn(move || shard.expand(space, me, most, limit));
                 }
             });
         }
@@ -102,24 +103,24 @@ impl<S: Space> Threads<S> {
         for from in 0..count {
             for to in 0..count {
                 let place = count - 1 - from;
-                let mut spare = take(&mut shares[to].received[place]);
+                let mut spare = take(&mut shards[to].received[place]);
                 spare.clear();
-                let found = std::mem::replace(&mut shares[from].sent[to], spare);
-                shares[to].received[place] = found;
+                let found = std::mem::replace(&mut shards[from].sent[to], spare);
+                shards[to].received[place] = found;
             }
         }
-        if alone {
-            for share in shares.iter_mut() {
-                share.absorb(space, limit);
+        if sequential {
+            for shard in shards.iter_mut() {
+                shard.insert_received(space, limit);
             }
         } else {
             scope(|scope| {
-                for share in shares.iter_mut() {
-                    scope.spawn(move || share.absorb(space, limit));
+                for shard in shards.iter_mut() {
+                    scope.spawn(move || shard.insert_received(space, limit));
                 }
             });
         }
-        let left: usize = self.shares.iter().map(Share::waiting).sum();
+        let left: usize = self.shards.iter().map(Shard::waiting).sum();
         self.peak = self.peak.max(self.bytes());
         waiting - left
     }
@@ -133,8 +134,8 @@ impl<S: Space> Threads<S> {
             generated: self.generated(),
         };
         let mut any = false;
-        for share in &mut self.shares {
-            any |= share.next_level(graded);
+        for shard in &mut self.shards {
+            any |= shard.next_level(graded);
         }
         if any {
             self.depth += 1;
@@ -147,16 +148,16 @@ impl<S: Space> Threads<S> {
     /// Returns the verdict if the last round found a violation or reached a limit.
     fn verdict(&mut self) -> Option<Verdict<S::Action>> {
         let found = self
-            .shares
+            .shards
             .iter_mut()
-            .filter_map(|share| share.violation.take());
+            .filter_map(|shard| shard.violation.take());
         // All these counterexamples are equally long. Take the lowest key, so that the order of the shards does not
         // matter.
         if let Some(violation) = found.min_by_key(|violation| violation.state) {
             self.depth += 1;
             return Some(self.explain(&violation));
         }
-        if self.shares.iter().any(|share| share.full) {
+        if self.shards.iter().any(|shard| shard.full) {
             return Some(Verdict::Incomplete(Stop::Memory));
         }
         // The limit is checked only between rounds, so the result does not depend on which thread was faster.
@@ -167,18 +168,18 @@ impl<S: Space> Threads<S> {
     fn explain(&self, violation: &Violation<S::Key>) -> Verdict<S::Action> {
         let mut path = vec![violation.state];
         path.extend(self.path_to(violation.parent));
-        explained(&self.space, path, violation.invariant)
+        verdict_for_path(&self.space, path, violation.invariant)
     }
 
     /// Returns the path to the state with this number in reverse order, without the initial state.
     fn path_to(&self, mut number: usize) -> Vec<S::Key> {
-        let count = self.shares.len();
+        let count = self.shards.len();
         let mut path = Vec::new();
         while number != 0 {
-            let (share, index) = (&self.shares[number % count], number / count);
+            let (shard, index) = (&self.shards[number % count], number / count);
             // A number encodes a shard and an index, so a path may cross shards.
-            path.push(share.states.get(index));
-            number = share.parents.get(index) as usize;
+            path.push(shard.states.get(index));
+            number = shard.parents.get(index) as usize;
         }
         path
     }
@@ -192,14 +193,14 @@ impl<S: Space + Send> Search<S::Action> for Threads<S> {
             return Some(Verdict::Found { trace });
         }
         while left > 0 {
-            let waiting: usize = self.shares.iter().map(Share::waiting).sum();
+            let waiting: usize = self.shards.iter().map(Shard::waiting).sum();
             if waiting == 0 {
-                if self.space.wants_rest()
+                if self.space.wants_terminal_state()
                     && let Some(trace) = self.stuck()
                 {
-                    let rest = Verdict::Found { trace };
-                    self.ended = Some(self.level.end(&rest, self.progress()));
-                    return Some(rest);
+                    let verdict = Verdict::Found { trace };
+                    self.ended = Some(self.level.end(&verdict, self.progress()));
+                    return Some(verdict);
                 }
                 if !self.next_level() {
                     return Some(Verdict::Holds);
@@ -219,9 +220,9 @@ impl<S: Space + Send> Search<S::Action> for Threads<S> {
             return ended;
         }
         let waiting = self
-            .shares
+            .shards
             .iter()
-            .map(|share| share.states.len() - share.next);
+            .map(|shard| shard.states.len() - shard.next);
         Progress {
             distinct: self.found().min(self.limits.states),
             generated: self.generated(),
@@ -234,9 +235,9 @@ impl<S: Space + Send> Search<S::Action> for Threads<S> {
 
     fn stuck(&self) -> Option<Vec<S::Action>> {
         // Each shard knows its own first stuck state, and the nearest of all is among those.
-        let firsts = self.shares.iter().filter_map(|share| share.stuck);
+        let firsts = self.shards.iter().filter_map(|shard| shard.stuck);
         let paths = firsts.map(|first| self.path_to(first as usize));
         let path = paths.min_by_key(|path| (path.len(), path.first().copied()))?;
-        Some(name_steps(&self.space, path, &|_, _| true))
+        Some(actions_along(&self.space, path, &|_, _| true))
     }
 }

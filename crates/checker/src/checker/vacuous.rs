@@ -102,7 +102,7 @@ impl fmt::Display for Vacuous {
 
 /// Returns whether a mutation is expected to violate safety. Safe variants are not, nor is `first-vote-only`, which
 /// only prevents progress.
-fn harms(rule: &Mutation) -> bool {
+fn threatens_safety(rule: &Mutation) -> bool {
     !rule.is_variant() && *rule != Mutation::FirstVoteOnly
 }
 
@@ -113,7 +113,7 @@ fn needs_log(invariant: Invariant) -> bool {
 
 /// What a broken rule needs in order to violate an invariant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Takes {
+enum Needs {
     /// At least this many ballots.
     Ballots(u32),
     /// Other quorum sizes.
@@ -135,7 +135,9 @@ impl Model {
             return Some(Vacuous::Replaced(invariant));
         }
         match self.protocol.has_ballots() {
-            true => self.too_small().or_else(|| self.harmless()),
+            true => self
+                .why_bounds_are_too_small()
+                .or_else(|| self.why_rules_cannot_violate()),
             false => self.without_ballots(),
         }
     }
@@ -148,7 +150,7 @@ impl Model {
         self.mutations.iter().find(|rule| {
             // Surviving a limited number of amnesia crashes is a meaningful result.
             let limited = self.forgets.is_some() && !Mutations::of([*rule]).amnesia().is_none();
-            is_safety && harms(rule) && !limited
+            is_safety && threatens_safety(rule) && !limited
         })
     }
 
@@ -175,14 +177,14 @@ impl Model {
         }
         self.mutations
             .iter()
-            .find_map(|mutation| match self.takes(mutation) {
-                Takes::Ballots(ballots) if ballots > self.ballots => Some((mutation, ballots)),
+            .find_map(|mutation| match self.needs(mutation) {
+                Needs::Ballots(ballots) if ballots > self.ballots => Some((mutation, ballots)),
                 _ => None,
             })
     }
 
     /// Returns why the bounds are too small for the property to fail, or why the model cannot violate it at all.
-    fn too_small(&self) -> Option<Vacuous> {
+    fn why_bounds_are_too_small(&self) -> Option<Vacuous> {
         use Invariant::*;
         // For `all`, agreement decides, because the other invariants only exist to support it.
         let is_about = |some: &[Invariant]| match self.property {
@@ -219,7 +221,7 @@ impl Model {
     }
 
     /// Returns why the broken rules cannot violate the property in this model, or `None` if one can.
-    fn harmless(&self) -> Option<Vacuous> {
+    fn why_rules_cannot_violate(&self) -> Option<Vacuous> {
         // The table covers only quorums that are defined by their size.
         if !self.promise_sets.is_empty() || !self.vote_sets.is_empty() {
             return None;
@@ -227,21 +229,21 @@ impl Model {
         let broken: Vec<_> = self
             .mutations
             .iter()
-            .filter(harms)
-            .map(|mutation| (self.takes(mutation), mutation))
+            .filter(threatens_safety)
+            .map(|mutation| (self.needs(mutation), mutation))
             .collect();
         // With no broken rule, the model is real Paxos, and a passing check is meaningful.
         let &(_, first) = broken.first()?;
-        let with_ballots = broken.iter().filter_map(|&(takes, mutation)| match takes {
-            Takes::Ballots(ballots) => Some((ballots, mutation)),
-            Takes::Quorums | Takes::Nothing => None,
+        let with_ballots = broken.iter().filter_map(|&(needs, mutation)| match needs {
+            Needs::Ballots(ballots) => Some((ballots, mutation)),
+            Needs::Quorums | Needs::Nothing => None,
         });
         // Among several broken rules, the one that needs the fewest ballots decides.
         if let Some((ballots, mutation)) = with_ballots.min() {
             return (ballots > self.ballots).then_some(Vacuous::Ballots(mutation, ballots));
         }
         // No number of ballots helps, so either other quorum sizes are needed or no violation is possible.
-        let with_quorums = broken.iter().find(|(takes, _)| *takes == Takes::Quorums);
+        let with_quorums = broken.iter().find(|(needs, _)| *needs == Needs::Quorums);
         Some(match with_quorums {
             Some(&(_, mutation)) => Vacuous::Quorums(mutation),
             None => Vacuous::Untouched(first, self.property),
@@ -260,22 +262,22 @@ impl Model {
     }
 
     /// Returns what a broken rule needs to violate the property.
-    fn takes(&self, mutation: Mutation) -> Takes {
-        let takes = |invariant| self.takes_for(mutation, invariant);
+    fn needs(&self, mutation: Mutation) -> Needs {
+        let needs = |invariant| self.needs_for(mutation, invariant);
         match self.property {
-            Property::One(invariant) => takes(invariant),
-            Property::Decides | Property::Reach => Takes::Nothing,
+            Property::One(invariant) => needs(invariant),
+            Property::Decides | Property::Reach => Needs::Nothing,
             Property::All => {
                 // `all` is violated as soon as one invariant is.
-                let all = Invariant::ALL.map(takes);
-                let least = all.iter().filter_map(|takes| match takes {
-                    Takes::Ballots(ballots) => Some(*ballots),
-                    Takes::Quorums | Takes::Nothing => None,
+                let all = Invariant::ALL.map(needs);
+                let least = all.iter().filter_map(|needs| match needs {
+                    Needs::Ballots(ballots) => Some(*ballots),
+                    Needs::Quorums | Needs::Nothing => None,
                 });
                 match least.min() {
-                    Some(ballots) => Takes::Ballots(ballots),
-                    None if all.contains(&Takes::Quorums) => Takes::Quorums,
-                    None => Takes::Nothing,
+                    Some(ballots) => Needs::Ballots(ballots),
+                    None if all.contains(&Needs::Quorums) => Needs::Quorums,
+                    None => Needs::Nothing,
                 }
             }
         }
@@ -283,7 +285,7 @@ impl Model {
 
     /// Returns what a broken rule needs to violate one invariant. If the invariant is about values, this assumes two
     /// values.
-    fn takes_for(&self, mutation: Mutation, invariant: Invariant) -> Takes {
+    fn needs_for(&self, mutation: Mutation, invariant: Invariant) -> Needs {
         use Invariant::*;
         let (all, promises, votes) = (self.acceptors, self.phase1, self.phase2);
         let usual = match (mutation, invariant) {
@@ -294,20 +296,20 @@ impl Model {
                 Agreement | OneValuePerBallot,
             ) => 1,
             (Mutation::SharedBallots | Mutation::ForgetfulProposer, AcceptIsSafe) => {
-                return Takes::Ballots(2);
+                return Needs::Ballots(2);
             }
             (Mutation::AcceptIgnoresPromise, PromiseNeverFalls)
                 if self.mutations.has(Mutation::AcceptKeepsPromise) =>
             {
-                return Takes::Nothing;
+                return Needs::Nothing;
             }
             // A vote below the promise lowers both the promise and the last vote. A later promise hides the higher vote
             // only with a third ballot, between the two or above both.
             (Mutation::AcceptIgnoresPromise, Agreement | AcceptIsSafe | PromiseNeverFalls) => 2,
             (Mutation::AcceptIgnoresPromise, ReportedVotesWereCast) => 3,
             (Mutation::AcceptKeepsPromise, _) => {
-                match self.takes_votes_that_promise_nothing(invariant) {
-                    Takes::Ballots(ballots) => ballots,
+                match self.needs_if_accept_keeps_promise(invariant) {
+                    Needs::Ballots(ballots) => ballots,
                     other => return other,
                 }
             }
@@ -321,7 +323,7 @@ impl Model {
                 | Mutation::PromiseAsVoteBallot,
                 Agreement | AcceptIsSafe,
             ) => match () {
-                () if promises == all || votes == all => return Takes::Quorums,
+                () if promises == all || votes == all => return Needs::Quorums,
                 () => 3,
             },
             (Mutation::PromiseHidesVote, Agreement | AcceptIsSafe | ReportedVotesWereCast) => 2,
@@ -335,16 +337,18 @@ impl Model {
             (Mutation::StalePromise, Agreement | AcceptIsSafe) => 2,
             // If all acceptors must vote, any single one intersects every phase-2 quorum, so one promise is enough.
             (Mutation::CountsMessages, Agreement | AcceptIsSafe) if votes == all => {
-                return Takes::Quorums;
+                return Needs::Quorums;
             }
             (Mutation::CountsMessages, Agreement | AcceptIsSafe) => 2,
             (Mutation::OneVoteLearns, LearnedImpliesChosen) if votes > 1 => 1,
             (Mutation::LearnerAddsBallots | Mutation::OneVoteLearns, LearnedImpliesChosen)
                 if votes == 1 =>
             {
-                return Takes::Quorums;
+                return Needs::Quorums;
             }
-            (Mutation::LearnerAddsBallots, LearnedImpliesChosen) => self.first_to_repeat(),
+            (Mutation::LearnerAddsBallots, LearnedImpliesChosen) => {
+                self.ballots_to_repeat_a_value()
+            }
             // Every mutation is listed, so that adding one is a compile error until it has a place in this table.
             (
                 Mutation::SharedBallots
@@ -370,45 +374,45 @@ impl Model {
                 | Mutation::AnswersAnyPrepare
                 | Mutation::OneVotePerBallot,
                 _,
-            ) => return Takes::Nothing,
+            ) => return Needs::Nothing,
         };
         match invariant {
             // Leading ballots that all propose the same value count as one.
-            Agreement | AcceptIsSafe => Takes::Ballots(usual + self.alike_at_first()),
-            _ => Takes::Ballots(usual),
+            Agreement | AcceptIsSafe => Needs::Ballots(usual + self.leading_repeats()),
+            _ => Needs::Ballots(usual),
         }
     }
 
     /// Returns what a violation needs under `accept-keeps-promise`, in which a vote does not raise the promise.
-    fn takes_votes_that_promise_nothing(&self, invariant: Invariant) -> Takes {
+    fn needs_if_accept_keeps_promise(&self, invariant: Invariant) -> Needs {
         use Invariant::*;
         let (all, promises, votes) = (self.acceptors, self.phase1, self.phase2);
         match invariant {
             // If all acceptors must promise a ballot before its `Accept` is sent, a vote never needs to raise the
             // promise.
-            PromiseAtLeastVote | ReportedVotesWereCast if promises == all => Takes::Quorums,
-            PromiseAtLeastVote => Takes::Ballots(1),
-            ReportedVotesWereCast => Takes::Ballots(3),
+            PromiseAtLeastVote | ReportedVotesWereCast if promises == all => Needs::Quorums,
+            PromiseAtLeastVote => Needs::Ballots(1),
+            ReportedVotesWereCast => Needs::Ballots(3),
             // An acceptor votes in a ballot that it has not promised, and then overwrites that vote with a lower one. A
             // third ballot must then avoid every acceptor that both promised the higher ballot and voted in it. So
             // those that did not promise and those that did not vote must together be a quorum.
             Agreement | AcceptIsSafe if promises <= (all - promises) + (all - votes) => {
-                Takes::Ballots(3)
+                Needs::Ballots(3)
             }
-            Agreement | AcceptIsSafe => Takes::Quorums,
+            Agreement | AcceptIsSafe => Needs::Quorums,
             Validity | OneValuePerBallot | PromiseNeverFalls | LearnedImpliesChosen => {
-                Takes::Nothing
+                Needs::Nothing
             }
             // Only Multi-Paxos has these invariants.
             PrefixConsistency | ExactlyOnce | AckedIsChosen | RealTimeOrder | FreshReads => {
-                Takes::Nothing
+                Needs::Nothing
             }
         }
     }
 
     /// Returns the fewest ballots among which two can have the same value. That is two if the second can adopt the
     /// value of the first.
-    fn first_to_repeat(&self) -> u32 {
+    fn ballots_to_repeat_a_value(&self) -> u32 {
         let never_adopts = [Mutation::OwnValueAlways, Mutation::PromiseHidesVote];
         let never_adopts = never_adopts
             .iter()
@@ -424,7 +428,7 @@ impl Model {
     }
 
     /// Returns how many ballots directly after the first have the same own value as the first.
-    fn alike_at_first(&self) -> u32 {
+    fn leading_repeats(&self) -> u32 {
         let Some(own_values) = self.own_values.as_ref().filter(|_| self.binds_values()) else {
             return 0;
         };
@@ -441,7 +445,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn some_mistakes_take_more_ballots_to_show() {
+    fn some_broken_rules_need_more_ballots() {
         let more = |mutation, ballots| {
             let mut model = Model::new(3, 2, ballots);
             model.mutations = Mutations::of([mutation]);
@@ -460,11 +464,15 @@ mod tests {
             [1, 2].map(|ballots| more(amnesia, ballots)),
             [Some((amnesia, 2)), None]
         );
-        assert_eq!(more(Mutation::SharedBallots, 1), None, "it needs no other");
+        assert_eq!(
+            more(Mutation::SharedBallots, 1),
+            None,
+            "one shared ballot is enough"
+        );
         assert_eq!(
             more(Mutation::LearnerAddsBallots, 1),
             None,
-            "it breaks no agreement"
+            "it cannot violate agreement"
         );
     }
 }

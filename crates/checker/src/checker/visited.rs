@@ -33,7 +33,7 @@ impl<K: Key> Visited<K> {
 
     /// Stores each key's first slot in `slots`, and reads those slots so that they are cached for [`Visited::insert`].
     /// The cache misses of independent reads overlap, whereas those of consecutive inserts would not.
-    pub(super) fn look_ahead(&self, keys: impl Iterator<Item = K>, slots: &mut Vec<u32>) {
+    pub(super) fn prefetch(&self, keys: impl Iterator<Item = K>, slots: &mut Vec<u32>) {
         let mut free = 0_usize;
         slots.clear();
         for key in keys {
@@ -107,7 +107,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn holds_each_key_once_however_it_grows() {
+    fn each_key_is_stored_once_as_the_table_grows() {
         let mut set = Visited::<u64>::new();
         let keys = (1..50_000_u64).map(|n| n * n);
         for key in keys.clone() {
@@ -118,7 +118,7 @@ mod tests {
             assert!(!set.insert(key, set.slot(key)), "{key}");
         }
         assert_eq!(set.len, keys.count());
-        assert!(set.insert(2, set.slot(2)), "no square");
+        assert!(set.insert(2, set.slot(2)), "2 is not a square");
         set.clear();
         assert!(set.insert(4, set.slot(4)));
     }
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn at_most_three_quarters_are_used_and_both_tables_count() {
+    fn table_grows_at_three_quarters_and_counts_both_allocations() {
         let mut set = Visited::<u64>::new();
         assert_eq!(set.bytes(), 1_024 * 8);
         set.reserve(767, 0).unwrap();

@@ -63,7 +63,7 @@ impl Fair {
     };
 
     /// Returns whether this step must eventually be taken if it stays possible.
-    fn takes(self, action: &Action) -> bool {
+    fn requires(self, action: &Action) -> bool {
         match *action {
             Action::Phase1a { ballot } => self.starts >> ballot & 1 == 1,
             Action::Phase2a { ballot, .. } => self.proposes >> ballot & 1 == 1,
@@ -78,7 +78,7 @@ impl Fair {
 }
 
 /// The queries on a packed state that are needed to evaluate a [`Term`].
-pub(super) trait Tells<K> {
+pub(super) trait StateQueries<K> {
     /// Returns the ballot and value of an acceptor's last vote.
     fn vote_of(&self, state: K, acceptor: u32) -> Option<(u32, u32)>;
     /// Returns the ballot that an acceptor has promised.
@@ -86,7 +86,7 @@ pub(super) trait Tells<K> {
     /// Returns the bit set of the values that are chosen in a ballot.
     fn chosen_in(&self, state: K, ballot: u32) -> u64;
     /// Returns whether a ballot's proposer has sent a value other than its own.
-    fn gave_way_in(&self, state: K, ballot: u32) -> bool;
+    fn adopted_value_in(&self, state: K, ballot: u32) -> bool;
     /// Returns the number of ballots.
     fn ballots(&self) -> u32;
 }
@@ -94,7 +94,7 @@ pub(super) trait Tells<K> {
 impl Wanted {
     /// Returns whether a state satisfies a [`Wanted::State`]. The search detects terminal states separately.
     #[cold]
-    pub(super) fn is<K: Copy>(&self, space: &impl Tells<K>, state: K) -> bool {
+    pub(super) fn is_satisfied<K: Copy>(&self, space: &impl StateQueries<K>, state: K) -> bool {
         match self {
             Wanted::State(terms) => terms.iter().all(|term| term.holds(space, state)),
             Wanted::Rest(_) => false,
@@ -103,16 +103,16 @@ impl Wanted {
 
     /// Returns whether a state in which this step is possible is not terminal. Without fairness, that is true of every
     /// step.
-    pub(super) fn goes_on(&self, action: &Action) -> bool {
+    pub(super) fn is_required(&self, action: &Action) -> bool {
         match self {
             Wanted::State(_) => true,
-            Wanted::Rest(fair) => fair.takes(action),
+            Wanted::Rest(fair) => fair.requires(action),
         }
     }
 
     /// Returns whether the acceptors, and whether the values, remain interchangeable. They do not if the target singles
     /// some out.
-    pub(super) fn leaves_alike(&self) -> (bool, bool) {
+    pub(super) fn interchangeable(&self) -> (bool, bool) {
         match self {
             Wanted::State(terms) => {
                 let names_acceptor =
@@ -134,7 +134,7 @@ impl Wanted {
 }
 
 impl Term {
-    fn holds<K: Copy>(&self, space: &impl Tells<K>, state: K) -> bool {
+    fn holds<K: Copy>(&self, space: &impl StateQueries<K>, state: K) -> bool {
         let mut ballots = 0..space.ballots();
         match *self {
             Term::Vote { acceptor, vote } => space.vote_of(state, acceptor) == vote,
@@ -153,7 +153,7 @@ impl Term {
                     again
                 })
             }
-            Term::GaveWay => ballots.any(|ballot| space.gave_way_in(state, ballot)),
+            Term::GaveWay => ballots.any(|ballot| space.adopted_value_in(state, ballot)),
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use super::key::Key;
 use super::search::Violation;
-use super::share::Found;
+use super::shard::Successor;
 use crate::protocol::Invariant;
 
 /// An order from the coordinator to all workers.
@@ -11,11 +11,11 @@ pub(super) enum Order {
     /// Insert the received successors, start the next level if `next_level` is set, and expand up to `states` states.
     Expand { next_level: bool, states: u64 },
     /// The owner of the state with this number replies with its parent's number and its key.
-    Name { number: u64 },
+    Fetch { number: u64 },
 }
 
 /// A worker's status after a round.
-pub(super) struct Told<K> {
+pub(super) struct Status<K> {
     /// The number of states that the worker owns. Of those, `left` are not yet expanded, and `waiting` are the
     /// unexpanded ones in the current level.
     pub(super) found: u64,
@@ -31,14 +31,14 @@ pub(super) struct Told<K> {
     /// The violation or target state that the worker found.
     pub(super) violation: Option<Violation<K>>,
     /// Whether the violation is in a received state, which was generated in the previous round.
-    pub(super) earlier: bool,
+    pub(super) in_received: bool,
 }
 
 impl Order {
     pub(super) fn write(&self) -> Vec<u8> {
         let (what, number) = match *self {
             Order::Expand { next_level, states } => (u64::from(next_level), states),
-            Order::Name { number } => (2, number),
+            Order::Fetch { number } => (2, number),
         };
         let mut bytes = Vec::with_capacity(16);
         put(&mut bytes, what);
@@ -49,7 +49,7 @@ impl Order {
     pub(super) fn read(mut bytes: &[u8]) -> Self {
         let (what, number) = (take(&mut bytes), take(&mut bytes));
         match what {
-            2 => Order::Name { number },
+            2 => Order::Fetch { number },
             _ => Order::Expand {
                 next_level: what == 1,
                 states: number,
@@ -58,7 +58,7 @@ impl Order {
     }
 }
 
-impl<K: Key> Told<K> {
+impl<K: Key> Status<K> {
     pub(super) fn write(&self) -> Vec<u8> {
         let mut bytes = Vec::new();
         let violation = self.violation.as_ref();
@@ -75,7 +75,7 @@ impl<K: Key> Told<K> {
             self.stuck.map_or(0, |stuck| stuck + 1),
             violation.map_or(0, |violation| violation.parent as u64 + 1),
             place.map_or(0, |place| place as u64 + 1),
-            self.earlier.into(),
+            self.in_received.into(),
         ] {
             put(&mut bytes, number);
         }
@@ -89,7 +89,7 @@ impl<K: Key> Told<K> {
     pub(super) fn read(mut bytes: &[u8]) -> Self {
         let mut next = || take(&mut bytes);
         let [found, left, waiting, generated, all_bytes] = [(); 5].map(|()| next());
-        let (full, stuck, parent, place, earlier) = (next(), next(), next(), next(), next());
+        let (full, stuck, parent, place, in_received) = (next(), next(), next(), next(), next());
         let state = take_key(&mut bytes);
         Self {
             found,
@@ -106,7 +106,7 @@ impl<K: Key> Told<K> {
                 parent: parent as usize,
                 state,
             }),
-            earlier: earlier == 1,
+            in_received: in_received == 1,
         }
     }
 }
@@ -117,7 +117,10 @@ const fn size<K: Key>() -> usize {
 }
 
 /// Encodes successors, each with its parent's number. `most` is an upper bound on their count.
-pub(super) fn put_found<K: Key>(found: impl Iterator<Item = Found<K>>, most: usize) -> Vec<u8> {
+pub(super) fn put_successors<K: Key>(
+    found: impl Iterator<Item = Successor<K>>,
+    most: usize,
+) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(most * size::<K>());
     for (state, parent) in found {
         bytes.extend_from_slice(&parent.to_le_bytes());
@@ -126,8 +129,8 @@ pub(super) fn put_found<K: Key>(found: impl Iterator<Item = Found<K>>, most: usi
     bytes
 }
 
-/// Decodes the successors that [`put_found`] wrote.
-pub(super) fn take_found<K: Key>(bytes: &[u8]) -> Vec<Found<K>> {
+/// Decodes the successors that [`put_successors`] wrote.
+pub(super) fn take_successors<K: Key>(bytes: &[u8]) -> Vec<Successor<K>> {
     let each = bytes.chunks_exact(size::<K>());
     let read = |bytes: &[u8]| {
         let (parent, mut state) = bytes.split_first_chunk()?;

@@ -13,9 +13,9 @@ impl<K: Key> Full<K> {
     pub(super) fn state_breaks(&self, state: K) -> InvariantSet {
         use Invariant::{Agreement, LearnedImpliesChosen};
         // Computing the chosen values is slow, so do it at most once for both invariants.
-        let asks_choice =
-            self.asked.contains(Agreement) || self.asked.contains(LearnedImpliesChosen);
-        let chosen = if asks_choice { self.chosen(state) } else { 0 };
+        let needs_chosen =
+            self.checked.contains(Agreement) || self.checked.contains(LearnedImpliesChosen);
+        let chosen = if needs_chosen { self.chosen(state) } else { 0 };
         self.unless(Agreement, || chosen.count_ones() <= 1)
             .union(self.unless(Invariant::Validity, || self.is_valid(state)))
             .union(self.unless(LearnedImpliesChosen, || {
@@ -28,7 +28,7 @@ impl<K: Key> Full<K> {
         invariant: Invariant,
         holds: impl FnOnce() -> bool,
     ) -> InvariantSet {
-        InvariantSet::unless(!self.asked.contains(invariant) || holds(), invariant)
+        InvariantSet::unless(!self.checked.contains(invariant) || holds(), invariant)
     }
 
     /// Returns whether a promise for ballot `of` reports a vote that the acceptor really cast, and hides no later vote
@@ -178,7 +178,7 @@ mod tests {
 
     /// No mutation leads to an invalid state, so no search would notice if this check were missing.
     #[test]
-    fn a_value_that_nobody_wants_or_that_was_not_proposed_is_not_valid() {
+    fn unwanted_or_unproposed_value_violates_validity() {
         let model = Model {
             own_values: Some(vec![0, 0]),
             ..Model::new(3, 2, 2)
@@ -197,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn a_promise_that_reports_a_vote_never_cast_or_hides_one_is_not_true() {
+    fn promise_that_invents_or_hides_a_vote_is_detected() {
         let full = Full::<u128>::new(&Model::new(3, 2, 3)).expect("it is small");
         let state = 0.with(2 * full.block + full.votes[0].at, 1 << 1);
         let reports = |number| full.reports_truly(state, 2, 2, vote(number, 2));

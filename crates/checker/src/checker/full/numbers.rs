@@ -31,7 +31,7 @@ pub(super) fn index(ballot: Ballot) -> u32 {
 
 /// Groups the acceptors by their limit on storage losses. Those in one group are interchangeable.
 #[cold]
-pub(in crate::checker) fn alike(model: &Model) -> Vec<Vec<u32>> {
+pub(in crate::checker) fn acceptor_groups(model: &Model) -> Vec<Vec<u32>> {
     let budget = |acceptor: u32| {
         let budgets = model.forgets.as_ref();
         budgets.map(|budgets| budgets[acceptor as usize])
@@ -49,10 +49,10 @@ pub(in crate::checker) fn alike(model: &Model) -> Vec<Vec<u32>> {
 }
 
 /// Returns all permutations of `0..values`.
-pub(in crate::checker) fn orders(values: u32) -> Vec<Vec<u32>> {
-    let mut orders = vec![Vec::new()];
+pub(in crate::checker) fn permutations(values: u32) -> Vec<Vec<u32>> {
+    let mut permutations = vec![Vec::new()];
     for value in 0..values {
-        let longer = orders.iter().flat_map(|order: &Vec<u32>| {
+        let longer = permutations.iter().flat_map(|order: &Vec<u32>| {
             // Insert the next value at every position of every permutation of the previous values.
             (0..=order.len()).map(move |place| {
                 let mut order = order.clone();
@@ -60,7 +60,7 @@ pub(in crate::checker) fn orders(values: u32) -> Vec<Vec<u32>> {
                 order
             })
         });
-        orders = longer.collect();
+        permutations = longer.collect();
     }
-    orders
+    permutations
 }

@@ -27,14 +27,14 @@ impl<K: Key> Full<K> {
             let voted = at + self.promise_width;
             let number = state.field(voted, self.vote_width) as u32;
             renamed = renamed.put(voted, self.vote_width, rename_vote(number).into());
-            for part in &self.promises {
-                let set = state.field(at + part.at, part.width);
+            for field in &self.promises {
+                let set = state.field(at + field.at, field.width);
                 let set = each_bit(set).fold(0, |all, number| all | 1 << rename_vote(number));
-                renamed = renamed.put(at + part.at, part.width, set);
+                renamed = renamed.put(at + field.at, field.width, set);
             }
-            for part in &self.votes {
-                let set = rename(state.field(at + part.at, part.width));
-                renamed = renamed.put(at + part.at, part.width, set);
+            for field in &self.votes {
+                let set = rename(state.field(at + field.at, field.width));
+                renamed = renamed.put(at + field.at, field.width, set);
             }
         }
         for ballot in 0..self.model.ballots {
@@ -46,7 +46,7 @@ impl<K: Key> Full<K> {
 
     /// Returns the state with the acceptors' blocks sorted within each group of interchangeable acceptors.
     pub(super) fn sorted(&self, state: K) -> K {
-        let groups = self.alike.iter();
+        let groups = self.acceptor_groups.iter();
         groups.fold(state, |state, group| self.sorted_among(state, group))
     }
 

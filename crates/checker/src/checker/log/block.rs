@@ -12,14 +12,14 @@ use super::super::key::{Key, each_bit};
 use super::super::model::bits_for;
 use super::model::{LOG_LIMIT, LogModel};
 
-const MOST: usize = LOG_LIMIT as usize;
+const MAX_SIZE: usize = LOG_LIMIT as usize;
 
 /// An acceptor's durable state: its promise, and the ballot of its last vote in each slot. A ballot has one value per
 /// slot, so the ballot identifies the vote.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Disk {
     pub(super) promise: u8,
-    pub(super) votes: [u8; MOST],
+    pub(super) votes: [u8; MAX_SIZE],
 }
 
 /// The layout of one acceptor's bits: its promise, its votes, its amnesia count, and its reports for each ballot.

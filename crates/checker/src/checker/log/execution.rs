@@ -5,13 +5,13 @@ use crate::protocol::multi::{Mutation, Property};
 
 use super::super::key::{Key, each_bit};
 use super::layout::replicas;
-use super::state::{MOST, State, bit};
+use super::state::{MAX_SIZE, State, bit};
 use super::{Log, LogAction};
 
 /// The entries that a replica has executed, in execution order. Each is a slot, from 0, and a value.
 #[derive(Clone, Copy, Default)]
 struct Executed {
-    entries: [(u8, u8); MOST],
+    entries: [(u8, u8); MAX_SIZE],
     count: usize,
 }
 
@@ -163,7 +163,7 @@ impl<K: Key> Log<K> {
     }
 
     /// Returns whether the executed and answered commands violate a property.
-    pub(super) fn is_executed_wrongly(&self, property: Property, key: K, state: &State) -> bool {
+    pub(super) fn execution_violates(&self, property: Property, key: K, state: &State) -> bool {
         let replicas = 0..replicas(&self.model);
         let mut logs = replicas.map(|replica| self.executed(key, replica));
         let chosen_below = |command: u8, slots: usize| {
@@ -172,7 +172,7 @@ impl<K: Key> Log<K> {
         };
         match property {
             Property::PrefixConsistency => {
-                let mut all = [Executed::default(); MOST];
+                let mut all = [Executed::default(); MAX_SIZE];
                 let count = all
                     .iter_mut()
                     .zip(logs)
@@ -200,7 +200,7 @@ impl<K: Key> Log<K> {
             }
             Property::AckedIsChosen => {
                 let mut answered = each_bit(self.answered(key).into());
-                answered.any(|command| !chosen_below(command as u8 + 1, MOST))
+                answered.any(|command| !chosen_below(command as u8 + 1, MAX_SIZE))
             }
             Property::RealTimeOrder => {
                 let mut chosen = self.chosen(state).enumerate();

@@ -6,21 +6,21 @@ use crate::protocol::multi::{Mutation, Style};
 use super::super::key::{Key, each_bit};
 use super::Log;
 use super::block::Disk;
-use super::state::{MOST, State, bit};
+use super::state::{MAX_SIZE, State, bit};
 
 /// The vote that a promise reports for each slot, as a ballot and a value. Both are numbered from 1, and 0 means none.
-type Report = [(u8, u8); MOST];
+type Report = [(u8, u8); MAX_SIZE];
 
 /// A promise: its sender as a bit, and its report.
 type Promise = (u8, Report);
 
 /// The constraints that one quorum's promises put on a leader.
-struct Bound {
+struct Constraints {
     /// For each slot, the bit set of the values of the highest reported votes.
-    best: [u8; MOST],
+    best: [u8; MAX_SIZE],
     /// For each slot, the bit set of the values that the leader must pick from, or 0 if it is free. This equals `best`
     /// unless a rule is broken.
-    binding: [u8; MOST],
+    binding: [u8; MAX_SIZE],
     /// The number of slots up to and including the last constrained one.
     top: usize,
 }
@@ -51,7 +51,7 @@ impl<K: Key> Log<K> {
         if self.elects >> promised & 1 == 0 {
             return;
         }
-        let mut derived = [(0, [(0, 0); MOST]); MOST];
+        let mut derived = [(0, [(0, 0); MAX_SIZE]); MAX_SIZE];
         let mut stored = Vec::new();
         let reports: &[Promise] = match &self.layout.block {
             None => {
@@ -72,7 +72,7 @@ impl<K: Key> Log<K> {
                 &stored
             }
         };
-        let mut any = [0; MOST];
+        let mut any = [0; MAX_SIZE];
         for &quorum in &self.quorums {
             if quorum & !promised != 0 {
                 continue;
@@ -98,7 +98,7 @@ impl<K: Key> Log<K> {
 
     /// Returns the report that an acceptor in state `disk` sends in a promise.
     fn report(&self, state: &State, disk: &Disk) -> Report {
-        let mut report = [(0, 0); MOST];
+        let mut report = [(0, 0); MAX_SIZE];
         let slots = self.model.slots as usize;
         for (slot, &ballot) in disk.votes[..slots]
             .iter()
@@ -107,7 +107,7 @@ impl<K: Key> Log<K> {
         {
             report[slot] = (ballot, state.sent[usize::from(ballot) - 1][slot]);
         }
-        let says = if self.has(Mutation::PromiseReportsLastSlot) {
+        let reported_ballot = if self.has(Mutation::PromiseReportsLastSlot) {
             let last = report.iter().rposition(|vote| vote.0 != 0);
             report[..last.unwrap_or(0)].fill((0, 0));
             0
@@ -118,11 +118,11 @@ impl<K: Key> Log<K> {
         } else {
             0
         };
-        if says != 0 {
+        if reported_ballot != 0 {
             report
                 .iter_mut()
                 .filter(|vote| vote.0 != 0)
-                .for_each(|vote| vote.0 = says);
+                .for_each(|vote| vote.0 = reported_ballot);
         }
         report
     }
@@ -139,28 +139,28 @@ impl<K: Key> Log<K> {
     /// Returns for each slot the bit set of the values that a quorum's promises allow.
     fn allowed(
         &self,
-        sent: &[u8; MOST],
+        sent: &[u8; MAX_SIZE],
         ballot: usize,
         quorum: u8,
         reports: &[Promise],
-    ) -> [u8; MOST] {
+    ) -> [u8; MAX_SIZE] {
         if self.has(Mutation::TakesOneWholeLog) {
             return self.whole_log(ballot, quorum, reports);
         }
-        let bound = self.bound(quorum, reports);
-        let mut allowed = bound.binding;
+        let constraints = self.constraints(quorum, reports);
+        let mut allowed = constraints.binding;
         let slots = allowed.iter_mut().take(self.model.slots as usize);
         for (slot, allowed) in slots.enumerate().filter(|(_, allowed)| **allowed == 0) {
-            *allowed = self.fresh(sent, slot, &bound) & self.own(ballot, slot);
+            *allowed = self.unconstrained_values(sent, slot, &constraints) & self.own(ballot, slot);
         }
         allowed
     }
 
     /// Computes the constraints from the votes that a quorum reports.
-    fn bound(&self, quorum: u8, reports: &[Promise]) -> Bound {
-        let mut bound = Bound {
-            best: [0; MOST],
-            binding: [0; MOST],
+    fn constraints(&self, quorum: u8, reports: &[Promise]) -> Constraints {
+        let mut constraints = Constraints {
+            best: [0; MAX_SIZE],
+            binding: [0; MAX_SIZE],
             top: 0,
         };
         let slots = 0..self.model.slots as usize;
@@ -172,8 +172,8 @@ impl<K: Key> Log<K> {
                 those.fold(0, |all, vote| all | bit(vote.1))
             };
             let ballots = votes.clone().map(|vote| vote.0);
-            bound.best[slot] = of(ballots.clone().max());
-            bound.binding[slot] = if self.has(Mutation::OwnValueAlways)
+            constraints.best[slot] = of(ballots.clone().max());
+            constraints.binding[slot] = if self.has(Mutation::OwnValueAlways)
                 || self.has(Mutation::LeaderReadsOneSlot) && slot > 0
             {
                 0
@@ -182,21 +182,26 @@ impl<K: Key> Log<K> {
             } else if self.has(Mutation::AnyVote) {
                 votes.fold(0, |all, vote| all | bit(vote.1))
             } else {
-                bound.best[slot]
+                constraints.best[slot]
             };
-            if bound.binding[slot] != 0 {
-                bound.top = slot + 1;
+            if constraints.binding[slot] != 0 {
+                constraints.top = slot + 1;
             }
         });
-        bound
+        constraints
     }
 
     /// Returns the bit set of the values that a leader may propose in an unconstrained slot.
-    fn fresh(&self, sent: &[u8; MOST], slot: usize, bound: &Bound) -> u8 {
+    fn unconstrained_values(
+        &self,
+        sent: &[u8; MAX_SIZE],
+        slot: usize,
+        constraints: &Constraints,
+    ) -> u8 {
         if self.model.style == Style::Free {
             return self.values;
         }
-        if slot < bound.top {
+        if slot < constraints.top {
             return if self.has(Mutation::GapGetsCommand) {
                 self.commands
             } else if self.has(Mutation::GapLeftOpen) {
@@ -206,7 +211,9 @@ impl<K: Key> Log<K> {
             };
         }
         let left_open = |below: usize| {
-            self.has(Mutation::GapLeftOpen) && below < bound.top && bound.best[below] == 0
+            self.has(Mutation::GapLeftOpen)
+                && below < constraints.top
+                && constraints.best[below] == 0
         };
         if (0..slot).any(|below| sent[below] == 0 && !left_open(below)) {
             return 0;
@@ -221,10 +228,10 @@ impl<K: Key> Log<K> {
 
     /// Returns the allowed values under `takes-one-whole-log`: the leader copies all votes from one promise with the
     /// highest vote, and is free in the slots where that promise has none.
-    fn whole_log(&self, ballot: usize, quorum: u8, reports: &[Promise]) -> [u8; MOST] {
+    fn whole_log(&self, ballot: usize, quorum: u8, reports: &[Promise]) -> [u8; MAX_SIZE] {
         let reports = sent_by(quorum, reports);
         let most = reports.clone().map(highest).max();
-        let mut allowed = [0; MOST];
+        let mut allowed = [0; MAX_SIZE];
         for report in reports.filter(|report| Some(highest(report)) == most) {
             for (slot, (allowed, vote)) in allowed.iter_mut().zip(report).enumerate() {
                 *allowed |= match vote.0 {

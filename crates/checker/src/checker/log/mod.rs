@@ -160,7 +160,7 @@ pub(super) struct Log<K> {
     /// Bit set of all values that a slot can hold: the commands, followed by the no-op unless the style is `free`.
     values: u8,
     commands: u8,
-    alike: Symmetry,
+    symmetry: Symmetry,
     has_views: bool,
     executes: bool,
     is_sequential: bool,
@@ -200,10 +200,10 @@ impl<K: Key> Log<K> {
             invariants: INVARIANTS.into_iter().filter(is_checked).collect(),
             fair,
             contested_slot: model.contested_slot(),
-            groups: super::full::alike(&one_slot),
+            groups: super::full::acceptor_groups(&one_slot),
             values: commands | u8::from(has_noop) << model.commands,
             commands,
-            alike: model.alike(),
+            symmetry: model.alike(),
             has_views: model.has_views(),
             executes: model.executes(),
             is_sequential: model.is_sequential(),
@@ -300,12 +300,12 @@ impl<K: Key> Log<K> {
                     again
                 })
             }
-            _ => self.is_executed_wrongly(property, key, state),
+            _ => self.execution_violates(property, key, state),
         }
     }
 
     /// Returns whether the first slot is chosen, and no chosen slot has a gap below it.
-    fn is_whole(&self, state: &State) -> bool {
+    fn is_chosen_without_gaps(&self, state: &State) -> bool {
         let mut chosen = self.chosen(state);
         let begins = chosen.next().is_some_and(|first| first != 0);
         // Nothing may be chosen after the first slot without a chosen value.
@@ -343,21 +343,21 @@ impl<K: Key> Space for Log<K> {
         InvariantSet::of(violated.map(|(_, invariant)| *invariant))
     }
 
-    fn has_choice(&self, key: K) -> bool {
+    fn has_chosen_value(&self, key: K) -> bool {
         let state = State::read(key, &self.layout);
         match self.model.wanted.first() {
             Some(&(slot, _)) => self.chosen_in(&state, slot as usize) != 0,
-            None => self.is_whole(&state),
+            None => self.is_chosen_without_gaps(&state),
         }
     }
 
-    fn wants_rest(&self) -> bool {
+    fn wants_terminal_state(&self) -> bool {
         self.fair.is_some()
     }
 
-    fn may_stop(&self, action: &LogAction) -> bool {
+    fn is_optional(&self, action: &LogAction) -> bool {
         let Some(fair) = &self.fair else { return false };
-        let goes_on = match *action {
+        let is_required = match *action {
             LogAction::Phase1a { ballot } => fair.starts >> ballot & 1,
             LogAction::Phase2a { ballot, .. } => fair.proposes >> ballot & 1,
             LogAction::Phase1b { acceptor, .. } | LogAction::Phase2b { acceptor, .. } => {
@@ -366,7 +366,7 @@ impl<K: Key> Space for Log<K> {
             LogAction::Execute { .. } | LogAction::Answer { .. } => 1,
             LogAction::Forget { .. } | LogAction::Read { .. } => 0,
         };
-        goes_on == 0
+        is_required == 0
     }
 
     fn is_wanted(&self, key: K) -> bool {
@@ -378,14 +378,14 @@ impl<K: Key> Space for Log<K> {
     }
 
     fn is_symmetric(&self) -> bool {
-        self.alike != Symmetry::NONE
+        self.symmetry != Symmetry::NONE
     }
 
     fn canonical(&self, mut key: K) -> K {
-        if self.alike.acceptors {
+        if self.symmetry.acceptors {
             key = self.sort_acceptors(key);
         }
-        if self.alike.values {
+        if self.symmetry.values {
             key = self.sort_commands(key);
         }
         key

@@ -154,7 +154,11 @@ impl LogModel {
     /// Returns the part of the requested symmetry that is sound for this model.
     #[doc(hidden)]
     pub fn alike(&self) -> Symmetry {
-        let wanted = || self.wanted.iter().map(|(_, wanted)| wanted.leaves_alike());
+        let wanted = || {
+            self.wanted
+                .iter()
+                .map(|(_, wanted)| wanted.interchangeable())
+        };
         let is_sized = self.promise_sets.is_empty() && self.vote_sets.is_empty();
         Symmetry {
             acceptors: self.symmetry.acceptors

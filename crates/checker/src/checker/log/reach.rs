@@ -1,7 +1,7 @@
 //! Evaluates the conditions of `paxos check --reach` in a Multi-Paxos state. Each condition is about one slot.
 
 use super::super::key::Key;
-use super::super::wanted::Tells;
+use super::super::wanted::StateQueries;
 use super::Log;
 use super::state::{State, bit};
 
@@ -17,7 +17,7 @@ impl<K: Key> Log<K> {
     pub(super) fn is_reached(&self, key: K) -> bool {
         let state = &State::read(key, &self.layout);
         self.model.wanted.iter().all(|(slot, wanted)| {
-            wanted.is(
+            wanted.is_satisfied(
                 &Slot {
                     log: self,
                     state,
@@ -34,7 +34,7 @@ impl<K: Key> Log<K> {
     }
 }
 
-impl<K: Key> Tells<K> for Slot<'_, K> {
+impl<K: Key> StateQueries<K> for Slot<'_, K> {
     fn vote_of(&self, key: K, acceptor: u32) -> Option<(u32, u32)> {
         let ballot = self.log.disk(key, self.state, acceptor).votes[self.slot].checked_sub(1)?;
         let value = self.state.sent[usize::from(ballot)][self.slot];
@@ -51,7 +51,7 @@ impl<K: Key> Tells<K> for Slot<'_, K> {
             .into()
     }
 
-    fn gave_way_in(&self, _: K, ballot: u32) -> bool {
+    fn adopted_value_in(&self, _: K, ballot: u32) -> bool {
         let sent = bit(self.state.sent[ballot as usize][self.slot]);
         sent & self.log.commands & !self.log.own_command(ballot as usize) != 0
     }

@@ -5,7 +5,7 @@ use super::block::Disk;
 use super::layout::Layout;
 use super::model::LOG_LIMIT;
 
-pub(super) const MOST: usize = LOG_LIMIT as usize;
+pub(super) const MAX_SIZE: usize = LOG_LIMIT as usize;
 
 /// The messages that were sent. Sets of acceptors and of ballots are bit sets.
 #[derive(Clone, Copy, Debug, Default)]
@@ -13,14 +13,14 @@ pub(super) struct State {
     /// Bit set of the ballots whose `Prepare` was sent.
     pub(super) prepared: u8,
     /// The acceptors that have promised, by ballot.
-    pub(super) promised: [u8; MOST],
+    pub(super) promised: [u8; MAX_SIZE],
     /// The quorum whose promises the leader uses, by ballot. It is 0 before the leader's first `Accept`, and in models
     /// without views.
-    pub(super) view: [u8; MOST],
+    pub(super) view: [u8; MAX_SIZE],
     /// The value sent in `Accept`, by ballot and slot: 0 for none, then the commands, then the no-op.
-    pub(super) sent: [[u8; MOST]; MOST],
+    pub(super) sent: [[u8; MAX_SIZE]; MAX_SIZE],
     /// The acceptors that have voted, by ballot and slot.
-    pub(super) voted: [[u8; MOST]; MOST],
+    pub(super) voted: [[u8; MAX_SIZE]; MAX_SIZE],
 }
 
 impl State {
@@ -48,8 +48,8 @@ impl State {
 
     /// Returns the highest ballot in which each acceptor has promised or voted. Ballots are numbered from 1 here, and 0
     /// means none.
-    pub(super) fn promises(&self) -> [u8; MOST] {
-        let mut promises = [0; MOST];
+    pub(super) fn promises(&self) -> [u8; MAX_SIZE] {
+        let mut promises = [0; MAX_SIZE];
         for (number, (promised, voted)) in (1..).zip(self.promised.iter().zip(&self.voted)) {
             let took_part = voted.iter().fold(*promised, |all, who| all | who);
             for acceptor in each_bit(took_part.into()) {

@@ -3,7 +3,7 @@
 
 use super::super::key::Key;
 use super::Log;
-use super::state::MOST;
+use super::state::MAX_SIZE;
 
 impl<K: Key> Log<K> {
     /// Returns the offset and width of each 64-bit word of an acceptor's block. With two or more acceptors, a block has
@@ -35,7 +35,7 @@ impl<K: Key> Log<K> {
     /// Sorts each group of interchangeable acceptors by signature.
     pub(super) fn sort_acceptors(&self, mut key: K) -> K {
         for group in self.groups.iter().filter(|group| group.len() > 1) {
-            let mut signatures = [[0; 3]; MOST];
+            let mut signatures = [[0; 3]; MAX_SIZE];
             let signatures = &mut signatures[..group.len()];
             for (signature, &acceptor) in signatures.iter_mut().zip(group) {
                 *signature = self.signature(key, acceptor);

@@ -154,8 +154,8 @@ impl World {
             .filter(|promise| promise.1 == of)
             .collect();
         let mut plans = HashSet::new();
-        for commands in super::super::full::orders(model.commands) {
-            for order in super::super::full::orders(promises.len() as u32) {
+        for commands in super::super::full::permutations(model.commands) {
+            for order in super::super::full::permutations(promises.len() as u32) {
                 let mut leader = Leader::new(ProcessId(of as u16), None);
                 for &command in &commands {
                     leader.on_request(value(Some(command)), 0, model.mutations);

@@ -4,7 +4,7 @@
 //! For each invariant, both must name the same first violating step, or none.
 
 use super::breaking;
-use super::plain::{ballot, vote};
+use super::unpacked::{ballot, vote};
 use crate::base::{ProcessId, Quorums, Value, Vote};
 use crate::checker::action::Action;
 use crate::checker::full::Full;
@@ -18,9 +18,9 @@ use rand_pcg::Pcg32;
 
 /// For each invariant, the first step that violated it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Firsts([Option<usize>; Invariant::ALL.len()]);
+struct FirstViolations([Option<usize>; Invariant::ALL.len()]);
 
-impl Firsts {
+impl FirstViolations {
     fn note(&mut self, broken: InvariantSet, step: usize) {
         for invariant in broken.iter() {
             self.0[invariant as usize].get_or_insert(step);
@@ -29,7 +29,7 @@ impl Firsts {
 }
 
 /// The monitor and its inputs, with a learner that receives every vote immediately.
-struct Live {
+struct Monitored {
     mutations: Mutations,
     monitor: Monitor,
     quorums: Quorums,
@@ -37,7 +37,7 @@ struct Live {
     learner: Learner,
 }
 
-impl Live {
+impl Monitored {
     fn new(model: &Model) -> Self {
         let acceptors = (0..model.acceptors as u16).map(ProcessId).collect();
         let (phase1, phase2) = (model.phase1 as u16, model.phase2 as u16);
@@ -141,11 +141,15 @@ fn undecided(space: &Full<Wide>, model: &Model, state: Wide, action: Action) -> 
 }
 
 /// Takes a random walk of at most `longest` steps. Returns the checker's first violations, the monitor's, and the path.
-fn walk(model: &Model, seed: u64, longest: usize) -> (Firsts, Firsts, Vec<Action>) {
+fn walk(
+    model: &Model,
+    seed: u64,
+    longest: usize,
+) -> (FirstViolations, FirstViolations, Vec<Action>) {
     let space = Full::<Wide>::new(model).unwrap();
     let mut random = Pcg32::seed_from_u64(seed);
-    let mut live = Live::new(model);
-    let (mut checker, mut monitor) = (Firsts::default(), Firsts::default());
+    let mut live = Monitored::new(model);
+    let (mut checker, mut monitor) = (FirstViolations::default(), FirstViolations::default());
     let mut state = Wide::default();
     let mut path = Vec::new();
     for step in 0..longest {
@@ -206,7 +210,7 @@ fn watched(mutations: &[Mutation], acceptors: u32, values: u32, ballots: u32) ->
 }
 
 #[test]
-fn nothing_breaks_with_all_rules() {
+fn correct_paxos_violates_no_invariant() {
     for (acceptors, values, ballots) in [(3, 2, 3), (2, 3, 3), (5, 2, 2), (1, 2, 4)] {
         let broke = compare(&watched(&[], acceptors, values, ballots), 300);
         assert_eq!(broke, [0; Invariant::ALL.len()]);
@@ -214,7 +218,7 @@ fn nothing_breaks_with_all_rules() {
 }
 
 #[test]
-fn each_broken_rule_breaks_the_same_for_both() {
+fn checker_and_monitor_agree_on_each_broken_rule() {
     let known = [
         (Mutation::SharedBallots, Invariant::OneValuePerBallot),
         (Mutation::AcceptIgnoresPromise, Invariant::PromiseNeverFalls),
@@ -255,7 +259,7 @@ fn each_broken_rule_breaks_the_same_for_both() {
 }
 
 #[test]
-fn any_two_broken_rules_break_the_same_for_both() {
+fn checker_and_monitor_agree_on_any_two_mutations() {
     for mutations in super::up_to_two(&Mutation::ALL) {
         compare(&watched(&mutations, 3, 2, 3), 40);
         compare(&watched(&mutations, 1, 2, 3), 100);
@@ -268,7 +272,7 @@ fn quorum_sizes() -> impl Iterator<Item = (u32, u32)> {
 }
 
 #[test]
-fn quorums_that_need_not_meet_break_the_same_for_both() {
+fn checker_and_monitor_agree_that_only_disjoint_quorums_are_unsafe() {
     for (phase1, phase2) in quorum_sizes() {
         let mut model = watched(&[], 3, 2, 3);
         (model.phase1, model.phase2) = (phase1, phase2);
@@ -282,7 +286,7 @@ fn quorums_that_need_not_meet_break_the_same_for_both() {
 }
 
 #[test]
-fn every_rule_broken_together_with_quorums_that_need_not_meet() {
+fn checker_and_monitor_agree_on_each_mutation_with_any_quorum_sizes() {
     for mutation in Mutation::ALL {
         for (phase1, phase2) in quorum_sizes() {
             for (acceptors, ballots) in [(3, 3), (3, 2), (4, 3)] {
@@ -295,7 +299,7 @@ fn every_rule_broken_together_with_quorums_that_need_not_meet() {
 }
 
 #[test]
-fn one_value_is_always_safe_for_both() {
+fn checker_and_monitor_agree_that_a_single_value_is_safe() {
     for mutation in Mutation::ALL {
         for (phase1, phase2) in quorum_sizes() {
             let mut model = watched(&[mutation], 3, 1, 4);
@@ -308,7 +312,7 @@ fn one_value_is_always_safe_for_both() {
 }
 
 #[test]
-fn ballots_with_values_of_their_own_break_the_same_for_both() {
+fn checker_and_monitor_agree_when_ballots_have_own_values() {
     for mutations in super::up_to_two(&Mutation::ALL) {
         for own_values in [[0, 1, 0], [0, 0, 0], [1, 1, 0], [0, 1, 2]] {
             for (phase1, phase2) in [(1, 1), (2, 2), (2, 1)] {

@@ -6,7 +6,7 @@ use rand_pcg::Pcg32;
 
 use super::breaking;
 use crate::checker::action::Action;
-use crate::checker::full::{Full, orders};
+use crate::checker::full::{Full, permutations};
 use crate::checker::key::Wide;
 use crate::checker::messages::Messages;
 use crate::checker::model::{Model, Symmetry};
@@ -53,31 +53,31 @@ fn renamed(action: Action, acceptors: &[u32], values: &[u32]) -> Action {
 }
 
 /// Takes random walks under every renaming in lockstep, and asserts that their states have the same canonical state.
-fn have_one_form<S: Space<Key: std::fmt::Debug, Action = Action>>(
+fn assert_one_canonical_state<S: Space<Key: std::fmt::Debug, Action = Action>>(
     space: &S,
     model: &Model,
     walks: u64,
 ) {
     assert!(space.is_symmetric());
     let names = |symmetric: bool, count: u32| match symmetric {
-        true => orders(count),
+        true => permutations(count),
         false => vec![(0..count).collect()],
     };
     let acceptors = names(model.symmetry.acceptors, model.acceptors);
     let values = &names(model.symmetry.values, model.values);
     let pairs = |who| values.iter().map(move |what| (who, what));
     let named: Vec<_> = acceptors.iter().flat_map(pairs).collect();
-    let is_plain = |names: &[u32]| names.is_sorted();
-    let plain = named
+    let is_identity = |names: &[u32]| names.is_sorted();
+    let identity = named
         .iter()
-        .position(|(who, what)| is_plain(who) && is_plain(what))
+        .position(|(who, what)| is_identity(who) && is_identity(what))
         .expect("one of the orders changes nothing");
     for walk in 0..walks {
         let mut dice = Pcg32::new(walk, 1);
         let mut states = vec![S::Key::default(); named.len()];
         for _ in 0..60 {
             let mut actions = vec![];
-            space.steps(states[plain], |action, _, _| actions.push(action));
+            space.steps(states[identity], |action, _, _| actions.push(action));
             if actions.is_empty() {
                 break;
             }
@@ -86,7 +86,7 @@ fn have_one_form<S: Space<Key: std::fmt::Debug, Action = Action>>(
                 let action = renamed(action, who, what);
                 *state = after(space, *state, action);
             }
-            let form = space.canonical(states[plain]);
+            let form = space.canonical(states[identity]);
             assert!(states.contains(&form), "{form:?} after {action:?}");
             for &state in &states {
                 assert_eq!(space.canonical(state), form, "{state:?} after {action:?}");
@@ -117,11 +117,11 @@ fn symmetric(name: &str, model: Model) -> Model {
 }
 
 #[test]
-fn the_full_states_of_a_cluster_have_one_form() {
+fn renamed_full_states_have_one_canonical_state() {
     for name in ["acceptors", "values", "both"] {
         for mutations in [&[][..], &[Mutation::AcceptKeepsPromise, Mutation::Amnesia]] {
             let model = symmetric(name, breaking(mutations, 3, 3, 3));
-            have_one_form(&Full::<Wide>::new(&model).unwrap(), &model, 5);
+            assert_one_canonical_state(&Full::<Wide>::new(&model).unwrap(), &model, 5);
         }
     }
 }
@@ -129,15 +129,15 @@ fn the_full_states_of_a_cluster_have_one_form() {
 #[test]
 fn blocks_of_more_than_a_word_are_sorted_as_a_whole() {
     let model = symmetric("both", Model::new(3, 3, 6));
-    have_one_form(&Full::<Wide>::new(&model).unwrap(), &model, 5);
+    assert_one_canonical_state(&Full::<Wide>::new(&model).unwrap(), &model, 5);
 }
 
 #[test]
-fn the_small_states_of_a_cluster_have_one_form() {
+fn renamed_message_states_have_one_canonical_state() {
     for name in ["acceptors", "values", "both"] {
         let model = symmetric(name, Model::new(3, 3, 3));
-        have_one_form(&Messages::<u128>::new(&model).unwrap(), &model, 5);
+        assert_one_canonical_state(&Messages::<u128>::new(&model).unwrap(), &model, 5);
         let model = symmetric(name, breaking(&[Mutation::AnyVote], 4, 2, 3));
-        have_one_form(&Messages::<u128>::new(&model).unwrap(), &model, 5);
+        assert_one_canonical_state(&Messages::<u128>::new(&model).unwrap(), &model, 5);
     }
 }

@@ -10,8 +10,8 @@
 use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
 
-use super::plain::{Plain, Set, Unpack, ballot, each, report, reported};
-use super::{SMALL, breaking, up_to_two};
+use super::unpacked::{Set, Unpack, Unpacked, ballot, each, report, reported};
+use super::{MESSAGE_ENCODING_MUTATIONS, breaking, up_to_two};
 use crate::base::{Amnesia, ProcessId, Quorums, Value};
 use crate::checker::action::Action;
 use crate::checker::full::Full;
@@ -22,7 +22,7 @@ use crate::protocol::Mutation;
 use crate::protocol::single::{AcceptorStep, Message, Proposer, ProposerStep};
 
 /// Computes what the simulator's handlers do in the states of a model.
-struct Machines<'a> {
+struct Handlers<'a> {
     model: &'a Model,
     quorums: Quorums,
     /// A cache of the values that proposers send, by ballot and promises.
@@ -31,7 +31,7 @@ struct Machines<'a> {
     beyond: usize,
 }
 
-impl<'a> Machines<'a> {
+impl<'a> Handlers<'a> {
     fn new(model: &'a Model) -> Self {
         let acceptors = (0..model.acceptors as u16).map(ProcessId).collect();
         let (phase1, phase2) = (model.phase1 as u16, model.phase2 as u16);
@@ -44,29 +44,34 @@ impl<'a> Machines<'a> {
     }
 
     /// Returns every step except `Phase2a`, with its successor.
-    fn steps(&self, plain: &Plain) -> HashMap<Action, Plain> {
+    fn steps(&self, unpacked: &Unpacked) -> HashMap<Action, Unpacked> {
         let mut steps = HashMap::new();
         for number in 0..self.model.ballots {
-            let left = self.model.has_one_proposer() && plain.prepared >> number != 0;
-            if plain.prepared >> number & 1 == 0 && !left {
-                let mut next = plain.clone();
+            let left = self.model.has_one_proposer() && unpacked.prepared >> number != 0;
+            if unpacked.prepared >> number & 1 == 0 && !left {
+                let mut next = unpacked.clone();
                 next.prepared |= 1 << number;
                 steps.insert(Action::Phase1a { ballot: number }, next);
             }
         }
         for acceptor in 0..self.model.acceptors {
-            self.acceptor_steps(plain, acceptor, &mut steps);
+            self.acceptor_steps(unpacked, acceptor, &mut steps);
         }
         steps
     }
 
-    fn acceptor_steps(&self, plain: &Plain, acceptor: u32, steps: &mut HashMap<Action, Plain>) {
+    fn acceptor_steps(
+        &self,
+        unpacked: &Unpacked,
+        acceptor: u32,
+        steps: &mut HashMap<Action, Unpacked>,
+    ) {
         let mutations = self.model.mutations;
         let who = acceptor as usize;
         for number in 0..self.model.ballots {
             let of = number as usize;
-            if plain.prepared >> number & 1 == 1 {
-                let mut next = plain.clone();
+            if unpacked.prepared >> number & 1 == 1 {
+                let mut next = unpacked.clone();
                 let step = next.acceptors[who].on_prepare(ballot(number), mutations);
                 if let AcceptorStep::Promised { .. } | AcceptorStep::PromisedAgain { .. } = step {
                     let Some(Message::Promise { vote, .. }) = step.message() else {
@@ -75,15 +80,15 @@ impl<'a> Machines<'a> {
                     next.promises[of][who] |= 1 << report(vote, self.model);
                     let ballot = number;
                     // Repeating an identical promise is not a step.
-                    if next != *plain {
+                    if next != *unpacked {
                         steps.insert(Action::Phase1b { acceptor, ballot }, next);
                     }
                 } else {
-                    assert_eq!(next, *plain, "{step:?}");
+                    assert_eq!(next, *unpacked, "{step:?}");
                 }
             }
-            for value in each(plain.proposed[of]) {
-                let mut next = plain.clone();
+            for value in each(unpacked.proposed[of]) {
+                let mut next = unpacked.clone();
                 let step = next.acceptors[who].on_accept(ballot(number), Value(value), mutations);
                 if let AcceptorStep::Voted { .. } = step {
                     next.votes[of][who] |= 1 << value;
@@ -94,11 +99,11 @@ impl<'a> Machines<'a> {
                         value,
                     };
                     // Repeating an identical vote is not a step.
-                    if next != *plain {
+                    if next != *unpacked {
                         steps.insert(action, next);
                     }
                 } else {
-                    assert_eq!(next, *plain, "{step:?}");
+                    assert_eq!(next, *unpacked, "{step:?}");
                 }
             }
         }
@@ -111,9 +116,9 @@ impl<'a> Machines<'a> {
             .iter()
             .filter(|(mutation, _)| mutations.has(*mutation))
         {
-            let mut next = plain.clone();
+            let mut next = unpacked.clone();
             next.acceptors[who].forget(*lost);
-            if next != *plain {
+            if next != *unpacked {
                 let lost = *lost;
                 steps.insert(Action::Forget { acceptor, lost }, next);
             }
@@ -134,7 +139,7 @@ impl<'a> Machines<'a> {
                 proposer.propose(Value(own_value));
             }
             assert_eq!(proposer.ballot(), Some(ballot(number)));
-            self.hear(&proposer, promises, (0, 0), &mut sent);
+            self.deliver_promises(&proposer, promises, (0, 0), &mut sent);
         }
         self.sent.insert(key, sent);
         sent
@@ -142,7 +147,13 @@ impl<'a> Machines<'a> {
 
     /// Tries each promise as the next to arrive, recursively, and adds the values that are sent to `all`. `heard` is
     /// the bit set of the senders so far and the number of promises so far.
-    fn hear(&self, proposer: &Proposer, promises: &[Set], heard: (u32, u32), all: &mut Set) {
+    fn deliver_promises(
+        &self,
+        proposer: &Proposer,
+        promises: &[Set],
+        heard: (u32, u32),
+        all: &mut Set,
+    ) {
         let (quorums, mutations) = (&self.quorums, self.model.mutations);
         let of = proposer.ballot().unwrap();
         let again = mutations.has(Mutation::CountsMessages) && heard.1 < self.model.phase1;
@@ -162,22 +173,25 @@ impl<'a> Machines<'a> {
                     None => assert!(heard.1 != self.model.phase1, "{step:?}"),
                 }
                 // A duplicate of the promise changes nothing.
-                let mut told = proposer.clone();
-                let twice = told.on_promise(from, of, vote, quorums, mutations);
+                let mut after_duplicate = proposer.clone();
+                let twice = after_duplicate.on_promise(from, of, vote, quorums, mutations);
                 let ignored = matches!(twice, ProposerStep::PromiseIgnored { .. });
-                assert!(ignored && told == proposer || mutations.has(Mutation::CountsMessages));
-                self.hear(&proposer, promises, heard, all);
+                assert!(
+                    ignored && after_duplicate == proposer
+                        || mutations.has(Mutation::CountsMessages)
+                );
+                self.deliver_promises(&proposer, promises, heard, all);
             }
         }
     }
 
     /// Returns the reports that count toward a ballot, by acceptor.
-    fn counted(&self, plain: &Plain, number: u32) -> Vec<Set> {
-        let own = plain.promises[number as usize].clone();
+    fn counted(&self, unpacked: &Unpacked, number: u32) -> Vec<Set> {
+        let own = unpacked.promises[number as usize].clone();
         if !self.model.has_one_proposer() {
             return own;
         }
-        let lower = plain.promises[..number as usize].iter();
+        let lower = unpacked.promises[..number as usize].iter();
         lower.fold(own, |all, lower| {
             let both = all.iter().zip(lower);
             both.map(|(one, other)| one | other).collect()
@@ -185,12 +199,12 @@ impl<'a> Machines<'a> {
     }
 
     /// Compares the values that the model allows with those that proposers send.
-    fn compare(&mut self, plain: &Plain, number: u32, allowed: Set) {
-        let proposed = plain.proposed[number as usize];
-        let promises = &self.counted(plain, number);
+    fn compare(&mut self, unpacked: &Unpacked, number: u32, allowed: Set) {
+        let proposed = unpacked.proposed[number as usize];
+        let promises = &self.counted(unpacked, number);
         let once_each = promises.iter().all(|given| given.count_ones() <= 1);
         let shared = self.model.mutations.reuses_ballots();
-        let left = self.model.has_one_proposer() && plain.prepared >> number != 1;
+        let left = self.model.has_one_proposer() && unpacked.prepared >> number != 1;
         // A ballot gets only one `Accept`, unless it is reused.
         let sent = match proposed {
             _ if left => 0,
@@ -200,7 +214,7 @@ impl<'a> Machines<'a> {
         };
         assert!(
             allowed & !sent == 0 && (allowed == sent || !once_each),
-            "the model allows {allowed:b} in ballot {number}, proposers send {sent:b}: {plain:?}"
+            "the model allows {allowed:b} in ballot {number}, proposers send {sent:b}: {unpacked:?}"
         );
         self.beyond += usize::from(allowed != sent);
     }
@@ -211,22 +225,22 @@ fn compare<S: Unpack>(space: &S, model: &Model) -> usize
 where
     S::Key: Hash,
 {
-    let mut machines = Machines::new(model);
+    let mut handlers = Handlers::new(model);
     let mut known = HashSet::from([S::Key::default()]);
     let mut left = vec![S::Key::default()];
     while let Some(state) = left.pop() {
-        let plain = space.plain(state, model);
-        let mut expected = machines.steps(&plain);
+        let unpacked = space.unpack(state, model);
+        let mut expected = handlers.steps(&unpacked);
         let mut allowed = vec![0; model.ballots as usize];
         space.steps(state, |action, next, _| {
             if known.insert(next) {
                 left.push(next);
             }
-            let next = space.plain(next, model);
+            let next = space.unpack(next, model);
             if let Action::Phase2a { ballot, value } = action {
-                let mut proposing = plain.clone();
+                let mut proposing = unpacked.clone();
                 proposing.proposed[ballot as usize] |= 1 << value;
-                assert_eq!(next, proposing, "{action:?} in {plain:?}");
+                assert_eq!(next, proposing, "{action:?} in {unpacked:?}");
                 assert!(
                     allowed[ballot as usize] >> value & 1 == 0,
                     "{action:?} twice"
@@ -234,15 +248,15 @@ where
                 allowed[ballot as usize] |= 1 << value;
             } else {
                 let done = expected.remove(&action);
-                assert_eq!(Some(next), done, "{action:?} in {plain:?} of {model:?}");
+                assert_eq!(Some(next), done, "{action:?} in {unpacked:?} of {model:?}");
             }
         });
-        assert!(expected.is_empty(), "{expected:?} in {plain:?}");
+        assert!(expected.is_empty(), "{expected:?} in {unpacked:?}");
         for (number, &allowed) in (0..).zip(&allowed) {
-            machines.compare(&plain, number, allowed);
+            handlers.compare(&unpacked, number, allowed);
         }
     }
-    machines.beyond
+    handlers.beyond
 }
 
 fn compare_full(model: &Model) -> usize {
@@ -250,8 +264,8 @@ fn compare_full(model: &Model) -> usize {
 }
 
 #[test]
-fn in_the_small_states() {
-    for mutations in up_to_two(&SMALL) {
+fn message_encoding_matches_the_handlers() {
+    for mutations in up_to_two(&MESSAGE_ENCODING_MUTATIONS) {
         for (acceptors, values, ballots) in [(3, 2, 2), (2, 2, 3), (1, 2, 4)] {
             let model = breaking(&mutations, acceptors, values, ballots);
             let beyond = compare(&Messages::<u64>::new(&model).unwrap(), &model);
@@ -261,8 +275,8 @@ fn in_the_small_states() {
 }
 
 #[test]
-fn in_the_small_states_with_more_acceptors_other_quorums_and_own_values() {
-    for mutation in SMALL {
+fn message_encoding_matches_with_other_quorums_and_own_values() {
+    for mutation in MESSAGE_ENCODING_MUTATIONS {
         let mut model = breaking(&[mutation], 4, 1, 2);
         (model.phase1, model.phase2) = (3, 2);
         compare(&Messages::<u64>::new(&model).unwrap(), &model);
@@ -275,7 +289,7 @@ fn in_the_small_states_with_more_acceptors_other_quorums_and_own_values() {
 }
 
 #[test]
-fn in_the_full_states_with_any_two_rules_broken() {
+fn full_encoding_matches_under_any_two_mutations() {
     for mutations in up_to_two(&Mutation::ALL) {
         let mut beyond = 0;
         for (acceptors, values, ballots) in [(2, 2, 1), (1, 2, 2), (2, 1, 2)] {
@@ -298,7 +312,7 @@ fn in_the_full_states_with_any_two_rules_broken() {
 }
 
 #[test]
-fn in_the_full_states_of_three_acceptors() {
+fn full_encoding_matches_with_three_acceptors() {
     let two = [
         Mutation::SharedBallots,
         Mutation::AcceptKeepsPromise,

@@ -1,29 +1,29 @@
 //! One thread's or worker's shard of a parallel search.
 //!
 //! A hash assigns each state to one shard, its *owner*. Only the owner stores the state and generates its successors,
-//! so no data is shared. `threads` and `part` move the successors between shards.
+//! so no data is shared. `threads` and `worker` move the successors between shards.
 
 use std::mem::take;
 
+use super::chunked_list::ChunkedList;
 use super::key::Key;
 use super::search::Violation;
 use super::space::Space;
-use super::store::Store;
 use super::visited::Visited;
 
 /// A successor state and the number of its parent.
-pub(super) type Found<K> = (K, u32);
+pub(super) type Successor<K> = (K, u32);
 
 /// The states that one thread or worker owns, with their hash table and their parents' numbers.
-pub(super) struct Share<K> {
+pub(super) struct Shard<K> {
     visited: Visited<K>,
-    pub(super) states: Store<K>,
-    pub(super) parents: Store<u32>,
+    pub(super) states: ChunkedList<K>,
+    pub(super) parents: ChunkedList<u32>,
     pub(super) next: usize,
     pub(super) level_end: usize,
     /// The successors that are waiting to be sent, indexed by owner.
-    pub(super) sent: Vec<Vec<Found<K>>>,
-    pub(super) received: Vec<Vec<Found<K>>>,
+    pub(super) sent: Vec<Vec<Successor<K>>>,
+    pub(super) received: Vec<Vec<Successor<K>>>,
     slots: Vec<u32>,
     pub(super) generated: u64,
     pub(super) violation: Option<Violation<K>>,
@@ -33,19 +33,19 @@ pub(super) struct Share<K> {
 }
 
 /// Returns the shard that owns a state. The hash table uses the high bits of the hash, so this uses lower ones.
-fn owner<K: Key>(state: K, shares: usize) -> usize {
-    (state.hash() >> 8) as u32 as usize % shares
+fn owner<K: Key>(state: K, shards: usize) -> usize {
+    (state.hash() >> 8) as u32 as usize % shards
 }
 
 /// Combines a shard and an index within it into a state's global number. Returns `None` if that overflows.
-fn number(index: usize, share: usize, shares: usize) -> Option<u32> {
-    u32::try_from(index * shares + share).ok()
+fn number(index: usize, shard: usize, shards: usize) -> Option<u32> {
+    u32::try_from(index * shards + shard).ok()
 }
 
-impl<K: Key> Share<K> {
-    /// Creates shard `me` of `shares`. Shard 0 gets the initial state.
-    pub(super) fn new(me: usize, shares: usize) -> Self {
-        let (mut states, mut parents) = (Store::new(), Store::new());
+impl<K: Key> Shard<K> {
+    /// Creates shard `me` of `shards`. Shard 0 gets the initial state.
+    pub(super) fn new(me: usize, shards: usize) -> Self {
+        let (mut states, mut parents) = (ChunkedList::new(), ChunkedList::new());
         if me == 0 {
             // The initial state is not inserted in the table, because no step leads back to it.
             states.push(K::default());
@@ -57,8 +57,8 @@ impl<K: Key> Share<K> {
             level_end: states.len(),
             states,
             parents,
-            sent: vec![Vec::new(); shares],
-            received: vec![Vec::new(); shares],
+            sent: vec![Vec::new(); shards],
+            received: vec![Vec::new(); shards],
             slots: Vec::new(),
             generated: 0,
             violation: None,
@@ -75,7 +75,7 @@ impl<K: Key> Share<K> {
     pub(super) fn bytes(&self) -> usize {
         let lists = self.states.bytes() + self.parents.bytes() + self.slots.capacity() * 4;
         let found = self.sent.iter().chain(&self.received).map(Vec::capacity);
-        lists + self.visited.bytes() + found.sum::<usize>() * size_of::<Found<K>>()
+        lists + self.visited.bytes() + found.sum::<usize>() * size_of::<Successor<K>>()
     }
 
     /// Starts the next level, and returns whether this shard has any state in it.
@@ -98,9 +98,9 @@ impl<K: Key> Share<K> {
     ) {
         // Successors get a quarter of the memory. Each is in an outgoing and an incoming list, whose capacity may be
         // twice its length, hence the 16.
-        let fit = self.generated + (limit / size_of::<Found<K>>() / 16) as u64;
+        let fit = self.generated + (limit / size_of::<Successor<K>>() / 16) as u64;
         let first = self.next;
-        let shares = self.sent.len();
+        let shards = self.sent.len();
         let end = self.level_end.min(self.next + most);
         let symmetric = space.is_symmetric();
         for index in first..end {
@@ -108,14 +108,14 @@ impl<K: Key> Share<K> {
             if self.generated >= fit && index > first {
                 break;
             }
-            let Some(parent) = number(index, me, shares) else {
+            let Some(parent) = number(index, me, shards) else {
                 self.full = true;
                 return;
             };
             let state = self.states.get(index);
-            let mut rests = true;
+            let mut is_terminal = true;
             space.steps(state, |action, next, broken| {
-                rests = rests && space.may_stop(&action);
+                is_terminal = is_terminal && space.is_optional(&action);
                 let next = if symmetric {
                     space.canonical(next)
                 } else {
@@ -125,9 +125,9 @@ impl<K: Key> Share<K> {
                     self.violation = Violation::of(broken, parent as usize, next);
                 }
                 self.generated += 1;
-                self.sent[owner(next, shares)].push((next, parent));
+                self.sent[owner(next, shards)].push((next, parent));
             });
-            if rests && self.stuck.is_none() && !space.has_choice(state) {
+            if is_terminal && self.stuck.is_none() && !space.has_chosen_value(state) {
                 self.stuck = Some(parent);
             }
             self.next = index + 1;
@@ -135,7 +135,7 @@ impl<K: Key> Share<K> {
     }
 
     /// Stores the new states among the received successors, within `limit` bytes.
-    pub(super) fn absorb<S: Space<Key = K>>(&mut self, space: &S, limit: usize) {
+    pub(super) fn insert_received<S: Space<Key = K>>(&mut self, space: &S, limit: usize) {
         let all = self.bytes();
         let received = take(&mut self.received);
         // The received lists were moved out of `self`, but still take memory.
@@ -148,14 +148,14 @@ impl<K: Key> Share<K> {
                 self.full = true;
                 break;
             }
-            self.take_in(space, batch);
+            self.insert_batch(space, batch);
         }
         self.received = received;
     }
 
-    fn take_in<S: Space<Key = K>>(&mut self, space: &S, batch: &[Found<K>]) {
+    fn insert_batch<S: Space<Key = K>>(&mut self, space: &S, batch: &[Successor<K>]) {
         let states = batch.iter().map(|&(state, _)| state);
-        self.visited.look_ahead(states, &mut self.slots);
+        self.visited.prefetch(states, &mut self.slots);
         for (&(state, parent), &slot) in batch.iter().zip(&self.slots) {
             if !self.visited.insert(state, slot as usize) {
                 continue;

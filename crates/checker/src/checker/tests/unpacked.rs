@@ -20,7 +20,7 @@ pub(super) fn each(set: Set) -> impl Iterator<Item = u32> {
 
 /// All variables of the specification. Acceptors, ballots and values are numbered from 0.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Plain {
+pub(super) struct Unpacked {
     /// Each acceptor's `maxBal`, `maxVBal` and `maxVal`.
     pub(super) acceptors: Vec<Acceptor>,
     /// The 1a messages: their ballots.
@@ -47,7 +47,7 @@ pub(super) fn reported(report: u32, model: &Model) -> Option<Vote> {
 
 /// A state encoding that can be unpacked.
 pub(super) trait Unpack: Space<Action = Action> {
-    fn plain(&self, state: Self::Key, model: &Model) -> Plain;
+    fn unpack(&self, state: Self::Key, model: &Model) -> Unpacked;
 }
 
 pub(super) fn ballot(number: u32) -> Ballot {
@@ -75,9 +75,9 @@ fn set(numbers: impl Iterator<Item = u32>) -> Set {
 }
 
 impl<K: Key> Unpack for Full<K> {
-    fn plain(&self, state: K, model: &Model) -> Plain {
+    fn unpack(&self, state: K, model: &Model) -> Unpacked {
         let ballots = 0..model.ballots;
-        Plain {
+        Unpacked {
             acceptors: (0..model.acceptors)
                 .map(|a| self.acceptor(state, a))
                 .collect(),
@@ -91,7 +91,7 @@ impl<K: Key> Unpack for Full<K> {
 
 impl<K: Key> Unpack for Messages<K> {
     /// Derives the variables that the message encoding omits, by the rules in its module comment.
-    fn plain(&self, state: K, model: &Model) -> Plain {
+    fn unpack(&self, state: K, model: &Model) -> Unpacked {
         let promised = |a: u32, b: u32| self.promises(state, b) >> a & 1 == 1;
         let voted = |a: u32, b: u32| self.votes(state, b) >> a & 1 == 1;
         let value = |b: u32| (self.value(state, b) as u32).checked_sub(1);
@@ -107,7 +107,7 @@ impl<K: Key> Unpack for Messages<K> {
             Acceptor::stored(last.map(ballot), highest_vote_below(a, model.ballots))
         };
         let ballots = 0..model.ballots;
-        Plain {
+        Unpacked {
             acceptors: (0..model.acceptors).map(acceptor).collect(),
             prepared: set(ballots.clone().filter(|&b| self.is_prepared(state, b))),
             promises: table(model, |a, b| {

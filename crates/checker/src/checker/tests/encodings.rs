@@ -5,8 +5,8 @@
 
 use std::collections::hash_map::{Entry, HashMap};
 
-use super::plain::Unpack;
-use super::{SMALL, breaking, up_to_two};
+use super::unpacked::Unpack;
+use super::{MESSAGE_ENCODING_MUTATIONS, breaking, up_to_two};
 use crate::checker::action::Action;
 use crate::checker::full::Full;
 use crate::checker::messages::Messages;
@@ -25,7 +25,7 @@ fn steps<S: Space<Action = Action>>(space: &S, state: S::Key) -> HashMap<Action,
 }
 
 /// Traverses both encodings together, asserts that they match, and returns the number of states.
-fn are_one(model: &Model) -> usize {
+fn compare_encodings(model: &Model) -> usize {
     let small = Messages::<u128>::new(model).unwrap();
     let full = Full::<u128>::new(model).unwrap();
     // Maps each state of the message encoding to its full state and its number of messages.
@@ -34,13 +34,13 @@ fn are_one(model: &Model) -> usize {
     let mut left = vec![0];
     while let Some(state) = left.pop() {
         let (other, sent) = known[&state];
-        let plain = small.plain(state, model);
-        assert_eq!(plain, full.plain(other, model), "{model:?}");
-        assert_eq!(small.broken(state), full.broken(other), "{plain:?}");
+        let unpacked = small.unpack(state, model);
+        assert_eq!(unpacked, full.unpack(other, model), "{model:?}");
+        assert_eq!(small.broken(state), full.broken(other), "{unpacked:?}");
         let mut others = steps(&full, other);
         for (action, next) in steps(&small, state) {
             let Some(next_other) = others.remove(&action) else {
-                panic!("{action:?} of the small states alone, in {plain:?} of {model:?}");
+                panic!("{action:?} is only in the message encoding, in {unpacked:?} of {model:?}");
             };
             // All paths to a state are equally long, which lets the search forget earlier levels.
             let pair = (next_other, sent + 1);
@@ -52,36 +52,36 @@ fn are_one(model: &Model) -> usize {
                 }
             }
             let owner = *by_full.entry(next_other).or_insert(next);
-            assert_eq!(owner, next, "{action:?} in {plain:?} of {model:?}");
+            assert_eq!(owner, next, "{action:?} in {unpacked:?} of {model:?}");
         }
         assert!(
             others.is_empty(),
-            "{others:?} of the full states alone, in {plain:?} of {model:?}"
+            "{others:?} is only in the full encoding, in {unpacked:?} of {model:?}"
         );
     }
     known.len()
 }
 
 #[test]
-fn in_every_state_of_paxos() {
-    assert_eq!(are_one(&Model::new(3, 2, 1)), 73);
-    assert_eq!(are_one(&Model::new(3, 2, 2)), 3_921);
+fn encodings_match_for_correct_paxos() {
+    assert_eq!(compare_encodings(&Model::new(3, 2, 1)), 73);
+    assert_eq!(compare_encodings(&Model::new(3, 2, 2)), 3_921);
     for (acceptors, values, ballots) in [(1, 3, 4), (2, 2, 3), (2, 3, 3), (4, 2, 2), (5, 1, 2)] {
-        are_one(&Model::new(acceptors, values, ballots));
+        compare_encodings(&Model::new(acceptors, values, ballots));
     }
 }
 
 #[test]
-fn with_any_two_of_the_rules_broken_that_they_serve() {
-    for mutations in up_to_two(&SMALL) {
+fn encodings_match_under_any_two_supported_mutations() {
+    for mutations in up_to_two(&MESSAGE_ENCODING_MUTATIONS) {
         for (acceptors, values, ballots) in [(3, 2, 2), (2, 2, 3), (1, 2, 4)] {
-            are_one(&breaking(&mutations, acceptors, values, ballots));
+            compare_encodings(&breaking(&mutations, acceptors, values, ballots));
         }
     }
 }
 
 #[test]
-fn with_three_ballots_and_votes_to_choose_from() {
+fn encodings_match_when_several_votes_are_reported() {
     let mut models =
         [Mutation::LowestVote, Mutation::AnyVote].map(|mutation| breaking(&[mutation], 3, 2, 3));
     for model in &mut models {
@@ -90,31 +90,34 @@ fn with_three_ballots_and_votes_to_choose_from() {
     // The state counts differ, which shows that these are really different models.
     let mut paxos = Model::new(3, 2, 3);
     paxos.own_values = Some(vec![0, 1, 0]);
-    let [lowest, any] = models.each_ref().map(are_one);
-    let kept = are_one(&paxos);
-    assert!(kept != lowest && lowest != any, "{kept} {lowest} {any}");
+    let [lowest, any] = models.each_ref().map(compare_encodings);
+    let correct = compare_encodings(&paxos);
+    assert!(
+        correct != lowest && lowest != any,
+        "{correct} {lowest} {any}"
+    );
 }
 
 #[test]
-fn with_quorums_of_any_size_and_ballots_with_values_of_their_own() {
+fn encodings_match_with_other_quorums_and_own_values() {
     for (phase1, phase2) in [(1, 1), (1, 3), (3, 1), (2, 1)] {
-        for mutations in up_to_two(&SMALL[..3]) {
+        for mutations in up_to_two(&MESSAGE_ENCODING_MUTATIONS[..3]) {
             let mut model = breaking(&mutations, 3, 2, 2);
             (model.phase1, model.phase2) = (phase1, phase2);
-            are_one(&model);
+            compare_encodings(&model);
             model.own_values = Some(vec![1, 0]);
-            are_one(&model);
+            compare_encodings(&model);
         }
     }
 }
 
 #[test]
-fn the_lowest_vote_binds_though_an_acceptor_has_several_below_another() {
+fn lowest_vote_is_adopted_when_its_acceptor_voted_in_several_ballots() {
     let space = Messages::<u128>::new(&breaking(&[Mutation::LowestVote], 3, 2, 4)).unwrap();
     // Acceptor 0 votes for value 0 in ballots 0 and 1, and acceptor 1 for value 1 in ballot 2. Both then promise ballot
     // 3.
     let promise = |acceptor, ballot| Action::Phase1b { acceptor, ballot };
-    let ask = |ballot| Action::Phase1a { ballot };
+    let prepare = |ballot| Action::Phase1a { ballot };
     let voted = |acceptor, ballot, value| {
         let send = Action::Phase2a { ballot, value };
         let vote = Action::Phase2b {
@@ -123,12 +126,12 @@ fn the_lowest_vote_binds_though_an_acceptor_has_several_below_another() {
             value,
         };
         let promises = [acceptor, 2].map(|acceptor| promise(acceptor, ballot));
-        [ask(ballot), promises[0], promises[1], send, vote]
+        [prepare(ballot), promises[0], promises[1], send, vote]
     };
-    let way = [voted(0, 0, 0), voted(0, 1, 0), voted(1, 2, 1)];
-    let last = [ask(3), promise(0, 3), promise(1, 3)];
-    let way = way.iter().flatten().chain(&last);
-    let state = way.fold(0, |state, action| steps(&space, state)[action]);
+    let path = [voted(0, 0, 0), voted(0, 1, 0), voted(1, 2, 1)];
+    let last = [prepare(3), promise(0, 3), promise(1, 3)];
+    let path = path.iter().flatten().chain(&last);
+    let state = path.fold(0, |state, action| steps(&space, state)[action]);
     let sent = steps(&space, state).into_keys();
     let sent: Vec<Action> = sent
         .filter(|action| matches!(action, Action::Phase2a { ballot: 3, .. }))

@@ -10,7 +10,7 @@ use crate::protocol::naive::{Step, on_suggest};
 use crate::protocol::{Invariant, InvariantSet};
 
 use super::action::Action;
-use super::full::alike;
+use super::full::acceptor_groups;
 use super::key::{Key, each_bit};
 use super::model::{Model, ModelError, bits_for};
 use super::space::Space;
@@ -20,7 +20,7 @@ use super::wanted::Wanted;
 ///
 /// A key has one block per acceptor, followed by one bit per proposal that says whether it was sent. A block has the
 /// bit set of all values that the acceptor ever voted for, its current vote, and its number of storage losses.
-pub(super) struct Votes<K> {
+pub(super) struct Naive<K> {
     model: Model,
     /// The value of each proposal.
     proposals: Vec<u32>,
@@ -29,12 +29,12 @@ pub(super) struct Votes<K> {
     /// The width of the number of storage losses, which is 0 unless they are limited.
     forgotten_width: u32,
     /// The groups of interchangeable acceptors.
-    alike: Vec<Vec<u32>>,
+    acceptor_groups: Vec<Vec<u32>>,
     forgets: bool,
     key: std::marker::PhantomData<K>,
 }
 
-impl<K: Key> Votes<K> {
+impl<K: Key> Naive<K> {
     pub(super) fn new(model: &Model) -> Result<Self, ModelError> {
         let most = model.forgets.iter().flatten().max();
         let any_value = || (0..model.values).collect();
@@ -42,12 +42,12 @@ impl<K: Key> Votes<K> {
             proposals: model.own_values.clone().unwrap_or_else(any_value),
             vote_width: bits_for(model.values + 1),
             forgotten_width: most.map_or(0, |&most| bits_for(most + 1)),
-            alike: alike(model),
+            acceptor_groups: acceptor_groups(model),
             forgets: model.mutations.amnesia().vote,
             model: model.clone(),
             key: std::marker::PhantomData,
         };
-        let bits = space.asked_at() + space.proposals.len() as u32;
+        let bits = space.proposals_at() + space.proposals.len() as u32;
         match bits <= K::BITS {
             true => Ok(space),
             false => Err(ModelError::TooWide { bits }),
@@ -59,7 +59,7 @@ impl<K: Key> Votes<K> {
     }
 
     /// Returns the offset of the proposals' bits.
-    fn asked_at(&self) -> u32 {
+    fn proposals_at(&self) -> u32 {
         self.block() * self.model.acceptors
     }
 
@@ -83,7 +83,7 @@ impl<K: Key> Votes<K> {
     }
 
     /// Returns the state after an acceptor loses its vote, or `None` if it may not.
-    fn forgetting(&self, state: K, acceptor: u32) -> Option<K> {
+    fn after_storage_loss(&self, state: K, acceptor: u32) -> Option<K> {
         let at = acceptor * self.block() + self.model.values + self.vote_width;
         let times = state.field(at, self.forgotten_width);
         let may = self.forgets && self.model.may_forget(acceptor, times as u32);
@@ -108,7 +108,7 @@ impl<K: Key> Votes<K> {
     }
 }
 
-impl<K: Key> Space for Votes<K> {
+impl<K: Key> Space for Naive<K> {
     type Key = K;
     type Action = Action;
 
@@ -118,10 +118,10 @@ impl<K: Key> Space for Votes<K> {
     }
 
     fn steps(&self, state: K, mut each: impl FnMut(Action, K, InvariantSet)) {
-        let asked = state.field(self.asked_at(), self.proposals.len() as u32);
+        let sent = state.field(self.proposals_at(), self.proposals.len() as u32);
         for (proposal, &value) in (0..).zip(&self.proposals) {
-            if asked >> proposal & 1 == 0 {
-                let next = state.with(self.asked_at() + proposal, 1);
+            if sent >> proposal & 1 == 0 {
+                let next = state.with(self.proposals_at() + proposal, 1);
                 each(
                     Action::Suggest { proposal, value },
                     next,
@@ -132,7 +132,7 @@ impl<K: Key> Space for Votes<K> {
         // Each proposal that was sent may reach any acceptor next, or never.
         for acceptor in 0..self.model.acceptors {
             let before = self.vote(state, acceptor);
-            for proposal in each_bit(asked) {
+            for proposal in each_bit(sent) {
                 let value = self.proposals[proposal as usize];
                 let mut vote = before;
                 if let Step::Voted { .. } = on_suggest(&mut vote, Value(value)) {
@@ -147,7 +147,7 @@ impl<K: Key> Space for Votes<K> {
             }
             // A crash of an acceptor without a vote loses nothing, and does not count toward its limit.
             if before.is_some()
-                && let Some(next) = self.forgetting(state, acceptor)
+                && let Some(next) = self.after_storage_loss(state, acceptor)
             {
                 let lost = Amnesia::VOTE;
                 each(Action::Forget { acceptor, lost }, next, InvariantSet::EMPTY);
@@ -161,17 +161,17 @@ impl<K: Key> Space for Votes<K> {
         self.model.property.unless(Invariant::Agreement, agree)
     }
 
-    fn has_choice(&self, state: K) -> bool {
+    fn has_chosen_value(&self, state: K) -> bool {
         self.chosen(state) != 0
     }
 
-    fn wants_rest(&self) -> bool {
+    fn wants_terminal_state(&self) -> bool {
         matches!(self.model.wanted, Some(Wanted::Rest(_)))
     }
 
-    fn may_stop(&self, action: &Action) -> bool {
+    fn is_optional(&self, action: &Action) -> bool {
         let wanted = self.model.wanted.as_ref();
-        wanted.is_some_and(|wanted| !wanted.goes_on(action))
+        wanted.is_some_and(|wanted| !wanted.is_required(action))
     }
 
     fn is_symmetric(&self) -> bool {
@@ -183,7 +183,7 @@ impl<K: Key> Space for Votes<K> {
             return state;
         }
         let width = self.block();
-        for group in &self.alike {
+        for group in &self.acceptor_groups {
             // A block holds everything about one acceptor, so sorting the blocks sorts the acceptors.
             let blocks = group.iter().map(|who| state.field(who * width, width));
             let mut blocks: Vec<u64> = blocks.collect();

@@ -23,10 +23,10 @@ use crate::protocol::Invariant;
 
 use super::action::Action;
 use super::search::{
-    Level, Limits, Outcome, Progress, Stop, Verdict, expected, explained, name_steps,
+    Level, Limits, Outcome, Progress, Stop, Verdict, actions_along, expected, verdict_for_path,
 };
 use super::space::Space;
-use super::wire::{Order, Told, take, take_key};
+use super::wire::{Order, Status, take, take_key};
 
 /// The coordinator of a search that is split among several workers, each a [`Part`](super::Part).
 pub trait Lead<A = Action> {
@@ -41,7 +41,7 @@ pub trait Lead<A = Action> {
     fn outcome(&self) -> Option<Outcome<A>>;
 }
 
-pub(super) struct Leader<S: Space> {
+pub(super) struct Coordinator<S: Space> {
     space: S,
     limits: Limits,
     parts: usize,
@@ -59,31 +59,31 @@ pub(super) struct Leader<S: Space> {
     /// The number of the first terminal state found in which nothing is chosen.
     stuck: Option<u64>,
     /// The paths that are still being fetched from the workers. The last one is fetched first.
-    ways: Vec<Way<S::Key>>,
+    pending_paths: Vec<PendingPath<S::Key>>,
     ended: Option<Progress>,
     verdict: Option<Verdict<S::Action>>,
     to_stuck: Option<Vec<S::Action>>,
 }
 
 /// A path from the initial state, which is fetched from the workers backward.
-struct Way<K> {
+struct PendingPath<K> {
     /// The number of the next state to fetch. The path is complete at 0, the initial state.
     number: u64,
     /// The states fetched so far, from the end of the path backward.
     path: Vec<K>,
-    to: Goal,
+    to: PathEnd,
 }
 
-enum Goal {
+enum PathEnd {
     /// A violation of this invariant, or the target state if there is no invariant.
     Violation(Option<Invariant>),
     /// A terminal state in which nothing is chosen, when that is the target of the search.
-    Rest,
+    Terminal,
     /// Such a terminal state when it is not the target, for [`Outcome::stuck`].
     Stuck,
 }
 
-impl<S: Space> Leader<S> {
+impl<S: Space> Coordinator<S> {
     pub(super) fn new(space: S, limits: Limits, parts: usize) -> Self {
         Self {
             space,
@@ -99,7 +99,7 @@ impl<S: Space> Leader<S> {
             generated: 1,
             peak: 0,
             stuck: None,
-            ways: Vec::new(),
+            pending_paths: Vec::new(),
             ended: None,
             verdict: None,
             to_stuck: None,
@@ -107,41 +107,41 @@ impl<S: Space> Leader<S> {
     }
 
     /// Adds up the workers' statuses after a round, and ends the search if they decide the verdict.
-    fn hear(&mut self, told: &[Told<S::Key>]) {
+    fn handle_statuses(&mut self, statuses: &[Status<S::Key>]) {
         // The states that were just inserted were generated in the previous round, so they come before this round's
         // steps.
-        self.found = told.iter().map(|told| told.found).sum();
-        if self.violated(told, true) {
+        self.found = statuses.iter().map(|status| status.found).sum();
+        if self.fetch_violation(statuses, true) {
             return;
         }
-        if told.iter().any(|told| told.full) {
+        if statuses.iter().any(|status| status.full) {
             return self.end(Verdict::Incomplete(Stop::Memory));
         }
         if self.found > self.limits.states {
             return self.end(Verdict::Incomplete(Stop::States));
         }
-        if self.began && !self.is_next_level() {
+        if self.began && !self.record_level() {
             return self.end(Verdict::Holds);
         }
-        let sum = |each: fn(&Told<S::Key>) -> u64| told.iter().map(each).sum::<u64>();
-        self.left = sum(|told| told.left);
-        self.waiting = sum(|told| told.waiting);
-        self.generated = 1 + sum(|told| told.generated);
-        self.peak = self.peak.max(sum(|told| told.bytes));
+        let sum = |each: fn(&Status<S::Key>) -> u64| statuses.iter().map(each).sum::<u64>();
+        self.left = sum(|status| status.left);
+        self.waiting = sum(|status| status.waiting);
+        self.generated = 1 + sum(|status| status.generated);
+        self.peak = self.peak.max(sum(|status| status.bytes));
         // Levels are searched in order, so the first stuck state to be reported is a nearest one.
-        let stuck = || told.iter().filter_map(|told| told.stuck).min();
+        let stuck = || statuses.iter().filter_map(|status| status.stuck).min();
         self.stuck = self.stuck.or_else(stuck);
-        if !self.violated(told, false)
+        if !self.fetch_violation(statuses, false)
             && self.waiting == 0
-            && self.space.wants_rest()
+            && self.space.wants_terminal_state()
             && let Some(number) = self.stuck
         {
-            self.ask(number, Vec::new(), Goal::Rest);
+            self.fetch_path(number, Vec::new(), PathEnd::Terminal);
         }
     }
 
     /// Records the level that the workers have started. Returns `false` if it is empty.
-    fn is_next_level(&mut self) -> bool {
+    fn record_level(&mut self) -> bool {
         let before = self.levels.iter().sum::<u64>();
         if self.found == before {
             return false;
@@ -156,23 +156,25 @@ impl<S: Space> Leader<S> {
         true
     }
 
-    /// Starts fetching the path to a violation and returns `true`, if a worker reports one. `earlier` selects
+    /// Starts fetching the path to a violation and returns `true`, if a worker reports one. `in_received` selects
     /// violations in inserted states rather than by this round's steps. The lowest key wins, so that the order of the
     /// workers does not matter.
-    fn violated(&mut self, told: &[Told<S::Key>], earlier: bool) -> bool {
-        let told = told.iter().filter(|told| told.earlier == earlier);
-        let violations = told.filter_map(|told| told.violation.as_ref());
+    fn fetch_violation(&mut self, statuses: &[Status<S::Key>], in_received: bool) -> bool {
+        let statuses = statuses
+            .iter()
+            .filter(|status| status.in_received == in_received);
+        let violations = statuses.filter_map(|status| status.violation.as_ref());
         let Some(violation) = violations.min_by_key(|violation| violation.state) else {
             return false;
         };
         self.depth += 1;
-        let goal = Goal::Violation(violation.invariant);
-        self.ask(violation.parent as u64, vec![violation.state], goal);
+        let path_end = PathEnd::Violation(violation.invariant);
+        self.fetch_path(violation.parent as u64, vec![violation.state], path_end);
         true
     }
 
-    fn ask(&mut self, number: u64, path: Vec<S::Key>, to: Goal) {
-        self.ways.push(Way { number, path, to });
+    fn fetch_path(&mut self, number: u64, path: Vec<S::Key>, to: PathEnd) {
+        self.pending_paths.push(PendingPath { number, path, to });
     }
 
     fn end(&mut self, verdict: Verdict<S::Action>) {
@@ -181,50 +183,59 @@ impl<S: Space> Leader<S> {
         }
         self.verdict = Some(verdict);
         if let Some(number) = self.stuck {
-            self.ask(number, Vec::new(), Goal::Stuck);
+            self.fetch_path(number, Vec::new(), PathEnd::Stuck);
         }
     }
 
     /// Extends the current path by the state that its owner has sent.
-    fn go_back(&mut self, answers: &[Vec<u8>]) {
-        let Some(way) = self.ways.last_mut() else {
+    fn extend_path(&mut self, answers: &[Vec<u8>]) {
+        let Some(pending) = self.pending_paths.last_mut() else {
             return;
         };
-        let mut named = answers[way.number as usize % self.parts].as_slice();
-        way.number = take(&mut named);
-        way.path.push(take_key(&mut named));
+        let mut reply = answers[pending.number as usize % self.parts].as_slice();
+        pending.number = take(&mut reply);
+        pending.path.push(take_key(&mut reply));
     }
 
     /// Turns each path that has reached the initial state into a trace.
-    fn follow(&mut self) {
-        while let Some(way) = self.ways.pop_if(|way| way.number == 0) {
-            let Way { path, to, .. } = way;
+    fn finish_paths(&mut self) {
+        while let Some(pending) = self.pending_paths.pop_if(|pending| pending.number == 0) {
+            let PendingPath { path, to, .. } = pending;
             match to {
-                Goal::Violation(invariant) => self.end(explained(&self.space, path, invariant)),
-                Goal::Rest => {
-                    let trace = name_steps(&self.space, path, &|_, _| true);
+                PathEnd::Violation(invariant) => {
+                    self.end(verdict_for_path(&self.space, path, invariant))
+                }
+                PathEnd::Terminal => {
+                    let trace = actions_along(&self.space, path, &|_, _| true);
                     self.end(Verdict::Found { trace });
                 }
-                Goal::Stuck => self.to_stuck = Some(name_steps(&self.space, path, &|_, _| true)),
+                PathEnd::Stuck => {
+                    self.to_stuck = Some(actions_along(&self.space, path, &|_, _| true))
+                }
             }
         }
     }
 }
 
-impl<S: Space> Lead<S::Action> for Leader<S> {
+impl<S: Space> Lead<S::Action> for Coordinator<S> {
     fn next(&mut self, answers: &[Vec<u8>], states: u32) -> Option<Vec<u8>> {
-        if !self.ways.is_empty() {
-            self.go_back(answers);
+        if !self.pending_paths.is_empty() {
+            self.extend_path(answers);
         } else if !answers.is_empty() {
-            let told: Vec<_> = answers.iter().map(|told| Told::read(told)).collect();
-            self.hear(&told);
+            let statuses: Vec<_> = answers.iter().map(|bytes| Status::read(bytes)).collect();
+            self.handle_statuses(&statuses);
         } else if self.space.is_wanted(S::Key::default()) {
             // The initial state is never generated as a successor, so it is tested here.
             self.verdict = Some(Verdict::Found { trace: Vec::new() });
         }
-        self.follow();
-        if let Some(way) = self.ways.last() {
-            return Some(Order::Name { number: way.number }.write());
+        self.finish_paths();
+        if let Some(pending) = self.pending_paths.last() {
+            return Some(
+                Order::Fetch {
+                    number: pending.number,
+                }
+                .write(),
+            );
         }
         if self.verdict.is_some() {
             return None;

@@ -8,11 +8,11 @@ use super::key::Wide;
 use super::lease::{Lease, LeaseAction, LeaseModel};
 use super::log::{Log, LogAction, LogModel};
 use super::messages::Messages;
+use super::naive::Naive;
 use super::reconfiguration::{Reconfiguration, ReconfigurationAction, ReconfigurationModel};
 use super::search::{Bfs, Limits};
 use super::space::Space;
-use super::votes::Votes;
-use super::{Action, Lead, Model, ModelError, Part, Property, Search, lead, part};
+use super::{Action, Lead, Model, ModelError, Part, Property, Search, coordinator, worker};
 
 /// A model with finitely many states, such as a [`Model`] or a [`LogModel`].
 pub trait Bounded {
@@ -64,7 +64,7 @@ macro_rules! bounded {
                 me: usize,
                 parts: usize,
             ) -> Result<Box<dyn Part>, ModelError> {
-                self.begin(&OnePart(limits, me, parts))
+                self.begin(&AsWorker(limits, me, parts))
             }
 
             #[inline(never)]
@@ -73,7 +73,7 @@ macro_rules! bounded {
                 limits: Limits,
                 parts: usize,
             ) -> Result<Box<dyn Lead<$action>>, ModelError> {
-                self.begin(&TheLead(limits, parts))
+                self.begin(&AsCoordinator(limits, parts))
             }
         }
     };
@@ -115,23 +115,23 @@ impl<A: 'static> Begin<A> for ManyThreads {
     }
 }
 
-struct OnePart(Limits, usize, usize);
+struct AsWorker(Limits, usize, usize);
 
-impl<A: 'static> Begin<A> for OnePart {
+impl<A: 'static> Begin<A> for AsWorker {
     type Searcher = Box<dyn Part>;
 
     fn begin<S: Space<Action = A> + Send + 'static>(&self, space: S) -> Self::Searcher {
-        Box::new(part::Searcher::new(space, self.0, self.1, self.2))
+        Box::new(worker::Worker::new(space, self.0, self.1, self.2))
     }
 }
 
-struct TheLead(Limits, usize);
+struct AsCoordinator(Limits, usize);
 
-impl<A: 'static> Begin<A> for TheLead {
+impl<A: 'static> Begin<A> for AsCoordinator {
     type Searcher = Box<dyn Lead<A>>;
 
     fn begin<S: Space<Action = A> + Send + 'static>(&self, space: S) -> Self::Searcher {
-        Box::new(lead::Leader::new(space, self.0, self.1))
+        Box::new(coordinator::Coordinator::new(space, self.0, self.1))
     }
 }
 
@@ -141,17 +141,17 @@ impl Model {
     fn begin<B: Begin<Action>>(&self, how: &B) -> Result<B::Searcher, ModelError> {
         self.validate()?;
         if !self.protocol.has_ballots() {
-            return Votes::<u64>::new(self)
+            return Naive::<u64>::new(self)
                 .map(|space| how.begin(space))
-                .or_else(|_| Votes::<u128>::new(self).map(|space| how.begin(space)))
-                .or_else(|_| Votes::<Wide>::new(self).map(|space| how.begin(space)));
+                .or_else(|_| Naive::<u128>::new(self).map(|space| how.begin(space)))
+                .or_else(|_| Naive::<Wide>::new(self).map(|space| how.begin(space)));
         }
         // The message encoding cannot represent a violation of any invariant but agreement.
-        let asks_little = matches!(
+        let fits_message_encoding = matches!(
             self.property,
             Property::One(Invariant::Agreement) | Property::Reach | Property::Decides
         );
-        if self.messages_say_all() && asks_little {
+        if self.messages_determine_state() && fits_message_encoding {
             return Messages::<u64>::new(self)
                 .map(|space| how.begin(space))
                 .or_else(|_| Messages::<u128>::new(self).map(|space| how.begin(space)))
