@@ -285,6 +285,7 @@ impl Model {
 
     /// Returns what a broken rule needs to violate one invariant. If the invariant is about values, this assumes two
     /// values.
+    #[expect(clippy::too_many_lines, reason = "one arm per mutation and invariant")]
     fn needs_for(&self, mutation: Mutation, invariant: Invariant) -> Needs {
         use Invariant::*;
         let (all, promises, votes) = (self.acceptors, self.phase1, self.phase2);
