@@ -1,6 +1,6 @@
-//! Trace validation for Paxos and Multi-Paxos implementations.
+//! Trace validation for Paxos and Multi-Paxos implementations. The [`conform`] module explains how it works.
 //!
-//! The `paxos-playground` crate re-exports these modules at their stable paths.
+//! The `paxos-playground` crate re-exports that module at its stable path.
 
 pub mod conform;
 

@@ -1,7 +1,10 @@
-//! The acceptor's rules. They need only its own lines.
+//! Checks the acceptor's rules in a trace. They need only that acceptor's own lines.
 //!
-//! A promise of ballot *p* that reports a vote in ballot *c* claims that the acceptor never votes between *c* and *p*.
-//! Safety rests on that claim alone, so it is what is checked. Every variant that keeps it is safe, in any combination.
+//! A promise of ballot *p* that reports a vote (an accepted proposal) in ballot *c* claims that the acceptor cast that
+//! vote, and never votes between *c* and *p*. Safety rests on that claim alone, so only the claim is checked. Any
+//! variant of Paxos that keeps the claim is safe, in any combination with others.
+//!
+//! Entries of the trace are passed by their index, usually called `at`.
 
 use std::ops::Range;
 
@@ -50,19 +53,19 @@ pub fn check(index: &Index, findings: &mut Findings) {
     }
 }
 
-/// One acceptor in one instance, after some of its steps.
+/// The state of the check of one acceptor in one instance of the protocol.
 struct Acceptor<'a, 'b> {
     index: &'a Index<'a>,
     lowest: &'a Lowest,
     findings: &'b mut Findings,
     by: ProcessId,
-    /// The ballots and entries of the promises that were its highest when it gave them.
+    /// The ballot and entry of each promise that was the acceptor's highest at the time.
     raising: &'b mut Vec<(Ballot, u32)>,
-    /// Those of them that are still the highest for some slot, in the order of their first slots.
+    /// The promises in `raising` that are still the highest for some slot, in the order of their first slots.
     covering: &'b mut Vec<(Ballot, u32)>,
-    /// The highest ballot in which it has voted.
+    /// The highest ballot in which the acceptor has voted.
     voted: Option<Ballot>,
-    /// The entry of its last crash, or 0.
+    /// The entry of the acceptor's last crash or restart, or 0.
     crashed: u32,
 }
 
@@ -116,7 +119,7 @@ impl Acceptor<'_, '_> {
         }
     }
 
-    /// Returns a vote that contradicts a promise's claim.
+    /// Returns the entry of a vote that a promise should have reported but does not.
     fn hidden(&self, entry: &Entry, ballot: Ballot, reports: &[SlotVote]) -> Option<u32> {
         let (index, by) = (self.index, u32::from(self.by.0));
         let about = index.log.strand(entry).about;
@@ -151,7 +154,7 @@ impl Acceptor<'_, '_> {
             .flatten()
     }
 
-    /// Blames the later of a promise and a vote that contradict each other.
+    /// Adds a finding for whichever comes later of a promise and a vote that contradict each other.
     fn blame_hidden(&mut self, at: u32, reports: &[SlotVote], hidden: u32) {
         let (index, log) = (self.index, self.index.log);
         let (vote, promise) = (log.entry(hidden), log.entry(at));
@@ -177,7 +180,8 @@ impl Acceptor<'_, '_> {
         self.findings.add(at, Why::Hides(hidden), !may_be_compacted);
     }
 
-    /// If the trace does not have a reported vote, returns whether it certainly was never cast.
+    /// Checks that a reported vote was cast. Returns `None` if the trace justifies the report, and otherwise whether
+    /// the violation is certain.
     fn uncast(
         &mut self,
         at: u32,
@@ -187,8 +191,8 @@ impl Acceptor<'_, '_> {
         let (index, log) = (self.index, self.index.log);
         let strand = log.strand(entry);
         let decision = log.decision(strand.about, slot);
-        // A later line is a retransmission, or was flushed together with the promise. Either way the report is true, unless
-        // that vote's ballot needs a report of itself to justify its value.
+        // The vote may be on a later line, as a retransmission or because it was flushed together with the promise. The
+        // report is still true, unless this very report is needed to justify the vote's value.
         let may_follow = |cast: u32| {
             Some(vote.ballot) < entry.step.ballot() || {
                 let mut promises = index.promises_for(cast);
@@ -259,7 +263,8 @@ impl Acceptor<'_, '_> {
         }
     }
 
-    /// Handles a vote below a promise. It is harmless if it was cast before the promise and only logged after it.
+    /// Checks a vote in a ballot below an earlier promise. That is allowed if the vote was cast before the promise and
+    /// only logged after it.
     fn below_promise(&mut self, at: u32, entry: &Entry, vote: Vote, promise: u32) {
         let (index, log) = (self.index, self.index.log);
         let reported = |promise: u32| {
@@ -281,14 +286,16 @@ impl Acceptor<'_, '_> {
         if let Some(promise) = [first, promise].into_iter().find(denies) {
             return self.findings.add(at, Why::BelowPromise(promise), true);
         }
-        // A promise follows the vote that it reports, so it also follows this one if that is not logged earlier.
+        // The promise happened after the vote that it reports. If that vote is logged here or later, this one preceded
+        // the promise too.
         if [first, promise]
             .into_iter()
             .any(|its| index.late_vote(its, entry.slot) >= Some(at))
         {
             return;
         }
-        // If the trace reaches back to this ballot's phase 1, it would have the original.
+        // This could be a retransmission, but a trace that reaches back to the ballot's phase 1 would have the
+        // original.
         let has_phase_1 = index
             .promises
             .with(&[log.strand(entry).about, rank(vote.ballot)])
@@ -305,8 +312,8 @@ impl Acceptor<'_, '_> {
     }
 }
 
-/// A segment tree that finds the lowest ballot in a range of [`Index::votes`]. A promise says something about every slot,
-/// so without it the check would take time in proportion to promises times slots.
+/// A segment tree that finds the lowest ballot in a range of [`Index::votes`]. A promise makes a claim about every
+/// slot, so without the tree the check would take time proportional to promises times slots.
 struct Lowest(Vec<u32>);
 
 impl Lowest {
@@ -326,7 +333,7 @@ impl Lowest {
     }
 
     fn within(&self, index: &Index, rows: Range<usize>) -> Option<usize> {
-        // The rows of a single decision are sorted by ballot.
+        // Single-decree traces have no tree: their range is one decision, whose first row has the lowest ballot.
         let mut lowest = rows.clone().next()?;
         let count = self.0.len() / 2;
         let (mut left, mut right) = (rows.start + count, rows.end + count);

@@ -1,4 +1,5 @@
-//! The result of validating a trace.
+//! The result of validating a trace: the verdict, the offending line, the likely cause, and what was and was not
+//! checked.
 
 use serde::Serialize;
 
@@ -18,7 +19,8 @@ use super::recent::recent;
 use super::says::{self, Words, count};
 use super::tables::NONE;
 
-/// How a trace is validated. [`Reader::declare`](super::Reader::declare) has the options that a header can set too.
+/// Options for validating a trace. Those that a trace's header can also set go to
+/// [`Reader::declare`](super::Reader::declare) instead.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Judging {
     /// Whether promises that are not in the trace may be assumed.
@@ -27,7 +29,7 @@ pub struct Judging {
     pub is_played: bool,
 }
 
-/// What comes out.
+/// The conclusion of validating a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
@@ -35,27 +37,27 @@ pub enum Verdict {
     Conforms,
     /// A step endangers safety, whatever is missing from the trace.
     Violated,
-    /// The trace does not say enough.
+    /// A missing line could explain a suspicious step, or there is too little to check.
     Undecided,
 }
 
-/// The result, for people and for programs.
+/// The result of validating a trace, as sentences and as data. A *finding* is a step that the trace does not justify.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
-    /// What comes out.
+    /// The conclusion.
     pub verdict: Verdict,
-    /// What `line` counts: `line`, `state`, or `item` of a JSON array on one line.
+    /// The unit that `line` counts: `line`, `state`, or `item` of a JSON array on one line.
     pub unit: &'static str,
     /// The line that the verdict is about, from 1.
     pub line: Option<u32>,
-    /// The name of its file.
+    /// The name of the file that has that line.
     pub file: Option<String>,
-    /// The process that logged it.
+    /// The process that logged that line.
     pub node: Option<String>,
     /// The finding in a sentence, without the line number.
     pub says: String,
-    /// The other lines that the finding rests on.
+    /// The other lines that are evidence for the finding.
     pub related: Vec<Related>,
     /// For an undecided trace, what to log or declare.
     pub help: Option<String>,
@@ -75,13 +77,13 @@ pub struct Answer {
     pub chosen: Vec<Choice>,
     /// How many promises were assumed.
     pub supposed: usize,
-    /// How many lines of a long trace the scenario leaves out, because they change nothing in it.
+    /// How many lines of a long trace the scenario leaves out, because they do not affect it.
     pub left_out: usize,
     /// The safe variants that the trace shows.
     pub variants: Vec<&'static str>,
-    /// For a trace that conforms, the rules that it had steps to test.
+    /// For a trace that conforms, the rules that its steps exercised.
     pub checked: Vec<&'static str>,
-    /// For a trace that conforms, the rules that it had no steps to test, and why.
+    /// For a trace that conforms, the rules that its steps did not exercise, and why.
     pub unchecked: Vec<String>,
     /// Fields that were unknown or missing, and so not checked.
     pub unseen: Vec<String>,
@@ -96,23 +98,23 @@ pub struct Answer {
     /// The likely cause in a sentence.
     #[serde(skip)]
     pub explained: Option<String>,
-    /// The trace as a scenario. Of several instances, it plays the one with the finding, or else the first. Of a
-    /// Multi-Paxos trace it plays one slot.
+    /// The trace as a scenario for the simulator. If the trace has several instances of the protocol, this plays the
+    /// one with the finding, or else the first. For Multi-Paxos it plays one slot.
     #[serde(skip)]
     pub scenario: Option<Scenario>,
 }
 
-/// A line that a finding rests on.
+/// A line of the trace that is evidence for a finding.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Related {
-    /// The name of its file.
+    /// The name of the file that has the line.
     pub file: Option<String>,
-    /// What `line` counts.
+    /// The unit that `line` counts, as in [`Answer::unit`].
     pub unit: &'static str,
     /// The line, from 1.
     pub line: u32,
-    /// What happens there.
+    /// A description of the step on that line.
     pub says: String,
 }
 
@@ -127,19 +129,19 @@ pub struct Choice {
     pub value: String,
 }
 
-/// The shortest counterexample for a broken rule.
+/// The length of the shortest counterexample for a broken rule, and a link that plays it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct HarmShape {
-    /// How many steps it has.
+    /// The number of steps in the counterexample.
     pub steps: usize,
-    /// The run, as the fragment of a link to the page.
+    /// The counterexample as the fragment of a link to the page, if the simulator can play it.
     pub link: Option<String>,
 }
 
 /// How many lines of a long trace are played. The smaller numbers are tried if the scenario gets too large.
 const LINES: [usize; 3] = [2_500, 1_200, 500];
 
-/// How many choices an answer lists.
+/// The largest number of chosen values that an answer lists.
 const CHOICES: usize = 100;
 
 const REGISTER: &str = "CASPaxos and other registers that change their value are not supported";
@@ -392,7 +394,7 @@ impl Answer {
             let scenario = picture
                 .scenario()
                 .filter(|it| !it.script.is_empty() || picture.trouble.is_some())?;
-            // A larger one could not be opened, or would lose the note about the finding.
+            // A larger scenario could not be opened, or would lose the note about the finding.
             let is_small = scenario.script.len() <= limits::SCRIPT
                 && scenario.to_json().len() <= limits::FILE
                 && scenario.story().left_out.is_empty();
@@ -403,7 +405,8 @@ impl Answer {
         None
     }
 
-    /// Has the model checker find the shortest counterexample for the likely cause. It can take a few seconds.
+    /// Sets [`Answer::harm`] to the model checker's shortest counterexample for the likely cause. This can take a few
+    /// seconds.
     pub fn find_harm(&mut self, protocol: ProtocolName) {
         self.harm = self
             .mutation

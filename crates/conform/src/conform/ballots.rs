@@ -1,4 +1,5 @@
-//! Ballots as implementations write them: numbers, tuples, objects and time-based UUIDs.
+//! Parses ballots (proposal numbers) as implementations write them in traces: numbers, tuples, objects and time-based
+//! UUIDs.
 
 use std::borrow::Cow;
 
@@ -7,24 +8,24 @@ use crate::scenario::json::{Json, Node};
 use super::tables::{NONE, TextList, Texts, sorted};
 use super::value::{Object, is_nothing, number, unquoted, word};
 
-/// All ballots of a trace are of one kind, because two kinds have no order.
+/// The notation of a ballot. All ballots of a trace must be of one kind, because different kinds cannot be compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
-    /// `7`
+    /// A whole number, such as `7`.
     Number,
-    /// `"1.P"`, `[1, "P"]` or `{"round": 1, "node": "P"}`
+    /// A round and a proposer, such as `"1.P"`, `[1, "P"]` or `{"round": 1, "node": "P"}`.
     Tuple,
     /// A UUID of this version.
     Uuid(u8),
 }
 
-/// A ballot that was read. The derived order is only for tables; `ties::Order` has the protocol's.
+/// A ballot as the trace writes it. The derived order is only for tables; `ties::Order` is the protocol's order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Label {
     pub kind: Kind,
-    /// The high and low half of its first number.
+    /// The high and low 64 bits of the round, or of the UUID with its timestamp first.
     pub major: [u64; 2],
-    /// The number of a tuple's other parts, joined by dots.
+    /// For a tuple, the index in the table of tails of its remaining parts, joined by dots.
     pub tail: u32,
 }
 
@@ -33,7 +34,8 @@ const SHAPES: &str = "must be a whole number, a tuple that begins with one such 
 const UNORDERED: &str = "the order of its fields is unclear: name them with the most significant first, as in \
                          --map ballot=ballot.epoch+ballot.round";
 
-/// Reads a ballot. `None` is a spelling of "no ballot", such as `null` or `-1`. The error is the end of a sentence.
+/// Reads a ballot. Returns `None` for a spelling of "no ballot", such as `null` or `-1`. The error is the end of a
+/// sentence.
 pub fn read(node: &Node, tails: &mut Texts) -> Result<Option<Label>, &'static str> {
     if is_nothing(node) {
         return Ok(None);
@@ -104,7 +106,8 @@ fn flatten<'a>(node: &'a Node, parts: &mut Vec<Cow<'a, str>>) -> Result<(), &'st
     Ok(())
 }
 
-/// Orders an object's fields by their names. Their order in the line says nothing: many encoders sort them.
+/// Orders an object's fields from most to least significant, guessing from their names. Their order in the line means
+/// nothing, because many encoders sort them.
 fn by_significance(fields: &Object) -> Result<Vec<u32>, &'static str> {
     const OWNERS: [&str; 12] = [
         "node", "proposer", "leader", "server", "replica", "owner", "host", "peer", "uid", "pid",
@@ -135,7 +138,7 @@ fn uuid(text: &str) -> Option<Result<Label, &'static str>> {
     let bits = u128::from_str_radix(&text.replace('-', ""), 16).ok()?;
     let version = (bits >> 76 & 0xf) as u8;
     let major = match version {
-        // Version 1 begins with the lowest bits of its time.
+        // A version 1 UUID begins with the lowest bits of its timestamp, so reorder them.
         1 => {
             let (low, middle, high) = (bits >> 96, bits >> 80 & 0xffff, bits >> 64 & 0xfff);
             (high << 48 | middle << 32 | low) << 64 | bits & u128::from(u64::MAX)
@@ -161,12 +164,12 @@ impl Label {
         }
     }
 
-    /// Whether its round is 0.
+    /// Returns whether the round is 0.
     pub fn is_zero(&self) -> bool {
         self.major == [0, 0]
     }
 
-    /// Returns it as it is written in sentences.
+    /// Formats the ballot for messages.
     pub fn show(&self, tails: &TextList) -> String {
         let [high, low] = self.major.map(u128::from);
         let bits = match self.kind {

@@ -1,4 +1,7 @@
-//! Collects a trace's steps. The protocol and the order of ballots and slots are settled once all lines are in.
+//! Collects the steps that the readers of all formats find, and builds the parsed trace from them.
+//!
+//! Names, values and ballots get provisional numbers as they appear. The protocol, the acceptors and the order of
+//! ballots and slots can be determined only once all lines are read.
 
 use std::sync::Arc;
 
@@ -17,10 +20,11 @@ use super::source::Source;
 use super::tables::{NONE, Numbered, Rows, Texts, ranks, sorted};
 use super::ties::{Order, Ties, is_tie};
 
-/// A line, and what is wrong with it. Line 0 stands for the options.
+/// An error: a line number and a message. Line 0 means that the options are at fault.
 pub type Wrong = (u32, String);
 
-/// A trace that is being read. Until [`Builder::finish`], an entry's `strand` is its node and its `slot` is its place.
+/// A trace that is being read. Until [`Builder::finish`], an entry's `strand` holds the number of its node, and its
+/// `slot` the number of its [`Place`].
 #[derive(Debug, Default)]
 pub struct Builder {
     pub declarations: Declarations,
@@ -31,7 +35,7 @@ pub struct Builder {
     pub zero_votes: Vec<Vote>,
     /// Whether a reported vote names its own slot.
     pub reports_slots: bool,
-    /// What timestamps count from.
+    /// The first timestamp's whole part, which is subtracted from all timestamps.
     pub origin: Option<i64>,
     nodes: Texts,
     tails: Texts,
@@ -42,18 +46,18 @@ pub struct Builder {
 }
 
 impl Builder {
-    /// Returns how many steps it has.
+    /// Returns the number of steps so far.
     pub fn len(&self) -> usize {
         self.entries.len()
     }
 
-    /// Reads a ballot, without numbering it. `None` is a spelling of "no ballot".
+    /// Reads a ballot without numbering it. Returns `None` for a spelling of "no ballot".
     pub fn label(&mut self, name: &str, node: &Node) -> Result<Option<Label>, String> {
         let label = ballots::read(node, &mut self.tails);
         label.map_err(|why| format!("{name} is {}, but {why}", Field::alone(node).shown()))
     }
 
-    /// Whether this ballot is of the same kind as the earlier ones.
+    /// Returns whether this ballot is of the same kind as the earlier ones.
     pub fn fits(&self, label: Label) -> bool {
         self.ballots
             .items()
@@ -73,7 +77,7 @@ impl Builder {
         Ok(numbered(self.ballots.number(label)))
     }
 
-    /// Reads and numbers a ballot that must be there.
+    /// Reads and numbers a required ballot.
     pub fn ballot(&mut self, name: &str, node: &Node) -> Result<Ballot, String> {
         match self.label(name, node)? {
             Some(label) => self.number(name, label),
@@ -89,7 +93,7 @@ impl Builder {
         Value(self.values.abridged(json))
     }
 
-    /// Stores what a promise reports.
+    /// Stores the votes that a promise reports, and returns their range.
     pub fn report(&mut self, votes: impl IntoIterator<Item = (Place, Vote)>) -> Votes {
         let first = self.votes.len() as u32;
         for (place, vote) in votes {
@@ -143,7 +147,7 @@ impl Builder {
             .filter(|entry| entry.step.needs_acceptor());
         let is_member = |entry: &Entry| acceptors[entry.strand as usize].is_some();
         let has_members = self.source.membership.is_some() || steps.clone().any(is_member);
-        // A vote in a ballot that no acceptor knows of points to an undeclared change.
+        // A standby's vote in a ballot that no acceptor takes part in suggests an undeclared membership change.
         let mut known = std::collections::HashSet::new();
         let has_outsiders = self.source.membership.is_none() && !steps.clone().all(is_member);
         known.extend(
@@ -213,7 +217,7 @@ impl Builder {
             .take(PROCESS_LIMIT)
             .map(|&node| Arc::from(self.nodes.list().get(node)));
         let names: Vec<Arc<str>> = names.collect();
-        // Quorums need an acceptor, even if the verdict cannot rest on them.
+        // Quorums cannot be built without an acceptor. The verdict does not use this placeholder.
         if names.is_empty() {
             vec!["".into()]
         } else {
@@ -221,8 +225,8 @@ impl Builder {
         }
     }
 
-    /// Infers an undeclared protocol, and checks that the lines agree on `key` and `slot`. Otherwise one misspelled field
-    /// would move a step to another decision.
+    /// Infers an undeclared protocol, and checks that either all lines or none have a `key`, and likewise a `slot`.
+    /// Otherwise one misspelled field would move a step to another instance or slot.
     fn settle_protocol(&self, header: &mut Header) -> Result<(), Wrong> {
         // The first line without and with each of: a key, a slot in phase 1, a slot after phase 1, a slot in a report.
         let mut first = [[None; 2]; 4];
@@ -278,7 +282,7 @@ impl Builder {
     }
 
     fn into_log(self, header: Header, acceptors: Vec<Option<ProcessId>>) -> Log {
-        // The hash tables go first, to make room.
+        // Free the hash tables first, to lower the peak memory use.
         let mut log = Log {
             header,
             source: self.source,
@@ -324,7 +328,7 @@ fn drop_zero_votes(log: &mut Log, mut zeros: Vec<Vote>) {
     }
 }
 
-/// Turns each entry's node and place into its strand and slot.
+/// Replaces each entry's provisional node and place with its final `strand` and `slot`.
 fn number_places(log: &mut Log, mut places: Numbered<Place>) {
     // The instance and the slot of each place.
     let mut located = vec![(0, 1); places.items().len()];
@@ -342,7 +346,7 @@ fn number_places(log: &mut Log, mut places: Numbered<Place>) {
                 log.abouts.push(place.without_slot());
                 log.first_slots.push(log.slots.len() as u32);
             }
-            // A line without a slot stands for all slots, so it shares the number of the first.
+            // A line without a slot covers all slots, so it shares its number with the first slot.
             match last
                 .filter(|last| !is_new && (last.slot == Slot::None || last.number == place.number))
             {

@@ -1,4 +1,5 @@
-//! Who takes part when a log is played: a proposer for its ballots, its acceptors, and who learns.
+//! Chooses the simulated processes that play a trace: a proposer for each ballot, the trace's acceptors, and a learner
+//! for each node that learns.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -10,39 +11,41 @@ use crate::simulation::{Millis, Network, ProcessSpec, Setup, Uneven, is_name};
 use super::judge::Judge;
 use super::log::Step;
 
-/// How long a message takes.
+/// The network delay of every message.
 pub const WAY: Millis = Millis(60);
 
-/// Who proposes in a ballot, as far as the log says it.
+/// The proposer of a ballot, as far as the trace identifies it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Proposer {
     Named(Arc<str>),
-    /// Ballots are only numbers: each has a proposer of its own, since several may be under way at once.
+    /// The ballot is only a number. Each such ballot gets its own proposer, because several may be active at once.
     Of(Ballot),
-    /// There are too many for that.
+    /// One proposer for all such ballots, if there are too many to give each its own.
     Anybody,
 }
 
-/// What those are called who propose in numbered ballots.
+/// The names of the proposers of ballots that are only numbers.
 const LETTERS: [&str; 8] = ["P", "Q", "R", "S", "T", "U", "V", "W"];
 
-/// Those who take part, proposers first: the order of ballots is then that of their rounds and places.
+/// The simulated processes that play one instance of a trace: proposers, then acceptors, then learners. The simulator
+/// orders ballots by round and then by the proposer's position in that list.
 pub struct Cast<'a> {
     judge: &'a Judge<'a>,
-    /// Who proposes in each ballot, and in which round.
+    /// The simulated proposer and round of each ballot of the trace.
     pub ballots: BTreeMap<Ballot, (ProcessId, u32)>,
-    /// What each ballot's proposer wants.
+    /// The value that each ballot's proposer proposes.
     pub wanted: HashMap<Ballot, Value>,
-    /// Where acceptors begin in the list.
+    /// The process id of the first acceptor.
     pub first: u16,
-    /// Who learns, by the numbers of their names.
+    /// The simulated learner of each node that learns, by node number.
     pub others: HashMap<u32, ProcessId>,
     proposers: Vec<Arc<str>>,
     learners: Vec<Arc<str>>,
 }
 
 impl<'a> Cast<'a> {
-    /// Those of one decision, as far as it is played; nothing if a name is none that a process can have.
+    /// Chooses the processes for those entries of an instance that pass `is_played`. Returns `None` if a name is not
+    /// valid for a simulated process.
     pub fn new(judge: &'a Judge<'a>, about: u32, is_played: &dyn Fn(u32) -> bool) -> Option<Self> {
         let log = judge.log;
         let (ballots, wanted, others) = named(judge, about, is_played);
@@ -50,7 +53,7 @@ impl<'a> Cast<'a> {
         proposers.sort_unstable();
         proposers.dedup();
         let place = |who: &Proposer| proposers.iter().position(|its| its == who);
-        // A round is gone once somebody later in the list has had it.
+        // To keep the trace's order of ballots, start a new round unless this proposer comes after the previous one.
         let (mut round, mut last) = (1, None);
         let ballots = ballots.iter().map(|(ballot, proposer)| {
             let place = place(proposer).unwrap_or(0);
@@ -87,7 +90,7 @@ impl<'a> Cast<'a> {
         })
     }
 
-    /// Their cluster, in which all messages are held.
+    /// Returns the setup of a cluster of these processes, in which all messages wait for manual delivery.
     pub fn setup(&self, mutations: Mutations, quorums: &crate::base::Quorums) -> Setup {
         let roles = [Roles::PROPOSER, Roles::ACCEPTOR, Roles::LEARNER];
         let header = &self.judge.log.header;
@@ -101,7 +104,7 @@ impl<'a> Cast<'a> {
         });
         let moved = |id: ProcessId| ProcessId(self.first + id.0);
         let mut processes: Vec<ProcessSpec> = processes.collect();
-        // The acceptors of other configurations only look on.
+        // Acceptors of other configurations become learners, so that they cannot vote.
         for id in (0..header.acceptors.len() as u16)
             .map(ProcessId)
             .filter(|id| !quorums.is_acceptor(*id))
@@ -145,14 +148,14 @@ impl<'a> Cast<'a> {
     }
 }
 
-/// Names that differ.
+/// The process names that are already in use.
 struct Names {
     taken: Vec<Arc<str>>,
 }
 
 impl Names {
-    /// This name, with a prime if somebody has it: a server that does several things is several processes here, for to
-    /// itself it would talk at once, whatever the order in the log is.
+    /// Reserves a name, appending primes (′) until it is unique. A server with several roles becomes several processes,
+    /// because its messages to itself would arrive at once, whatever order the trace has.
     fn free(&mut self, name: &str) -> Option<Arc<str>> {
         let primes = (0..).map(|primes| Arc::from(name.to_owned() + &"′".repeat(primes)));
         let mut primes = primes.filter(|name| !self.taken.contains(name));
@@ -162,7 +165,7 @@ impl Names {
     }
 }
 
-/// The ballots with their proposers and what they want, and who learns.
+/// The proposer of each ballot, the value of each ballot, and the nodes that learn.
 type Named = (BTreeMap<Ballot, Proposer>, HashMap<Ballot, Value>, Vec<u32>);
 
 fn named(judge: &Judge, about: u32, is_played: &dyn Fn(u32) -> bool) -> Named {

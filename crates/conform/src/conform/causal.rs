@@ -1,7 +1,11 @@
-//! Orders a trace so that every step follows the steps that justify it.
+//! Finds a causal order of a trace's steps: one in which every step follows the steps that justify it.
 //!
-//! A message stays sent, so a step that is possible stays possible. No search is needed: each process takes its next step
-//! as soon as it can, and if all are stuck, no other order would have helped.
+//! A proposal or vote needs a quorum of promises that allows its value, and a `learn` step needs a quorum of votes.
+//! Each *participant* (one process in one instance of the protocol) takes its own steps in their logged order.
+//!
+//! A message stays sent, so a justified step stays justified. No search is needed: each participant takes its next step
+//! as soon as it can, and otherwise waits until another promise is given or a value is chosen. If all participants are
+//! stuck, no other order would have helped.
 
 use std::collections::HashMap;
 
@@ -14,21 +18,21 @@ use super::promises::allows;
 use super::proposers::{Proposers, Standing};
 use super::tables::NONE;
 
-/// The steps that could be ordered.
+/// The steps that could be put in causal order.
 #[derive(Debug)]
 pub struct Order {
-    /// Their entries, in that order.
+    /// The indices of the ordered entries, in causal order.
     pub done: Vec<u32>,
-    /// For each entry, whether it is among them.
+    /// For each entry, whether it is in `done`.
     pub is_done: Vec<bool>,
-    /// For each strand, how many of its steps are.
+    /// For each participant, how many of its entries are in `done`.
     taken: Vec<u32>,
-    /// For each decision, the first proposal that they choose, or [`NONE`].
+    /// For each decision, the first proposal that the ordered steps choose, or [`NONE`].
     pub chosen: Vec<Proposal>,
 }
 
 impl Order {
-    /// Orders as much as it can. A process stops at a step that is certainly wrong.
+    /// Orders as many steps as possible. A participant stops at a step that is certainly a violation.
     pub fn of(index: &Index, proposers: &mut Proposers, findings: &mut Findings) -> Self {
         let log = index.log;
         let mut is_wrong = vec![false; log.entries.len()];
@@ -69,7 +73,7 @@ impl Order {
         walk.order
     }
 
-    /// Returns a strand's first entry that is not done.
+    /// Returns a participant's first entry that is not ordered.
     pub fn head(&self, index: &Index, strand: u32) -> Option<u32> {
         index
             .of_strand(strand)
@@ -84,23 +88,25 @@ struct Walk<'a, 'b> {
     findings: &'b mut Findings,
     order: Order,
     is_wrong: Vec<bool>,
-    /// Linked lists of the strands that wait: first for each ballot's promises, then for each decision.
+    /// The heads of the linked lists of waiting participants: one list for each ballot's promises, and then one for
+    /// each decision. `behind` has the links.
     waiting: Vec<u32>,
     behind: Vec<u32>,
-    /// For each ballot's promises, the lowest slot that a quorum of them is known to cover.
+    /// For each ballot, the lowest slot that a quorum of its promises is known to cover.
     covered: Vec<u32>,
-    /// Whether a proposal will be chosen but is not yet, and who has voted for it so far.
+    /// For each proposal, whether it will be chosen but is not yet. `voters` has its votes so far.
     awaits_votes: Vec<bool>,
     voters: HashMap<Proposal, ProcessSet>,
-    /// The strands that can try again.
+    /// The participants that were woken and can try their next step again.
     free: Vec<u32>,
 }
 
-/// The list in which a stuck step waits, unless nothing can help it.
+/// The waiting list for a step that is not yet justified, or `None` if no other step can justify it.
 type Stuck = Option<usize>;
 
 impl Walk<'_, '_> {
-    /// Advances a strand, and those that it sets free, up to an entry. That keeps the order close to the file's.
+    /// Advances a participant, and any that it wakes, up to entry `last`. That limit keeps the order close to the
+    /// file's.
     fn go_on(&mut self, strand: u32, last: u32) {
         self.free.push(strand);
         while let Some(strand) = self.free.pop() {
@@ -178,7 +184,8 @@ impl Walk<'_, '_> {
         is_chosen
     }
 
-    /// Sends a proposal, if the promises given so far allow it. Proposers need not log: a vote implies its proposal.
+    /// Marks a proposal as sent, if the promises given so far allow it. Proposers need not log anything, because a vote
+    /// implies its proposal.
     fn send(&mut self, proposal: Proposal, entry: &Entry, vote: Vote) -> Result<(), Stuck> {
         let (index, at) = (self.index, proposal as usize);
         if matches!(

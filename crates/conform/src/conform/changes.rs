@@ -1,4 +1,5 @@
-//! Lines that declare other acceptors from a slot on, such as `{"paxos":1,"from":5,"acceptors":["B","C","D"]}`.
+//! Membership changes in a trace: lines that declare new acceptors from a slot on, such as
+//! `{"paxos":1,"from":5,"acceptors":["B","C","D"]}`.
 
 use std::sync::Arc;
 
@@ -10,7 +11,7 @@ use crate::simulation::PROCESS_LIMIT;
 /// An example for error messages.
 pub const CHANGE: &str = r#"{"paxos":1,"from":5,"acceptors":["B","C","D"]}"#;
 
-/// The most configurations of one trace.
+/// The largest number of configurations in one trace.
 const LIMIT: usize = 1_000;
 
 /// The declared changes in slot order: each has its first slot, its line and its acceptors.
@@ -18,7 +19,7 @@ const LIMIT: usize = 1_000;
 pub struct Changes(Vec<(u64, u32, Vec<Arc<str>>)>);
 
 impl Changes {
-    /// The line of the earliest change.
+    /// Returns the line of the change with the lowest slot.
     pub fn first_line(&self) -> Option<u32> {
         self.0.first().map(|(_, line, _)| *line)
     }
@@ -51,7 +52,7 @@ impl Changes {
         }
     }
 
-    /// Returns each first slot with its majorities, and appends the new names to `all`.
+    /// Returns each change's first slot with its majority quorums, and appends the new acceptors' names to `all`.
     pub fn quorums(&self, all: &mut Vec<Arc<str>>) -> Result<Vec<(u64, Quorums)>, String> {
         let mut ids: std::collections::HashMap<Arc<str>, ProcessId> =
             all.iter().cloned().zip((0..).map(ProcessId)).collect();

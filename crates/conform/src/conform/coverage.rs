@@ -1,4 +1,5 @@
-//! What a verdict covers: what was checked, what was not, and what the user should know besides.
+//! Describes what the verdict on a trace covers: the rules that were and were not checked, the assumptions, and
+//! warnings.
 
 use super::changes::CHANGE;
 use super::finding::Why;
@@ -39,7 +40,7 @@ impl Counts {
     }
 }
 
-/// Returns the rules that the trace had steps to test.
+/// Returns the rules that the trace's steps exercised.
 pub fn checked(judge: &Judge, counts: Counts) -> Vec<&'static str> {
     let (promises, votes) = (counts.promises > 0, counts.votes > 0);
     let is_timed = judge.log.header.has_shared_clock && counts.untimed == 0;
@@ -94,7 +95,7 @@ pub fn unseen(judge: &Judge, counts: Counts) -> Vec<String> {
     all
 }
 
-/// Returns the rules that the trace had no steps to test, as sentences.
+/// Returns the rules that the trace's steps did not exercise, as sentences.
 pub fn unchecked(judge: &Judge, counts: Counts) -> Vec<String> {
     let (log, mut all) = (judge.log, Vec::new());
     if counts.unreported > 0 && log.source.is_whole_run {

@@ -1,4 +1,5 @@
-//! Which mistakes would produce a wrong step. Most are broken rules of the simulator.
+//! Finds the likely causes of a violation in a trace: the implementation mistakes that would produce the offending
+//! step. Most are broken rules that the simulator can play.
 
 use crate::base::{ProcessSet, Value};
 use crate::protocol::{ExtensionRule, Mutation, multi};
@@ -13,7 +14,7 @@ use super::proposers::promises_in_time;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Explanation {
     pub name: &'static str,
-    /// Whether that takes a restart which the trace does not have.
+    /// Whether this cause requires a restart that the trace does not show.
     pub if_restarted: bool,
 }
 
@@ -25,7 +26,7 @@ const PICKS_VALUE_AGAIN: &str = "picks-value-again";
 /// How many earlier promises are searched for one that a proposer may have counted again.
 const OLDER: usize = 200;
 
-/// Returns all such rules, the likeliest first.
+/// Returns the broken rules that would produce a finding, the likeliest first.
 pub fn explain(index: &Index, Finding { entry: at, why, .. }: Finding) -> Vec<Explanation> {
     let (log, entry) = (index.log, index.log.entry(at));
     let mut names: Vec<&'static str> = Vec::new();
@@ -118,7 +119,7 @@ pub fn explain(index: &Index, Finding { entry: at, why, .. }: Finding) -> Vec<Ex
     found
 }
 
-/// Returns the entry of the vote that an entry's acceptor logged last in a slot.
+/// Returns the last vote in a slot that the acceptor of entry `before` logged before that entry.
 pub fn last_vote(index: &Index, before: u32, slot: u32) -> Option<u32> {
     let is_vote = |entry: &Entry| matches!(entry.step, Step::Accept { .. }) && entry.slot == slot;
     let past = index.of_strand(index.log.entry(before).strand).iter().rev();

@@ -1,41 +1,43 @@
-//! A step that the trace does not justify.
+//! Findings: the steps that a trace does not justify, each with the reason and whether it is certainly a violation.
 
 use super::index::Proposal;
 use super::variant::Variant;
 
-/// What is wrong with a step. Plain numbers are other entries.
+/// The reason why a step is not justified. A `u32` is the index of another entry, unless noted otherwise.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Why {
-    /// It votes below this promise.
+    /// The step is a vote in a ballot below this promise.
     BelowPromise(u32),
-    /// It is a promise that does not report this vote.
+    /// The step is a promise that fails to report this vote.
     Hides(u32),
-    /// It is a promise whose report at this position is not in the trace.
+    /// The step is a promise that reports a vote that is not in the trace. The number is the position among its
+    /// reports.
     NeverCast(u32),
-    /// This proposal has another value in the same ballot.
+    /// The step's ballot already carries another value, in this proposal.
     Taken(Proposal),
-    /// The promises of its ballot do not allow its value.
+    /// The promises for the step's ballot do not allow its value.
     Unjustified,
-    /// Its value differs from that of this lower proposal, which every phase 1 quorum has to report.
+    /// The step's value differs from that of this lower proposal, which every phase 1 quorum has to report.
     Overwrites(Proposal),
-    /// It can only be justified by steps that follow it.
+    /// The step can only be justified by steps that follow it.
     Circular,
-    /// It learns a value that is not chosen.
+    /// The step learns a value that is not chosen.
     NotChosen,
-    /// It learns another value than this entry learns, or votes for with a quorum.
+    /// The step learns a value other than the one that this entry learns, or that its proposal has chosen.
     Disagrees(u32),
-    /// By the timestamps, it learns a value before this vote completes the quorum.
+    /// By the timestamps, the step learns a value before this vote completes the quorum.
     Early(u32),
-    /// By the timestamps, the promises that allow its value come later.
+    /// By the timestamps, the promises that allow the step's value come later.
     Premature,
-    /// It votes below this earlier vote, and a later proposal suggests that the acceptor then reported the lower one.
+    /// The step is a vote below this earlier vote, and a later proposal suggests that the acceptor then reported the
+    /// lower one.
     BelowVote(u32),
-    /// It needs a variant that `--strict` does not allow.
+    /// The step needs a safe variant that `--strict` does not allow.
     Variant(Variant),
 }
 
 impl Why {
-    /// Whether it holds whatever the quorums are.
+    /// Returns whether the finding holds whatever the quorums are.
     pub fn is_local(self) -> bool {
         matches!(
             self,
@@ -48,16 +50,16 @@ impl Why {
     }
 }
 
-/// A step and what is wrong with it.
+/// An unjustified step, given as the index of its entry, and the reason.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Finding {
     pub entry: u32,
     pub why: Why,
-    /// Whether it is a violation no matter what is missing from the trace.
+    /// Whether the step is a violation no matter what is missing from the trace.
     pub is_certain: bool,
 }
 
-/// What the checks have found so far.
+/// The findings, safe variants and assumptions that the checks have collected so far.
 #[derive(Debug, Default)]
 pub struct Findings {
     pub all: Vec<Finding>,

@@ -1,4 +1,5 @@
-//! What a broken rule can do at worst, and how soon: the shortest schedule that the checker finds.
+//! Runs the model checker to find the shortest counterexample for the broken rule that is the likely cause of a
+//! violation in a trace.
 
 use paxos_sim::with_protocol;
 
@@ -7,12 +8,12 @@ use crate::protocol::ProtocolName;
 use crate::question::{Checkable, PosedModel};
 use crate::scenario::Scenario;
 
-/// The shortest way to harm.
+/// The shortest counterexample for a broken rule.
 #[derive(Clone, Debug)]
 pub struct Harm {
-    /// How many steps it takes.
+    /// The number of steps in the counterexample.
     pub steps: usize,
-    /// The run, if a cluster can play it.
+    /// The counterexample as a scenario, if the simulator can play it.
     pub scenario: Option<Scenario>,
 }
 

@@ -1,4 +1,5 @@
-//! What holds for a whole trace: who the acceptors are, what a quorum is, and what the user vouches for.
+//! The settings of a whole trace: the acceptors, the quorums, the protocol, and the user's claims, such as that no line
+//! is missing. They come from options, header lines and the format's defaults.
 
 use std::sync::Arc;
 
@@ -25,11 +26,11 @@ const OTHERS: [&str; 7] = [
     "strict",
 ];
 
-/// How much is known about the quorums.
+/// The source of the knowledge about the quorums.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Basis {
     Declared,
-    /// The format cannot declare them, so majorities are assumed.
+    /// The format names the acceptors but cannot declare quorums, so majorities are assumed.
     Majorities,
     /// Not even the acceptors are known.
     Unknown,
@@ -42,18 +43,18 @@ pub struct Header {
     pub is_protocol_declared: bool,
     /// Quorums refer to acceptors by their positions in this list.
     pub acceptors: Vec<Arc<str>>,
-    /// The first configuration.
+    /// The quorums of the first configuration.
     pub quorums: Quorums,
-    /// The later ones, in the order of their first slots.
+    /// The later configurations, each with its first slot, in slot order.
     pub changes: Vec<(u64, Quorums)>,
     pub basis: Basis,
-    /// A later proposer wins a tie between rounds.
+    /// The proposers in tie-breaking order: within a round, a later one has the higher ballot.
     pub proposers: Vec<Arc<str>>,
     /// The declared variants that the simulator has.
     pub variants: Mutations,
     /// The declared variants that a trace can show.
     pub allowed: Vec<Variant>,
-    /// Whether every promise and vote is in the trace, if the user has said.
+    /// Whether every promise and vote is in the trace, or `None` if that is not declared.
     pub complete: Option<bool>,
     pub has_shared_clock: bool,
     /// Whether an undeclared variant is a violation.
@@ -66,18 +67,18 @@ impl Header {
     }
 }
 
-/// Header fields as JSON, from options, header lines and the format's defaults. The first of each name counts.
+/// Header fields as JSON text. Options take precedence over header lines, and those over the format's defaults.
 #[derive(Debug, Default)]
 pub struct Declarations {
     options: Vec<(&'static str, String)>,
     lines: Vec<(&'static str, String)>,
     defaults: Vec<(&'static str, String)>,
     pub changes: Changes,
-    /// The first header line.
+    /// The number of the first header line.
     pub line: Option<u32>,
 }
 
-/// Whether an object is a header line.
+/// Returns whether an object is a header line.
 pub fn is_header(object: &Object) -> bool {
     let is_version = |version: &Node| matches!(version.json, Json::Number(_));
     field(object, "paxos")
@@ -92,7 +93,8 @@ pub fn is_header_field(name: &str) -> bool {
         .any(|known| known.eq_ignore_ascii_case(name))
 }
 
-/// Returns the field that an unknown one seems to stand for. Ignoring it could turn the verdict around.
+/// Returns the header field that an unknown name is probably a misspelling of. Ignoring such a field could change the
+/// verdict.
 pub fn misspelled_header_field(header: &Object, name: &str) -> Option<&'static str> {
     let name = name.to_ascii_lowercase();
     let distance = |known: &&str| {
@@ -175,7 +177,7 @@ impl Declarations {
                 "paxos is {shown}, but must be 1, the version of the trace format"
             ));
         }
-        // The first configuration may name its first slot too.
+        // The first configuration may also have a `from` field, if that is slot 0 or 1.
         let is_first = !self.has_acceptors()
             && field(object, "from")
                 .and_then(word)
@@ -234,7 +236,7 @@ impl Declarations {
         Ok(true)
     }
 
-    /// Whether an option or a header line sets this field.
+    /// Returns whether an option or a header line sets this field.
     fn declares(&self, name: &str) -> bool {
         self.options
             .iter()
@@ -249,7 +251,7 @@ impl Declarations {
             .unwrap_or(0)
     }
 
-    /// Whether an option or a header line names the acceptors.
+    /// Returns whether an option or a header line names the acceptors.
     pub fn has_acceptors(&self) -> bool {
         self.declares("acceptors")
     }
@@ -401,7 +403,7 @@ fn names(list: &Node, field: &str) -> Result<Vec<Arc<str>>, String> {
     Ok(all.into_iter().map(Arc::from).collect())
 }
 
-/// Quorums mean what they do in a scenario, so its reader reads them.
+/// Reads the quorum fields with the parser for scenario files, because they mean the same there.
 fn quorums(fields: &Object, acceptors: &[Arc<str>]) -> Result<Quorums, String> {
     let spec = |name: &Arc<str>| ProcessSpec {
         name: name.clone(),

@@ -1,4 +1,8 @@
-//! Sorted tables of a trace's steps, which answer the validator's questions in logarithmic time.
+//! Sorted tables of a trace's steps, which answer the validator's queries in logarithmic time.
+//!
+//! An *entry* is one step of the trace, passed by its index. An *instance* is one independent run of the protocol, and
+//! a *participant* is one process in one instance. A *decision* is one slot of one instance. A *proposal* is a value
+//! that a ballot carries for a decision.
 
 use std::ops::Range;
 
@@ -8,17 +12,17 @@ use super::log::{Entry, Log, Step, highest, numbered, rank};
 use super::promises::Promise;
 use super::tables::{NONE, Rows};
 
-/// The most promises of one acceptor for one ballot that are considered, if their reports all differ.
+/// The largest number of different promises by one acceptor for one ballot that are considered.
 const ANSWERS: usize = 8;
 
 /// A value that a ballot carries for one decision, as an index into [`Index::proposals`].
 pub type Proposal = u32;
 
-/// The tables. A *decision* is one slot of one instance; see [`Log::decision`].
+/// The sorted tables of one trace. Each [`Rows`] field lists its four columns.
 #[derive(Debug)]
 pub struct Index<'a> {
     pub log: &'a Log,
-    /// The entries, strand by strand, and where each strand begins.
+    /// The entries grouped by participant. `begins` has the start of each group.
     order: Vec<u32>,
     begins: Vec<u32>,
     /// Acceptor, decision, ballot and entry of each vote, without retransmissions.
@@ -33,8 +37,8 @@ pub struct Index<'a> {
     asks: Rows,
     /// Where each proposal begins in `asks`, and where the last one ends.
     proposals: Vec<u32>,
-    /// For a `propose` or `accept` its proposal. For a promise the first row of its ballot, or [`NONE`] if it is a
-    /// retransmission.
+    /// For each `propose` or `accept` entry, its proposal. For each promise, the first row of its ballot in `promises`,
+    /// or [`NONE`] if it is a retransmission.
     pub group: Vec<u32>,
 }
 
@@ -147,7 +151,7 @@ impl<'a> Index<'a> {
         self.choices.sort();
     }
 
-    /// Returns a strand's entries in its order.
+    /// Returns a participant's entries in their logged order.
     pub fn of_strand(&self, strand: u32) -> &[u32] {
         &self.order
             [self.begins[strand as usize] as usize..self.begins[strand as usize + 1] as usize]
@@ -171,7 +175,7 @@ impl<'a> Index<'a> {
         )
     }
 
-    /// Returns the proposals whose decision, ballot and value begin like this.
+    /// Returns the proposals that match a prefix of decision, ballot and value.
     pub fn proposals_of(&self, prefix: &[u32]) -> Range<Proposal> {
         let rows = self.asks.range(prefix);
         let of = |row: usize| self.group[self.asks.get(row)[3] as usize];
@@ -189,7 +193,7 @@ impl<'a> Index<'a> {
         self.asks.iter(rows).map(|row| row[3])
     }
 
-    /// Returns the entry that answers for a proposal: the proposer's if it logs, and else the first vote.
+    /// Returns the entry to blame for a proposal: the proposer's own if it is logged, or else the first vote.
     pub fn author(&self, proposal: Proposal) -> u32 {
         let mut entries = self.entries(proposal);
         let own = entries
@@ -215,7 +219,7 @@ impl<'a> Index<'a> {
         self.votes_for(proposal).map(|(by, _)| by).collect()
     }
 
-    /// Whether a quorum of the configuration before its slot's has promised an entry's ballot.
+    /// Returns whether a quorum of the previous configuration has promised an entry's ballot.
     pub fn has_old_promises(&self, at: u32) -> bool {
         let log = self.log;
         log.quorums_before(at).is_some_and(|old| {
@@ -254,7 +258,8 @@ impl<'a> Index<'a> {
         .filter(|&cast| cast > promise)
     }
 
-    /// Returns the entry of an acceptor's highest vote below a ballot, among those that it logged before an entry.
+    /// Returns the entry of an acceptor's highest vote below a ballot, among the votes that it logged before entry
+    /// `before`.
     pub fn vote_below(
         &self,
         by: ProcessId,
@@ -272,8 +277,8 @@ impl<'a> Index<'a> {
             .filter(|&entry| entry < before)
     }
 
-    /// Returns the promises of a ballot that cover a slot, among the entries that pass a test. If a line does not say what
-    /// its promise reports, the acceptor's earlier votes do.
+    /// Returns the promises for a ballot that cover a slot and whose entry passes `counts`. If a line does not say what
+    /// its promise reports, the report is inferred from the acceptor's earlier votes.
     pub fn promises(
         &self,
         about: u32,

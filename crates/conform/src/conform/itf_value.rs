@@ -1,4 +1,4 @@
-//! Values of the Informal Trace Format as plain JSON.
+//! Converts values of the Informal Trace Format (ITF), which Quint and Apalache write, to plain JSON.
 
 use std::borrow::Cow;
 
@@ -72,7 +72,8 @@ pub fn plain<'a>(value: &'a Node<'a>) -> Node<'a> {
     })
 }
 
-/// Whether a tag means "nothing": `None`, `NoBallot` or `Nil`, but not `Noop` or `NoOp`.
+/// Returns whether a tag means "nothing", given the prefix `none`: `None`, `NoBallot` and `Nil` do, but `Noop` and
+/// `NoOp` do not.
 fn is_named(tag: &str, none: &str) -> bool {
     let rest = tag
         .strip_prefix(none)
@@ -82,7 +83,8 @@ fn is_named(tag: &str, none: &str) -> bool {
         || rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(char::is_uppercase))
 }
 
-/// Quint writes the unit as an empty tuple, and Apalache as a record with the tag `UNIT`.
+/// Returns whether a value is the unit. Quint writes that as an empty tuple, and Apalache as a record with the tag
+/// `UNIT`.
 fn is_unit(value: &Node) -> bool {
     match &value.json {
         Json::List(items) => items.is_empty(),
@@ -109,7 +111,8 @@ pub fn text(value: &Node) -> String {
     word(value).map_or_else(|| canonical(value), str::to_owned)
 }
 
-/// Returns the keys and values of a function. One whose domain is a range of numbers is written as a list.
+/// Returns the keys and values of a function. A function whose domain is a range of numbers is written as a list, whose
+/// first key is `first`.
 pub fn entries<'n, 'a>(
     function: &'n Node<'a>,
     first: usize,

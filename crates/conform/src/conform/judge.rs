@@ -1,4 +1,7 @@
-//! Runs the checks, and picks the finding that the verdict is about.
+//! Runs all checks on a parsed trace, and picks the finding that the verdict is about.
+//!
+//! A *finding* is a step that the trace does not justify. It is *certain* if no missing line could explain it. One bug
+//! often causes many findings, so the validator prefers a certain one, and a cause to its effects.
 
 use crate::base::Value;
 
@@ -14,11 +17,11 @@ use super::scope::{Overwrite, is_register};
 use super::variant::Variant;
 use super::{acceptors, learners};
 
-/// What comes out.
+/// The conclusion about a trace, before it is put into words.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Ruling {
     Conforms,
-    /// This step is wrong, or may be.
+    /// This step is a violation, or may be one.
     Step(Finding),
     /// This step is the likely cause of a violation that the second finding proves.
     Cause(Finding, Finding),
@@ -33,7 +36,7 @@ pub enum Ruling {
 }
 
 impl Ruling {
-    /// Returns the step that it is about.
+    /// Returns the finding that the conclusion is about.
     pub fn finding(self) -> Option<Finding> {
         match self {
             Ruling::Step(finding) | Ruling::Cause(finding, _) | Ruling::Register(finding) => {
@@ -44,7 +47,7 @@ impl Ruling {
     }
 }
 
-/// A trace after all checks.
+/// A trace with the results of all checks.
 #[derive(Debug)]
 pub struct Judge<'a> {
     pub log: &'a Log,
@@ -74,7 +77,7 @@ impl<'a> Judge<'a> {
         judge
     }
 
-    /// Adds the findings that need the order, the clock or `--strict`.
+    /// Adds the findings that depend on the causal order, the timestamps or `--strict`.
     fn add_remaining(&mut self, is_partial: bool) {
         let (log, header) = (self.log, &self.log.header);
         if self.findings.all.is_empty() {
@@ -106,8 +109,8 @@ impl<'a> Judge<'a> {
         })
     }
 
-    /// Whether the trace has a quorum of promises for this vote, and nothing suggests that others were lost: it is a
-    /// single file, and the other acceptors never appear in it.
+    /// Returns whether a stuck vote's promises are really late rather than lost: the trace is a single file, and the
+    /// acceptors that did not promise never appear in it.
     fn has_only_late_promises(&self, at: u32) -> bool {
         let log = self.log;
         if matches!(log.entry(at).step, Step::Learn { .. })
@@ -125,7 +128,7 @@ impl<'a> Judge<'a> {
                 .any(|id| others.contains(*id))
     }
 
-    /// Takes certainty away from findings that rest on unknown quorums, or on a value that may be cut off.
+    /// Marks findings as uncertain if they rest on unknown quorums, or on a value that may be cut off.
     fn weaken(&mut self) {
         let log = self.log;
         let is_cut = |at: u32| log.source.unterminated.contains(&log.entry(at).line);
@@ -157,7 +160,8 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Returns the finding to report: a certain one, a cause before its effects, and then the first.
+    /// Returns the finding to report among those that pass `counts`. Prefers certain findings, then causes to effects,
+    /// and then the earliest.
     fn best(&self, counts: impl Fn(&Finding) -> bool) -> Option<Finding> {
         let rank = |finding: &Finding| {
             let effect = match finding.why {
@@ -219,8 +223,8 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// A promise without a `vote` field is assumed to report the acceptor's highest vote. If the proposal is justified by
-    /// the acceptors' latest votes instead, returns the vote that replaced a higher one.
+    /// Returns a vote that seems to have overwritten a higher one. A promise without a `vote` field is assumed to
+    /// report the acceptor's highest vote, so this applies if only the acceptors' latest votes justify the proposal.
     fn overwritten_vote(&self, at: u32) -> Option<Finding> {
         let (log, index, mut cause) = (self.log, &self.index, None);
         let mut promises = index.promises_for(at);
@@ -264,7 +268,7 @@ impl<'a> Judge<'a> {
         .err()
     }
 
-    /// Returns the value that a step should have kept, and the one that it has instead.
+    /// Returns the value that a proposal should have adopted, and the value that it has instead.
     pub fn overwrite(&self, Finding { entry, why, .. }: Finding) -> Option<Overwrite> {
         let old: Value = match why {
             Why::Overwrites(lower) => self.index.proposal(lower).1.value,

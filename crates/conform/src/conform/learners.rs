@@ -1,4 +1,4 @@
-//! The learner's rule: only a chosen value is learned.
+//! Checks the learner's rule in a trace: only a chosen value is learned.
 
 use crate::base::{ProcessId, ProcessSet, Value};
 

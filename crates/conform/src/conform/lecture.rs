@@ -1,4 +1,7 @@
-//! The notation of lectures, with one line per acceptor: `A: p1 a1x p2 a2y`.
+//! Reads traces in the shorthand used to teach Paxos, which the docs call lecture notation.
+//!
+//! Each acceptor has one line. `A: p1 a1x p2 a2y` says that A promises ballot 1, votes for `x` in ballot 1, promises
+//! ballot 2, and votes for `y` in ballot 2.
 
 use crate::base::Vote;
 use crate::scenario::json::{Json, list, quote};
@@ -7,7 +10,7 @@ use super::builder::{Builder, Wrong};
 use super::log::{Place, Step, Votes};
 use super::value::{node, quoted};
 
-/// Whether a line is in this notation.
+/// Returns whether a line is in the shorthand.
 pub fn is_lecture(line: &str) -> bool {
     let Some((name, steps)) = line.split_once(':') else {
         return false;
@@ -55,7 +58,8 @@ fn token(step: &str) -> Option<(&str, &str)> {
 /// How many promises with a named proposer are compared with each vote.
 const NAMED: usize = 100;
 
-/// Whether a vote's value begins with the rest of a promised ballot, as `licex` does after `1.a` for `1.alice`.
+/// Returns whether a vote's ballot was split too early, so that its value begins with the rest of a promised ballot.
+/// For example, `a1.alicex` splits into `1.a` and `licex`, although `1.alice` was promised.
 fn is_cut_short(ballot: &str, value: &str, promised: &str) -> bool {
     let rest = promised
         .strip_prefix(ballot)

@@ -1,4 +1,4 @@
-//! One object of a trace as a step of a process.
+//! Converts one JSON or logfmt object of a trace, such as `{"node":"A","step":"promise",…}`, to a step of a process.
 
 use std::borrow::Cow;
 
@@ -12,7 +12,7 @@ use super::noise::{self, Unknown};
 use super::value::{Object, canonical, is_nothing, name, number, unquoted, word};
 use super::vocabulary::{Name, Vocabulary};
 
-/// An object that has a step.
+/// An object that has a `step` field, with the context needed to read it.
 pub struct Line<'a, 'b> {
     pub builder: &'b mut Builder,
     pub words: &'a Vocabulary,
@@ -157,7 +157,7 @@ impl<'a> Line<'a, '_> {
         })
     }
 
-    /// Reads what a promise reports: `votes`, `vote`, or two fields of the line itself.
+    /// Reads the votes that a promise reports, from `votes`, from `vote`, or from two fields of the line itself.
     fn votes(&mut self, place: Place) -> Result<Votes, String> {
         let mut reports = Reports::new();
         let flat = self
@@ -257,7 +257,7 @@ impl<'a> Line<'a, '_> {
                 None => Ok(()),
             };
         };
-        // Languages without null have the zero value in place of a vote.
+        // Languages without null, such as Go, write a zero ballot and value for "no vote".
         let may_be_none = label.is_zero() && is_empty;
         if may_be_none && (value.is_none() || !self.builder.fits(label)) {
             return Ok(());
@@ -295,7 +295,7 @@ impl<'a> Line<'a, '_> {
     }
 }
 
-/// The most distinct zero values that can stand for "no vote": one per acceptor of a large cluster.
+/// The largest number of distinct zero values that can stand for "no vote": one per acceptor of a large cluster.
 const ZEROS: usize = 64;
 
 fn whole(node: &Node) -> Option<u64> {

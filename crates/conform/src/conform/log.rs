@@ -1,4 +1,11 @@
-//! A trace after reading: what each process did, in its own order, with ballots and slots numbered in their order.
+//! The parsed form of a trace: the steps of each process in their logged order, with ballots and slots renumbered in
+//! ascending order.
+//!
+//! - An *entry* is one step, with its line and timestamp.
+//! - An *instance* is one independent run of the protocol. Each `key` of the trace is an instance, and in single-decree
+//!   Paxos so is each `slot`.
+//! - A *decision* is one slot of one instance, in which at most one value may be chosen.
+//! - A *participant* is one process in one instance. Only the order of each participant's own entries is known.
 
 use std::ops::Range;
 
@@ -12,12 +19,12 @@ use super::source::Source;
 use super::tables::{NONE, TextList};
 use super::ties::Ties;
 
-/// What a process did, as one line says.
+/// One step of one process, with its position in the trace.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Entry {
     /// The line, counted from 1 across all files.
     pub line: u32,
-    /// Its index in [`Log::strands`].
+    /// The participant that takes the step, as an index into [`Log::strands`].
     pub strand: u32,
     /// The slot, or the first slot that a promise covers. Slots that the trace names are numbered from 1.
     pub slot: u32,
@@ -39,7 +46,7 @@ pub enum Step {
 }
 
 impl Step {
-    /// Whether it concerns a single slot. In Multi-Paxos, promises and crashes concern all of them.
+    /// Returns whether the step concerns a single slot. In Multi-Paxos, promises and crashes concern all slots.
     pub(super) fn is_in_slot(self) -> bool {
         matches!(
             self,
@@ -55,13 +62,13 @@ impl Step {
         }
     }
 
-    /// Whether only an acceptor takes it.
+    /// Returns whether only an acceptor can take this step.
     pub fn needs_acceptor(self) -> bool {
         matches!(self, Step::Promise { .. } | Step::Accept { .. })
     }
 }
 
-/// What a promise reports: a part of [`Log::votes`], unless the line does not say.
+/// The votes that a promise reports, as a range of [`Log::votes`]. It is [`Votes::UNLOGGED`] if the line does not say.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Votes {
     pub first: u32,
@@ -82,21 +89,21 @@ impl Votes {
     }
 }
 
-/// The steps of one process in one instance of the protocol. Only their order is known.
+/// One process in one instance of the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Strand {
-    /// Which instance: a key, and in single-decree Paxos also a slot.
+    /// The instance, as an index into [`Log::abouts`].
     pub about: u32,
-    /// The number of the process's name.
+    /// The process, as an index into [`Log::nodes`].
     pub node: u32,
 }
 
-/// A line's `slot`.
+/// The kind of `slot` field that a line has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Slot {
     None,
     Number,
-    /// Other JSON, numbered like a key.
+    /// A slot that is not a number. Its JSON is stored in the table of keys.
     Text,
     /// A promise's `from`, which only Multi-Paxos reads.
     From,
@@ -105,7 +112,7 @@ pub enum Slot {
 /// The `key` and `slot` of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place {
-    /// The number of the key's JSON, or [`NONE`].
+    /// The index of the key's JSON in the table of keys, or [`NONE`].
     pub key: u32,
     pub slot: Slot,
     pub number: u64,
@@ -134,7 +141,7 @@ impl Place {
     }
 }
 
-/// Returns the ballot with this number, from 0.
+/// Returns the ballot with this rank, from 0.
 pub fn numbered(number: u32) -> Ballot {
     Ballot {
         round: Round(number + 1),
@@ -142,19 +149,19 @@ pub fn numbered(number: u32) -> Ballot {
     }
 }
 
-/// Returns a ballot's number.
+/// Returns a ballot's rank among the ballots of the trace, from 0.
 pub fn rank(ballot: Ballot) -> u32 {
     ballot.round.0 - 1
 }
 
-/// A trace that was read.
+/// A parsed trace of an implementation, which a [`Reader`](crate::conform::Reader) returns. It is not a replicated log.
 #[derive(Debug)]
 pub struct Log {
     pub(super) header: Header,
     pub(super) source: Source,
     pub(super) entries: Vec<Entry>,
     pub(super) strands: Vec<Strand>,
-    /// What promises report, each sorted by slot and ballot.
+    /// The votes that promises report. Each promise's range is sorted by slot and ballot.
     pub(super) votes: Vec<SlotVote>,
     pub(super) nodes: TextList,
     /// For each node its position among the acceptors, if it is one.
@@ -162,7 +169,7 @@ pub struct Log {
     pub(super) abouts: Vec<Place>,
     pub(super) keys: TextList,
     pub(super) values: TextList,
-    /// In ascending order.
+    /// The ballots as the trace writes them, in ascending order.
     pub(super) ballots: Vec<Label>,
     pub(super) tails: TextList,
     pub(super) ties: Ties,
@@ -172,7 +179,7 @@ pub struct Log {
 }
 
 impl Log {
-    /// Returns the protocol that the trace is of.
+    /// Returns the protocol of the trace, whether declared or inferred.
     pub fn protocol(&self) -> ProtocolName {
         self.header.protocol
     }
@@ -181,7 +188,7 @@ impl Log {
         self.header.protocol.has_log()
     }
 
-    /// Whether the acceptors of every slot are known.
+    /// Returns whether the acceptors of every slot are known.
     pub(super) fn knows_quorums(&self) -> bool {
         self.header.basis != Basis::Unknown && self.source.membership.is_none()
     }
@@ -218,13 +225,13 @@ impl Log {
         )
     }
 
-    /// Whether nothing rules out that the trace is of a CASPaxos register.
+    /// Returns whether the trace could be that of a CASPaxos register.
     pub(super) fn may_be_register(&self) -> bool {
         !self.header.is_protocol_declared && !self.is_multi()
     }
 
-    /// Whether a quorum of votes fixes this instance's value for good. It may not if the quorums are unknown, or if the
-    /// key may be that of a CASPaxos register.
+    /// Returns whether a quorum of votes fixes this instance's value permanently. It may not if the quorums are
+    /// unknown, or if the key may be that of a CASPaxos register.
     pub(super) fn can_rely_on_choices(&self, about: u32) -> bool {
         self.knows_quorums() && !(self.may_be_register() && self.abouts[about as usize].key != NONE)
     }
@@ -247,12 +254,12 @@ impl Log {
         self.nodes.len() as usize
     }
 
-    /// Returns the acceptor whose strand this is, if it is an acceptor's.
+    /// Returns a participant's position among the acceptors, if it is an acceptor.
     pub(super) fn acceptor(&self, strand: u32) -> Option<ProcessId> {
         self.acceptors[self.strands[strand as usize].node as usize]
     }
 
-    /// Whether an entry is a promise or vote of a process that is not an acceptor in any configuration.
+    /// Returns whether an entry is a promise or vote of a process that is not an acceptor in any configuration.
     pub(super) fn is_by_standby(&self, entry: &Entry) -> bool {
         entry.step.needs_acceptor() && self.acceptor(entry.strand).is_none()
     }
@@ -291,7 +298,7 @@ impl Log {
         self.slots.get(self.decision(about, slot) as usize).copied()
     }
 
-    /// Numbers everything that can be decided: each slot of each instance.
+    /// Returns the index of the decision for a slot, from 1, of an instance.
     pub(super) fn decision(&self, about: u32, slot: u32) -> u32 {
         self.decisions_of(about).start + slot - 1
     }
@@ -313,7 +320,7 @@ impl Log {
             .map_or(self.abouts.len(), |&end| end as usize)
     }
 
-    /// Returns the votes that a promise reports.
+    /// Returns the votes that a promise reports, or `None` if the entry is not a promise or does not say.
     pub(super) fn reports(&self, entry: &Entry) -> Option<&[SlotVote]> {
         match entry.step {
             Step::Promise { votes, .. } if votes != Votes::UNLOGGED => {

@@ -1,4 +1,4 @@
-//! Lines of `key=value` pairs, read into the tree that JSON gives.
+//! Parses logfmt, lines of `key=value` pairs, into the same tree as JSON objects.
 
 use std::borrow::Cow;
 
@@ -10,14 +10,14 @@ use super::value::node;
 #[derive(Default)]
 pub struct Pairs<'a> {
     pub fields: Vec<(Cow<'a, str>, Node<'a>)>,
-    /// The keys of unquoted values that such words follow, and so may belong to.
+    /// The keys of unquoted values that are followed by a word without `=`, which may be part of the value.
     pub unclear: Vec<&'a str>,
 }
 
-/// Reads a line.
+/// Parses a line.
 ///
 /// # Errors
-/// If a quoted value does not end.
+/// Fails if a quoted value is not closed.
 pub fn parse(mut rest: &str) -> Result<Pairs<'_>, &'static str> {
     let mut pairs = Pairs::default();
     while let Some(equals) = rest.find('=') {
@@ -46,7 +46,7 @@ pub fn parse(mut rest: &str) -> Result<Pairs<'_>, &'static str> {
     Ok(pairs)
 }
 
-/// The most characters of an unquoted tuple.
+/// The largest number of characters in an unquoted tuple.
 const TUPLE: usize = 200;
 
 fn bare(text: &str) -> (Node<'_>, usize) {

@@ -1,4 +1,5 @@
-//! Tells unrelated output from a damaged or misspelled protocol line. The first is skipped; the second is an error.
+//! Heuristics that distinguish unrelated output in a trace, which is skipped, from a damaged or misspelled protocol
+//! line, which is an error.
 
 use strsim::osa_distance;
 
@@ -43,12 +44,12 @@ const MEMBERSHIP: [&str; 7] = [
     "addacceptor",
 ];
 
-/// What an unknown step is.
+/// The classification of a step with an unknown name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unknown {
     Harmless,
     Membership,
-    /// It may be a step of the protocol under another name.
+    /// The step may be a protocol step under another name.
     Suspect,
 }
 
@@ -89,7 +90,7 @@ pub fn unknown_step(words: &Vocabulary, object: &Object, step: &str) -> Unknown 
     }
 }
 
-/// Whether a line says that its request was refused, as in `"ok": false` or `"result": "rejected"`.
+/// Returns whether a line says that its request was refused, as in `"ok": false` or `"result": "rejected"`.
 pub fn is_refused(words: &Vocabulary, object: &Object, step: &str) -> bool {
     object
         .iter()
@@ -114,7 +115,7 @@ pub fn is_refused(words: &Vocabulary, object: &Object, step: &str) -> bool {
         })
 }
 
-/// Whether text is a step as a language prints a struct, as in `{Node:A Step:accept Ballot:1}`.
+/// Returns whether text looks like a step that was printed as a struct, as in `{Node:A Step:accept Ballot:1}`.
 pub fn is_debug_output(words: &Vocabulary, text: &str) -> bool {
     if !text.contains('{') || text.contains("\":") {
         return false;
@@ -134,7 +135,7 @@ pub fn is_debug_output(words: &Vocabulary, text: &str) -> bool {
             .is_some_and(|step| STEPS[..5].contains(&step))
 }
 
-/// Returns a field that is one typo away from this one, and is not read as something else.
+/// Returns the name of a field of `object` that is one typo away from `name`, and is not read as another field.
 pub fn misspelled<'o>(words: &Vocabulary, object: &'o Object, name: Name) -> Option<&'o str> {
     let is_word = |other: &str| ["note", "voter", "stop", "steps"].contains(&other);
     let mut names = object.iter().map(|(other, _)| &**other);
@@ -158,7 +159,7 @@ pub fn step_path(words: &Vocabulary, object: &Object) -> Option<String> {
     })
 }
 
-/// Whether an object without a step is a protocol line all the same.
+/// Returns whether an object without a `step` field nevertheless looks like a protocol line.
 pub fn lacks_step(words: &Vocabulary, object: &Object) -> bool {
     let has = |name| words.get(object, name).is_some();
     let has_payload = has(Name::Value) || has(Name::Vote) || has(Name::Votes);
@@ -179,7 +180,7 @@ pub fn lacks_step(words: &Vocabulary, object: &Object) -> bool {
         || step_path(words, object).is_some_and(|path| !path.contains('.'))
 }
 
-/// Whether text that could not be parsed has a part of a protocol line.
+/// Returns whether text that could not be parsed contains a fragment of a protocol line.
 pub fn is_suspect(words: &Vocabulary, text: &str) -> bool {
     let is_key = |name: &str, quotes: &[char]| {
         text.match_indices(name).any(|(at, _)| {

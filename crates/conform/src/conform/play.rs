@@ -1,7 +1,8 @@
-//! A log as a scenario: a cluster does what its processes did, one line after the other.
+//! Turns a trace into a scenario, in which a simulated cluster repeats the trace's steps one line at a time.
 //!
-//! As in the replay of a counterexample all messages are held, and each line lets go those that it needs. A line that
-//! is no step of Paxos is played too, if a broken rule has the cluster do all that stands before it and then that.
+//! The network holds all messages, and each line releases the messages that its step needs. If the trace has a
+//! violation, the cluster first runs with the likely broken rule, to reproduce the offending step and its consequences.
+//! If that fails, it shows what correct Paxos does instead.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -17,47 +18,47 @@ use super::judge::Judge;
 use super::log::{Entry, Step};
 use super::promises::{Promise, leading_to};
 
-/// How long a line takes: longer than a message.
+/// The simulated time per line, which is longer than a message's delay.
 const STEP: Millis = Millis(100);
 
-/// The id of the scenarios that play logs. The first note of such a one is about the line that is no step.
+/// The id of every scenario that plays a trace. If the trace has a violation, the scenario's first note is about it.
 pub const SCENARIO: &str = crate::scenario::TRACE;
 
-/// What is played of a log: one decision, up to a line that is none of Paxos, if there is one.
+/// The part of a trace that is played: one slot of one instance, up to and beyond the violation if there is one.
 pub struct Picture<'a> {
     pub judge: &'a Judge<'a>,
-    /// Which decision.
+    /// The instance of the protocol.
     pub about: u32,
-    /// Which of its slots. Each slot of Multi-Paxos is a run of single-decree Paxos, and is played as one.
+    /// The slot. Each slot of Multi-Paxos is a run of single-decree Paxos, and is played as one.
     pub slot: u32,
     pub trouble: Option<Finding>,
-    /// What would explain that line.
+    /// The broken rule that is the likely cause of the violation.
     pub mutation: Option<Mutation>,
-    /// What the note at that line says.
+    /// The text of the note at the violation.
     pub says: String,
-    /// The lines that are played, if there are too many for all.
+    /// The entries to play, if the trace is too long to play all.
     pub only: Option<HashSet<u32>>,
 }
 
 impl<'a> Picture<'a> {
-    /// The configuration of the slot that is played.
+    /// Returns the quorums of the slot that is played.
     fn quorums(&self) -> &'a crate::base::Quorums {
         self.judge
             .log
             .quorums(self.judge.log.decision(self.about, self.slot))
     }
 
-    /// Whether the simulator has the trace's variants.
+    /// Returns whether the simulator has all safe variants that the trace shows.
     pub fn is_playable(&self) -> bool {
         let mut variants = self.judge.findings.variants.iter();
         variants.all(|(variant, _)| Mutation::variant(variant.name()).is_some())
     }
 
-    /// The scenario; nothing if the cluster cannot do what the log says.
+    /// Returns the scenario, or `None` if the cluster cannot reproduce the trace.
     pub fn scenario(&self) -> Option<Scenario> {
         let broken = self.mutation.map(|mutation| Mutations::of([mutation]));
         let broken = broken.and_then(|mutations| self.played(mutations, true));
-        // If the rule was broken only there, the cluster shows what Paxos does instead.
+        // The implementation may break the rule only on that one line. The cluster then shows what correct Paxos does.
         broken.or_else(|| self.played(Mutations::NONE, false))
     }
 
@@ -77,7 +78,7 @@ impl<'a> Picture<'a> {
         let before = self.until_trouble();
         for &at in &before {
             let entry = log.entry(at);
-            // A standby, or an acceptor of another configuration, has no say in this slot.
+            // A standby, or an acceptor of another configuration, does not count in this slot.
             let is_outsider = log
                 .acceptor(entry.strand)
                 .is_none_or(|id| !self.quorums().is_acceptor(id));
@@ -90,7 +91,7 @@ impl<'a> Picture<'a> {
                 player.play(entry)?;
             }
         }
-        // What was left out must have changed nothing.
+        // If entries were left out, the acceptors must still end in the state that the trace shows.
         if self.only.is_some() && !player.stands_as_after(&before) {
             return None;
         }
@@ -105,7 +106,7 @@ impl<'a> Picture<'a> {
             scenario.notes[0].text += " The stage shows what correct Paxos does instead.";
             return Some(scenario);
         }
-        // With the rule broken the rest of the log may be a run, too: it shows what harm came of it.
+        // With the rule broken, play as much of the rest of the trace as possible, to show the consequences.
         let mut rest = self.behind(&before);
         player.try_to(&log.entries[rest.next()? as usize])?;
         while rest
@@ -117,7 +118,7 @@ impl<'a> Picture<'a> {
 }
 
 impl<'a> Picture<'a> {
-    /// The steps that come before the line in question, with all that they need.
+    /// Returns the entries to play before the violation, in causal order. Without a violation, that is all of them.
     pub fn until_trouble(&self) -> Vec<u32> {
         let mut done = self.judge.order.done.as_slice();
         if let Some(trouble) = self.trouble {
@@ -139,7 +140,7 @@ impl<'a> Picture<'a> {
         done
     }
 
-    /// The line in question, and those of the same decision that are left.
+    /// Returns the violating entry, followed by the played entries that are not in `before`.
     pub fn behind(&self, before: &[u32]) -> impl Iterator<Item = u32> + use<'_, 'a> {
         let trouble = self.trouble.map(|trouble| trouble.entry);
         let before: HashSet<u32> = before.iter().copied().chain(trouble).collect();
@@ -162,7 +163,7 @@ impl<'a> Picture<'a> {
     }
 }
 
-/// A message by its kind, its sender, its receiver and its ballot, of which there is one.
+/// Identifies a message by its kind, sender, receiver and ballot.
 type Key = (Kind, ProcessId, ProcessId, Option<Ballot>);
 
 struct Player<'a> {
@@ -172,12 +173,12 @@ struct Player<'a> {
     cluster: Cluster,
     script: Vec<(Millis, Command)>,
     now: Millis,
-    /// The messages that were not received yet, in the order of their keys, with the time at which they were sent.
+    /// The undelivered messages, sorted by key, each with its selector and the time at which it was sent.
     held: Vec<(Key, Nth, Millis)>,
     promises: HashMap<Ballot, Vec<Promise>>,
-    /// What was asked for in each ballot of the cluster.
+    /// The value of the `Accept` that the cluster has sent in each of its ballots.
     asked: HashMap<Ballot, Value>,
-    /// Whether the line in question comes now.
+    /// Whether playing has reached the violating entry.
     is_at_trouble: bool,
 }
 
@@ -231,7 +232,7 @@ impl<'a> Player<'a> {
         self.held.binary_search_by_key(&key, |(key, ..)| *key)
     }
 
-    /// What was let go arrives.
+    /// Advances the time by one line, so that the released messages arrive.
     fn settle(&mut self) {
         self.now = self.now.after(STEP);
         let mut events = Vec::new();
@@ -239,7 +240,7 @@ impl<'a> Player<'a> {
         self.see(&events);
     }
 
-    /// A message arrives, if it was not received before.
+    /// Releases a held message. Returns `None` if there is no such message.
     fn receive(
         &mut self,
         kind: Kind,
@@ -250,7 +251,7 @@ impl<'a> Player<'a> {
         let key = (kind, from, to, Some(self.shown(ballot)));
         let (_, nth, sent) = self.held.remove(self.place_of(key).ok()?);
         let message = Selector::Nth(nth);
-        // What the line in question receives once more has to be there once more.
+        // If the violating step receives this message again, keep a duplicate for it.
         if self.is_needed_again(kind, to, ballot) {
             self.command(Command::Duplicate { message });
             let (Ok(place) | Err(place)) = self.place_of(key);
@@ -274,7 +275,7 @@ impl<'a> Player<'a> {
         again && !self.is_at_trouble && self.acceptor(entry.strand) == Some(to)
     }
 
-    /// A ballot of the log as the cluster numbers it.
+    /// Converts a ballot of the trace to the cluster's ballot.
     fn shown(&self, ballot: Ballot) -> Ballot {
         let (proposer, round) = self.cast.ballots[&ballot];
         let round = crate::base::Round(round);
@@ -286,7 +287,7 @@ impl<'a> Player<'a> {
         Some(ProcessId(self.cast.first + id.0))
     }
 
-    /// Who does in the cluster what the line says: a server that does several things is several processes there.
+    /// Returns the simulated process that takes an entry's step. A server with several roles is several processes.
     fn doer(&self, entry: &Entry) -> Option<ProcessId> {
         let node = self.picture.judge.log.strands[entry.strand as usize].node;
         match entry.step {
@@ -305,7 +306,7 @@ impl<'a> Player<'a> {
             Step::Promise { ballot, .. } => {
                 self.begin(ballot)?;
                 let to = self.acceptor(entry.strand)?;
-                // The same promise once more is no step of a cluster.
+                // A repeated promise has no message left to release, so it is skipped.
                 self.receive(Kind::Prepare, self.cast.ballots[&ballot].0, to, ballot);
                 self.settle();
                 self.promised(entry, ballot);
@@ -329,7 +330,7 @@ impl<'a> Player<'a> {
         Some(())
     }
 
-    /// The proposer of a ballot asks for promises, if it has not.
+    /// Makes a ballot's proposer start that ballot, unless it already has.
     fn begin(&mut self, ballot: Ballot) -> Option<()> {
         let (process, round) = self.cast.ballots[&ballot];
         let begun = |player: &Self| {
@@ -341,7 +342,7 @@ impl<'a> Player<'a> {
         }
         let value = self.cast.wanted.get(&ballot).map(|value| self.text(*value));
         let value = value.unwrap_or_else(|| "?".into());
-        // Others have had the rounds between.
+        // Each proposal raises the round by one, so go through the rounds that other proposers used.
         while begun(self)? < round {
             let value = value.clone();
             let propose = Command::Propose { process, value };
@@ -354,7 +355,7 @@ impl<'a> Player<'a> {
         Some(())
     }
 
-    /// Once a quorum has promised, the proposer hears of it, and asks for votes.
+    /// Records a promise. Once there is a quorum, delivers the promises that make the proposer send the trace's value.
     fn promised(&mut self, entry: &Entry, ballot: Ballot) {
         let judge = self.picture.judge;
         let Some(by) = judge.log.acceptor(entry.strand) else {
@@ -385,7 +386,7 @@ impl<'a> Player<'a> {
         }
     }
 
-    /// The votes reach the learner by which it knows.
+    /// Delivers to a learner the votes from which it learns `value`.
     fn learn(&mut self, entry: &Entry, value: Value) {
         let judge = self.picture.judge;
         let node = judge.log.strands[entry.strand as usize].node;
@@ -402,7 +403,7 @@ impl<'a> Player<'a> {
         });
         let mut votes: Vec<(Ballot, ProcessSet)> = played.collect();
         let quorum = judge.log.quorums(decision).votes();
-        // A ballot that has chosen it, or else whatever there is.
+        // Prefer a ballot that has chosen the value.
         votes.sort_by_cached_key(|(_, by)| u64::from(!quorum.is_filled_by(by)));
         for (ballot, by) in votes {
             let received = by.iter().filter(|id| {
@@ -435,13 +436,13 @@ impl<'a> Player<'a> {
         plain(self.picture.judge.log.value(value))
     }
 
-    /// The same, if the cluster does what the line says.
+    /// Plays an entry, and returns `None` unless the cluster has really taken its step.
     fn try_to(&mut self, entry: &Entry) -> Option<()> {
         self.play(entry)?;
         self.has_done(entry).then_some(())
     }
 
-    /// Whether each acceptor has done the last of these that is its own.
+    /// Returns whether each simulated acceptor's state shows its last promise or vote among these entries.
     fn stands_as_after(&self, entries: &[u32]) -> bool {
         let mut seen = HashSet::new();
         let all = entries.iter().rev();
@@ -452,7 +453,7 @@ impl<'a> Player<'a> {
         })
     }
 
-    /// Whether the cluster has done this.
+    /// Returns whether the cluster's state shows that it has taken an entry's step.
     fn has_done(&self, entry: &Entry) -> bool {
         let acceptor = self
             .acceptor(entry.strand)
@@ -478,9 +479,9 @@ impl<'a> Player<'a> {
         }
     }
 
-    /// All of it as a scenario; the line in question was played at `end`.
+    /// Returns the played commands as a scenario. The violating entry, if any, was played at time `end`.
     fn scenario(mut self, end: Millis) -> Scenario {
-        // What is never received would lie between the processes and hide what matters.
+        // Drop the undelivered messages, which would otherwise clutter the stage.
         let left = std::mem::take(&mut self.held);
         let drops = left.into_iter().map(|(_, nth, sent)| {
             let message = Selector::Nth(nth);
@@ -520,7 +521,7 @@ impl<'a> Player<'a> {
         if let Some(entry) = trouble {
             let about = doer.map(|id| Subject::Process(scenario.setup.spec(id).name.clone()));
             scenario.notes.push(Note {
-                // Once the cluster has done what the line says.
+                // Show the note once the message has arrived and the step is taken.
                 when: When::At(end.after(WAY)),
                 title: format!(
                     "Violation at {}",
@@ -534,7 +535,7 @@ impl<'a> Player<'a> {
     }
 }
 
-/// A value as it is shown: a text without its quotation marks.
+/// Returns a JSON value for display, without quotation marks if it is a nonempty string.
 fn plain(json: &str) -> Arc<str> {
     match crate::scenario::json::parse(json) {
         Ok(crate::scenario::json::Node {

@@ -1,11 +1,11 @@
-//! Which slot of a Multi-Paxos trace is played.
+//! Picks the slot of a Multi-Paxos trace that is played as a scenario.
 
 use std::collections::{BTreeMap, HashSet};
 
 use super::judge::Judge;
 use super::log::{Entry, Step};
 
-/// Returns the slot that the entry at fault is about, or else the one with the most lines.
+/// Returns the slot of the offending entry, or else the slot with the most lines.
 pub(super) fn played_slot(judge: &Judge, about: u32, fault: Option<&Entry>) -> u32 {
     let log = judge.log;
     match fault {
@@ -22,7 +22,7 @@ pub(super) fn played_slot(judge: &Judge, about: u32, fault: Option<&Entry>) -> u
     for entry in log.entries.iter().filter(is_counted) {
         *lines.entry(entry.slot).or_default() += 1;
     }
-    // `max_by_key` returns the last of equals, and the first is wanted.
+    // Reversed, because `max_by_key` returns the last maximum and the lowest slot should win a tie.
     lines
         .into_iter()
         .rev()

@@ -1,4 +1,5 @@
-//! The proposer's rule, Lamport's `Phase2a`: which values a set of promises allows.
+//! The proposer's rule for picking a value, Lamport's `Phase2a`: a set of promises allows a value if some quorum among
+//! them reports no vote, or reports its highest vote for that value.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Quorum, Value, Vote};
 
@@ -7,18 +8,18 @@ use crate::base::{Ballot, ProcessId, ProcessSet, Quorum, Value, Vote};
 pub struct Promise {
     pub by: ProcessId,
     pub entry: u32,
-    /// The vote that it reports.
+    /// The vote that the promise reports.
     pub vote: Option<Vote>,
 }
 
-/// Why a set of promises does not allow a value.
+/// The reason why a set of promises does not allow a value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Obstacle {
     TooFew {
         have: u16,
         need: u16,
     },
-    /// Every quorum among them reports another value. This promise reports the highest vote.
+    /// Every quorum among the promises requires another value. This promise reports the highest vote.
     Bound(Promise, Vote),
 }
 
@@ -56,7 +57,8 @@ pub fn allows(promises: &[Promise], value: Value, quorum: &Quorum) -> Result<(),
     }
 }
 
-/// Returns the acceptors that a proposer must hear from, in order, to send this value. Empty if there are too few.
+/// Returns the acceptors that a proposer must hear from, in order, to send this value. The list is empty if there are
+/// too few promises.
 pub fn leading_to(promises: &[Promise], value: Value, quorum: &Quorum) -> Vec<ProcessId> {
     let is_binding = |promise: &&Promise| promise.vote.is_some_and(|vote| vote.value == value);
     let ceiling = ceiling(promises, value);

@@ -1,4 +1,8 @@
-//! The proposer's rules: one value per ballot, a quorum of promises, and the value of the highest reported vote.
+//! Checks the proposer's rules in a trace: one value per ballot, a quorum of promises, and the value of the highest
+//! reported vote.
+//!
+//! A *proposal* is a value that a ballot carries in one slot, as seen in `propose` and `accept` lines. A *finding* is a
+//! step that the trace does not justify.
 
 use std::collections::HashSet;
 
@@ -12,20 +16,20 @@ use super::promises::{Obstacle, Promise, allows};
 use super::tables::NONE;
 use super::variant::Variant;
 
-/// What is known about a proposal.
+/// The status of a proposal during validation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// Not examined yet.
+    /// The proposal has not been examined yet.
     Open,
-    /// The promises in the trace allow it.
+    /// The promises in the trace allow the proposal, but the causal order has not reached enough of them.
     Allowed,
-    /// It may be sent now.
+    /// The proposal is justified at this point of the causal order.
     Sent,
-    /// It has a finding.
+    /// The proposal is not justified.
     Refused,
 }
 
-/// The proposals of a trace, each with its standing.
+/// The proposals of a trace, each with its status.
 #[derive(Debug)]
 pub struct Proposers {
     pub standing: Vec<Standing>,
@@ -33,7 +37,7 @@ pub struct Proposers {
     pub is_unopposed: Vec<bool>,
     /// For each proposal, whether a lower one rules its value out.
     overwrites: Vec<bool>,
-    /// The first entry whose proposal may merely lack promises.
+    /// The earliest entry that was reported for having too few promises, which may just be missing from the trace.
     first_doubt: u32,
     /// For each instance, its lowest ballot.
     lowest: Vec<u32>,
@@ -83,7 +87,8 @@ impl Proposers {
         proposals: std::ops::Range<Proposal>,
     ) {
         let quorums = index.log.quorums(index.proposal(proposals.start).0);
-        // The first proposal of the current ballot, and the lowest one that every phase 1 quorum has to report.
+        // `holder` is the first proposal of the current ballot. `binding` is the lowest proposal that every phase 1
+        // quorum has to report.
         let (mut holder, mut binding) = (proposals.start, None::<Proposal>);
         for proposal in proposals {
             let vote = index.proposal(proposal).1;
@@ -115,7 +120,7 @@ impl Proposers {
         }
     }
 
-    /// Settles an open proposal by all promises in the trace, whenever they were given.
+    /// Decides the status of an unexamined proposal from all promises in the trace, regardless of when they were given.
     pub fn examine(&mut self, index: &Index, findings: &mut Findings, proposal: Proposal) {
         if self.standing[proposal as usize] != Standing::Open {
             return;
@@ -157,7 +162,8 @@ impl Proposers {
                             || has_every_answer(index, findings, &promises, author)
                     }
                 };
-                // A trace without promises has this doubt in every ballot, and only the first can be reported.
+                // In a trace without promises, every ballot has too few. Only the earliest can be reported, so skip the
+                // rest.
                 let is_routine = !is_certain && matches!(obstacle, Obstacle::TooFew { .. });
                 if !is_routine || author < self.first_doubt {
                     findings.add(author, Why::Unjustified, is_certain);
@@ -237,8 +243,8 @@ pub fn promises_in_time(index: &Index, at: u32, why: Why) -> Vec<Promise> {
     promises
 }
 
-/// Whether the trace has what every acceptor reported for a ballot. A late answer may repeat one that is missing, and
-/// acceptors that answer lower ballots may have answered again with a newer vote.
+/// Returns whether the trace has every acceptor's report for a ballot. A late promise may be a repetition of a missing
+/// one, and acceptors that answer lower ballots may have promised again with a newer vote.
 fn has_every_answer(index: &Index, findings: &Findings, promises: &[Promise], author: u32) -> bool {
     let ballot = index.vote(author).ballot;
     let mut first = promises.to_vec();

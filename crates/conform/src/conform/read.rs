@@ -1,4 +1,4 @@
-//! Reads a trace from one or more files, in any of the supported formats.
+//! Reads a trace from one or more files: splits the input into lines, enforces the size limits, and detects the format.
 
 use std::fmt;
 
@@ -8,24 +8,24 @@ use super::records::{Flaw, Records};
 use super::source::{File, Source};
 use super::{lecture, noise, shiviz, tlc};
 
-/// The most steps in a trace.
+/// The largest number of steps in a trace.
 pub const LINES: usize = 10_000_000;
-/// The most bytes in a line, unless the line is a whole JSON array or ITF trace.
+/// The largest number of bytes in a line, unless the line is a whole JSON array or ITF trace.
 pub const LINE_LIMIT: usize = 1_000_000;
-/// The most bytes in a trace, after decompression.
+/// The largest number of bytes in a trace, after decompression.
 pub const SIZE_LIMIT: u64 = 2_000_000_000;
 
-/// The most lines, including unrelated ones.
+/// The largest number of lines, including unrelated ones.
 const ALL_LINES: u32 = 50_000_000;
-/// The most bytes of input that has to be parsed as a whole.
+/// The largest number of bytes of input that has to be parsed as a whole.
 const WHOLE_LIMIT: usize = 100_000_000;
 
-/// Why a trace cannot be read.
+/// The reason why a trace cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReadError {
     /// The line in its file, from 1.
     pub line: u32,
-    /// What is wrong, with the name of the field.
+    /// The error message, which names the offending field.
     pub why: String,
 }
 
@@ -73,11 +73,11 @@ impl fmt::Display for FileError {
 
 impl std::error::Error for FileError {}
 
-/// Text that is collected over several lines.
+/// Text that spans several lines, and is collected before it is parsed.
 #[derive(Debug)]
 struct Block {
     kind: Kind,
-    /// Its first line.
+    /// The number of the block's first line.
     line: u32,
     text: String,
 }
@@ -92,11 +92,11 @@ enum Kind {
     Shiviz,
 }
 
-/// Takes a trace in, by lines or in chunks of UTF-8.
+/// A streaming parser for traces in all supported formats. It takes UTF-8 input as lines or as arbitrary chunks.
 #[derive(Debug, Default)]
 pub struct Reader {
     records: Records,
-    /// How many lines there were, in all files.
+    /// The number of lines read so far, in all files.
     line: u32,
     size: u64,
     /// The start of a line whose end has not arrived.
@@ -104,17 +104,17 @@ pub struct Reader {
     /// Whether the last byte was CR, so that an LF belongs to the same line break.
     is_after_cr: bool,
     block: Option<Block>,
-    /// A line that ends too early. It is forgiven if it is the last of its file.
+    /// The error for a line that ends too early. It is dropped if that is the last line of its file.
     cut: Option<Wrong>,
     /// Whether the current file has had a line with content.
     has_begun: bool,
 }
 
 impl Reader {
-    /// Returns a reader that knows what the trace calls things, from pairs such as `promise=Promised`.
+    /// Creates a reader for a trace with its own names for steps and fields, given as pairs such as `promise=Promised`.
     ///
     /// # Errors
-    /// If a pair is malformed, or does not begin with the name of a step or field.
+    /// Fails if a pair is malformed, or does not begin with the name of a step or field.
     pub fn new(words: &[String]) -> Result<Self, String> {
         let mut reader = Self::default();
         for pair in words {
@@ -126,12 +126,12 @@ impl Reader {
     /// Sets a header field, overriding the trace's own. The text is as on a command line: `A,B,C`, `2` or `true`.
     ///
     /// # Errors
-    /// If headers have no such field. A wrong value is reported by [`Reader::finish`].
+    /// Fails if headers have no such field. An invalid value is reported later, by [`Reader::finish`].
     pub fn declare(&mut self, field: &str, text: &str) -> Result<(), String> {
         self.records.builder.declarations.option(field, text)
     }
 
-    /// Returns how many lines there were.
+    /// Returns the number of lines read so far.
     pub fn lines(&self) -> u32 {
         self.line
     }
@@ -139,7 +139,7 @@ impl Reader {
     /// Ends the current file, and begins one with this name.
     ///
     /// # Errors
-    /// If the end of the current file cannot be read.
+    /// Fails if the end of the current file cannot be read.
     pub fn file(&mut self, name: &str) -> Result<(), FileError> {
         self.end_file().map_err(|wrong| self.locate(wrong))?;
         let files = &mut self.records.builder.source.files;
@@ -155,7 +155,7 @@ impl Reader {
     /// Reads the next line, with or without its line break.
     ///
     /// # Errors
-    /// If it cannot be read.
+    /// Fails if the line is invalid or exceeds a limit.
     pub fn line(&mut self, bytes: &[u8]) -> Result<(), ReadError> {
         self.take(bytes).map_err(|wrong| self.locate(wrong).error)
     }
@@ -163,7 +163,7 @@ impl Reader {
     /// Reads the next chunk, which may end anywhere. A line ends with LF, CRLF or CR.
     ///
     /// # Errors
-    /// If a line cannot be read.
+    /// Fails if a line is invalid or exceeds a limit.
     pub fn bytes(&mut self, chunk: &[u8]) -> Result<(), FileError> {
         let is_break = |byte: &u8| matches!(byte, b'\n' | b'\r');
         for part in chunk.split_inclusive(is_break) {
@@ -187,18 +187,18 @@ impl Reader {
         Ok(())
     }
 
-    /// Returns the trace, once all of it is in.
+    /// Ends the input and returns the parsed trace.
     ///
     /// # Errors
-    /// If there is no trace, or its header and lines do not fit together.
+    /// Fails if the input contains no trace, or its header and lines are inconsistent.
     pub fn finish(self) -> Result<Log, ReadError> {
         self.finish_files().map_err(|wrong| wrong.error)
     }
 
-    /// Like [`Reader::finish`], but an error names its file.
+    /// Ends the input like [`Reader::finish`], but an error also names its file.
     ///
     /// # Errors
-    /// As for [`Reader::finish`].
+    /// Fails in the same cases as [`Reader::finish`].
     pub fn finish_files(mut self) -> Result<Log, FileError> {
         self.end_file().map_err(|wrong| self.locate(wrong))?;
         let builder = &self.records.builder;
@@ -293,7 +293,7 @@ impl Reader {
                 &lossy
             }
         };
-        // The `":` of a JSON field in the other encoding: UTF-16 read as UTF-8, or UTF-8 read as UTF-16.
+        // Look for the `":` of a JSON field in the wrong encoding: UTF-16 read as UTF-8, or UTF-8 read as UTF-16.
         let is_wide = bytes.contains(&0) && text.contains("\"\0:");
         if is_wide
             || !text.is_ascii() && !text.contains('"') && text.contains(['\u{3a22}', '\u{223a}'])
@@ -305,7 +305,7 @@ impl Reader {
         self.text(text.trim_matches(|c: char| c.is_whitespace() || matches!(c, '\u{feff}' | '\0')))
     }
 
-    /// Unrelated output may be in any encoding, but a step must be in UTF-8.
+    /// Decodes a line that is not valid UTF-8. That is allowed for unrelated output, but is an error for a step.
     fn decode_lossily(&self, bytes: &[u8], error: std::str::Utf8Error) -> Result<String, String> {
         let text = String::from_utf8_lossy(bytes);
         match bytes {

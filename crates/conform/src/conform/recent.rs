@@ -1,7 +1,7 @@
-//! Which lines of a long log are played: the latest, and of those before only what decides how the cluster stood then.
+//! Selects the entries of a long trace that are played as a scenario: the latest ones, and the earlier ones that
+//! determine the acceptors' state at that point.
 //!
-//! So what is played of a log is a scenario like any other, however long the log is: it can be saved, shared and put
-//! into other pages.
+//! This keeps the scenario small enough to be saved, shared and embedded like any other, however long the trace is.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -10,8 +10,7 @@ use crate::base::Ballot;
 use super::log::{Step, rank};
 use super::play::Picture;
 
-/// The lines of a picture that are played if there are to be about so many, and how many are not; `None` if there are
-/// no more.
+/// Selects about `most` entries to play, and returns them with the number that are left out. Returns `None` if all fit.
 pub fn recent(picture: &Picture, most: usize) -> Option<(HashSet<u32>, usize)> {
     let before = picture.until_trouble();
     let behind: Vec<u32> = match picture.trouble {
@@ -22,7 +21,7 @@ pub fn recent(picture: &Picture, most: usize) -> Option<(HashSet<u32>, usize)> {
     if all <= most {
         return None;
     }
-    // What comes of a line that is wrong is seen soon, if at all.
+    // The consequences of a violation appear soon after it, if at all.
     let behind = &behind[..behind.len().min(most / 4)];
     let latest = before.len().min(most - behind.len());
     let (older, latest) = before.split_at(before.len() - latest);
@@ -39,7 +38,8 @@ pub fn recent(picture: &Picture, most: usize) -> Option<(HashSet<u32>, usize)> {
     Some((only, left_out))
 }
 
-/// The ballots that decide how the acceptors stood after the `older` lines, and those of the lines that are `seen`.
+/// Returns the ballots that determine the acceptors' state after the `older` entries, and the ballots of the `seen`
+/// entries.
 fn deciding(
     picture: &Picture,
     older: &[u32],
@@ -50,7 +50,7 @@ fn deciding(
     let step = |index: u32| log.entries[index as usize].step;
     let mut ballots = BTreeSet::new();
     ballots.extend(seen.filter_map(|index| step(index).ballot()));
-    // For each acceptor its last promise and its last vote.
+    // Each acceptor's last promise (under `false`) and last vote (under `true`).
     let mut stood: HashMap<(u32, bool), Ballot> = HashMap::new();
     for index in older {
         let strand = log.entries[*index as usize].strand;
@@ -65,7 +65,7 @@ fn deciding(
     ballots
 }
 
-/// Adds the ballots from which others have their value, where it would be another without them.
+/// Adds the ballots from which the selected ballots adopted their values, if leaving those out could change a value.
 fn add_sources(picture: &Picture, ballots: &mut BTreeSet<Ballot>, most: usize) {
     let Picture {
         judge, about, slot, ..

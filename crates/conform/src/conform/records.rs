@@ -1,4 +1,5 @@
-//! Finds the objects in a line of text, and passes each to its reader: a header, a step, a simulator event or noise.
+//! Finds the JSON or logfmt objects in a line of a trace, and dispatches each: a step, a header, an ITF trace, a
+//! simulator event or unrelated output.
 
 use crate::scenario::json::{Json, Node, Problem, parse_start};
 
@@ -10,13 +11,13 @@ use super::value::{Object, field, word};
 use super::vocabulary::{Name, Vocabulary};
 use super::{logfmt, noise, states};
 
-/// Why a line was not read.
+/// The reason why a line could not be read.
 #[derive(Debug)]
 pub enum Flaw {
     Wrong(String),
-    /// It ends too early, which is an error unless it is the last line of its file.
+    /// The line's end is missing, which is an error unless it is the last line of its file.
     Cut(String),
-    /// It begins too late, which is an error unless it is the first line of its file.
+    /// The line's start is missing, which is an error unless it is the first line of its file.
     Headless,
 }
 
@@ -36,7 +37,7 @@ pub struct Records {
     /// Whether that line has no line break, and so may be cut off.
     pub is_unterminated: bool,
 
-    /// A field that seems to hold the step, for the error of a trace without steps.
+    /// The path of a field that seems to hold the step, for the error message if the trace has no steps.
     pub step_hint: Option<String>,
     /// Whether the line is logfmt, in which `5` and `"5"` are the same value.
     is_untyped: bool,
@@ -124,7 +125,7 @@ impl Records {
             .iter()
             .any(|word| word.starts_with(rest));
         if !noise::is_suspect(&self.words, json) && !json.contains("\"states\"") {
-            // Nothing says that it is a step, but what is missing might have.
+            // The text does not look like a step, but if it is cut off, the missing part might have.
             match is_cut && json.len() == text.len() {
                 true => self.builder.source.cut.push(self.line),
                 false => self.builder.source.unrelated += 1,
@@ -224,7 +225,7 @@ impl Records {
             .chain(nested())
             .find(|object| is_header(object))
         {
-            // The last line of `paxos run --json` is a header among other things.
+            // The last line of `paxos run --json` is a header with further fields, which are ignored.
             let unknown = header
                 .iter()
                 .map(|(name, _)| name)

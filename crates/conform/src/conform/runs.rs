@@ -1,4 +1,5 @@
-//! The events that `paxos run --json` prints. A process's messages say more than its steps, so those are read.
+//! Reads the simulator's own events, as `paxos run --json` prints them, as a trace. Promises, proposals and votes are
+//! taken from the sent messages, which have more detail than the events for steps.
 
 use std::collections::HashMap;
 
@@ -9,10 +10,10 @@ use super::builder::Builder;
 use super::log::{Place, Step};
 use super::value::{Object, field, quoted, word};
 
-/// What has to be remembered from line to line.
+/// The state that is carried from one event to the next.
 #[derive(Debug, Default)]
 pub struct Runs {
-    /// The first slot that each ballot asked about.
+    /// The first slot that each ballot's `Prepare` covers.
     first: HashMap<String, Place>,
 }
 
@@ -84,7 +85,7 @@ impl Runs {
         Ok(())
     }
 
-    /// Returns the step that sending this message is, and its slot.
+    /// Converts a sent message to a step and its slot.
     fn sent(
         &mut self,
         builder: &mut Builder,

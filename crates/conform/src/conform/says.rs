@@ -1,4 +1,5 @@
-//! Sentences about a wrong step: what it does, which lines it conflicts with, and what would settle a doubt.
+//! Writes the sentences about a suspicious step of a trace: what the step does, which lines it conflicts with, and what
+//! would settle an undecided verdict.
 
 use crate::base::{Ballot, ProcessId, Value, Vote, shorten};
 use crate::protocol::Mutation;
@@ -12,16 +13,16 @@ use super::log::{Entry, Step, highest, rank};
 use super::promises::Obstacle;
 use super::proposers::missing;
 
-/// The most characters of a name or value in a sentence.
+/// The largest number of characters of a name or value in a sentence.
 const SHOWN: usize = 60;
-/// The most items of a list in a sentence, and the most related lines.
+/// The largest number of items of a list in a sentence, and of related lines.
 pub const LISTED: usize = 8;
 
-/// Writes about one trace.
+/// Writes sentences about one validated trace.
 #[derive(Clone, Copy)]
 pub struct Words<'a>(pub &'a Judge<'a>);
 
-/// Returns "a, b and c".
+/// Joins items as in "a, b and c".
 pub fn and(items: impl Iterator<Item = String>) -> String {
     let mut items: Vec<String> = items.take(LISTED + 1).collect();
     let is_long = items.len() > LISTED;
@@ -32,7 +33,7 @@ pub fn and(items: impl Iterator<Item = String>) -> String {
     }
 }
 
-/// Returns "1 step" or "2 steps".
+/// Formats a count as in "1 step" or "2 steps".
 pub fn count(number: usize, one: &str, many: &str) -> String {
     format!("{number} {}", if number == 1 { one } else { many })
 }
@@ -88,7 +89,7 @@ impl Words<'_> {
         place.map_or_else(String::new, |place| format!("in {place}, "))
     }
 
-    /// Says what a step does. For a promise, that includes what it reports for this slot.
+    /// Describes a step. For a promise, that includes what it reports for this slot.
     pub fn step(self, at: u32, slot: u32) -> String {
         let (entry, who) = (self.0.log.entry(at), self.node(at));
         match entry.step {
@@ -129,7 +130,7 @@ impl Words<'_> {
         }
     }
 
-    /// Says what is wrong with a step, and returns the entries that show it.
+    /// Describes what is wrong with a step, and returns the entries that show it.
     pub fn finding(self, finding: Finding) -> (String, Vec<u32>) {
         let Finding {
             entry: at,
@@ -343,7 +344,7 @@ impl Words<'_> {
         (says, best.map(|best| self.votes(best)).unwrap_or_default())
     }
 
-    /// Says what to log or declare to settle a doubt.
+    /// Returns advice on what to log or declare to settle an uncertain finding.
     pub fn help(self, Finding { entry: at, why, .. }: Finding, causes: &[Explanation]) -> String {
         let (log, index, who) = (self.0.log, &self.0.index, self.node(at));
         let advice = match why {
@@ -389,7 +390,7 @@ impl Words<'_> {
         )
     }
 
-    /// Names two values that are chosen for one decision, with the lines of their votes.
+    /// Describes two values that are chosen for one decision, and returns the entries of their votes.
     pub fn disagreement(self, proposals: [Proposal; 2]) -> (String, Vec<u32>) {
         let (log, index) = (self.0.log, &self.0.index);
         let [one, other] = proposals.map(|proposal| {
@@ -411,14 +412,14 @@ impl Words<'_> {
     }
 }
 
-/// Names the likely cause of a step of this process, and the others that fit.
+/// Names the likeliest cause of a violation by process `who`, and up to three alternatives.
 pub fn causes(who: &str, all: &[Explanation]) -> Option<String> {
     let (first, rest) = all.split_first()?;
     let name = |cause: &Explanation| match cause.if_restarted {
         true => format!("{}, if {who} restarted", cause.name),
         false => cause.name.into(),
     };
-    // Forgetting everything adds nothing to forgetting one thing.
+    // `amnesia` is left out, because the narrower rule that loses only the promise or the vote is already listed.
     let others: Vec<String> = rest
         .iter()
         .filter(|cause| cause.name != Mutation::Amnesia.name())

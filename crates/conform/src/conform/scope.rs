@@ -1,12 +1,12 @@
-//! Recognizes CASPaxos, whose register changes its value on purpose. Line by line it looks like a proposer that ignores
-//! reported votes, so only the values can tell.
+//! Recognizes traces of CASPaxos, a register that changes its value on purpose. Line by line, it looks like a Paxos
+//! proposer that ignores reported votes, so the heuristic looks at the values.
 
 use crate::base::Value;
 
 use super::index::Index;
 use super::tables::NONE;
 
-/// A proposal that replaces the value which Paxos would have it keep.
+/// A proposal with the value `new`, where Paxos requires it to adopt `old`.
 #[derive(Clone, Copy, Debug)]
 pub struct Overwrite {
     pub entry: u32,
@@ -14,8 +14,8 @@ pub struct Overwrite {
     pub new: Value,
 }
 
-/// Whether the trace has two of three signs of a register: a key, a value that looks derived from the old one, and a third
-/// chosen value.
+/// Returns whether the trace has two of three signs of a register: a key, a value that looks derived from the old one,
+/// and a third chosen value.
 pub fn is_register(index: &Index, Overwrite { entry, old, new }: Overwrite) -> bool {
     let log = index.log;
     let entry = log.entry(entry);

@@ -1,4 +1,5 @@
-//! This project's own ShiViz export. Its events are sentences, of which those about messages and learners are read.
+//! Reads this project's own ShiViz export as a trace. Its events are sentences, of which those about sent messages,
+//! learned values and crashes become steps.
 
 use crate::base::Vote;
 use crate::record::CONFIGURATION_MARK;
@@ -87,7 +88,7 @@ fn event<'t>(
     let sent = says
         .split_once(" sends ")
         .and_then(|(from, rest)| Some((from, rest.rsplit_once(") to ")?)));
-    // A step also says what it sends, after a colon or a full stop.
+    // The sentence of a step may also mention a sent message, after a colon or a period. Skip those.
     if let Some((from, (message, to))) =
         sent.filter(|(from, _)| !from.contains(": ") && !from.ends_with(" it"))
     {

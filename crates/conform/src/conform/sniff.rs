@@ -1,9 +1,10 @@
-//! Tells a trace from a scenario or a session by how its text begins. The page has this part of the module only.
+//! Distinguishes a trace from a scenario or a saved session by the start of its text. This is the only part of trace
+//! validation that the page itself links.
 
 use super::lecture::is_lecture;
 
-/// Whether a text that begins like this is a trace, and neither a scenario nor a session. The text may be a gzip or
-/// UTF-16 file that was decoded as UTF-8.
+/// Returns whether a text that begins like this is a trace, rather than a scenario or a session. The text may be a gzip
+/// or UTF-16 file that was decoded as UTF-8.
 pub fn is_log(begin: &str) -> bool {
     let text = begin.replace('\0', "");
     let has = |marks: &[&str]| marks.iter().any(|mark| text.contains(mark));

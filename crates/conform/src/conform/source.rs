@@ -1,8 +1,8 @@
-//! Where a trace came from, and what the reader skipped or noticed there.
+//! Records the files of a trace and what the reader skipped in them, and maps line numbers back to their files.
 
 use crate::base::shorten;
 
-/// The most names of ignored fields or skipped steps that are remembered.
+/// The largest number of names of ignored fields or skipped steps that are remembered.
 const NAMES: usize = 8;
 
 /// One of a trace's files.
@@ -11,7 +11,7 @@ pub struct File {
     pub name: Option<String>,
     /// How many lines the earlier files have.
     pub offset: u32,
-    /// What is counted: `line`, `state`, or `item` of a JSON array on one line.
+    /// The unit of positions in the file: `line`, `state`, or `item` of a JSON array on one line.
     pub unit: &'static str,
 }
 
@@ -23,13 +23,13 @@ pub struct Location<'a> {
     pub line: u32,
 }
 
-/// Everything about a trace that is not a step.
+/// The files of a trace, and notes on the input that did not become a step.
 #[derive(Debug)]
 pub struct Source {
     pub files: Vec<File>,
     /// How many unrelated lines were skipped.
     pub unrelated: usize,
-    /// How many steps were skipped because they change nothing, and what they are called.
+    /// How many steps were skipped as irrelevant to safety. `skipped_names` has their names.
     pub skipped: usize,
     pub skipped_names: Vec<String>,
     /// Fields that were not read.

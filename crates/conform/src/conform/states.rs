@@ -1,6 +1,8 @@
-//! Traces of a specification like Lamport's `Paxos`: the steps are the differences between states.
+//! Reads traces from TLC or Quint, for a specification like Lamport's `Paxos`. Such a trace is a sequence of states,
+//! and the steps are the differences between them.
 //!
-//! They are read from the messages or, if the specification has none, from `maxBal`, `maxVBal` and `maxVal`.
+//! The steps come from the new messages in each state or, if the specification has no messages, from changes to
+//! `maxBal`, `maxVBal` and `maxVal`.
 
 use std::sync::Arc;
 
@@ -33,7 +35,7 @@ fn holds_messages(name: &str) -> bool {
     MESSAGES.contains(&&*name) || name.starts_with("msgs") && kind(&name).is_some()
 }
 
-/// Whether a variable is read.
+/// Returns whether the steps are derived from this variable.
 pub fn is_read(name: &str) -> bool {
     holds_messages(name) || ["maxBal", "maxVBal", "maxVal"].contains(&local(name))
 }
@@ -84,7 +86,7 @@ pub fn itf(builder: &mut Builder, root: &Object, states: &[Node]) -> Result<(), 
     trace.finish()
 }
 
-/// What an acceptor stores.
+/// An acceptor's promise and vote in one state.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Stored {
     promised: Option<Ballot>,
@@ -98,7 +100,7 @@ pub struct States<'b> {
     first: usize,
     acceptors: Texts,
     stored: Vec<Option<Stored>>,
-    /// How many acceptors a list has, if `maxBal` is a list.
+    /// The number of acceptors, if `maxBal` is a list rather than a function with named keys.
     listed: usize,
     messages: Texts,
     has_variables: bool,
@@ -324,7 +326,7 @@ impl<'b> States<'b> {
     }
 
     fn vote(&mut self, ballot: &Node, value: &Node) -> Result<Option<Vote>, String> {
-        // A specification whose ballots begin at 1 has 0 for none.
+        // A specification whose ballots begin at 1 uses 0 for "no ballot".
         let is_zero = word(ballot) == Some("0")
             && self.builder.values.find(&canonical(value)).is_none()
             && !self.stores_votes();
@@ -363,7 +365,7 @@ impl<'b> States<'b> {
             .transpose()
     }
 
-    /// Reads what the acceptors store, for a specification without messages.
+    /// Derives steps from changes to the acceptors' variables, for a specification without messages.
     fn changes(&mut self, variables: &[(&str, Node)]) -> Result<(), String> {
         let function = |name: &str| {
             let value = variables

@@ -1,4 +1,4 @@
-//! Compact tables. A trace can name a million different values, ballots and keys.
+//! Compact tables for interning and sorting. A trace can have a million different values, ballots and keys.
 
 use std::cmp::Ordering;
 use std::hash::{BuildHasher, Hash};
@@ -7,17 +7,17 @@ use std::ops::Range;
 use hashbrown::{DefaultHashBuilder, HashTable};
 use siphasher::sip128::SipHasher13;
 
-/// Stands for no index.
+/// A sentinel for "no index".
 pub const NONE: u32 = u32::MAX;
 
-/// Gives each distinct item a number.
+/// An interner, which gives each distinct item a number.
 ///
-/// An item above all earlier ones is new without a lookup, so the hash table is filled only when a lookup needs it.
-/// Counters, and everything that is numbered by them, thus avoid a cache miss per item.
+/// An item that is greater than all earlier ones must be new, so the hash table is filled only when a lookup needs it.
+/// Ascending input, such as counters, thus avoids a cache miss per item.
 #[derive(Debug)]
 pub struct Numbered<T> {
     items: Vec<T>,
-    /// The numbers of the first items. The remaining items are in ascending order.
+    /// The hash table for a prefix of `items`. The remaining items are in ascending order.
     numbers: HashTable<u32>,
     hasher: DefaultHashBuilder,
     /// The number of the greatest item.
@@ -66,7 +66,8 @@ impl<T: Ord + Hash> Numbered<T> {
     }
 
     fn hash_all(&mut self) {
-        // A table that grows by itself reads the items in random order, and needs room for two tables.
+        // Rebuild the table instead of letting it grow, which would read the items in random order and hold two tables
+        // at once.
         if self.numbers.capacity() < self.items.len() {
             self.numbers = HashTable::new();
             self.numbers = HashTable::with_capacity(self.items.len());
@@ -86,7 +87,7 @@ impl<T: Ord + Hash> Numbered<T> {
     }
 }
 
-/// Strings by number.
+/// A list of strings, stored in one buffer.
 #[derive(Debug, Default)]
 pub struct TextList {
     bytes: String,
@@ -106,7 +107,7 @@ impl TextList {
     }
 }
 
-/// Gives each distinct string a number. Strings are compared by a 127-bit hash, so long ones need not be kept whole.
+/// An interner for strings. They are compared by a 127-bit hash, so long ones need not be stored whole.
 #[derive(Debug, Default)]
 pub struct Texts {
     hashes: Numbered<(u64, u64)>,
@@ -117,7 +118,8 @@ pub struct Texts {
 const ROOM: usize = 8_000_000;
 const ABRIDGED: usize = 20;
 
-/// A short string stands for itself, after its length, so that counters ascend.
+/// Returns a 128-bit key for a string. A short string is its own key, prefixed with its length so that the keys of
+/// counters ascend.
 fn hash(text: &str) -> (u64, u64) {
     if text.len() >= 16 {
         let (high, low) = SipHasher13::new().hash(text.as_bytes()).as_u64();
@@ -135,12 +137,12 @@ impl Texts {
         self.hashes.find(&hash(text))
     }
 
-    /// Returns the number of a string that is needed whole.
+    /// Interns a string, and stores all of it.
     pub fn whole(&mut self, text: &str) -> u32 {
         self.add(text, text.len())
     }
 
-    /// Returns the number of a string that is only compared and shown.
+    /// Interns a string that is only compared and shown, and so may be stored abridged.
     pub fn abridged(&mut self, text: &str) -> u32 {
         self.add(
             text,
@@ -241,7 +243,7 @@ impl Rows {
         self.iter(self.range(prefix))
     }
 
-    /// Returns the end of the leading part of a range whose rows satisfy a test.
+    /// Returns the partition point within `range`: the position of the first row that fails `test`.
     pub fn partition(&self, range: Range<usize>, test: impl Fn(Row) -> bool) -> usize {
         range.start + self.0[range].partition_point(|&row| test(unpack(row)))
     }
@@ -253,7 +255,7 @@ fn padded(prefix: &[u32], with: u32) -> u128 {
     pack(row)
 }
 
-/// Returns the numbers below `count` in this order.
+/// Returns the indices `0..count`, sorted by `order`.
 pub fn sorted(count: usize, order: &dyn Fn(usize, usize) -> Ordering) -> Vec<u32> {
     let mut numbers: Vec<u32> = (0..count as u32).collect();
     numbers.sort_unstable_by(|&one, &other| order(one as usize, other as usize));

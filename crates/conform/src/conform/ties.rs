@@ -1,4 +1,5 @@
-//! The order of ballots of the same round. Paxos is safe with any total order, and implementations differ.
+//! Orders ballots that have the same round. Paxos is safe with any total order and implementations differ, so the
+//! reader picks the candidate order that best fits the trace.
 
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -6,7 +7,7 @@ use std::sync::Arc;
 use super::ballots::{Kind, Label};
 use super::tables::TextList;
 
-/// A way to break ties.
+/// A way to break ties between ballots of the same round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ties {
     /// By the header's `proposers`, then numbers as numbers and other names as strings. UUIDs compare as unsigned.
@@ -39,7 +40,7 @@ impl Ties {
     }
 }
 
-/// Whether only a tie-break separates two ballots.
+/// Returns whether only a tie-break separates two ballots.
 pub fn is_tie(one: &Label, other: &Label) -> bool {
     match one.kind {
         Kind::Uuid(_) => one.major[0] == other.major[0],
@@ -96,7 +97,7 @@ impl Order<'_> {
     }
 }
 
-/// Numbers sort before other strings.
+/// Returns a sort key under which numbers come before other strings.
 fn key(part: &str) -> Result<i128, &str> {
     part.parse().map_err(|_| part)
 }

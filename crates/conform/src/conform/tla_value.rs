@@ -1,11 +1,11 @@
-//! Values as TLC prints them, read into the tree that ITF gives.
+//! Parses TLA+ values as TLC prints them, into the same JSON tree as the Informal Trace Format (ITF) has.
 
 use std::borrow::Cow;
 
 use crate::scenario::json::{Json, Node};
 
-/// Reads the value with which a text begins: a number, a text, a name, a set, a tuple, a record or a function. What is
-/// behind it is TLC's.
+/// Parses the value at the start of a text: a number, string, name, set, tuple, record or function. Any text after it
+/// is ignored.
 pub fn parse(text: &str) -> Result<Node<'static>, String> {
     Parser { rest: text }.value(0)
 }
@@ -18,14 +18,14 @@ struct Parser<'a> {
     rest: &'a str,
 }
 
-/// How deep values can be nested.
+/// The deepest nesting of values that is accepted.
 const DEPTH: u32 = 16;
 
 fn node(json: Json<'static>) -> Node<'static> {
     Node { at: 0, json }
 }
 
-/// `{"#set": […]}` and the like.
+/// Wraps items as ITF does, such as `{"#set": […]}`.
 fn tagged(tag: &'static str, items: Vec<Node<'static>>) -> Node<'static> {
     node(Json::Object(vec![(
         Cow::Borrowed(tag),
@@ -94,7 +94,7 @@ impl Parser<'_> {
         }
     }
 
-    /// `(a :> 1 @@ b :> 2)`, or a value in brackets.
+    /// Parses a function such as `(a :> 1 @@ b :> 2)`, or a value in parentheses.
     fn function(&mut self, depth: u32) -> Result<Node<'static>, String> {
         let mut pairs = Vec::new();
         loop {
@@ -134,7 +134,7 @@ impl Parser<'_> {
         let sign = if self.take("-") { "-" } else { "" };
         let name = sign.to_owned() + &self.name()?;
         Ok(node(match name.parse::<i64>() {
-            // As ITF writes whole numbers.
+            // ITF wraps whole numbers like this.
             Ok(_) => Json::Object(vec![("#bigint".into(), node(Json::Text(name.into())))]),
             Err(_) => Json::Text(name.into()),
         }))

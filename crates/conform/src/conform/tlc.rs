@@ -1,4 +1,4 @@
-//! The error trace that TLC prints, with or without `-tool`.
+//! Reads the error trace that TLC, the model checker for TLA+, prints with or without `-tool`.
 
 use super::builder::{Builder, Wrong};
 use super::states::{States, is_read};
@@ -17,7 +17,7 @@ fn state_number(line: &str) -> Option<u32> {
         .filter(|_| rest.starts_with('<') || line.starts_with("State "))
 }
 
-/// Whether a line begins the first state.
+/// Returns whether a line begins the first state.
 pub fn begins_state(line: &str) -> bool {
     state_number(line)
         .is_some_and(|number| line.starts_with("State ") || number == 1 && line.contains("<Init"))

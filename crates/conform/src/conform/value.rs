@@ -1,4 +1,5 @@
-//! JSON values of a trace: one spelling for each value, names, and the spellings of "nothing".
+//! Helpers for the JSON values in a trace: field lookup, a canonical spelling for comparing values, and the spellings
+//! of "nothing".
 
 use std::borrow::Cow;
 
@@ -42,7 +43,7 @@ pub fn unquoted<'a>(node: &'a Node) -> Option<Node<'a>> {
     (length == text.len()).then_some(inner)
 }
 
-/// Whether this is how some language prints a missing value.
+/// Returns whether this is how some language prints a missing value.
 pub fn is_nothing(node: &Node) -> bool {
     const WORDS: [&str; 9] = [
         "",

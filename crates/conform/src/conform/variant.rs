@@ -1,6 +1,6 @@
-//! Safe departures from Lamport's rules that a trace can show.
+//! The safe variants of Paxos that a trace can show: departures from Lamport's exact rules that are not violations.
 
-/// A safe variant. Those that the simulator has as well keep its names.
+/// A safe variant. If the simulator also has it, the name is the same there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Variant {
     AnswersEqualPrepare,
@@ -25,12 +25,12 @@ impl Variant {
         self.row().0
     }
 
-    /// What a process does under it, as the predicate of a sentence.
+    /// Returns what a process does under this variant, as the predicate of a sentence.
     pub fn meaning(self) -> &'static str {
         self.row().1
     }
 
-    /// The line of the pseudocode that it departs from.
+    /// Returns the line of the pseudocode that this variant departs from.
     pub fn rule(self) -> &'static str {
         self.row().2
     }

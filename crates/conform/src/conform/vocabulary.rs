@@ -1,4 +1,4 @@
-//! What a trace calls its steps and fields.
+//! Maps a trace's own names for steps and fields to the standard names, as given with `--map`.
 
 use std::borrow::Cow;
 
@@ -47,9 +47,9 @@ pub enum Name {
 /// The pairs of `--map`.
 #[derive(Clone, Debug, Default)]
 pub struct Vocabulary {
-    /// Our word and the trace's. A step can have several.
+    /// Pairs of a standard step name and the trace's name. A step can have several.
     steps: Vec<(&'static str, String)>,
-    /// A name, a path such as `fields.node`, or several of these joined by `+`.
+    /// For each of [`FIELDS`], the trace's name, a path such as `fields.node`, or several of these joined by `+`.
     fields: [Option<String>; FIELDS.len()],
 }
 
@@ -78,7 +78,7 @@ impl Vocabulary {
         Ok(())
     }
 
-    /// Returns the step that the trace calls this.
+    /// Returns the standard name of the step that the trace calls `theirs`.
     pub fn step(&self, theirs: &str) -> Option<&'static str> {
         let mapped = self
             .steps
@@ -119,7 +119,7 @@ impl Vocabulary {
         self.theirs(name).rsplit('.').next().unwrap_or("")
     }
 
-    /// Whether a top-level field of a line is read.
+    /// Returns whether a top-level field of a line is read.
     pub fn reads(&self, name: &str) -> bool {
         let begins = |path: &str| {
             path == name
@@ -129,7 +129,7 @@ impl Vocabulary {
                     .is_some_and(|first| first.eq_ignore_ascii_case(name))
         };
         let mut fields = FIELDS.iter().zip(&self.fields);
-        // This runs for every field of every line, and nearly all have our own spelling.
+        // This is a fast path: it runs for every field of every line, and nearly all have the standard spelling.
         fields
             .clone()
             .any(|(ours, theirs)| *ours == name && theirs.is_none())
@@ -147,7 +147,8 @@ impl Vocabulary {
         }
     }
 
-    /// Returns a field of a reported vote, which is nested less deeply than the line's field of that name.
+    /// Returns a field of a reported vote. The vote is already a nested object, so any suffix of the field's path may
+    /// match.
     pub fn within<'o, 'a>(&self, vote: &'o Object<'a>, name: Name) -> Option<Cow<'o, Node<'a>>> {
         let by_suffix = |path: &str| {
             let starts = path.match_indices('.').map(|(dot, _)| dot + 1);
