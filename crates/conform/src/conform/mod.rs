@@ -45,56 +45,12 @@
 //! Liveness and the order in which replicas execute commands are not checked. Declared membership changes are taken on
 //! trust. Registers that change their value, such as CASPaxos, are not supported.
 
-// Reading.
-mod ballots;
-mod builder;
-mod header;
-mod itf_value;
-mod lecture;
-mod lines;
-mod log;
-mod logfmt;
-mod noise;
-mod read;
-mod records;
-mod runs;
-mod shiviz;
-mod sniff;
-mod source;
-mod states;
-mod tables;
-mod ties;
-mod tla_value;
-mod tlc;
-mod value;
-mod variant;
-mod vocabulary;
+mod checking;
+mod reading;
+mod reporting;
 
-// Checking.
-mod acceptors;
-mod causal;
-mod finding;
-mod index;
-mod judge;
-mod learners;
-mod promises;
-mod proposers;
-mod scope;
-
-// Reporting.
-mod answer;
-mod cast;
-mod changes;
-mod coverage;
-mod explain;
-mod harm;
-mod play;
-mod played_slot;
-mod recent;
-mod says;
-
-pub use answer::{Answer, Choice, HarmShape, Judging, Related, Verdict};
-pub use log::Log;
-pub use play::SCENARIO;
-pub use read::{FileError, LINE_LIMIT, LINES, ReadError, Reader, SIZE_LIMIT};
-pub use sniff::is_log;
+pub use reading::detect::is_log;
+pub use reading::reader::{FileError, LINE_LIMIT, LINES, ReadError, Reader, SIZE_LIMIT};
+pub use reading::trace::Log;
+pub use reporting::answer::{Answer, Choice, HarmShape, Judging, Related, Verdict};
+pub use reporting::play::SCENARIO;

@@ -1,0 +1,39 @@
+//! Recognizes traces of CASPaxos, a register that changes its value on purpose. Line by line, it looks like a Paxos
+//! proposer that ignores reported votes, so the heuristic looks at the values.
+
+use crate::base::Value;
+
+use super::index::Index;
+use crate::conform::reading::tables::NONE;
+
+/// A proposal with the value `new`, where Paxos requires it to adopt `old`.
+#[derive(Clone, Copy, Debug)]
+pub struct Overwrite {
+    pub entry: u32,
+    pub old: Value,
+    pub new: Value,
+}
+
+/// Returns whether the trace has two of three signs of a register: a key, a value that looks derived from the old one,
+/// and a third chosen value.
+pub fn is_register(index: &Index, Overwrite { entry, old, new }: Overwrite) -> bool {
+    let trace = index.trace;
+    let entry = trace.entry(entry);
+    let has_key = trace.instances[trace.participant(entry).instance as usize].key != NONE;
+    let (old, new) = (trace.value(old), trace.value(new));
+    let is_successor = match (old.parse::<i128>(), new.parse::<i128>()) {
+        (Ok(old), Ok(new)) => new > old,
+        _ => {
+            old == "null"
+                || new.starts_with(['{', '['])
+                || new.starts_with(old.trim_end_matches('"'))
+        }
+    };
+    let mut last = NONE;
+    let values = index
+        .choices
+        .with(&[trace.decision_of(entry)])
+        .filter(|row| std::mem::replace(&mut last, row[1]) != row[1]);
+    let signs = [has_key, is_successor, values.count() >= 3];
+    trace.may_be_register() && signs.into_iter().filter(|&sign| sign).count() >= 2
+}

@@ -1,0 +1,309 @@
+//! Runs all checks on a parsed trace, and picks the finding that the verdict is about.
+//!
+//! A *finding* is a step that the trace does not justify. It is *certain* if no missing line could explain it. One bug
+//! often causes many findings, so the validator prefers a certain one, and a cause to its effects.
+
+use crate::base::Value;
+
+use super::causal::Order;
+use super::finding::{Finding, Findings, Reason};
+use super::index::{Index, Proposal, last_vote};
+use super::promises::{Obstacle, allows};
+use super::proposers::{Proposers, missing, promises_in_time, sent_early};
+use super::register::{Overwrite, is_register};
+use super::{acceptors, learners};
+use crate::conform::reading::header::Basis;
+use crate::conform::reading::trace::{Log, Step};
+use crate::conform::reading::variant::Variant;
+
+/// The conclusion about a trace, before it is put into words.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Conclusion {
+    Conforms,
+    /// This step is a violation, or may be one.
+    Step(Finding),
+    /// This step is the likely cause of a violation that the second finding proves.
+    Cause(Finding, Finding),
+    /// Every step follows the rules, but the quorums do not intersect and two values are chosen.
+    Split,
+    /// This step replaces a value, as a CASPaxos register does.
+    Register(Finding),
+    /// This line suggests a membership change.
+    Membership(u32),
+    NoAcceptors,
+    NoSteps,
+}
+
+impl Conclusion {
+    /// Returns the finding that the conclusion is about.
+    pub fn finding(self) -> Option<Finding> {
+        match self {
+            Conclusion::Step(finding)
+            | Conclusion::Cause(finding, _)
+            | Conclusion::Register(finding) => Some(finding),
+            _ => None,
+        }
+    }
+}
+
+/// A trace with the results of all checks.
+#[derive(Debug)]
+pub struct Validator<'a> {
+    pub trace: &'a Log,
+    pub index: Index<'a>,
+    pub order: Order,
+    pub findings: Findings,
+}
+
+impl<'a> Validator<'a> {
+    pub fn new(trace: &'a Log, is_partial: bool) -> Self {
+        let (index, mut findings) = (Index::of(trace), Findings::default());
+        acceptors::check(&index, &mut findings);
+        let mut proposers = Proposers::new(&index, &mut findings, is_partial);
+        let order = Order::of(&index, &mut proposers, &mut findings);
+        for proposal in 0..index.proposals() {
+            proposers.examine(&index, &mut findings, proposal);
+        }
+        learners::check(&index, &mut findings);
+        let mut validator = Self {
+            trace,
+            index,
+            order,
+            findings,
+        };
+        validator.add_remaining(is_partial);
+        validator.mark_uncertain();
+        validator
+    }
+
+    /// Adds the findings that depend on the causal order, the timestamps or `--strict`.
+    fn add_remaining(&mut self, is_partial: bool) {
+        let (trace, header) = (self.trace, &self.trace.header);
+        if self.findings.all.is_empty() {
+            let stuck = (0..trace.participants.len() as u32)
+                .filter_map(|participant| self.order.head(&self.index, participant));
+            let is_learn = |&at: &u32| matches!(trace.entry(at).step, Step::Learn { .. });
+            if let Some(at) = stuck.min_by_key(|at| (is_learn(at), *at)) {
+                let is_certain = header.basis == Basis::Declared
+                    && (header.is_complete() || !is_partial && self.has_only_late_promises(at));
+                self.findings.add(at, Reason::Circular, is_certain);
+            } else if let Some((at, why)) =
+                header.has_shared_clock.then(|| self.too_early()).flatten()
+            {
+                self.findings.add(at, why, header.is_complete());
+            }
+        }
+        for (variant, at) in self.findings.variants.clone() {
+            if header.is_strict && !header.allowed.contains(&variant) {
+                self.findings.add(at, Reason::Variant(variant), true);
+            }
+        }
+    }
+
+    /// Returns a step whose timestamp is before the steps that justify it.
+    pub fn too_early(&self) -> Option<(u32, Reason)> {
+        let sent = sent_early(&self.index).map(|at| (at, Reason::Premature));
+        sent.or_else(|| {
+            learners::learned_early(&self.index).map(|(at, vote)| (at, Reason::LearnedEarly(vote)))
+        })
+    }
+
+    /// Returns whether a stuck vote's promises are really late rather than lost: the trace is a single file, and the
+    /// acceptors that did not promise never appear in it.
+    fn has_only_late_promises(&self, at: u32) -> bool {
+        let trace = self.trace;
+        if matches!(trace.entry(at).step, Step::Learn { .. })
+            || trace.header.complete.is_some()
+            || trace.source.files.len() > 1
+        {
+            return false;
+        }
+        let others = missing(trace.quorums_at(at), &self.index.promises_for(at));
+        !others.is_empty()
+            && !trace
+                .acceptors
+                .iter()
+                .flatten()
+                .any(|id| others.contains(*id))
+    }
+
+    /// Marks findings as uncertain if they rest on unknown quorums, or on a value that may be cut off.
+    fn mark_uncertain(&mut self) {
+        let trace = self.trace;
+        let is_cut = |at: u32| trace.source.unterminated.contains(&trace.entry(at).line);
+        for finding in &mut self.findings.all {
+            let rival = match finding.why {
+                Reason::BallotHasOtherValue(rival) => Some(self.index.author(rival)),
+                Reason::Disagrees(rival) => Some(rival),
+                _ => None,
+            };
+            let value = |at: u32| match trace.entry(at).step {
+                Step::Learn { value }
+                | Step::Propose {
+                    vote: crate::base::Vote { value, .. },
+                }
+                | Step::Accept {
+                    vote: crate::base::Vote { value, .. },
+                } => trace.value(value).trim_matches('"'),
+                _ => "",
+            };
+            let is_start_of =
+                |one: u32, other: u32| is_cut(one) && value(other).starts_with(value(one));
+            let may_be_cut = rival.is_some_and(|rival| {
+                is_start_of(finding.entry, rival) || is_start_of(rival, finding.entry)
+            });
+            finding.is_certain &= !may_be_cut
+                && (trace.knows_quorums()
+                    || finding.why.is_local()
+                    || matches!(finding.why, Reason::Disagrees(_)));
+        }
+    }
+
+    /// Returns the finding to report among those that pass `counts`. Prefers certain findings, then causes to effects,
+    /// and then the earliest.
+    fn best(&self, counts: impl Fn(&Finding) -> bool) -> Option<Finding> {
+        let rank = |finding: &Finding| {
+            let effect = match finding.why {
+                Reason::Overwrites(_) => 1,
+                Reason::NotChosen | Reason::Disagrees(_) => 2,
+                Reason::Variant(_) => 3,
+                _ => 0,
+            };
+            let is_reached = self
+                .order
+                .head(&self.index, self.trace.entry(finding.entry).participant)
+                == Some(finding.entry);
+            (
+                !finding.is_certain,
+                effect,
+                !is_reached && finding.is_certain,
+                finding.entry,
+            )
+        };
+        self.findings
+            .all
+            .iter()
+            .copied()
+            .filter(counts)
+            .min_by_key(rank)
+    }
+
+    pub fn conclusion(&self) -> Conclusion {
+        let (trace, best) = (self.trace, self.best(|_| true));
+        if let Some(finding) = best.filter(|&finding| {
+            self.overwrite(finding)
+                .is_some_and(|it| is_register(&self.index, it))
+        }) {
+            let other = self.best(|other| other.is_certain && other.why.is_local());
+            return other.map_or(Conclusion::Register(finding), Conclusion::Step);
+        }
+        match (best, trace.source.membership) {
+            (Some(finding), _) if finding.is_certain => self
+                .cause(finding)
+                .map_or(Conclusion::Step(finding), |cause| {
+                    Conclusion::Cause(cause, finding)
+                }),
+            _ if !trace
+                .entries
+                .iter()
+                .any(|entry| entry.step.needs_acceptor()) =>
+            {
+                Conclusion::NoSteps
+            }
+            _ if trace.header.basis == Basis::Unknown => Conclusion::NoAcceptors,
+            (_, Some(line)) => Conclusion::Membership(line),
+            _ if self.disagreement().is_some() => Conclusion::Split,
+            (Some(finding), _) => Conclusion::Step(finding),
+            (None, _) => Conclusion::Conforms,
+        }
+    }
+
+    /// Returns an earlier step that is a likelier culprit than the one that proves the violation.
+    fn cause(&self, proof: Finding) -> Option<Finding> {
+        match proof.why {
+            // The learner disagrees with a choice whose proposer ignored a reported vote.
+            Reason::Disagrees(rival) => {
+                self.best(|finding| finding.entry == rival && self.overwrite(*finding).is_some())
+            }
+            Reason::Unjustified | Reason::Overwrites(_) => self.overwritten_vote(proof.entry),
+            _ => None,
+        }
+    }
+
+    /// Returns a vote that seems to have overwritten a higher one. A promise without a `vote` field is assumed to
+    /// report the acceptor's highest vote, so this applies if only the acceptors' latest votes justify the proposal.
+    fn overwritten_vote(&self, at: u32) -> Option<Finding> {
+        let (trace, index, mut cause) = (self.trace, &self.index, None);
+        let mut promises = index.promises_for(at);
+        for promise in &mut promises {
+            let (Some(highest), None) = (promise.vote, trace.reports(trace.entry(promise.entry)))
+            else {
+                continue;
+            };
+            let last = last_vote(index, promise.entry, trace.entry(at).slot)?;
+            if index.vote(last).ballot < highest.ballot && highest.value != index.vote(at).value {
+                promise.vote = Some(index.vote(last));
+                let higher = index.cast(promise.by, trace.decision_of(trace.entry(at)), highest)?;
+                cause = cause.or(Some(Finding {
+                    entry: last,
+                    why: Reason::BelowVote(higher),
+                    is_certain: true,
+                }));
+            }
+        }
+        cause.filter(|_| {
+            !trace.header.allowed.contains(&Variant::KeepsHighestVote)
+                && allows(
+                    &promises,
+                    index.vote(at).value,
+                    trace.quorums_at(at).promises(),
+                )
+                .is_ok()
+        })
+    }
+
+    /// Returns why the promises that a finding rests on do not allow its entry's proposal.
+    pub fn obstacle(&self, at: u32, why: Reason) -> Option<Obstacle> {
+        let mut promises = promises_in_time(&self.index, at, why);
+        promises.retain(|promise| {
+            why != Reason::Circular || self.order.is_done[promise.entry as usize]
+        });
+        allows(
+            &promises,
+            self.index.vote(at).value,
+            self.trace.quorums_at(at).promises(),
+        )
+        .err()
+    }
+
+    /// Returns the value that a proposal should have adopted, and the value that it has instead.
+    pub fn overwrite(&self, Finding { entry, why, .. }: Finding) -> Option<Overwrite> {
+        let old: Value = match why {
+            Reason::Overwrites(lower) => self.index.proposal(lower).1.value,
+            Reason::Unjustified => match self.obstacle(entry, why)? {
+                Obstacle::Bound(_, vote) => vote.value,
+                Obstacle::TooFew { .. } => return None,
+            },
+            _ => return None,
+        };
+        Some(Overwrite {
+            entry,
+            old,
+            new: self.index.vote(entry).value,
+        })
+    }
+
+    /// Returns the first two proposals that choose different values for one decision.
+    pub fn disagreement(&self) -> Option<[Proposal; 2]> {
+        let choices = &self.index.choices;
+        if !self.trace.knows_quorums() {
+            return None;
+        }
+        let mut pairs = choices
+            .iter(0..choices.len())
+            .zip(choices.iter(0..choices.len()).skip(1));
+        let (one, other) = pairs.find(|(one, other)| one[0] == other[0] && one[1] != other[1])?;
+        let one = self.index.choice_of(one[0], Value(one[1]))?;
+        Some([one.min(other[3]), one.max(other[3])])
+    }
+}

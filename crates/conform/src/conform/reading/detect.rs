@@ -1,0 +1,39 @@
+//! Distinguishes a trace from a scenario or a saved session by the start of its text. This is the only part of trace
+//! validation that the page itself links.
+
+use super::shorthand::is_shorthand;
+
+/// Returns whether a text that begins like this is a trace, rather than a scenario or a session. The text may be a gzip
+/// or UTF-16 file that was decoded as UTF-8.
+pub fn is_log(begin: &str) -> bool {
+    let text = begin.replace('\0', "");
+    let has = |marks: &[&str]| marks.iter().any(|mark| text.contains(mark));
+    if has(&["\"version\""])
+        && has(&["\"processes\"", "\"runs\""])
+        && !has(&["\"node\"", "\"acceptors\""])
+    {
+        return false;
+    }
+    let marks = [
+        "\"paxos\":",
+        "\"step\"",
+        "step=",
+        "\\\"step",
+        "\"ballot\"",
+        "\"event\"",
+        "\"states\"",
+        "\"#meta\"",
+        "}\n{\"",
+        "}\r{\"",
+        "}\r\n{\"",
+        "(?<host>",
+        "State 1:",
+        "TLC2",
+        "@!@!@",
+        "Error: Invariant",
+    ];
+    let mut lines = text
+        .split(['\n', '\r'])
+        .filter(|line| !line.trim().is_empty() && !line.starts_with('`'));
+    text.starts_with('\u{1f}') || has(&marks) || lines.next().is_some_and(is_shorthand)
+}

@@ -1,0 +1,444 @@
+//! Reads traces from TLC or Quint, for a specification like Lamport's `Paxos`. Such a trace is a sequence of states,
+//! and the steps are the differences between them.
+//!
+//! The steps come from the new messages in each state or, if the specification has no messages, from changes to
+//! `maxBal`, `maxVBal` and `maxVal`.
+
+use std::sync::Arc;
+
+use crate::base::{Ballot, Value, Vote};
+use crate::scenario::fields::Field;
+use crate::scenario::json::{Json, Node, list, quote};
+use crate::simulation::PROCESS_LIMIT;
+
+use super::builder::Builder;
+use super::itf_value::{entries, plain, text, variant};
+use super::json_value::{Object, canonical, field, is_nothing, word};
+use super::noise::is_refusal;
+use super::tables::Texts;
+use super::trace::{Place, Step, Votes};
+
+const MESSAGES: [&str; 4] = ["msgs", "messages", "sent", "network"];
+const BALLOT: [&str; 4] = ["bal", "ballot", "b", "round"];
+const VALUE: [&str; 3] = ["val", "value", "v"];
+const ACCEPTOR: [&str; 6] = ["acc", "acceptor", "from", "src", "sender", "a"];
+const VOTE_BALLOT: [&str; 5] = ["mbal", "maxVBal", "vbal", "voteBal", "lastBal"];
+const VOTE_VALUE: [&str; 5] = ["mval", "maxVal", "vval", "voteVal", "lastVal"];
+
+/// Returns a variable's name without its modules, as in `main::paxos::msgs`.
+fn local(name: &str) -> &str {
+    name.rsplit("::").next().unwrap_or(name)
+}
+
+fn holds_messages(name: &str) -> bool {
+    let name = local(name).to_ascii_lowercase();
+    MESSAGES.contains(&&*name) || name.starts_with("msgs") && kind(&name).is_some()
+}
+
+/// Returns whether the steps are derived from this variable.
+pub fn is_read(name: &str) -> bool {
+    holds_messages(name) || ["maxBal", "maxVBal", "maxVal"].contains(&local(name))
+}
+
+/// Returns Lamport's name for a type of message.
+fn kind(name: &str) -> Option<&'static str> {
+    let name = name.to_ascii_lowercase();
+    let names = [
+        ("1a", "1a"),
+        ("1b", "1b"),
+        ("2a", "2a"),
+        ("2b", "2b"),
+        ("prepared", "1b"),
+        ("prepare", "1a"),
+        ("promise", "1b"),
+        ("accepted", "2b"),
+        ("accept", "2a"),
+        ("propos", "2a"),
+        ("vote", "2b"),
+    ];
+    names
+        .into_iter()
+        .find(|(part, _)| name.contains(part))
+        .map(|(_, kind)| kind)
+}
+
+/// Reads an ITF trace. Its states are numbered from 0.
+pub fn itf(builder: &mut Builder, root: &Object, states: &[Node]) -> Result<(), String> {
+    if let Some(Json::Object(meta)) = field(root, "#meta").map(|meta| &meta.json)
+        && let Some(Json::Object(header)) = field(meta, "paxos").map(|header| &header.json)
+    {
+        builder.declarations.add(0, header)?;
+        if let Some(Json::List(changes)) = field(meta, "changes").map(|changes| &changes.json) {
+            for change in changes {
+                if let Json::Object(change) = &change.json {
+                    builder.declarations.add_change(0, change)?;
+                }
+            }
+        }
+    }
+    let mut reader = States::new(builder, 0);
+    for (number, state) in (0..).zip(states) {
+        let Json::Object(variables) = &state.json else {
+            return Err(format!("state {number} is not an object"));
+        };
+        reader.state(number, variables)?;
+    }
+    reader.finish()
+}
+
+/// An acceptor's promise and vote in one state.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct Stored {
+    promised: Option<Ballot>,
+    vote: Option<Vote>,
+}
+
+/// Turns states into steps.
+pub struct States<'b> {
+    builder: &'b mut Builder,
+    /// The key of a list's first item: 1 in TLA+, and 0 in Quint.
+    first: usize,
+    acceptors: Texts,
+    stored: Vec<Option<Stored>>,
+    /// The number of acceptors, if `maxBal` is a list rather than a function with named keys.
+    listed: usize,
+    messages: Texts,
+    has_variables: bool,
+    has_slots: bool,
+    number: u32,
+}
+
+impl<'b> States<'b> {
+    pub fn new(builder: &'b mut Builder, first: usize) -> Self {
+        let (acceptors, messages) = Default::default();
+        Self {
+            builder,
+            first,
+            acceptors,
+            stored: Vec::new(),
+            listed: 0,
+            messages,
+            has_variables: false,
+            has_slots: false,
+            number: 0,
+        }
+    }
+
+    pub fn state(&mut self, number: u32, variables: &Object) -> Result<(), String> {
+        self.number = number;
+        let read = variables.iter().filter(|(name, _)| is_read(name));
+        let variables: Vec<(&str, Node)> = read
+            .map(|(name, value)| (local(name), plain(value)))
+            .collect();
+        self.has_variables |= !variables.is_empty();
+        let has_messages = variables.iter().any(|(name, _)| holds_messages(name));
+        let read = match has_messages {
+            true => self.messages(&variables),
+            false => self.changes(&variables),
+        };
+        read.map_err(|why| format!("state {number}: {why}"))
+    }
+
+    pub fn finish(mut self) -> Result<(), String> {
+        if !self.has_variables {
+            return Err(
+                "no state has maxBal, maxVBal, maxVal or msgs, the variables of Lamport's Paxos"
+                    .into(),
+            );
+        }
+        // A list does not say whether its keys begin at 0 or 1, but the messages do.
+        let first = usize::from(self.acceptors.find("0").is_none());
+        (first..first + self.listed).for_each(|key| _ = self.acceptors.whole(&key.to_string()));
+        let names = self.acceptors.into_list();
+        let names: Vec<Arc<str>> = (0..names.len())
+            .map(|number| names.get(number).into())
+            .collect();
+        let declarations = &mut self.builder.declarations;
+        if !names.is_empty() {
+            let mut json = String::new();
+            list(&mut json, &names, |json, name| quote(json, name));
+            declarations.default_to("acceptors", json);
+        }
+        declarations.default_to("complete", "true".into());
+        declarations.default_to(
+            "protocol",
+            if self.has_slots {
+                "\"multi-paxos\""
+            } else {
+                "\"paxos\""
+            }
+            .into(),
+        );
+        self.builder.source.set_unit("state");
+        Ok(())
+    }
+
+    fn push(&mut self, who: Option<&str>, place: Place, step: Step) {
+        self.builder.push(
+            self.number,
+            f64::NAN,
+            who.unwrap_or("the proposer"),
+            place,
+            step,
+        );
+    }
+
+    fn messages(&mut self, variables: &[(&str, Node)]) -> Result<(), String> {
+        for (name, value) in variables {
+            match &value.json {
+                Json::List(messages) if holds_messages(name) => {
+                    for message in messages {
+                        let known = self.messages.list().len();
+                        if self.messages.abridged(&(canonical(message) + name)) == known {
+                            self.message(name, message)
+                                .map_err(|why| format!("{name} has a message {why}"))?;
+                        }
+                    }
+                }
+                _ if holds_messages(name) => {
+                    return Err(format!("{name} must be a set or a sequence of messages"));
+                }
+                Json::List(acceptors) => self.listed = acceptors.len(),
+                Json::Object(acceptors) => acceptors
+                    .iter()
+                    .for_each(|(name, _)| _ = self.acceptors.whole(name)),
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    fn message(&mut self, variable: &str, message: &Node) -> Result<(), String> {
+        let (tag, content) =
+            variant(message).map_or((None, message), |(tag, content)| (Some(tag), content));
+        let fields: &Object = if let Json::Object(fields) = &content.json {
+            fields
+        } else {
+            &[]
+        };
+        let find = |names: &[&str]| names.iter().find_map(|name| field(fields, name));
+        let need = |names: &[&str]| find(names).ok_or_else(|| format!("without {}", names[0]));
+        let called = tag
+            .or_else(|| find(&["type", "kind", "tag"]).and_then(word))
+            .unwrap_or(variable);
+        if is_refusal(called) {
+            self.builder.source.skip(called);
+            return Ok(());
+        }
+        let kind = kind(called).ok_or_else(|| {
+            format!(
+                "of type {:?}, which is not 1a, 1b, 2a or 2b",
+                crate::base::shorten(called, 40)
+            )
+        })?;
+        // A `Prepare` may be a variant that holds nothing but its ballot.
+        let ballot = need(&BALLOT).or_else(|why| {
+            if tag.is_some() && kind == "1a" {
+                Ok(content)
+            } else {
+                Err(why)
+            }
+        })?;
+        let ballot = self
+            .ballot("bal", ballot)
+            .map_err(|why| format!("whose {why}"))?
+            .ok_or("without a ballot")?;
+        let place = find(&["slot"]).map_or(Ok(Place::NOWHERE), |slot| self.slot(&text(slot)))?;
+        let step = match kind {
+            "1a" => Step::Prepare { ballot },
+            "1b" => {
+                let reports = match (find(&["votes", "voted"]), find(&["vote"])) {
+                    (Some(votes), _) => self.reports(votes)?,
+                    (None, Some(vote)) => {
+                        Vec::from_iter(self.record(vote)?.map(|vote| (place, vote)))
+                    }
+                    (None, None) => Vec::from_iter(
+                        self.vote(need(&VOTE_BALLOT)?, need(&VOTE_VALUE)?)?
+                            .map(|vote| (place, vote)),
+                    ),
+                };
+                Step::Promise {
+                    ballot,
+                    votes: self.builder.report(reports),
+                }
+            }
+            _ => {
+                let vote = Vote {
+                    ballot,
+                    value: self.builder.value(&canonical(need(&VALUE)?)),
+                };
+                if kind == "2a" {
+                    Step::Propose { vote }
+                } else {
+                    Step::Accept { vote }
+                }
+            }
+        };
+        let by = step
+            .needs_acceptor()
+            .then(|| need(&ACCEPTOR).map(text))
+            .transpose()?;
+        by.iter().for_each(|name| _ = self.acceptors.whole(name));
+        self.push(by.as_deref(), place, step);
+        Ok(())
+    }
+
+    fn slot(&mut self, slot: &str) -> Result<Place, String> {
+        self.has_slots = true;
+        Ok(Place::NOWHERE.in_slot(
+            slot.parse()
+                .map_err(|_| "whose slot is not a whole number")?,
+        ))
+    }
+
+    /// Reads a function from slots to votes, or a set of votes that name their slots.
+    fn reports(&mut self, votes: &Node) -> Result<Vec<(Place, Vote)>, String> {
+        let mut reports = Vec::new();
+        for (key, vote) in
+            entries(votes, self.first).ok_or("whose votes are not a function or a set")?
+        {
+            let own = if let Json::Object(fields) = &vote.json {
+                field(fields, "slot").map(text)
+            } else {
+                None
+            };
+            let place = self.slot(&own.unwrap_or(key))?;
+            reports.extend(self.record(vote)?.map(|vote| (place, vote)));
+        }
+        Ok(reports)
+    }
+
+    /// Reads a vote that is a record or a pair.
+    fn record(&mut self, vote: &Node) -> Result<Option<Vote>, String> {
+        let vote = variant(vote).map_or(vote, |(_, content)| content);
+        let parts = match &vote.json {
+            _ if is_nothing(vote) => return Ok(None),
+            Json::List(pair) if pair.len() == 2 => Some((&pair[0], &pair[1])),
+            Json::Object(fields) => BALLOT
+                .iter()
+                .find_map(|name| field(fields, name))
+                .zip(VALUE.iter().find_map(|name| field(fields, name))),
+            _ => None,
+        };
+        let (ballot, value) = parts
+            .ok_or_else(|| format!("whose vote {} lacks bal or val", Field::alone(vote).shown()))?;
+        self.vote(ballot, value)
+    }
+
+    fn vote(&mut self, ballot: &Node, value: &Node) -> Result<Option<Vote>, String> {
+        // A specification whose ballots begin at 1 uses 0 for "no ballot".
+        let is_zero = word(ballot) == Some("0")
+            && self.builder.values.find(&canonical(value)).is_none()
+            && !self.stores_votes();
+        let ballot = if is_zero {
+            None
+        } else {
+            self.ballot("the ballot of a vote", ballot)?
+        };
+        Ok(ballot.map(|ballot| Vote {
+            ballot,
+            value: self.value(value),
+        }))
+    }
+
+    fn stores_votes(&self) -> bool {
+        !self.stored.is_empty()
+    }
+
+    /// Reads a stored value, which may be wrapped in a variant of the specification's own option type.
+    fn value(&mut self, value: &Node) -> Value {
+        let own = canonical(value);
+        let inner = variant(value).map(|(_, content)| canonical(content));
+        let is_known = |json: &String| self.builder.values.find(json).is_some();
+        let json = inner
+            .filter(|inner| !is_known(&own) && is_known(inner))
+            .unwrap_or(own);
+        self.builder.value(&json)
+    }
+
+    fn ballot(&mut self, name: &str, ballot: &Node) -> Result<Option<Ballot>, String> {
+        let label = self
+            .builder
+            .label(name, variant(ballot).map_or(ballot, |(_, content)| content))?;
+        label
+            .map(|label| self.builder.number(name, label))
+            .transpose()
+    }
+
+    /// Derives steps from changes to the acceptors' variables, for a specification without messages.
+    fn changes(&mut self, variables: &[(&str, Node)]) -> Result<(), String> {
+        let function = |name: &str| {
+            let value = variables
+                .iter()
+                .find(|(its, _)| *its == name)
+                .map(|(_, value)| entries(value, self.first));
+            value
+                .map(|entries| entries.ok_or(format!("{name} must be a function of the acceptors")))
+                .transpose()
+        };
+        let (promises, ballots, values) = (
+            function("maxBal")?,
+            function("maxVBal")?,
+            function("maxVal")?,
+        );
+        if [&promises, &ballots, &values]
+            .into_iter()
+            .flatten()
+            .any(|function| function.len() > PROCESS_LIMIT)
+        {
+            return Err(format!(
+                "there are more than {PROCESS_LIMIT} acceptors, which is the limit"
+            ));
+        }
+        let of = |function: &Option<Vec<(String, &'_ Node<'_>)>>, who: &str| {
+            function.iter().flatten().position(|(name, _)| name == who)
+        };
+        for (who, _) in promises.as_ref().or(ballots.as_ref()).into_iter().flatten() {
+            let at = self.acceptors.whole(who) as usize;
+            self.stored.resize(self.stored.len().max(at + 1), None);
+            let mut now = Stored::default();
+            if let Some((promises, at)) = promises.as_ref().zip(of(&promises, who)) {
+                now.promised = self.ballot("maxBal", promises[at].1)?;
+            }
+            if let Some((ballots, at)) = ballots.as_ref().zip(of(&ballots, who)) {
+                let value = values
+                    .as_ref()
+                    .zip(of(&values, who))
+                    .ok_or("maxVal is missing, but maxVBal is there")?;
+                now.vote = self.vote(ballots[at].1, value.0[value.1].1)?;
+            }
+            self.change(who, at, now, ballots.is_some());
+        }
+        Ok(())
+    }
+
+    fn change(&mut self, who: &str, at: usize, now: Stored, has_votes: bool) {
+        // The initial state says how the specification writes "no promise" and "no vote".
+        let Some(before) = self.stored[at].replace(now) else {
+            self.builder.zero_votes.extend(
+                now.vote
+                    .filter(|vote| !self.builder.zero_votes.contains(vote)),
+            );
+            return;
+        };
+        let is_vote = |vote: &Vote| !self.builder.zero_votes.contains(vote);
+        let (voted, vote) = (before.vote.filter(is_vote), now.vote.filter(is_vote));
+        let is_new_promise = now.promised != before.promised
+            && now.promised != vote.filter(|_| vote != voted).map(|vote| vote.ballot);
+        if vote.is_none() && voted.is_some() || now.promised.is_none() && before.promised.is_some()
+        {
+            return self.push(Some(who), Place::NOWHERE, Step::Crash);
+        }
+        if let Some(vote) = vote.filter(|_| vote != voted) {
+            self.push(Some(who), Place::NOWHERE, Step::Accept { vote });
+        }
+        if let Some(ballot) = now.promised.filter(|_| is_new_promise) {
+            let votes = if has_votes {
+                self.builder.report(vote.map(|vote| (Place::NOWHERE, vote)))
+            } else {
+                Votes::UNLOGGED
+            };
+            self.push(Some(who), Place::NOWHERE, Step::Promise { ballot, votes });
+        }
+    }
+}
