@@ -139,6 +139,34 @@ impl Builder {
                 acceptors[node as usize] = Some(ProcessId(id));
             }
         }
+        self.check_node_names(&header, &acceptors)?;
+        let has_slots = self
+            .places
+            .items()
+            .iter()
+            .any(|place| place.slot == Slot::Number);
+        let has_votes = self.entries.iter().any(|entry| entry.step.is_in_slot());
+        if let Some(line) = self
+            .declarations
+            .changes
+            .first_line()
+            .filter(|_| has_votes && !has_slots)
+        {
+            return Err((
+                line,
+                "from names a slot, but no step has a slot number".into(),
+            ));
+        }
+        self.settle_protocol(&mut header)?;
+        Ok((header, acceptors))
+    }
+
+    /// Checks that each node that promises or votes is an acceptor or plausibly a standby.
+    fn check_node_names(
+        &self,
+        header: &Header,
+        acceptors: &[Option<ProcessId>],
+    ) -> Result<(), LineError> {
         // A standby server may promise and vote without being counted. But a name is probably misspelled if it differs
         // from an acceptor's only in case, or if no acceptor has a step.
         let mut steps = self
@@ -181,25 +209,7 @@ impl Builder {
             );
             return Err((entry.line, why));
         }
-        let has_slots = self
-            .places
-            .items()
-            .iter()
-            .any(|place| place.slot == Slot::Number);
-        let has_votes = self.entries.iter().any(|entry| entry.step.is_in_slot());
-        if let Some(line) = self
-            .declarations
-            .changes
-            .first_line()
-            .filter(|_| has_votes && !has_slots)
-        {
-            return Err((
-                line,
-                "from names a slot, but no step has a slot number".into(),
-            ));
-        }
-        self.settle_protocol(&mut header)?;
-        Ok((header, acceptors))
+        Ok(())
     }
 
     fn seen_acceptors(&self) -> Vec<Arc<str>> {

@@ -50,6 +50,18 @@ fn object_start(text: &str) -> Option<usize> {
     text.match_indices('{').map(|(at, _)| at).find(opens)
 }
 
+/// Returns the object itself if it is a header, or else its first field that is one.
+fn find_header<'o, 'a>(object: &'o Object<'a>) -> Option<&'o Object<'a>> {
+    let nested = object.iter().filter_map(|(_, node)| match &node.json {
+        Json::Object(inner) => Some(&inner[..]),
+        _ => None,
+    });
+    [object]
+        .into_iter()
+        .chain(nested)
+        .find(|object| is_header(object))
+}
+
 /// Removes the escape sequences with which loggers color their keys.
 fn without_colors(text: &str) -> String {
     let mut parts = text.split("\x1b[");
@@ -198,6 +210,7 @@ impl Records {
         }
     }
 
+    /// Dispatches an object by its fields.
     fn object(&mut self, object: &Object) -> Result<(), RecordError> {
         let (vocabulary, number) = (&self.vocabulary, self.line);
         if let Some(step) = vocabulary
@@ -215,41 +228,8 @@ impl Records {
             }
             .read(&step)?);
         }
-        let nested = || {
-            object.iter().filter_map(|(_, node)| {
-                if let Json::Object(inner) = &node.json {
-                    Some(&inner[..])
-                } else {
-                    None
-                }
-            })
-        };
-        if let Some(header) = [object]
-            .into_iter()
-            .chain(nested())
-            .find(|object| is_header(object))
-        {
-            // The last line of `paxos run --json` is a header with further fields, which are ignored.
-            let unknown = header
-                .iter()
-                .map(|(name, _)| name)
-                .filter(|name| !is_header_field(name) && field(header, "event").is_none());
-            for name in unknown {
-                match misspelled_header_field(header, name) {
-                    Some(meant) => {
-                        return Err(format!(
-                            "the header has no field {:?}; did you mean {meant}?",
-                            crate::base::shorten(name, 40)
-                        )
-                        .into());
-                    }
-                    None => self.builder.source.ignore(name),
-                }
-            }
-            if !self.builder.declarations.add(number, header)? {
-                self.builder.source.membership.get_or_insert(number);
-            }
-            return Ok(());
+        if let Some(header) = find_header(object) {
+            return self.header(header);
         }
         if let Some(Json::List(states)) = field(object, "states").map(|node| &node.json)
             && ["vars", "#meta"]
@@ -291,6 +271,30 @@ impl Records {
             self.step_hint = noise::step_path(vocabulary, object);
         }
         self.builder.source.unrelated += 1;
+        Ok(())
+    }
+
+    fn header(&mut self, header: &Object) -> Result<(), RecordError> {
+        // The last line of `paxos run --json` is a header with further fields, which are ignored.
+        let unknown = header
+            .iter()
+            .map(|(name, _)| name)
+            .filter(|name| !is_header_field(name) && field(header, "event").is_none());
+        for name in unknown {
+            match misspelled_header_field(header, name) {
+                Some(meant) => {
+                    return Err(format!(
+                        "the header has no field {:?}; did you mean {meant}?",
+                        crate::base::shorten(name, 40)
+                    )
+                    .into());
+                }
+                None => self.builder.source.ignore(name),
+            }
+        }
+        if !self.builder.declarations.add(self.line, header)? {
+            self.builder.source.membership.get_or_insert(self.line);
+        }
         Ok(())
     }
 

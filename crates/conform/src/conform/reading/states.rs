@@ -62,6 +62,16 @@ fn kind(name: &str) -> Option<&'static str> {
         .map(|(_, kind)| kind)
 }
 
+/// Returns the first field of a message that has one of these names.
+fn find<'o, 'a>(fields: &'o Object<'a>, names: &[&str]) -> Option<&'o Node<'a>> {
+    names.iter().find_map(|name| field(fields, name))
+}
+
+/// Returns a required field of a message. The error is the end of a sentence.
+fn need<'o, 'a>(fields: &'o Object<'a>, names: &[&str]) -> Result<&'o Node<'a>, String> {
+    find(fields, names).ok_or_else(|| format!("without {}", names[0]))
+}
+
 /// Reads an ITF trace. Its states are numbered from 0.
 pub fn itf(builder: &mut Builder, root: &Object, states: &[Node]) -> Result<(), String> {
     if let Some(Json::Object(meta)) = field(root, "#meta").map(|meta| &meta.json)
@@ -216,10 +226,8 @@ impl<'b> States<'b> {
         } else {
             &[]
         };
-        let find = |names: &[&str]| names.iter().find_map(|name| field(fields, name));
-        let need = |names: &[&str]| find(names).ok_or_else(|| format!("without {}", names[0]));
         let called = tag
-            .or_else(|| find(&["type", "kind", "tag"]).and_then(word))
+            .or_else(|| find(fields, &["type", "kind", "tag"]).and_then(word))
             .unwrap_or(variable);
         if is_refusal(called) {
             self.builder.source.skip(called);
@@ -232,7 +240,7 @@ impl<'b> States<'b> {
             )
         })?;
         // A `Prepare` may be a variant that holds nothing but its ballot.
-        let ballot = need(&BALLOT).or_else(|why| {
+        let ballot = need(fields, &BALLOT).or_else(|why| {
             if tag.is_some() && kind == "1a" {
                 Ok(content)
             } else {
@@ -243,29 +251,18 @@ impl<'b> States<'b> {
             .ballot("bal", ballot)
             .map_err(|why| format!("whose {why}"))?
             .ok_or("without a ballot")?;
-        let place = find(&["slot"]).map_or(Ok(Place::NOWHERE), |slot| self.slot(&text(slot)))?;
+        let place =
+            find(fields, &["slot"]).map_or(Ok(Place::NOWHERE), |slot| self.slot(&text(slot)))?;
         let step = match kind {
             "1a" => Step::Prepare { ballot },
-            "1b" => {
-                let reports = match (find(&["votes", "voted"]), find(&["vote"])) {
-                    (Some(votes), _) => self.reports(votes)?,
-                    (None, Some(vote)) => {
-                        Vec::from_iter(self.record(vote)?.map(|vote| (place, vote)))
-                    }
-                    (None, None) => Vec::from_iter(
-                        self.vote(need(&VOTE_BALLOT)?, need(&VOTE_VALUE)?)?
-                            .map(|vote| (place, vote)),
-                    ),
-                };
-                Step::Promise {
-                    ballot,
-                    votes: self.builder.report(reports),
-                }
-            }
+            "1b" => Step::Promise {
+                ballot,
+                votes: self.promise_reports(fields, place)?,
+            },
             _ => {
                 let vote = Vote {
                     ballot,
-                    value: self.builder.value(&canonical(need(&VALUE)?)),
+                    value: self.builder.value(&canonical(need(fields, &VALUE)?)),
                 };
                 if kind == "2a" {
                     Step::Propose { vote }
@@ -276,11 +273,24 @@ impl<'b> States<'b> {
         };
         let by = step
             .needs_acceptor()
-            .then(|| need(&ACCEPTOR).map(text))
+            .then(|| need(fields, &ACCEPTOR).map(text))
             .transpose()?;
         by.iter().for_each(|name| _ = self.acceptors.whole(name));
         self.push(by.as_deref(), place, step);
         Ok(())
+    }
+
+    /// Reads and stores the votes that a `1b` message reports.
+    fn promise_reports(&mut self, fields: &Object, place: Place) -> Result<Votes, String> {
+        let reports = match (find(fields, &["votes", "voted"]), find(fields, &["vote"])) {
+            (Some(votes), _) => self.reports(votes)?,
+            (None, Some(vote)) => Vec::from_iter(self.record(vote)?.map(|vote| (place, vote))),
+            (None, None) => Vec::from_iter(
+                self.vote(need(fields, &VOTE_BALLOT)?, need(fields, &VOTE_VALUE)?)?
+                    .map(|vote| (place, vote)),
+            ),
+        };
+        Ok(self.builder.report(reports))
     }
 
     fn slot(&mut self, slot: &str) -> Result<Place, String> {

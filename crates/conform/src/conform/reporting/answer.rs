@@ -154,16 +154,7 @@ impl Answer {
         let (describer, conclusion) = (Describer(&validator), validator.conclusion());
         let mut answer = Self::undecided(&validator, conclusion == Conclusion::Conforms);
         if let Some(finding) = conclusion.finding() {
-            let (says, related) = describer.finding(finding);
-            answer.point_at(trace, trace.entry(finding.entry).line);
-            (answer.node, answer.says) =
-                (Some(trace.node(trace.entry(finding.entry)).into()), says);
-            answer.relate(&validator, &related, describer.slot(finding));
-            if trace.entry(finding.entry).step.is_in_slot() && !trace.header.changes.is_empty() {
-                let members =
-                    describer.acceptors(trace.quorums_at(finding.entry).acceptors().iter());
-                answer.says += &format!("; only {members} count in this slot");
-            }
+            answer.describe(&validator, finding);
         }
         let disagreement = validator
             .disagreement()
@@ -292,6 +283,19 @@ impl Answer {
             harm: None,
             explained: None,
             scenario: None,
+        }
+    }
+
+    /// Sets the line, the process, the sentence and the related lines for a finding.
+    fn describe(&mut self, validator: &Validator, finding: Finding) {
+        let (trace, describer) = (validator.trace, Describer(validator));
+        let (says, related) = describer.finding(finding);
+        self.point_at(trace, trace.entry(finding.entry).line);
+        (self.node, self.says) = (Some(trace.node(trace.entry(finding.entry)).into()), says);
+        self.relate(validator, &related, describer.slot(finding));
+        if trace.entry(finding.entry).step.is_in_slot() && !trace.header.changes.is_empty() {
+            let members = describer.acceptors(trace.quorums_at(finding.entry).acceptors().iter());
+            self.says += &format!("; only {members} count in this slot");
         }
     }
 

@@ -43,50 +43,10 @@ pub fn explain(index: &Index, Finding { entry: at, why, .. }: Finding) -> Vec<Ex
             lost = Some((promise, Mutation::AmnesiaPromise));
         }
         Reason::HidesVote(vote) => {
-            let (reports, slot) = (
-                trace.reports(entry).unwrap_or_default(),
-                trace.entry(vote).slot,
-            );
-            let reported = highest(reports, slot);
-            add(
-                multi::Mutation::PromiseReportsLastSlot.name(),
-                matches!(reports, [only] if only.slot > slot),
-            );
-            add(Mutation::PromiseHidesVote.name(), reported.is_none());
-            // A lower vote has overwritten a higher one.
-            let last =
-                last_vote(index, at, slot).filter(|&last| Some(index.vote(last)) == reported);
-            let forbids = |other: &Entry| matches!(other.step, Step::Promise { ballot, .. } if Some(ballot) > reported.map(|vote| vote.ballot));
-            let was_forbidden = index
-                .entries_of(entry.participant)
-                .iter()
-                .any(|&other| Some(other) < last && forbids(trace.entry(other)));
-            add(Mutation::AcceptIgnoresPromise.name(), was_forbidden);
-            add(Mutation::AcceptKeepsPromise.name(), last.is_some());
-            add(
-                Mutation::AcceptIgnoresPromise.name(),
-                last.is_some() && !was_forbidden,
-            );
+            hidden_vote(index, at, vote, &mut add);
             lost = Some((vote, Mutation::AmnesiaVote));
         }
-        Reason::NeverCast(place) => {
-            let reports = trace.reports(entry).unwrap_or_default();
-            let report = reports[place as usize];
-            let is_promoted = last_vote(index, at, report.slot)
-                .map(|last| index.vote(last))
-                .is_some_and(|own| {
-                    own.value == report.vote.value && own.ballot < report.vote.ballot
-                });
-            add(Mutation::PromiseAsVoteBallot.name(), is_promoted);
-            let is_uniform = reports.len() > 1
-                && reports
-                    .iter()
-                    .all(|other| other.vote.ballot == report.vote.ballot);
-            add(
-                multi::Mutation::OneVoteBallotForAll.name(),
-                is_promoted && is_uniform,
-            );
-        }
+        Reason::NeverCast(place) => invented_vote(index, at, place, &mut add),
         Reason::BelowVote(_) => {
             add(Mutation::AcceptKeepsPromise.name(), true);
             add(Mutation::OwnValueAlways.name(), true);
@@ -120,6 +80,53 @@ pub fn explain(index: &Index, Finding { entry: at, why, .. }: Finding) -> Vec<Ex
         found.splice(place..place, rules);
     }
     found
+}
+
+/// Adds the mistakes under which the promise `at` would fail to report `vote`.
+fn hidden_vote(index: &Index, at: u32, vote: u32, add: &mut dyn FnMut(&'static str, bool)) {
+    let (trace, entry) = (index.trace, index.trace.entry(at));
+    let (reports, slot) = (
+        trace.reports(entry).unwrap_or_default(),
+        trace.entry(vote).slot,
+    );
+    let reported = highest(reports, slot);
+    add(
+        multi::Mutation::PromiseReportsLastSlot.name(),
+        matches!(reports, [only] if only.slot > slot),
+    );
+    add(Mutation::PromiseHidesVote.name(), reported.is_none());
+    // A lower vote has overwritten a higher one.
+    let last = last_vote(index, at, slot).filter(|&last| Some(index.vote(last)) == reported);
+    let forbids = |other: &Entry| matches!(other.step, Step::Promise { ballot, .. } if Some(ballot) > reported.map(|vote| vote.ballot));
+    let was_forbidden = index
+        .entries_of(entry.participant)
+        .iter()
+        .any(|&other| Some(other) < last && forbids(trace.entry(other)));
+    add(Mutation::AcceptIgnoresPromise.name(), was_forbidden);
+    add(Mutation::AcceptKeepsPromise.name(), last.is_some());
+    add(
+        Mutation::AcceptIgnoresPromise.name(),
+        last.is_some() && !was_forbidden,
+    );
+}
+
+/// Adds the mistakes under which the promise `at` would report, at position `place`, a vote that was never cast.
+fn invented_vote(index: &Index, at: u32, place: u32, add: &mut dyn FnMut(&'static str, bool)) {
+    let (trace, entry) = (index.trace, index.trace.entry(at));
+    let reports = trace.reports(entry).unwrap_or_default();
+    let report = reports[place as usize];
+    let is_promoted = last_vote(index, at, report.slot)
+        .map(|last| index.vote(last))
+        .is_some_and(|own| own.value == report.vote.value && own.ballot < report.vote.ballot);
+    add(Mutation::PromiseAsVoteBallot.name(), is_promoted);
+    let is_uniform = reports.len() > 1
+        && reports
+            .iter()
+            .all(|other| other.vote.ballot == report.vote.ballot);
+    add(
+        multi::Mutation::OneVoteBallotForAll.name(),
+        is_promoted && is_uniform,
+    );
 }
 
 /// Adds the mistakes that put a second value into a ballot.
@@ -234,6 +241,18 @@ fn proposer(
         add(QUORUM_TOO_SMALL, has_support && !has_quorum);
         return add(multi::Mutation::NoPhase1.name(), !has_quorum);
     }
+    add(
+        Mutation::StalePromise.name(),
+        stale_promises_allow(index, at),
+    );
+    add(Mutation::CountsMessages.name(), has_support);
+    add(QUORUM_TOO_SMALL, has_support && !has_quorum);
+    add(Mutation::MostVotes.name(), is_reported);
+}
+
+/// Returns whether the proposal of entry `at` is allowed if promises for its proposer's lower ballots count too.
+fn stale_promises_allow(index: &Index, at: u32) -> bool {
+    let (trace, entry, vote) = (index.trace, index.trace.entry(at), index.vote(at));
     let instance = trace.participant(entry).instance;
     let rows =
         index.promises.start(&[instance])..index.promises.start(&[instance, rank(vote.ballot) + 1]);
@@ -252,11 +271,6 @@ fn proposer(
     let older: Vec<Promise> = own
         .flat_map(|ballot| index.promises(instance, ballot, entry.slot, |_| true))
         .collect();
-    add(
-        Mutation::StalePromise.name(),
-        older.len() > index.promises_for(at).len() && allows(&older, vote.value, quorum).is_ok(),
-    );
-    add(Mutation::CountsMessages.name(), has_support);
-    add(QUORUM_TOO_SMALL, has_support && !has_quorum);
-    add(Mutation::MostVotes.name(), is_reported);
+    let quorum = trace.quorums_at(at).promises();
+    older.len() > index.promises_for(at).len() && allows(&older, vote.value, quorum).is_ok()
 }

@@ -134,11 +134,7 @@ impl Describer<'_> {
 
     /// Describes what is wrong with a step, and returns the entries that show it.
     pub fn finding(self, finding: Finding) -> (String, Vec<u32>) {
-        let Finding {
-            entry: at,
-            why,
-            is_certain,
-        } = finding;
+        let Finding { entry: at, why, .. } = finding;
         let (index, entry, slot) = (&self.0.index, self.0.trace.entry(at), self.slot(finding));
         let (who, step) = (self.node(at), self.step(at, slot));
         let (says, related) = match why {
@@ -156,38 +152,7 @@ impl Describer<'_> {
                     .chain(last_vote(index, at, slot).filter(|&last| last > vote))
                     .collect(),
             ),
-            Reason::NeverCast(place) => {
-                let vote = self.0.trace.reports(entry).unwrap_or_default()[place as usize].vote;
-                let decision = self
-                    .0
-                    .trace
-                    .decision(self.0.trace.participant(entry).instance, slot);
-                let rivals = index
-                    .proposals_of(&[decision, rank(vote.ballot)])
-                    .filter(|&its| index.proposal(its).1 != vote);
-                let related = rivals
-                    .chain(index.other_choice(decision, vote.value))
-                    .take(1)
-                    .map(|its| index.author(its));
-                let never = if index
-                    .late_vote(at, slot)
-                    .is_some_and(|late| index.vote(late) == vote)
-                {
-                    "it casts that vote only later"
-                } else if is_certain {
-                    "it never cast that vote"
-                } else {
-                    "that vote is not in the trace"
-                };
-                (
-                    format!(
-                        "{who} promises ballot {} and reports {}, but {never}",
-                        self.ballot_of(at),
-                        self.vote(vote)
-                    ),
-                    related.collect(),
-                )
-            }
+            Reason::NeverCast(place) => self.never_cast(finding, place),
             Reason::BallotHasOtherValue(rival) => {
                 let other = self.value(index.proposal(rival).1.value);
                 (
@@ -199,21 +164,7 @@ impl Describer<'_> {
                 format!("{step}, but {}", self.settled(lower)),
                 self.votes(lower),
             ),
-            Reason::Disagrees(other)
-                if matches!(self.0.trace.entry(other).step, Step::Learn { .. }) =>
-            {
-                (
-                    format!("{step}, but {}", self.step(other, slot)),
-                    vec![other],
-                )
-            }
-            Reason::Disagrees(other) => {
-                let choice = index.group[other as usize];
-                (
-                    format!("{step}, but {}", self.settled(choice)),
-                    self.votes(choice),
-                )
-            }
+            Reason::Disagrees(other) => self.disagrees(&step, other, slot),
             Reason::LearnedEarly(vote) => (
                 format!("{step} before it is chosen, going by the timestamps"),
                 vec![vote],
@@ -247,6 +198,57 @@ impl Describer<'_> {
         (
             self.place(entry, (!is_about_all_slots).then_some(slot)) + &says,
             related,
+        )
+    }
+
+    /// Describes a promise whose report at position `place` is a vote that the trace does not have.
+    fn never_cast(self, finding: Finding, place: u32) -> (String, Vec<u32>) {
+        let (index, at, slot) = (&self.0.index, finding.entry, self.slot(finding));
+        let (entry, who) = (self.0.trace.entry(at), self.node(at));
+        let vote = self.0.trace.reports(entry).unwrap_or_default()[place as usize].vote;
+        let decision = self
+            .0
+            .trace
+            .decision(self.0.trace.participant(entry).instance, slot);
+        let rivals = index
+            .proposals_of(&[decision, rank(vote.ballot)])
+            .filter(|&its| index.proposal(its).1 != vote);
+        let related = rivals
+            .chain(index.other_choice(decision, vote.value))
+            .take(1)
+            .map(|its| index.author(its));
+        let never = if index
+            .late_vote(at, slot)
+            .is_some_and(|late| index.vote(late) == vote)
+        {
+            "it casts that vote only later"
+        } else if finding.is_certain {
+            "it never cast that vote"
+        } else {
+            "that vote is not in the trace"
+        };
+        (
+            format!(
+                "{who} promises ballot {} and reports {}, but {never}",
+                self.ballot_of(at),
+                self.vote(vote)
+            ),
+            related.collect(),
+        )
+    }
+
+    /// Describes a learned value that differs from what entry `other` learns or has chosen.
+    fn disagrees(self, step: &str, other: u32, slot: u32) -> (String, Vec<u32>) {
+        if matches!(self.0.trace.entry(other).step, Step::Learn { .. }) {
+            return (
+                format!("{step}, but {}", self.step(other, slot)),
+                vec![other],
+            );
+        }
+        let choice = self.0.index.group[other as usize];
+        (
+            format!("{step}, but {}", self.settled(choice)),
+            self.votes(choice),
         )
     }
 
