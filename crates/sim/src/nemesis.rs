@@ -1,7 +1,7 @@
-//! The nemesis: random commands with every fault there is, from one seed.
+//! The nemesis: a seeded generator of random proposals and faults, for tests and benchmarks.
 //!
-//! The random tests, the search for what a mutation breaks, and the measurement of speed all let the
-//! same nemesis loose on a cluster. It is public only for those, and is not a stable interface.
+//! The randomized tests, the search for the invariants that a broken rule violates, and the benchmarks all use it. It
+//! is public only for them, and is not a stable interface.
 
 use std::sync::Arc;
 
@@ -16,28 +16,27 @@ use rand_pcg::Pcg32;
 
 /// A source of random commands. The same seed and the same cluster give the same commands.
 ///
-/// Not every nemesis has every fault: each leaves out some of them, because what one kind of fault
-/// would show another kind often hides (a message that is held cannot come late).
-/// [`Nemesis::with_every_fault`] leaves out nothing.
+/// [`Nemesis::new`] enables only a random subset of the fault kinds, because one kind of fault often hides the bugs
+/// that another would expose: a held message cannot arrive late. [`Nemesis::with_every_fault`] enables all of them.
 #[derive(Clone, Debug)]
 pub struct Nemesis {
     random: Pcg32,
     values: [Arc<str>; 4],
-    /// Which kinds of faults it has, as bits.
+    /// Bit set of the enabled fault kinds.
     faults: u32,
-    /// Who has crashed and is to come back at once.
+    /// The process that has just crashed and that the next command restarts.
     reboots: Option<ProcessId>,
 }
 
 impl Nemesis {
-    /// A nemesis with some of the faults.
+    /// Creates a nemesis with a random subset of the fault kinds.
     pub fn new(seed: u64) -> Self {
         let mut nemesis = Self::with_every_fault(seed);
         nemesis.faults = nemesis.between(0, u32::MAX);
         nemesis
     }
 
-    /// A nemesis with every fault.
+    /// Creates a nemesis with every kind of fault.
     pub fn with_every_fault(seed: u64) -> Self {
         Self {
             random: Pcg32::seed_from_u64(seed),
@@ -54,7 +53,7 @@ impl Nemesis {
         self
     }
 
-    /// Whether it has such commands: clients always ask, and what was done can always be undone.
+    /// Returns whether this kind of command is enabled. Proposals and commands that undo a fault always are.
     fn has(&self, command: &Command) -> bool {
         let kind = match command {
             Command::Crash { .. } => 0,
@@ -81,13 +80,13 @@ impl Nemesis {
         self.faults >> kind & 1 == 1
     }
 
-    /// A random number, both ends included.
+    /// Returns a random number in `low..=high`.
     pub fn between(&mut self, low: u32, high: u32) -> u32 {
         let outcomes = u64::from(high - low) + 1;
         low + ((u64::from(self.random.next_u32()) * outcomes) >> 32) as u32
     }
 
-    /// A cluster to be attacked: so many of each role, lossy links, and retries at random.
+    /// Returns a setup with the given number of processes in each role, a lossy network, and random backoff.
     pub fn setup(seed: u64, proposers: u16, acceptors: u16, learners: u16) -> Setup {
         let named = |letter: &'static str, count: u16, roles| {
             (1..=count).map(move |number| ProcessSpec {
@@ -115,9 +114,11 @@ impl Nemesis {
         }
     }
 
-    /// Lets some time pass, at most so many milliseconds, and then does something to the cluster.
-    /// Returns what, and when. Nothing else has happened at that instant before, so a script that
-    /// says the same gives the same events.
+    /// Advances the cluster by up to `longest` milliseconds, applies a random command, and returns the time and the
+    /// command.
+    ///
+    /// The command comes before everything else at that instant, so a script with the same commands gives the same
+    /// events.
     pub fn inject(
         &mut self,
         longest: u32,
@@ -131,8 +132,8 @@ impl Nemesis {
         (cluster.now(), command)
     }
 
-    /// A random command that the cluster can follow now, or that waits for its message. No crash
-    /// loses what is durable, unless the rules of the cluster are broken.
+    /// Returns a random command that the cluster can execute now, or that waits for its message to be sent. No crash
+    /// loses durable state, unless the cluster has a broken rule.
     pub fn command(&mut self, cluster: &Cluster) -> Command {
         if let Some(process) = self.reboots.take() {
             let command = Command::Restart { process };
@@ -158,7 +159,7 @@ impl Nemesis {
         match self.between(0, 99) {
             0..35 => self.proposal(cluster),
             35..47 => {
-                // Half of all crashes are over in a moment.
+                // Half of all crashes are followed by an immediate restart.
                 let moment = self.between(0, 1) == 0;
                 self.reboots = Some(process).filter(|_| moment);
                 let amnesia = Amnesia::NONE;
@@ -213,8 +214,8 @@ impl Nemesis {
         }
     }
 
-    /// Takes all faults back: every process is up, every link works, nothing is held or lost.
-    /// Returns what was done for it, all at this instant.
+    /// Undoes all faults: restarts every process, restores every link, releases all messages, and turns off loss and
+    /// duplication. Returns the commands that it applied, all at the current instant.
     pub fn heal(cluster: &mut Cluster, events: &mut Vec<Event>) -> Vec<Command> {
         let never = Some(Chance::NEVER);
         let change = NetworkChange {
@@ -246,12 +247,11 @@ impl Nemesis {
         commands
     }
 
-    /// Runs a cluster of 5 acceptors, 2 proposers and 1 learner under every fault until there were
-    /// so many events, and returns how many they were in the end and how often a ballot chose. This
-    /// is what the speed of the simulation is measured with.
+    /// Runs the simulator's benchmark: 5 acceptors, 2 proposers and 1 learner under every fault, for `at_least` events.
+    /// Returns the number of events, and how many times a ballot chose a value.
     pub fn run(seed: u64, at_least: u64, watched: bool) -> (u64, u64) {
         let setup = Self::setup(seed, 2, 5, 1);
-        let cluster = Cluster::new(&setup).expect("this setup is sound");
+        let cluster = Cluster::new(&setup).expect("the benchmark setup is valid");
         let mut cluster = if watched {
             cluster
         } else {
@@ -274,7 +274,7 @@ impl Nemesis {
         ProcessId(self.between(0, count.saturating_sub(1)) as u16)
     }
 
-    /// Two ends; the same one twice is no link, and refused.
+    /// Returns a random link. If both ends are the same process, the cluster refuses the command.
     fn link(&mut self, cluster: &Cluster) -> Link {
         Link {
             from: self.process(cluster),
@@ -307,7 +307,7 @@ impl Nemesis {
         Command::Partition { groups }
     }
 
-    /// One of those on their way or held, or now and then one to come.
+    /// Selects a random message that is in flight or held, or occasionally one that may not have been sent yet.
     fn message(&mut self, cluster: &Cluster) -> Selector {
         let count = cluster.under_way().count();
         if count == 0 || self.between(0, 9) == 0 {
@@ -321,7 +321,7 @@ impl Nemesis {
         }
         let index = self.between(0, count as u32 - 1) as usize;
         let mut all = cluster.under_way();
-        let chosen = all.nth(index).expect("it was counted");
+        let chosen = all.nth(index).expect("the index is below the count");
         Selector::Id(chosen.id)
     }
 }

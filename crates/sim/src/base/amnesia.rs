@@ -1,12 +1,11 @@
-//! What broken storage loses.
+//! Storage faults: which parts of an acceptor's durable state a crash erases.
 
-/// What a crash loses of an acceptor's durable state. Nothing, if storage is what Paxos needs it
-/// to be (PMS §2.5).
+/// The parts of an acceptor's durable state that a crash erases. Paxos requires that a crash erases nothing (PMS §2.5).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Amnesia {
-    /// The promise; it falls back to the ballot of the vote, which the vote still tells.
+    /// Whether the promise is lost. It then falls back to the ballot of the stored vote, if there is one.
     pub promise: bool,
-    /// The vote.
+    /// Whether the vote is lost.
     pub vote: bool,
 }
 
@@ -16,7 +15,7 @@ impl Amnesia {
         promise: false,
         vote: false,
     };
-    /// Both are lost.
+    /// Both the promise and the vote are lost.
     pub const ALL: Amnesia = Amnesia {
         promise: true,
         vote: true,
@@ -32,7 +31,7 @@ impl Amnesia {
         vote: true,
     };
 
-    /// Whatever one of the two loses.
+    /// Returns the union of both losses.
     pub fn or(self, other: Amnesia) -> Amnesia {
         Amnesia {
             promise: self.promise || other.promise,
@@ -40,7 +39,7 @@ impl Amnesia {
         }
     }
 
-    /// Whether nothing is lost.
+    /// Returns whether nothing is lost.
     pub fn is_none(self) -> bool {
         self == Amnesia::NONE
     }

@@ -1,24 +1,25 @@
-//! The numbers that Paxos is made of.
+//! The basic types of Paxos: process ids, rounds, ballots, values and votes.
 
-/// Which process: its position in the cluster's list. Names belong to the cluster.
+/// A process's index in the cluster's list of processes, from 0. The cluster's setup maps ids to names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ProcessId(pub u16);
 
-/// The first part of a ballot, from 1. A proposer's next one is above all that it has heard of.
+/// The first part of a ballot, counted from 1. A proposer picks a round above every round that it has used or seen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Round(pub u32);
 
 impl Round {
-    /// The round after this one, or `None` once all four thousand million are used up.
+    /// Returns the next round, or `None` if this is `u32::MAX`.
     pub fn next(self) -> Option<Round> {
-        // Beginning anew would use a ballot twice, with another value maybe.
+        // Wrapping around would reuse a ballot, possibly with a different value.
         self.0.checked_add(1).map(Round)
     }
 }
 
-/// A proposal number: ordered by round, then by the proposer's place in the list of processes, so
-/// that all ballots of all proposers are in one order and no two proposers ever share one (PMS
-/// §2.5, disjoint sets of numbers).
+/// A proposal number.
+///
+/// Ballots are ordered by round, then by the proposer's place in the list of processes. All ballots are therefore
+/// totally ordered, and no two proposers share one (PMS §2.5, disjoint sets of numbers).
 ///
 /// ```
 /// # use paxos_sim::base::*;
@@ -28,25 +29,25 @@ impl Round {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
-    /// The more significant part.
+    /// The round, which is compared first.
     pub round: Round,
-    /// Who may use this ballot.
+    /// The proposer that owns this ballot. It breaks ties between equal rounds.
     pub proposer: ProcessId,
 }
 
 impl Ballot {
-    /// What votes are cast in by a protocol that has no ballots. No proposer starts one of round 0.
+    /// The placeholder ballot of a protocol without ballots. It has round 0, which no proposer uses.
     pub const NONE: Ballot = Ballot {
         round: Round(0),
         proposer: ProcessId(0),
     };
 
-    /// Whether this is [`Ballot::NONE`].
+    /// Returns whether this is [`Ballot::NONE`].
     pub fn is_none(self) -> bool {
         self == Ballot::NONE
     }
 
-    /// The highest ballot of this proposer that is lower, if there is one.
+    /// Returns the highest ballot of `proposer` that is lower than this ballot, if there is one.
     ///
     /// ```
     /// # use paxos_sim::base::*;
@@ -56,23 +57,22 @@ impl Ballot {
     /// assert_eq!(ballot(1, 1).below_of(ProcessId(4)), None);
     /// ```
     pub fn below_of(self, proposer: ProcessId) -> Option<Ballot> {
-        // Within a round, proposers are in the order of the list.
+        // A proposer with a lower id has a lower ballot in the same round. Any other needs the previous round.
         let same = proposer < self.proposer;
         let round = Round(self.round.0.checked_sub(u32::from(!same))?);
         (round.0 > 0).then_some(Ballot { round, proposer })
     }
 }
 
-/// A value, as an index into the cluster's table: the protocol compares values and never looks
-/// inside.
+/// A proposed value, as an index into the cluster's table of texts. Protocols compare values but never read their text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Value(pub u32);
 
-/// What an acceptor accepted: `maxVBal` and `maxVal` of Lamport's specification.
+/// A proposal that an acceptor has accepted: `maxVBal` and `maxVal` in Lamport's specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Vote {
     /// The ballot in which the vote was cast.
     pub ballot: Ballot,
-    /// The value of that ballot.
+    /// The value that the acceptor voted for.
     pub value: Value,
 }

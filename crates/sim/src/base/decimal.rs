@@ -1,9 +1,11 @@
-//! Reads the few fractional numbers that the page has: positions, probabilities and speeds.
+//! A small parser for decimal numbers, such as the page's positions, probabilities and speeds.
 //!
 //! The standard library parses every `f64` exactly, with a table that would add more than 15 KB to each download.
 
-/// Reads a decimal number such as `-1.5` or `2e-3`. With up to 15 digits and a power of ten of at most 22 either way,
-/// the result is the nearest `f64`; otherwise its last bits may differ from that.
+/// Parses a decimal number such as `-1.5` or `2e-3`.
+///
+/// With up to 15 digits and a power of ten between -22 and 22, the result is the nearest `f64`. Otherwise its last bits
+/// may differ.
 pub fn decimal(text: &str) -> Option<f64> {
     let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let unsigned = digits.strip_prefix(['-', '+']).unwrap_or(digits);

@@ -1,8 +1,8 @@
-//! What outlives a crash.
+//! A protocol-independent view of the acceptor state that survives a crash.
 
 use super::{Ballot, Vote};
 
-/// What an acceptor has on its disk, whatever protocol it follows.
+/// The promise and the vote that an acceptor has on disk, in any protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Durable {
     promised: Option<Ballot>,
@@ -10,17 +10,17 @@ pub struct Durable {
 }
 
 impl Durable {
-    /// A promise and a vote, as far as there are any.
+    /// Creates the stored state from an optional promise and an optional vote.
     pub fn new(promised: Option<Ballot>, vote: Option<Vote>) -> Self {
         Self { promised, vote }
     }
 
-    /// The highest ballot that it has promised. Without ballots there are no promises.
+    /// Returns the highest ballot that the acceptor has promised. A protocol without ballots has no promises.
     pub fn promised(&self) -> Option<Ballot> {
         self.promised
     }
 
-    /// The last vote that it cast.
+    /// Returns the acceptor's latest vote.
     pub fn vote(&self) -> Option<Vote> {
         self.vote
     }

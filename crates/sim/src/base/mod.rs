@@ -1,5 +1,7 @@
-//! What every protocol counts with: processes, their roles and sets of them, ballots, values, votes,
-//! quorums; and the phrases in which protocols say what happened.
+//! The types that all protocols share: process ids, roles, ballots, values, votes and quorums.
+//!
+//! A [`Ballot`] is a proposal number, and a [`Vote`] is a proposal that an acceptor has accepted. This module also has
+//! the text utilities with which protocols describe their steps: see [`Phrase`].
 
 mod amnesia;
 mod ballot;

@@ -1,10 +1,8 @@
-//! Enums whose variants have names in files, links and commands.
+//! A macro for enums whose variants have names in files, links and commands.
 
-/// Declares an enum as one table: beside each variant stands its row, with its name and whatever else
-/// is said about it.
+/// Declares an enum together with a table: each variant is followed by a row with its name and any other static data.
 ///
-/// A variant without a row does not compile, and `ALL` cannot lack one, so that there is no second
-/// list to forget.
+/// A variant without a row does not compile, and `ALL` is generated, so there is no second list to keep up to date.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! named_enum {
@@ -20,10 +18,10 @@ macro_rules! named_enum {
         }
 
         impl $Enum {
-            /// All of them, in the order of their table.
+            /// All variants, in declaration order.
             pub const ALL: [$Enum; [$($Enum::$Variant),+].len()] = [$($Enum::$Variant),+];
 
-            // Inlined, so that a program has only those texts of the table that it asks for.
+            // Inlined, so that a binary contains only the columns of the table that it uses.
             #[inline(always)]
             const fn row(self) -> $Row {
                 match self {
@@ -31,12 +29,12 @@ macro_rules! named_enum {
                 }
             }
 
-            /// The name in files and on the command line.
+            /// Returns the name that is used in files and on the command line.
             pub fn name(self) -> &'static str {
                 self.row().name
             }
 
-            /// The one with this name, if there is one.
+            /// Returns the variant with this name, if there is one.
             pub fn named(name: &str) -> Option<Self> {
                 Self::ALL.into_iter().find(|known| known.name() == name)
             }

@@ -1,8 +1,7 @@
-//! Sentences about a run, in pieces.
+//! Structured sentences that describe the events of a run.
 //!
-//! A sentence is a [`Phrase`], a list of tokens, so that a page can colour a ballot and a terminal
-//! print it. Values and names are never trusted to be short or harmless: they stay text, and long
-//! values are shortened.
+//! A sentence is a [`Phrase`], a list of tokens, so that the page can color a ballot while a terminal prints plain
+//! text. Values and process names are untrusted input: they remain plain text, and long values are shortened.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -10,7 +9,7 @@ use std::sync::Arc;
 
 use super::{Ballot, ProcessId, ProcessSet, Value, Vote, shorten};
 
-/// Collects the tokens of a phrase: words as they are, everything else with `names.…`.
+/// Builds a [`Phrase`] from string literals, `String`s and [`Token`]s, such as those that a [`Vocabulary`] returns.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! phrase {
@@ -32,7 +31,7 @@ pub enum Token {
     Message(Option<Ballot>, String),
 }
 
-/// A sentence.
+/// A sentence or part of one. Its `Display` implementation concatenates the tokens.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Phrase(pub Vec<Token>);
 
@@ -61,34 +60,35 @@ impl From<String> for Token {
 }
 
 impl Phrase {
-    /// This, and more.
+    /// Returns this phrase followed by `more`.
     pub fn and(mut self, more: Phrase) -> Self {
         self.0.extend(more.0);
         self
     }
 }
 
-/// What processes, ballots and values are called in one run.
+/// The display names of the processes, ballots and values of one run.
 pub trait Vocabulary {
-    /// The name of a process as it is; one that is not there has a number.
+    /// Returns the unescaped name of a process. An unknown process is named by its number.
     fn name(&self, id: ProcessId) -> Arc<str>;
 
-    /// A ballot as plain text: the round, a dot, the proposer.
+    /// Returns a ballot as plain text: the round, a dot and the proposer's name.
     fn ballot_text(&self, ballot: Ballot) -> String;
 
-    /// A value as plain text, shortened.
+    /// Returns a value as plain text, shortened if it is long.
     fn value_text(&self, value: Value) -> String;
 
-    /// The result in a reply to a command, from a server that had executed so many, if that is known.
+    /// Returns the result that a reply to a command carries, if it is known. The arguments are the replying server, the
+    /// command, and the number of commands that the server had executed.
     #[doc(hidden)]
     fn result_text(&self, _by: Option<ProcessId>, _command: Value, _after: u32) -> Option<String> {
         None
     }
 
-    /// The name of a process, as it is shown.
+    /// Returns the token for a process's name, with invisible characters escaped.
     fn process(&self, id: ProcessId) -> Token {
         let name = self.name(id);
-        // Nearly every name is plain, and can be shared instead of written anew for each sentence.
+        // Almost every name is printable ASCII, which needs no escaping and can share its allocation.
         let is_plain = name.bytes().all(|byte| (b' '..=b'~').contains(&byte));
         Token::Process(match is_plain {
             true => name,
@@ -96,17 +96,17 @@ pub trait Vocabulary {
         })
     }
 
-    /// A ballot.
+    /// Returns the token for a ballot.
     fn ballot(&self, ballot: Ballot) -> Token {
         Token::Ballot(ballot, self.ballot_text(ballot))
     }
 
-    /// A value in quotation marks.
+    /// Returns the token for a value, in quotation marks.
     fn value(&self, value: Value) -> Token {
         Token::Value(format!("“{}”", self.value_text(value)))
     }
 
-    /// A vote, such as "“Hello” in ballot 1.P"; without ballots, "“Hello”".
+    /// Formats a vote, such as "“Hello” in ballot 1.P", or just "“Hello”" in a protocol without ballots.
     fn vote(&self, vote: Vote) -> Phrase {
         let value = self.value(vote.value);
         match vote.ballot.is_none() {
@@ -115,7 +115,7 @@ pub trait Vocabulary {
         }
     }
 
-    /// A list such as "A, B and C".
+    /// Formats a set of processes as a list, such as "A, B and C".
     fn list(&self, set: &ProcessSet) -> Phrase {
         let mut phrase = Phrase::default();
         let last = set.len().saturating_sub(1);

@@ -1,22 +1,25 @@
-//! A set of processes.
+//! A bit set of processes, used for quorums, voters and partitions.
 
 use super::ProcessId;
 
-/// A set of processes, in the order of their ids: bits, so that counting and comparing quorums is
-/// cheap and no hash order can leak into a run. The first 64 ids need no allocation.
+/// A set of processes that iterates in id order.
+///
+/// It is a bit set, so counting and comparing quorums is cheap, and no hash order can affect a run. The first 64 ids
+/// need no allocation.
 #[derive(Clone, Debug, Default)]
 pub struct ProcessSet {
+    /// The bits of ids 0 to 63.
     first: u64,
+    /// The bits of all higher ids, 64 per word.
     rest: Vec<u64>,
 }
 
-/// Equal when they hold the same processes, whatever was in them before.
+/// Two sets are equal if they contain the same processes, regardless of how many words they have allocated.
 impl PartialEq for ProcessSet {
     fn eq(&self, other: &Self) -> bool {
-        // A set that once had high ids is longer than one that never had, and may be equal all the
-        // same.
+        // A set that once contained high ids has trailing zero words, which must not affect equality.
         let length = self.rest.len().max(other.rest.len());
-        // One word more than there are in `rest`, since the first stands apart.
+        // The range is inclusive because word 0 is `first`, which is not part of `rest`.
         (0..=length).all(|index| self.word(index) == other.word(index))
     }
 }
@@ -24,7 +27,7 @@ impl PartialEq for ProcessSet {
 impl Eq for ProcessSet {}
 
 impl ProcessSet {
-    /// The empty set.
+    /// Creates an empty set.
     pub fn new() -> Self {
         Self::default()
     }
@@ -50,11 +53,12 @@ impl ProcessSet {
         std::iter::once(self.first).chain(self.rest.iter().copied())
     }
 
+    /// Returns the index of an id's word, and the mask of its bit in that word.
     fn place(id: ProcessId) -> (usize, u64) {
         (usize::from(id.0) / 64, 1 << (id.0 % 64))
     }
 
-    /// Adds a process; `false` if it was there already.
+    /// Adds a process. Returns `false` if it was already in the set.
     pub fn insert(&mut self, id: ProcessId) -> bool {
         let (index, bit) = Self::place(id);
         let word = self.word_mut(index);
@@ -63,49 +67,49 @@ impl ProcessSet {
         new
     }
 
-    /// Takes a process out; `false` if it was not there.
+    /// Removes a process. Returns `false` if it was not in the set.
     pub fn remove(&mut self, id: ProcessId) -> bool {
         let (index, bit) = Self::place(id);
         let there = self.contains(id);
-        // To take out who was never there must not make room for it.
+        // `word_mut` would grow the set to make room for an absent id.
         if there {
             *self.word_mut(index) &= !bit;
         }
         there
     }
 
-    /// Whether the process is in the set.
+    /// Returns whether the process is in the set.
     pub fn contains(&self, id: ProcessId) -> bool {
         let (index, bit) = Self::place(id);
         self.word(index) & bit != 0
     }
 
-    /// How many processes are in the set.
+    /// Returns the number of processes in the set.
     pub fn len(&self) -> u16 {
         let ones: u32 = self.words().map(u64::count_ones).sum();
-        u16::try_from(ones).expect("there are at most 65,536 ids, and the cluster allows fewer")
+        u16::try_from(ones).expect("a cluster has fewer than 65,536 processes")
     }
 
-    /// Whether nobody is in the set.
+    /// Returns whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.words().all(|word| word == 0)
     }
 
-    /// Takes out all that are in another set.
+    /// Removes every process that is in `others`.
     pub fn remove_all(&mut self, others: &ProcessSet) {
         self.first &= !others.first;
-        // Where the shorter one ends, nobody is left who is in both.
+        // `zip` stops at the shorter set, beyond which the sets have no process in common.
         for (word, other) in self.rest.iter_mut().zip(&others.rest) {
             *word &= !other;
         }
     }
 
-    /// Whether nobody is in the set, except perhaps this process.
+    /// Returns whether the set contains no process other than `id`.
     pub fn is_empty_but_for(&self, id: ProcessId) -> bool {
         self.is_equal_but_for(&ProcessSet::new(), id)
     }
 
-    /// Whether the same processes are in both sets; this one may be in either.
+    /// Returns whether both sets contain the same processes, ignoring `id`.
     pub fn is_equal_but_for(&self, other: &ProcessSet, id: ProcessId) -> bool {
         let (place, bit) = Self::place(id);
         let length = self.rest.len().max(other.rest.len());
@@ -115,19 +119,19 @@ impl ProcessSet {
         })
     }
 
-    /// Takes everybody out, and keeps the room.
+    /// Removes all processes, but keeps the allocation.
     pub fn clear(&mut self) {
         self.first = 0;
         self.rest.clear();
     }
 
-    /// The processes, lowest id first.
+    /// Iterates over the processes, lowest id first.
     pub fn iter(&self) -> impl Iterator<Item = ProcessId> + '_ {
         self.words().enumerate().flat_map(|(index, mut word)| {
             std::iter::from_fn(move || {
                 let bit = word.trailing_zeros() as usize;
                 (word != 0).then(|| {
-                    // Without its lowest bit, which is the one that was found.
+                    // Clear the lowest set bit, which is the one just found.
                     word &= word - 1;
                     ProcessId((index * 64 + bit) as u16)
                 })

@@ -1,28 +1,32 @@
-//! Which sets of acceptors are enough to go on.
+//! Quorum systems: which sets of acceptors are enough to complete each phase of Paxos.
+//!
+//! Paxos is safe if every phase-1 quorum shares an acceptor with every phase-2 quorum (H. Howard, D. Malkhi and A.
+//! Spiegelman, *Flexible Paxos*, 2016). Majorities are the default. Quorums that do not intersect are allowed, so that
+//! users can watch agreement fail.
 
 use std::fmt;
 
 use super::{ProcessId, ProcessSet};
 
-/// What makes a quorum in one phase. Whatever contains a quorum is one, too.
+/// The definition of a quorum for one phase. Every superset of a quorum is also a quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Quorum {
-    /// Any so many acceptors.
+    /// Any set with at least this many acceptors.
     Size(u16),
-    /// Any acceptors that weigh so much together.
+    /// Any set of acceptors with enough total weight.
     Weight {
-        /// How much it takes.
+        /// The total weight that a quorum needs.
         need: u16,
-        /// Who does not weigh 1, and how much instead.
+        /// The weights of individual acceptors. An acceptor that is not listed has weight 1.
         weights: Vec<(ProcessId, u16)>,
     },
-    /// One of these sets.
+    /// Any set that contains one of these sets.
     Sets(Vec<ProcessSet>),
 }
 
 impl Quorum {
-    /// How much of a quorum these are, and how much one takes: acceptors, or what they weigh. Of several
-    /// sets it is the one that misses the fewest.
+    /// Returns the progress of `members` toward a quorum as `(have, need)`, in acceptors or in weight. For
+    /// [`Quorum::Sets`], the counts refer to the set with the fewest missing members.
     pub fn count(&self, members: &ProcessSet) -> (u16, u16) {
         match self {
             Quorum::Size(need) => (members.len(), *need),
@@ -42,13 +46,14 @@ impl Quorum {
         }
     }
 
-    /// Whether these are a quorum.
+    /// Returns whether `members` form a quorum.
     pub fn is_filled_by(&self, members: &ProcessSet) -> bool {
         let (have, need) = self.count(members);
         have >= need
     }
 
-    /// The fewest acceptors that can be one; of these acceptors all, if none of them are.
+    /// Returns the size of the smallest quorum. For a weight that `acceptors` cannot reach, returns the number of
+    /// acceptors.
     pub fn fewest(&self, acceptors: &ProcessSet) -> u16 {
         match self {
             Quorum::Size(need) => *need,
@@ -60,7 +65,7 @@ impl Quorum {
         }
     }
 
-    /// A quorum among these, if there is one.
+    /// Returns a quorum that is a subset of `members`, if there is one. The heaviest acceptors are picked first.
     fn within(&self, members: &ProcessSet) -> Option<ProcessSet> {
         if let Quorum::Sets(sets) = self {
             let mut sets = sets.iter();
@@ -83,15 +88,16 @@ impl Quorum {
     }
 }
 
+/// Returns an acceptor's weight, which is 1 unless it is listed.
 fn weight(weights: &[(ProcessId, u16)], id: ProcessId) -> u16 {
     let own = weights.iter().find(|(who, _)| *who == id);
     own.map_or(1, |(_, weight)| *weight)
 }
 
-/// The acceptors of the configuration and what makes a quorum of them in each phase.
+/// The acceptors of a configuration, and the quorums of both phases.
 ///
-/// The acceptors are those of the configuration, crashed ones included: who is up at the moment
-/// never counts, or two halves of a cut cluster would both believe themselves complete.
+/// Crashed and unreachable acceptors still count. If quorums depended on which acceptors are reachable, both sides of a
+/// partition could form one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quorums {
     acceptors: ProcessSet,
@@ -99,42 +105,42 @@ pub struct Quorums {
     votes: Quorum,
 }
 
-/// What makes a quorum of a phase, 1 or 2, cannot.
+/// The reason why a quorum definition is invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QuorumError {
-    /// A size is 0 or more than there are acceptors, or than they weigh.
+    /// A quorum size is 0, or exceeds the number of acceptors or their total weight.
     Size {
-        /// 1 or 2.
+        /// The phase, 1 or 2.
         phase: u8,
-        /// What was asked for.
+        /// The requested size.
         size: u16,
-        /// The most there can be.
+        /// The largest possible size.
         most: u16,
-        /// Whether acceptors are weighed.
+        /// Whether the sizes are weights rather than numbers of acceptors.
         weighed: bool,
     },
-    /// A set is empty, or there is none.
+    /// The list of sets is empty or contains an empty set.
     Empty {
-        /// 1 or 2.
+        /// The phase, 1 or 2.
         phase: u8,
     },
     /// There are too many sets.
     TooMany {
-        /// 1 or 2.
+        /// The phase, 1 or 2.
         phase: u8,
-        /// How many.
+        /// The number of sets.
         sets: usize,
     },
-    /// Somebody weighs nothing or too much, or is no acceptor.
+    /// A weight is 0 or too large, or belongs to a process that is not an acceptor.
     Weight {
-        /// Who.
+        /// The process with the invalid weight.
         process: ProcessId,
     },
-    /// A set names a process that is no acceptor.
+    /// A set contains a process that is not an acceptor.
     Stranger {
-        /// 1 or 2.
+        /// The phase, 1 or 2.
         phase: u8,
-        /// The process.
+        /// The process that is not an acceptor.
         process: ProcessId,
     },
 }
@@ -178,10 +184,9 @@ impl fmt::Display for QuorumError {
 impl std::error::Error for QuorumError {}
 
 impl Quorums {
-    /// More than half of the acceptors in both phases. Of no acceptors nobody can be more than
-    /// half, so that nothing is ever chosen.
+    /// Creates majority quorums for both phases. With no acceptors the quorum size is 1, so nothing is ever chosen.
     pub fn majority(acceptors: ProcessSet) -> Self {
-        // Any two majorities share an acceptor, which is what the proof needs of quorums.
+        // Any two majorities share an acceptor, which is the only property of quorums that the proof needs.
         let size = acceptors.len() / 2 + 1;
         Self {
             acceptors,
@@ -190,25 +195,28 @@ impl Quorums {
         }
     }
 
-    /// Any sizes that the acceptors can fill.
+    /// Creates quorums of the given sizes.
     ///
     /// # Errors
-    /// As [`Quorums::new`].
+    /// Fails if a size is 0 or exceeds the number of acceptors.
     pub fn sized(acceptors: ProcessSet, phase1: u16, phase2: u16) -> Result<Self, QuorumError> {
         Self::new(acceptors, Quorum::Size(phase1), Quorum::Size(phase2))
     }
 
-    /// Any quorums that the acceptors can fill. That they need not meet ([`Quorums::apart`]) is allowed:
-    /// to see what breaks is what the playground is for.
+    /// Creates arbitrary quorums for phase 1 (`promises`) and phase 2 (`votes`).
+    ///
+    /// The quorums need not intersect, so that users can see what breaks. [`Quorums::intersect`] checks whether they
+    /// do.
     ///
     /// # Errors
-    /// If a size is 0 or larger than the number of acceptors, or a set is empty or names others.
+    /// Fails if a size is 0 or more than all acceptors can reach, or if a set is empty or contains a process that is
+    /// not an acceptor.
     pub fn new(
         acceptors: ProcessSet,
         promises: Quorum,
         votes: Quorum,
     ) -> Result<Self, QuorumError> {
-        // A quorum of nobody would choose without a vote, and one that cannot be filled never.
+        // An empty quorum would choose a value without any vote, and an unreachable one would never choose.
         for (phase, quorum) in [(1, &promises), (2, &votes)] {
             if let Quorum::Sets(sets) = quorum {
                 if sets.is_empty() || sets.iter().any(ProcessSet::is_empty) {
@@ -237,43 +245,42 @@ impl Quorums {
         })
     }
 
-    /// Everybody who may promise and vote.
+    /// Returns the processes that may promise and vote.
     pub fn acceptors(&self) -> &ProcessSet {
         &self.acceptors
     }
 
-    /// Who has to promise.
+    /// Returns the quorum of phase 1.
     pub fn promises(&self) -> &Quorum {
         &self.promises
     }
 
-    /// Who has to vote.
+    /// Returns the quorum of phase 2.
     pub fn votes(&self) -> &Quorum {
         &self.votes
     }
 
-    /// How many promises phase 1 needs at least.
+    /// Returns the smallest number of promises that can complete phase 1.
     pub fn phase1(&self) -> u16 {
         self.promises.fewest(&self.acceptors)
     }
 
-    /// How many votes phase 2 needs at least.
+    /// Returns the smallest number of votes that can complete phase 2.
     pub fn phase2(&self) -> u16 {
         self.votes.fewest(&self.acceptors)
     }
 
-    /// Whether this process may promise and vote.
+    /// Returns whether this process may promise and vote.
     pub fn is_acceptor(&self, id: ProcessId) -> bool {
         self.acceptors.contains(id)
     }
 
-    /// Whether every phase-1 quorum shares an acceptor with every phase-2 quorum, which is what
-    /// safety rests on.
+    /// Returns whether every phase-1 quorum shares an acceptor with every phase-2 quorum. Safety depends on this.
     pub fn intersect(&self) -> bool {
         self.apart().is_none()
     }
 
-    /// A phase-1 quorum and a phase-2 quorum that have no acceptor in common, if there are two.
+    /// Returns a phase-1 quorum and a phase-2 quorum with no acceptor in common, if such a pair exists.
     pub fn apart(&self) -> Option<(ProcessSet, ProcessSet)> {
         let others = |set: &ProcessSet| {
             let mut others = self.acceptors.clone();
@@ -287,7 +294,7 @@ impl Quorums {
             (promises, Quorum::Sets(sets)) => sets
                 .iter()
                 .find_map(|set| Some((promises.within(&others(set))?, set.clone()))),
-            // More than all acceptors together: then any two quorums share one, whichever they are.
+            // If the sizes add up to more than the number of acceptors, any two quorums overlap.
             (Quorum::Size(one), Quorum::Size(two)) => {
                 let apart = u32::from(*one) + u32::from(*two) <= u32::from(self.acceptors.len());
                 let mut all = self.acceptors.iter();
@@ -300,8 +307,8 @@ impl Quorums {
         }
     }
 
-    /// The same where acceptors are weighed: those that weigh just enough for one phase leave the most for
-    /// the other.
+    /// Finds disjoint quorums when acceptors have weights. For each total weight that suffices for phase 1, it checks
+    /// whether the remaining acceptors form a phase-2 quorum.
     fn weighed_apart(
         &self,
         promises: &Quorum,
@@ -309,7 +316,7 @@ impl Quorums {
         others: impl Fn(&ProcessSet) -> ProcessSet,
     ) -> Option<(ProcessSet, ProcessSet)> {
         let (all, need) = promises.count(&self.acceptors);
-        // For each weight some acceptors that have it together, if there are any.
+        // Subset sum: for each total weight, one set of acceptors that has exactly this weight, if any does.
         let mut weighing: Vec<Option<ProcessSet>> = vec![None; usize::from(all) + 1];
         weighing[0] = Some(ProcessSet::new());
         for id in self.acceptors.iter() {
@@ -410,7 +417,7 @@ mod tests {
         };
         assert_eq!(weighed(4).count(&set(&[0, 2])), (4, 4));
         assert_eq!(weighed(4).count(&set(&[1, 2, 3])), (3, 4));
-        // Together they weigh 6.
+        // The total weight is 6.
         let quorums = |one, two| Quorums::new(acceptors(4), weighed(one), weighed(two)).unwrap();
         assert!(quorums(4, 4).intersect());
         assert_eq!(quorums(3, 3).apart(), Some((set(&[0]), set(&[1, 2, 3]))));

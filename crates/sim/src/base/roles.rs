@@ -1,15 +1,15 @@
-//! The roles of Paxos, of which a process may hold several, and the client that is none of them.
+//! The roles that a process can have: proposer, acceptor and learner in any combination, or client.
 
-/// Which roles a process has.
+/// The set of roles of one process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Roles {
-    /// It proposes values.
+    /// Whether the process proposes values.
     pub proposer: bool,
-    /// It promises and votes.
+    /// Whether the process promises and votes.
     pub acceptor: bool,
-    /// It learns the chosen value.
+    /// Whether the process learns the chosen value.
     pub learner: bool,
-    /// It has commands done by the others, and is no server: it has no other role.
+    /// Whether the process sends commands to the servers. A client has no other role.
     pub client: bool,
 }
 
@@ -35,13 +35,13 @@ impl Roles {
         learner: true,
         ..Roles::NONE
     };
-    /// A client of a log.
+    /// A client of a replicated log.
     pub const CLIENT: Roles = Roles {
         client: true,
         ..Roles::NONE
     };
 
-    /// The roles of both.
+    /// Returns the union of both sets of roles.
     pub fn and(self, other: Roles) -> Roles {
         Roles {
             proposer: self.proposer || other.proposer,
@@ -51,17 +51,17 @@ impl Roles {
         }
     }
 
-    /// Whether there is no role.
+    /// Returns whether there is no role.
     pub fn is_empty(self) -> bool {
         self == Roles::NONE
     }
 
-    /// Whether somebody with these roles can be asked to get something chosen.
+    /// Returns whether a process with these roles can be given a value to propose: it is a proposer or a client.
     pub fn can_be_asked(self) -> bool {
         self.proposer || self.client
     }
 
-    /// The names of the roles, in the order proposer, acceptor, learner, client.
+    /// Returns the names of the roles, in the order proposer, acceptor, learner, client.
     pub fn names(self) -> impl Iterator<Item = &'static str> {
         [
             (self.proposer, "proposer"),

@@ -1,25 +1,25 @@
-//! Text that somebody typed, made fit to be shown: in a page and on a terminal.
+//! Makes untrusted text safe to display on a page or in a terminal.
 //!
-//! What would not be seen, would turn around what stands beside it, or would be a command to a
-//! terminal, is shown as its number, such as `\u{202e}`. Text that runs from right to left is kept
-//! apart from what surrounds it by isolates, U+2068 and U+2069.
+//! Invisible characters, bidirectional controls and terminal control codes are replaced with escapes such as
+//! `\u{202e}`. Right-to-left text is wrapped in the isolates U+2068 and U+2069, so that it cannot reorder the text
+//! around it.
 
-/// A text of several lines as it is shown.
+/// Escapes a text for display, and keeps its line breaks.
 pub fn visible(text: &str) -> String {
     show(text, usize::MAX, '\n')
 }
 
-/// The first characters of a text as they are shown, on one line, with an ellipsis if there are
-/// more.
+/// Escapes a text for display on one line. If it is longer than `limit` characters, it is cut and ends with an
+/// ellipsis.
 pub fn shorten(text: &str, limit: usize) -> String {
     show(text, limit, ' ')
 }
 
-/// As many characters as there is room for, with lines ended like this.
+/// Escapes a text, cuts it to `limit` characters, and replaces each line break with `end_of_line`.
 fn show(text: &str, limit: usize, end_of_line: char) -> String {
     let mut shown = String::new();
     let mut count = 0;
-    // Where the ellipsis would begin.
+    // The byte offset at which the ellipsis goes if the text turns out to be too long.
     let mut cut = 0;
     let mut before = None;
     for c in text.chars() {
@@ -32,7 +32,7 @@ fn show(text: &str, limit: usize, end_of_line: char) -> String {
             }
             _ => shown.push(c),
         }
-        // An escape is as long as its letters, and never cut.
+        // An escape counts with its full length, and is never cut in the middle.
         count += if shown.len() - from == c.len_utf8() {
             1
         } else {
@@ -48,7 +48,7 @@ fn show(text: &str, limit: usize, end_of_line: char) -> String {
         }
         before = Some(c);
     }
-    // The letters of scripts that are written from right to left.
+    // The Unicode blocks of right-to-left scripts.
     let turned = |c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}' | '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}');
     if shown.contains(turned) {
         shown = format!("\u{2068}{shown}\u{2069}");
@@ -56,22 +56,22 @@ fn show(text: &str, limit: usize, end_of_line: char) -> String {
     shown
 }
 
-/// A name with its beginning and its end: names of one kind often begin alike.
+/// Shortens a name by replacing its middle with an ellipsis. The end is kept because similar names often share a
+/// prefix.
 pub fn shorten_name(name: &str, limit: usize) -> String {
     let count = name.chars().count();
     if count <= limit || limit < 2 {
         return shorten(name, limit);
     }
-    // Where there is little room, the end: what tells names apart is there more often.
+    // When space is tight, prefer the end, which more often distinguishes names.
     let end = ((limit - 1) / 2).max(2).min(limit - 1);
     let tail: String = name.chars().skip(count - end).collect();
     let head: String = name.chars().take(limit - 1 - end).collect();
     shorten(&format!("{head}…{tail}"), limit)
 }
 
-/// Characters of which nothing is seen, or that turn the direction of writing: those that Unicode
-/// 16 calls `Default_Ignorable_Code_Point` (DerivedCoreProperties.txt), the annotation marks, and
-/// the blank of Braille.
+/// Returns whether a character is invisible or changes the writing direction. This covers Unicode 16's
+/// `Default_Ignorable_Code_Point` (DerivedCoreProperties.txt), the annotation marks, and the Braille blank.
 fn is_unseen(c: char) -> bool {
     matches!(c,
         '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}'
@@ -81,24 +81,23 @@ fn is_unseen(c: char) -> bool {
         | '\u{1d173}'..='\u{1d17a}' | '\u{e0000}'..='\u{e0fff}')
 }
 
-/// Whether this is a joiner or a choice of form where scripts and emoji need one: behind what is no
-/// Latin letter, mark or digit.
+/// Returns whether `c` is a joiner or variation selector in a position where a script or an emoji needs it: after a
+/// visible non-Latin character, or in a keycap or emoji sequence.
 fn joins(before: Option<char>, c: char) -> bool {
-    // A joiner and a form say something only about the character before: alone, they would be seen by
-    // nobody.
+    // These characters only modify the preceding one. Anywhere else they would be invisible.
     let form = matches!(c, '\u{200c}' | '\u{200d}' | '\u{fe00}'..='\u{fe0f}');
     form && before.is_some_and(|before| before > '\u{24f}' && !is_unseen(before))
         || c == '\u{200d}' && matches!(before, Some('\u{fe0f}'))
         || c == '\u{fe0f}' && matches!(before, Some('0'..='9' | '#' | '*' | '©' | '®'))
 }
 
-/// Whether nothing of a text would be seen.
+/// Returns whether a text has no visible character.
 fn is_unseen_whole(text: &str) -> bool {
     text.chars()
         .all(|c| c.is_whitespace() || c.is_control() || is_unseen(c))
 }
 
-/// Whether a text is fit to be a name: something of it is seen, and nothing is shown as a number.
+/// Returns whether a text is suitable as a name: it has a visible character and needs no escaping.
 pub fn is_showable(text: &str) -> bool {
     let mut before = None;
     let odd = |c: char| {
@@ -109,12 +108,11 @@ pub fn is_showable(text: &str) -> bool {
     !is_unseen_whole(text) && !text.chars().any(odd)
 }
 
-/// Whether a value says nothing: it has no character but spaces, controls and such marks as have
-/// no width.
+/// Returns whether a text consists only of whitespace, control characters and zero-width marks.
 #[doc(hidden)]
 pub fn is_blank(text: &str) -> bool {
-    // Fewer marks than are refused in names today: links and kept sessions from before have some of
-    // the others, and still have to open.
+    // This list is shorter than that of `is_unseen`, because existing links and saved sessions contain some of the
+    // other characters and must still open.
     let is_mark = |c| matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}');
     text.chars()
         .all(|c| c.is_whitespace() || c.is_control() || is_mark(c))

@@ -1,10 +1,10 @@
-//! What a client is told.
+//! The reply that a client receives for a command.
 
-/// What a client was told.
+/// The content of a reply to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// That this number is there now; nothing if there is none.
+    /// The value of the key after the command, or `None` if the key is not set.
     Number(Option<i64>),
-    /// Only that it is done: the server had not carried it out by then.
+    /// An acknowledgment without a result, because the server had not executed the command when it replied.
     Done,
 }

@@ -1,8 +1,42 @@
-//! What the clients of a log were told, and whether it is linearizable: as if their commands had been carried out one
-//! after the other, each between its question and its answer.
+//! Checks whether the replies that the clients of a replicated log received are linearizable.
 //!
-//! It goes by what clients see, and so judges the whole of a log from outside: whatever breaks in it, clients notice
-//! this or nothing.
+//! # The problem
+//!
+//! Clients send `get`, `set`, `add` and `cas` commands to a replicated key-value [`Store`]. Each command is in progress
+//! from its request until its reply, and the commands of different clients overlap. Such a history is *linearizable* if
+//! all commands can be put in one order such that:
+//!
+//! 1. a command that got its reply before another was requested comes first, and
+//! 2. executing the commands in that order on a single store gives the results that the clients received.
+//!
+//! A command without a reply may take effect at any time after its request, or never.
+//!
+//! For example, if `set x 1` has its reply, and a `get x` that starts afterward returns nothing, the history is not
+//! linearizable. If the two commands overlap, the `get` may return either 1 or nothing.
+//!
+//! The verdict depends only on requests and replies, so it covers the whole system from outside. A stale read, a lost
+//! update and a command that is executed twice all show up here, if a client can notice them at all.
+//!
+//! # The search
+//!
+//! 1. Each command touches one key, so each key is checked separately.
+//! 2. The order in which the replicas executed the commands is tried first. In a correct run it satisfies both
+//!    conditions, which one pass verifies.
+//! 3. Otherwise a depth-first search builds an order, one command at a time. A command may come next if no remaining
+//!    command got its reply before this one was requested, and if its result matches its reply. The search remembers
+//!    the states that it has visited.
+//! 4. If no order exists, bisection finds the earliest reply that makes the history impossible: [`History::wrong`].
+//!
+//! # Limits
+//!
+//! The search is exponential in the number of concurrent commands, so it has a fixed budget. If that runs out, the
+//! verdict is [`Linearizability::Unknown`]. A reply without a result ([`Answer::Done`]) constrains only the order. A
+//! proposed text that is not a store command is ignored.
+//!
+//! # Sources
+//!
+//! Herlihy and Wing (1990) define linearizability. The search is that of Wing and Gong (1993), with the cache of
+//! visited states from Lowe, *Testing for linearizability* (2017).
 
 mod answer;
 mod order;
@@ -19,36 +53,37 @@ pub use answer::Answer;
 pub use order::{Operation, check as check_operations};
 pub use verdict::Linearizability;
 
-/// What clients asked for and were told, in the order in which they began to ask. The answered commands that were
-/// proposed directly to a server follow, with that server as their client.
+/// The commands that clients sent and the replies that they received, in the order of their first requests.
+///
+/// Answered commands that were proposed directly to a server come last, with that server as their client.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
-    /// Each command with its answer.
+    /// Each command with its reply.
     pub commands: Vec<Asked>,
-    /// The first answer that no order of the commands explains, by its place. If the search runs out of budget while
-    /// narrowing it down, this is a later answer. `None` means that no violation was found: [`History::checked`] says
-    /// whether the history is linearizable.
+    /// The index in `commands` of the first reply that no order of the commands explains. If the search runs out of
+    /// budget while narrowing it down, this is a later reply. `None` means that no violation was found:
+    /// [`History::checked`] says whether the history is linearizable.
     pub wrong: Option<usize>,
 }
 
-/// A command of a client.
+/// One command of a client, with its reply.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
-    /// Who.
+    /// The client that sent the command.
     pub client: ProcessId,
-    /// The command.
+    /// The text of the command.
     pub command: Arc<str>,
-    /// The answer, if it has one.
+    /// The reply, if one has arrived.
     pub answer: Option<Answer>,
 }
 
 impl History {
-    /// That of a cluster up to now; empty if no command was sent or answered.
+    /// Returns the history of a cluster so far. It is empty if no command was sent or answered.
     pub fn of(cluster: &Cluster) -> Self {
         Self::checked(cluster).0
     }
 
-    /// The history and its verdict. Time and memory are bounded, however many commands overlap.
+    /// Returns the history and its verdict. Time and memory are bounded, however many commands overlap.
     pub fn checked(cluster: &Cluster) -> (Self, Linearizability) {
         if cluster.all_operations().next().is_none() {
             return (Self::default(), Linearizability::Unchecked);
@@ -74,10 +109,10 @@ impl History {
             let is_read = has_leases && matches!(request, Ok(Request::Get(_)));
             let read_at = its.told.filter(|_| is_read).map(|told| 2 * told.after);
             let rank = ranks[its.command.0 as usize].take();
-            // What is no command does nothing, and is told nothing.
+            // A text that is not a store command has no effect and no result, so the check skips it.
             if let Ok(request) = request {
-                // A server takes many commands at once, so each of those is a session of its own. That includes a
-                // command that was still queued at its client.
+                // A server handles many commands at once, so each command that was proposed directly to a server is a
+                // session of its own. That includes a command that was still queued at its client.
                 let direct =
                     Some(cluster.issued_at(its.command)).filter(|at| (1..=its.asked).contains(at));
                 let own_session = u32::MAX as usize - commands.len();
@@ -99,7 +134,7 @@ impl History {
                 answer,
             });
         }
-        // The remaining commands were proposed directly to a server and have no answer. Clients see their effects.
+        // The remaining commands were proposed directly to a server and have no reply, but clients see their effects.
         for (command, rank) in (0..).map(Value).zip(ranks) {
             if rank.is_some()
                 && let Ok(request) = Request::parse(cluster.text(command))
@@ -140,14 +175,14 @@ pub fn chosen_log(cluster: &Cluster) -> Vec<Option<Arc<str>>> {
     (1..=last.unwrap_or(0)).map(chosen).collect()
 }
 
-/// The commands that each replica has executed, in order.
+/// Returns, for each replica, the commands that it has executed, in order.
 fn logs(cluster: &Cluster) -> impl Iterator<Item = &[Value]> {
     cluster
         .processes()
         .filter_map(|(_, process)| Some(process.node.multi()?.replica.as_ref()?.done()))
 }
 
-/// The commands that the most advanced replica has executed, in order.
+/// Returns the commands that the most advanced replica has executed, in order.
 #[doc(hidden)]
 pub fn longest_log(cluster: &Cluster) -> &[Value] {
     logs(cluster)
@@ -155,8 +190,8 @@ pub fn longest_log(cluster: &Cluster) -> &[Value] {
         .unwrap_or_default()
 }
 
-/// For each value, the position at which a replica executed it. Replicas agree on this unless a rule is broken.
-/// Positions are odd, which leaves the even ones for reads between two commands.
+/// Returns, for each value, the position at which a replica executed it. Replicas agree on this unless a rule is
+/// broken. Positions are odd, which leaves the even ones for reads between two commands.
 fn ranks(cluster: &Cluster) -> Vec<Option<u32>> {
     let mut ranks = vec![None; cluster.values().len()];
     for log in logs(cluster) {
@@ -167,7 +202,7 @@ fn ranks(cluster: &Cluster) -> Vec<Option<u32>> {
     ranks
 }
 
-/// The `add` commands that had no effect on the most advanced replica because the sum was out of range.
+/// Returns the `add` commands that had no effect on the most advanced replica because the sum was out of range.
 pub fn overflows(cluster: &Cluster) -> Vec<Arc<str>> {
     let (mut store, mut overflows) = (Store::default(), Vec::new());
     for command in longest_log(cluster) {
@@ -182,15 +217,16 @@ pub fn overflows(cluster: &Cluster) -> Vec<Arc<str>> {
     overflows
 }
 
-/// Of each client the session that it is in: one that has crashed begins another, for its last command may still be
-/// carried out.
+/// Assigns clients' commands to sessions, which are sequences of commands that never overlap. After an unanswered
+/// command, as in a crash, the client starts a new session, because that command may still be executed.
 struct Sessions {
-    /// By process: the session in which its latest command was answered.
+    /// For each process, the session of its latest command, if that command was answered.
     open: Vec<Option<usize>>,
     count: usize,
 }
 
 impl Sessions {
+    /// Returns the session of a client's next command.
     fn of(&mut self, client: ProcessId, is_answered: bool) -> usize {
         let open = &mut self.open[usize::from(client.0)];
         let session = open.unwrap_or(self.count);

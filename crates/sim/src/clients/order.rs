@@ -1,7 +1,13 @@
-//! Whether there is an order that explains what clients were told: linearizability (Herlihy and Wing, 1990), by the
-//! search of Wing and Gong (1993), which remembers where it has been, as in Lowe, *Testing for linearizability* (2017).
+//! Searches for an order of the clients' commands that explains all their replies.
 //!
-//! That search is exponential in the number of concurrent commands. A correct run never needs it, because the log's own
+//! This is the linearizability search of Wing and Gong (1993), with the cache of visited states from Lowe, *Testing for
+//! linearizability* (2017). The parent module defines linearizability and outlines the steps.
+//!
+//! A *session* is a sequence of commands that never overlap, such as those of one client. Any valid order keeps each
+//! session's commands in sequence. A search state is therefore small: the number of commands taken from each session,
+//! and the key's value after them.
+//!
+//! The search is exponential in the number of concurrent commands. A correct run never needs it, because the log's own
 //! order is a witness that one pass verifies. Other runs are searched key by key, within a budget.
 
 use std::collections::{BTreeMap, HashSet};
@@ -21,39 +27,40 @@ const STATE_COST: usize = 16;
 /// A command as its client saw it.
 #[derive(Clone, Debug)]
 pub struct Operation {
-    /// Those of one session never overlap.
+    /// The session that it belongs to. Operations of one session never overlap.
     pub session: usize,
-    /// The command.
+    /// The parsed command.
     pub request: Request,
-    /// When the client asked.
+    /// The logical time of the request.
     pub asked: u32,
-    /// When it had which answer.
+    /// The logical time and content of the reply, if there was one.
     pub answered: Option<(u32, Answer)>,
-    /// Its place in the history.
+    /// Its index in the history.
     pub place: usize,
     /// Its position in the log, if a replica has executed it.
     pub rank: Option<u32>,
 }
 
 impl Operation {
-    /// When it was answered; `u32::MAX` if it never was.
+    /// Returns the time of the reply, or `u32::MAX` if there was none.
     fn end(&self) -> u32 {
         self.answered.map_or(u32::MAX, |(at, _)| at)
     }
 
-    /// Whether this result is consistent with what the client had been told by `until`.
+    /// Returns whether `result` is consistent with the reply. A reply after the time `until` is ignored.
     fn allows(&self, result: Option<i64>, until: u32) -> bool {
         !matches!(self.answered, Some((at, Answer::Number(told))) if at <= until && told != result)
     }
 }
 
-/// The verdict and, for a violation, the place of the earliest answer that is known to have no explanation.
+/// Returns the verdict and, for a violation, the history index of the earliest reply that is known to have no
+/// explanation.
 pub fn check(operations: &[Operation]) -> (Linearizability, Option<usize>) {
     let has_result = |its: &Operation| matches!(its.answered, Some((_, Answer::Number(_))));
     if !operations.iter().any(has_result) {
         return (Unchecked, None);
     }
-    // Commands about different names have nothing to do with each other: each name is judged by itself.
+    // Commands on different keys are independent, so each key is checked separately.
     let mut names: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
     for operation in operations {
         let name = names.entry(operation.request.key()).or_default();
@@ -92,7 +99,8 @@ fn sorted<'a>(
     sorted
 }
 
-/// Bisects a history that is not linearizable, and so has an answer, for its shortest such prefix.
+/// Returns the operation whose reply ends the shortest prefix that is not linearizable, by bisection. The history must
+/// not be linearizable, which implies that it has a reply.
 fn first_wrong<'a>(operations: &[&'a Operation], budget: &mut usize) -> &'a Operation {
     let mut answered = sorted(operations, |its| (its.end(), its.asked));
     answered.retain(|operation| operation.answered.is_some());
@@ -110,7 +118,7 @@ fn first_wrong<'a>(operations: &[&'a Operation], budget: &mut usize) -> &'a Oper
     answered[high]
 }
 
-/// Whether the log's order respects real time and explains all answers up to `until`.
+/// Returns whether the log's order respects real time and explains all replies up to the time `until`.
 fn log_explains(operations: &[&Operation], until: u32) -> bool {
     let (mut number, mut latest_start) = (None, 0);
     let order = sorted(operations, |its| (its.rank.unwrap_or(u32::MAX), its.asked));
@@ -124,13 +132,13 @@ fn log_explains(operations: &[&Operation], until: u32) -> bool {
         })
 }
 
-/// Whether some order explains all answers up to `until`; `None` if the budget runs out first.
+/// Returns whether some order explains all replies up to the time `until`, or `None` if the budget runs out first.
 fn search(operations: &[&Operation], until: u32, budget: &mut usize) -> Option<bool> {
     let mut begun = sorted(operations, |its| (its.session as u32, 0));
     begun.retain(|its| its.asked <= until);
     let sessions: Vec<&[&Operation]> = begun.chunk_by(|a, b| a.session == b.session).collect();
     let answer = |operation: &Operation| operation.answered.filter(|(at, _)| *at <= until);
-    // How many commands of each session are done, and what that has come to.
+    // The stack of states: the number of commands taken from each session, and the key's value after them.
     let mut reached = vec![(vec![0_u32; sessions.len()], None)];
     let mut seen = HashSet::new();
     let cost = STATE_COST + sessions.len();
@@ -140,12 +148,12 @@ fn search(operations: &[&Operation], until: u32, budget: &mut usize) -> Option<b
             let next = sessions.iter().zip(&done).enumerate();
             next.filter_map(|(place, (session, done))| Some((place, *session.get(*done as usize)?)))
         };
-        // Whoever has an answer by then is done before that.
+        // A command can come next only if it was requested before the earliest remaining reply.
         let first_answer = next()
             .filter_map(|(_, operation)| Some(answer(operation)?.0))
             .min();
         let Some(first_answer) = first_answer else {
-            // What is left has no answer, and may never be done.
+            // The remaining commands have no reply, so they need not take effect at all.
             return Some(true);
         };
         let ready = || next().filter(|(_, its)| its.asked < first_answer);
@@ -175,7 +183,8 @@ mod oracle;
 mod tests {
     use super::*;
 
-    /// Commands as `(client, command, asked, answered, number)`, where −1 is none and an answer at 0 never came.
+    /// Returns the index of the first unexplained reply. Each command is `(client, text, request time, reply time,
+    /// result)`. A result of -1 means an unset key, and a reply time of 0 means no reply.
     fn wrong(history: &[(usize, &str, u32, u32, i64)]) -> Option<usize> {
         let operations = history.iter().enumerate();
         let operations = operations.map(|(place, &(session, text, asked, at, number))| Operation {
@@ -203,7 +212,7 @@ mod tests {
     fn what_was_answered_before_somebody_asks_has_come_before() {
         let stale = [(0, "set x 1", 1, 2, 1), (1, "get x", 3, 4, -1)];
         assert_eq!(wrong(&stale), Some(1));
-        // Of another name it says nothing.
+        // A read of another key is unaffected.
         let other = [(0, "set x 1", 1, 2, 1), (1, "get y", 3, 4, -1)];
         assert_eq!(wrong(&other), None);
     }
@@ -237,7 +246,7 @@ mod tests {
         assert_eq!(wrong(&twice), Some(1));
     }
 
-    /// Five clients with a thousand commands each: a search without a memory would not end.
+    /// Five clients send a thousand commands each. A search without the cache of visited states would not finish.
     #[test]
     fn long_histories_are_judged_too() {
         let mut history = Vec::new();
@@ -250,7 +259,7 @@ mod tests {
             }
         }
         assert_eq!(wrong(&history), None);
-        // It could still come behind the next one, whose answer then has no place.
+        // This command can still be ordered after the next one, so the next reply is the first impossible one.
         history[4_321].4 += 1;
         assert_eq!(wrong(&history), Some(4_322));
     }

@@ -14,7 +14,7 @@ pub enum Linearizability {
 }
 
 impl Linearizability {
-    /// Its name in JSON output.
+    /// Returns the verdict's name in JSON output.
     pub fn name(self) -> &'static str {
         match self {
             Self::Unchecked => "unchecked",

@@ -1,78 +1,78 @@
-//! One of the protocols, decided when a run begins.
+//! Enums that wrap the types of all built-in protocols, so that the protocol can be selected at run time.
 //!
-//! What belongs to two protocols never meets in one run. Where the types cannot say so, a node takes no
-//! part in what is not its own.
+//! All values in one run have the same variant. The types cannot enforce this, so a node ignores a message of another
+//! protocol.
 
 use crate::base::{Ballot, Durable, Value, Vote};
 
 use super::single::{self, Acceptor, Learner};
 use super::{Attempt, HasKind, Kind, Milestone, Protocol, StepSummary, multi, naive};
 
-/// Whichever protocol the setup of a run names.
+/// The [`Protocol`] that forwards to whichever built-in protocol the setup of a run names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Any;
 
-/// The configuration of a run of some protocol.
+/// The shared settings of any built-in protocol.
 #[derive(Debug, PartialEq, Eq)]
 pub enum AnyConfig {
-    /// Of Paxos.
+    /// Single-decree Paxos.
     Single(single::Config),
-    /// Of the naive ways.
+    /// The first-vote protocol.
     Naive(naive::Config),
-    /// Of a log.
+    /// Multi-Paxos.
     Multi(multi::Config),
 }
 
-/// A process of some protocol.
+/// The state of one process in any built-in protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(
     clippy::large_enum_variant,
     reason = "all nodes of a run are of one variant"
 )]
 pub enum AnyNode {
-    /// Of Paxos.
+    /// Single-decree Paxos.
     Single(single::Node),
-    /// Of the naive ways.
+    /// The first-vote protocol.
     Naive(naive::Node),
-    /// Of a log.
+    /// Multi-Paxos.
     Multi(multi::Node),
 }
 
-/// A message of some protocol.
+/// A message of any built-in protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AnyMessage {
-    /// Of Paxos.
+    /// Single-decree Paxos.
     Single(single::Message),
-    /// Of the naive ways.
+    /// The first-vote protocol.
     Naive(naive::Message),
-    /// Of a log.
+    /// Multi-Paxos.
     Multi(multi::Message),
 }
 
-/// A step of some protocol.
+/// A step of any built-in protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AnyStep {
-    /// Of Paxos.
+    /// Single-decree Paxos.
     Single(single::Step),
-    /// Of the naive ways.
+    /// The first-vote protocol.
     Naive(naive::Step),
-    /// Of a log.
+    /// Multi-Paxos.
     Multi(multi::Step),
 }
 
-/// The observer of a run of some protocol.
+/// The observer of any built-in protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AnyObserver {
-    /// Of Paxos.
+    /// Single-decree Paxos.
     Single(single::Observer),
-    /// Of the naive ways.
+    /// The first-vote protocol.
     Naive(naive::Observer),
-    /// Of a log.
+    /// Multi-Paxos.
     Multi(multi::Observer),
 }
 
 impl AnyNode {
-    /// The roles of Paxos, if it is that.
+    /// Returns the inner node if it runs single-decree Paxos.
     pub fn single(&self) -> Option<&single::Node> {
         match self {
             AnyNode::Single(node) => Some(node),
@@ -80,12 +80,12 @@ impl AnyNode {
         }
     }
 
-    /// Its proposer of Paxos, if it is one.
+    /// Returns the node's single-decree proposer, if it has one.
     pub fn proposer(&self) -> Option<&single::Proposer> {
         self.single()?.proposer.as_ref()
     }
 
-    /// What its acceptor has stored, whatever protocol that follows, if it is one.
+    /// Returns the stored state of the node's acceptor, if it has one.
     pub fn acceptor(&self) -> Option<Durable> {
         match self {
             AnyNode::Single(node) => node.acceptor.as_ref().map(Acceptor::durable),
@@ -94,13 +94,13 @@ impl AnyNode {
         }
     }
 
-    /// Its learner, whatever protocol that follows, if it is one.
+    /// Returns the node's learner, if it has one. A Multi-Paxos node has a replica instead.
     pub fn learner(&self) -> Option<&Learner> {
         Any::learner(self)
     }
 
-    /// What it has learned; for a Multi-Paxos replica, in slot 1. The outer `None` means that it is neither a learner
-    /// nor a replica.
+    /// Returns what the node has learned; for a Multi-Paxos replica, in slot 1. The outer `None` means that it is
+    /// neither a learner nor a replica.
     pub fn learned(&self) -> Option<Option<Vote>> {
         match self.multi() {
             Some(node) => Some(
@@ -114,12 +114,12 @@ impl AnyNode {
         }
     }
 
-    /// How far it is with getting a value chosen, if it may try.
+    /// Returns the state of the node's proposer, if it has one.
     pub fn attempt(&self) -> Option<Attempt<'_>> {
         Any::attempt(self)
     }
 
-    /// The roles of the naive ways, if it is that.
+    /// Returns the inner node if it runs the first-vote protocol.
     pub fn naive(&self) -> Option<&naive::Node> {
         match self {
             AnyNode::Naive(node) => Some(node),
@@ -127,7 +127,7 @@ impl AnyNode {
         }
     }
 
-    /// The roles of Multi-Paxos, if it is that.
+    /// Returns the inner node if it runs Multi-Paxos.
     pub fn multi(&self) -> Option<&multi::Node> {
         match self {
             AnyNode::Multi(node) => Some(node),
@@ -137,24 +137,24 @@ impl AnyNode {
 }
 
 impl AnyStep {
-    /// What it is about.
+    /// Returns a protocol-independent summary of the step.
     pub fn summary(&self) -> StepSummary<'_> {
         Any::summary(self)
     }
 
-    /// What it means, if it is more than a step on the way.
+    /// Returns the milestone that the step reaches, if any.
     pub fn milestone(&self) -> Option<Milestone> {
         self.summary().milestone
     }
 
-    /// The role in which a process makes it.
+    /// Returns the name of the role that took the step.
     pub fn role(&self) -> &'static str {
         self.summary().role
     }
 }
 
 impl AnyMessage {
-    /// The message of Paxos, if it is that.
+    /// Returns the inner message if it belongs to single-decree Paxos.
     pub fn single(&self) -> Option<&single::Message> {
         match self {
             AnyMessage::Single(message) => Some(message),
@@ -162,7 +162,7 @@ impl AnyMessage {
         }
     }
 
-    /// Its kind.
+    /// Returns the message's kind.
     pub fn kind(&self) -> Kind {
         match self {
             AnyMessage::Single(message) => message.kind(),
@@ -171,7 +171,7 @@ impl AnyMessage {
         }
     }
 
-    /// The ballot that it is about, if its protocol has ballots.
+    /// Returns the message's ballot, if it has one.
     pub fn ballot(&self) -> Option<Ballot> {
         match self {
             AnyMessage::Single(message) => Some(message.ballot()),
@@ -180,7 +180,7 @@ impl AnyMessage {
         }
     }
 
-    /// The slot that it is about, if it is about one of a log.
+    /// Returns the message's log slot, if it concerns a single slot.
     pub fn slot(&self) -> Option<u32> {
         match self {
             AnyMessage::Multi(message) => message.slot(),
@@ -188,7 +188,8 @@ impl AnyMessage {
         }
     }
 
-    /// The value that it bears, if it bears one: a promise that of the vote that it reports.
+    /// Returns the value that the message carries, if any. For a single-decree `Promise`, this is the reported vote's
+    /// value.
     pub fn value(&self) -> Option<Value> {
         match self {
             AnyMessage::Single(message) => message.value(),
@@ -199,7 +200,7 @@ impl AnyMessage {
         }
     }
 
-    /// The vote that it reports, if it is a promise that reports one.
+    /// Returns the vote that a single-decree `Promise` reports, if any.
     pub fn reported(&self) -> Option<Vote> {
         match self.single()? {
             single::Message::Promise { vote, .. } => *vote,
@@ -207,7 +208,7 @@ impl AnyMessage {
         }
     }
 
-    /// The higher ballot that was promised, if it is a refusal.
+    /// Returns the higher ballot that the acceptor has promised, if the message is a `Nack`.
     pub fn promised(&self) -> Option<Ballot> {
         match self {
             AnyMessage::Single(single::Message::Nack { promised, .. })

@@ -1,4 +1,4 @@
-//! A broken rule or safe variant of any protocol.
+//! A wrapper for the mutations of all protocols. A mutation breaks one rule, or replaces it with a safe variant.
 
 use super::{ExtensionRule, Mutation, multi};
 
@@ -6,11 +6,11 @@ use super::{ExtensionRule, Mutation, multi};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum AnyMutation {
-    /// Of single-decree Paxos.
+    /// A mutation of single-decree Paxos.
     Single(Mutation),
-    /// Of Multi-Paxos.
+    /// A mutation of Multi-Paxos.
     Multi(multi::Mutation),
-    /// Of its membership changes or leases.
+    /// A broken rule of membership changes or leases.
     Extension(ExtensionRule),
 }
 
@@ -45,17 +45,17 @@ impl AnyMutation {
     }
 
     forward! {
-        /// Its name in files and options.
+        /// Returns the name that is used in files and options.
         name -> &'static str;
-        /// What it does, in a few words.
+        /// Returns a description in a few words.
         label -> &'static str;
-        /// What it does, in a sentence or two.
+        /// Returns an explanation in a sentence or two.
         meaning -> &'static str;
-        /// The pseudocode line that it changes.
+        /// Returns the pseudocode line that it changes, such as `A5`.
         line -> &'static str;
-        /// Where the literature states the rule.
+        /// Returns where the literature states the rule.
         source -> &'static str;
-        /// Whether it is a safe variant rather than a broken rule.
+        /// Returns whether it is a safe variant rather than a broken rule.
         is_variant -> bool;
     }
 }

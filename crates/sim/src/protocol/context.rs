@@ -10,37 +10,37 @@ use crate::base::{Ballot, ProcessId};
 pub struct TimerName(pub &'static str);
 
 impl TimerName {
-    /// The timer behind [`Context::retry`]. The `timeout` command fires it, whether or not it is running.
+    /// The timer that [`Context::retry`] controls. The `timeout` command fires it, whether or not it is running.
     pub const RETRY: Self = Self("retry");
 }
 
-/// What a node tries again if it takes too long.
+/// What a node is waiting for, which determines what it does when its timer fires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unfinished {
-    /// The ballot of a proposer.
+    /// A proposer waits for this ballot to finish.
     Ballot(Ballot),
-    /// The command for which a client waits.
+    /// A client waits for the reply to this command.
     Command(crate::base::Value),
     /// A server waits to hear from the leader.
     Leader,
-    /// It leads, and the others wait to hear from it.
+    /// A leader waits to send its next heartbeat.
     Heartbeat,
 }
 
-/// What a step means for the retry timer, whose duration and backoff are settings of the run.
+/// The effect of a step on the retry timer, whose duration and backoff are settings of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timing {
     /// The timer keeps running, or stays off.
     Unchanged,
     /// An attempt began, so the timer restarts.
     Begins,
-    /// The attempt is finished.
+    /// The attempt is finished, so the timer stops.
     Ends,
-    /// The attempt can only succeed through messages that are already in flight.
+    /// Too many acceptors have refused this ballot. It can only succeed through messages that are already in flight.
     Hopeless(Ballot),
 }
 
-/// One thing that a handler asked for.
+/// One action that a handler requested through its [`Context`].
 #[derive(Debug)]
 pub(crate) enum Effect<M> {
     Send(ProcessId, M),
@@ -52,7 +52,7 @@ pub(crate) enum Effect<M> {
     TimedOut(Unfinished),
 }
 
-/// A running timer: its name, when it fires, and its rank among the events of that instant.
+/// A running timer: its name, and when it fires as `(milliseconds, order within that instant)`.
 pub(crate) type Running = (TimerName, (u64, u64));
 
 /// A process's access to time and the network during one call of a handler. Times are in milliseconds.
@@ -78,12 +78,12 @@ impl<'a, M> Context<'a, M> {
         self.effects
     }
 
-    /// The process's local time.
+    /// Returns the process's local time.
     pub fn now(&self) -> u64 {
         self.now
     }
 
-    /// The run's heartbeat interval, if it has one.
+    /// Returns the run's heartbeat interval, if it has one.
     pub fn heartbeat(&self) -> Option<u64> {
         self.heartbeat
     }
@@ -103,7 +103,7 @@ impl<'a, M> Context<'a, M> {
         self.effects.push(Effect::CancelTimer(name));
     }
 
-    /// Whether a timer was running when the handler was called.
+    /// Returns whether a timer was running when the handler was called.
     pub fn is_running(&self, name: TimerName) -> bool {
         self.running.iter().any(|(running, _)| *running == name)
     }
@@ -120,12 +120,12 @@ impl<'a, M> Context<'a, M> {
         self.effects.push(Effect::RetryAtRandom);
     }
 
-    /// Makes the next random backoff as short as the first.
+    /// Resets the range of the random backoff to its initial size.
     pub fn reset_backoff(&mut self) {
         self.effects.push(Effect::ResetBackoff);
     }
 
-    /// Records that the process gave up waiting, which doubles its next random backoff.
+    /// Records that the process timed out, which doubles the range of its next random backoff.
     pub fn timed_out(&mut self, left: Unfinished) {
         self.effects.push(Effect::TimedOut(left));
     }

@@ -1,24 +1,24 @@
-//! Election timing: a leader sends heartbeats, and a server that hears none starts a ballot.
+//! The timers of leader election: a leader sends heartbeats, and a server that hears none starts a ballot.
 //!
 //! A server runs one of two timers: the heartbeat timer while it leads, and otherwise the retry timer as its election
-//! timeout. None of this affects safety.
+//! timeout. None of this affects safety. `multi/election.rs` explains the election itself.
 
 use super::context::{Context, TimerName, Timing, Unfinished};
 
 const HEARTBEAT: TimerName = TimerName("heartbeat");
 
-/// What a step means for a server's timers, if leaders send heartbeats.
+/// The effect of a step on a server's election and heartbeat timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pulse {
-    /// It leads, so it waits for its next heartbeat.
+    /// The server leads, so its heartbeat timer runs.
     Leads,
-    /// It has just heard from the leader, so its election timeout restarts.
+    /// The server has just heard from the leader, so its election timeout restarts and its backoff is reset.
     Hears,
-    /// It has just started or promised a ballot, which gets a full timeout.
+    /// The server has just started or promised a ballot, which gets a full timeout.
     Begins,
-    /// It keeps waiting.
+    /// The server keeps waiting for a leader. If it was the leader until now, its election timeout starts.
     Waits,
-    /// It has left the cluster, so it waits for nothing.
+    /// The server has left the cluster, so both timers stop.
     Stops,
 }
 
@@ -63,7 +63,7 @@ fn beat_after<M>(delay: u64, context: &mut Context<M>) {
     context.set_timer(HEARTBEAT, delay);
 }
 
-/// The election timeout is always random; otherwise all servers would start a ballot together.
+/// Starts the election timeout. It is always random, because otherwise all servers would start a ballot together.
 fn wait_for_leader<M>(context: &mut Context<M>) {
     context.cancel_timer(HEARTBEAT);
     context.retry_at_random();

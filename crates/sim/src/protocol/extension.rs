@@ -1,4 +1,6 @@
-//! The optional parts of Multi-Paxos, membership changes and leases: their settings and their broken rules.
+//! The settings and broken rules of the two optional parts of Multi-Paxos: membership changes and leases.
+//!
+//! `multi/member.rs` and `multi/lease.rs` explain how they work.
 
 use crate::base::{ProcessSet, Value, named_enum};
 
@@ -9,24 +11,25 @@ use super::Change;
 pub struct LeaseTerms {
     /// How long a grant lasts by the granter's clock.
     pub duration: u32,
-    /// How much the holder's clock may lose in that time. The holder subtracts it.
+    /// The most that the holder's clock may fall behind in that time. The holder subtracts it from its lease.
     pub clock_error: u32,
 }
 
-/// The time that is left of a lease or a grant, by its own server's clock.
+/// The remaining time of a lease or a grant, by the clock of the server that stores it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Countdown {
     /// The leaseholder.
     pub holder: crate::base::ProcessId,
-    /// The milliseconds that are left.
+    /// The remaining milliseconds.
     pub left: u64,
 }
 
-/// What a process finds out without a protocol message. Values are only numbers, so this includes what a command says.
+/// Information that the simulator gives a process outside of protocol messages. Protocols see values only as numbers,
+/// so this includes what a command means.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Notice {
-    /// Its own clock shows this many milliseconds.
+    /// The process's own clock shows this many milliseconds.
     Clock(u64),
     /// This command only reads.
     Read(Value),
@@ -50,7 +53,7 @@ named_enum! {
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     #[non_exhaustive]
     pub enum ExtensionRule: Row {
-        /// Slots have no configuration of their own.
+        /// A change applies to every slot, instead of only to those after the window.
         TakesEffectAtOnce = Row {
             name: "takes-effect-at-once",
             label: "Changes take effect at once",
@@ -64,56 +67,56 @@ named_enum! {
             line: "M2",
             meaning: "A leader may go on with the old configuration beyond the window.",
         },
-        /// An off-by-one error.
+        /// An off-by-one error at the boundary between two configurations.
         OldConfigForOneMoreSlot = Row {
             name: "old-config-for-one-more-slot",
             label: "Leaders switch one slot late",
             line: "M1",
             meaning: "A leader may still use the old configuration for the first slot after the window.",
         },
-        /// Only phase 2 follows the change.
+        /// Only phase 2 uses the new configuration.
         Phase1InOldConfig = Row {
             name: "phase-1-in-old-config",
             label: "Leaders run phase 1 in the old configuration",
             line: "M3",
             meaning: "A leader relies on the old configuration's promises for the new configuration's slots.",
         },
-        /// No lease is needed.
+        /// A leader answers reads locally even without a lease.
         ReadsWithoutLease = Row {
             name: "reads-without-lease",
             label: "Leaders read without a lease",
             line: "R4",
             meaning: "The leader answers reads from its own state without holding a lease.",
         },
-        /// A new leader's state may lack acknowledged writes.
+        /// A new leader answers reads although its state may lack acknowledged writes.
         ReadsBeforeRecovery = Row {
             name: "reads-before-recovery",
             label: "New leaders read before they have caught up",
             line: "R4",
             meaning: "A new leader answers reads before it has executed every slot that its promises reported.",
         },
-        /// The guard is zero.
+        /// The holder leaves no margin for clock error.
         NoGuard = Row {
             name: "no-guard",
             label: "Leaders trust their clock",
             line: "R3",
             meaning: "The holder does not subtract the largest clock error from its lease.",
         },
-        /// A grant does not bind.
+        /// A grant does not stop its acceptor from serving another leader.
         PromiseIgnoresLease = Row {
             name: "promise-ignores-lease",
             label: "Acceptors ignore their grant",
             line: "R2",
             meaning: "An acceptor promises and votes for another leader while its grant is running.",
         },
-        /// A grant is not durable.
+        /// A grant does not survive a crash.
         RestartForgetsGrant = Row {
             name: "restart-forgets-grant",
             label: "Acceptors forget their grant in a crash",
             line: "R1",
             meaning: "An acceptor that restarts forgets its grant.",
         },
-        /// The time that grants spend in the network is not counted.
+        /// The holder ignores the time that its request and the grants spent in the network.
         CountsFromTheAnswer = Row {
             name: "counts-from-the-answer",
             label: "Leaders count the lease from the answer",
@@ -124,27 +127,27 @@ named_enum! {
 }
 
 impl ExtensionRule {
-    /// What it does, in a few words.
+    /// Returns a description in a few words.
     pub fn label(self) -> &'static str {
         self.row().label
     }
 
-    /// The pseudocode line that it changes.
+    /// Returns the pseudocode line that it changes, such as `R3`.
     pub fn line(self) -> &'static str {
         self.row().line
     }
 
-    /// What goes wrong, in one sentence.
+    /// Returns an explanation in one sentence.
     pub fn meaning(self) -> &'static str {
         self.row().meaning
     }
 
-    /// Whether it is a rule of leases rather than of membership changes.
+    /// Returns whether it is a rule of leases rather than of membership changes.
     pub fn is_of_lease(self) -> bool {
         self as u8 >= Self::ReadsWithoutLease as u8
     }
 
-    /// Where the literature states the rule.
+    /// Returns where the literature states the rule.
     pub fn source(self) -> &'static str {
         match self.is_of_lease() {
             true => "Paxos Made Live, §5.2",
@@ -152,7 +155,7 @@ impl ExtensionRule {
         }
     }
 
-    /// None of these rules is a safe variant.
+    /// Returns `false`, because none of these rules is a safe variant.
     pub(super) fn is_variant(self) -> bool {
         false
     }
@@ -163,17 +166,17 @@ impl ExtensionRule {
 pub struct ExtensionRules(u16);
 
 impl ExtensionRules {
-    /// Whether this rule is in the set.
+    /// Returns whether this rule is in the set.
     pub fn has(self, rule: ExtensionRule) -> bool {
         self.0 >> rule as u16 & 1 == 1
     }
 
-    /// The same set with or without this rule.
+    /// Returns the set with `rule` added if `on` is true, and removed otherwise.
     pub fn with(self, rule: ExtensionRule, on: bool) -> Self {
         Self(self.0 & !(1 << rule as u16) | u16::from(on) << rule as u16)
     }
 
-    /// The rules, in the order of [`ExtensionRule::ALL`].
+    /// Iterates over the rules, in the order of [`ExtensionRule::ALL`].
     pub fn iter(self) -> impl Iterator<Item = ExtensionRule> {
         ExtensionRule::ALL
             .into_iter()
@@ -185,11 +188,12 @@ impl ExtensionRules {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Extensions {
-    /// If the membership can change: how many slots after its own a change takes effect.
+    /// The number of slots after which a chosen membership change takes effect. `None` means that the membership is
+    /// fixed.
     pub window: Option<u32>,
-    /// If a leaseholder answers reads from its own state: the terms of its lease.
+    /// The terms of the leader's lease, which lets it answer reads from its own state. `None` turns leases off.
     pub lease: Option<LeaseTerms>,
-    /// The broken rules of both.
+    /// The broken rules of membership changes and leases.
     pub broken: ExtensionRules,
 }
 
@@ -206,7 +210,7 @@ impl Extensions {
         (window, lease, broken)
     }
 
-    /// Whether the part that a rule belongs to is on.
+    /// Returns whether the extension that a rule belongs to is turned on.
     pub fn allows(self, rule: ExtensionRule) -> bool {
         match rule.is_of_lease() {
             true => self.lease.is_some(),
@@ -214,7 +218,7 @@ impl Extensions {
         }
     }
 
-    /// Restores the rules of the parts that are off.
+    /// Removes the broken rules of the extensions that are turned off.
     pub fn drop_unused_rules(&mut self) {
         for rule in ExtensionRule::ALL {
             self.broken = self

@@ -11,8 +11,8 @@ use super::{
     Seen, Sent, StepSummary, Tally, TimerName, Timing, Tried, Unfinished,
 };
 
-/// Unwraps the named `Any*` values and evaluates the body with `P` as their protocol. Values of different protocols never
-/// meet in one run; the `else` branch covers that case without a panic.
+/// Unwraps the named `Any*` values and evaluates the body with `P` as their protocol. Values of different protocols
+/// never meet in one run; the `else` branch covers that case without a panic.
 macro_rules! forward {
     ($($name:ident: $any:ident),+ => $body:expr $(, else $mismatch:expr)?) => {
         match ($($name,)+) {
@@ -40,13 +40,13 @@ macro_rules! wrap {
 
 wrap!(AnyConfig: Config, AnyNode: Node, AnyMessage: Message, AnyStep: Step, AnyObserver: Observer);
 
-/// The nodes of a run of some protocol, as those of the one that it is of.
+/// Presents a run's [`AnyNode`]s as the nodes of one specific protocol.
 struct Inner<'a, T>(&'a dyn Nodes<AnyNode>, fn(&AnyNode) -> Option<&T>);
 
 impl<T> Nodes<T> for Inner<'_, T> {
     fn get(&self, index: usize) -> Option<One<'_, T>> {
         let One { node, joined, up } = self.0.get(index)?;
-        // A node of another protocol is none: it cannot be in this run.
+        // This always succeeds, because all nodes of a run belong to the same protocol.
         let node = (self.1)(node)?;
         Some(One { node, joined, up })
     }
@@ -201,7 +201,7 @@ impl Protocol for Any {
     ) -> Seen {
         match (observer, config, step) {
             (AnyObserver::Single(observer), AnyConfig::Single(config), AnyStep::Single(step)) => {
-                // A view of the nodes and no copy of them: this is done at every step of a run.
+                // The nodes are wrapped rather than copied, because this runs at every step.
                 let nodes = Inner(nodes, AnyNode::single);
                 Single::saw_step(observer, config, &nodes, process, step)
             }
@@ -285,7 +285,7 @@ impl Protocol for Any {
             }
             (AnyObserver::Multi(observer), AnyConfig::Multi(config)) => {
                 let nodes = Inner(nodes, AnyNode::multi);
-                // It asks for nothing that is on its way.
+                // Multi-Paxos does not look at the messages in flight.
                 Multi::obstacle(observer, config, &nodes, &[])
             }
             _ => None,
@@ -306,6 +306,7 @@ impl Protocol for Any {
     }
 }
 
+/// Converts messages in flight to those of one specific protocol.
 fn inner<T>(all: &[Sent<AnyMessage>], of: impl Fn(&AnyMessage) -> Option<T>) -> Vec<Sent<T>> {
     let inner = |sent: &Sent<AnyMessage>| {
         Some(Sent {

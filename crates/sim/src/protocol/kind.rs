@@ -1,14 +1,14 @@
-//! The kinds of messages of all protocols, by which files and commands name a message.
+//! The message kinds of all protocols. Files and commands select a message by its kind.
 
 use crate::base::named_enum;
 
-/// What there is to say about a kind.
+/// The name of a message kind.
 struct Row {
     name: &'static str,
 }
 
 named_enum! {
-    /// The kind of a message, without what it says.
+    /// The kind of a message, without its content.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
     pub enum Kind: Row {
         /// Phase 1, proposer to acceptors.
@@ -21,43 +21,42 @@ named_enum! {
         Accepted = Row { name: "accepted" },
         /// Either phase, acceptor to proposer.
         Nack = Row { name: "nack" },
-        /// Of [`naive`](super::naive): proposer to acceptors.
+        /// First-vote protocol, proposer to acceptors.
         Suggest = Row { name: "suggest" },
-        /// Of [`naive`](super::naive): acceptor to learners.
+        /// First-vote protocol, acceptor to learners.
         Voted = Row { name: "voted" },
-        /// Of [`multi`](super::multi): a replica that lacks slots, to another one.
+        /// Multi-Paxos: a replica asks another for slots that it is missing.
         Ask = Row { name: "ask" },
-        /// Of [`multi`](super::multi): the answer.
+        /// Multi-Paxos: the answer to `Ask`, with one chosen slot.
         Tell = Row { name: "tell" },
-        /// Of [`multi`](super::multi): a client, or who passes on what it wants, to a server.
+        /// Multi-Paxos: a client sends a command to a server, or a server forwards it to the leader.
         Request = Row { name: "request" },
-        /// Of [`multi`](super::multi): the answer.
+        /// Multi-Paxos: a server tells a client that its command is done.
         Reply = Row { name: "reply" },
-        /// Of [`multi`](super::multi): a leader to the other servers, so that they know that it leads.
+        /// Multi-Paxos: the leader tells the other servers that it is still alive.
         Heartbeat = Row { name: "heartbeat" },
-        /// Of [`multi`](super::multi) with leases: an acceptor's answer to a heartbeat.
+        /// Multi-Paxos with leases: an acceptor's answer to a heartbeat.
         Grant = Row { name: "grant" },
     }
 }
 
 impl Kind {
-    /// Its name as the papers write it: `Prepare`.
+    /// Returns the capitalized name, such as `Prepare`.
     pub fn title(self) -> String {
         let (first, rest) = self.name().split_at(1);
         first.to_ascii_uppercase() + rest
     }
 
-    /// Whether it belongs to the first phase, in which nobody votes.
+    /// Returns whether this is a message of phase 1.
     pub fn is_first_phase(self) -> bool {
         matches!(self, Kind::Prepare | Kind::Promise)
     }
 
-    /// Whether it answers another message.
+    /// Returns whether this kind of message answers another.
     pub fn is_answer(self) -> bool {
         matches!(
             self,
-            // An `Accepted` answers the proposer's `Accept`, although learners get it too, who
-            // asked for nothing.
+            // An `Accepted` answers the proposer's `Accept`, although it also goes to the learners.
             Kind::Promise
                 | Kind::Accepted
                 | Kind::Nack

@@ -5,7 +5,7 @@
 
 use crate::base::{ProcessId, ProcessSet, Quorums, Value};
 
-/// A membership change. It is a difference, so choosing it twice has no further effect.
+/// A membership change. It lists additions and removals, so choosing it a second time has no further effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     /// The servers that join.
@@ -18,9 +18,9 @@ pub struct Change {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Configuration {
-    /// Its first slot.
+    /// The first slot that this configuration governs.
     pub from: u32,
-    /// Its acceptors and their quorums.
+    /// The acceptors and their quorums.
     pub quorums: Quorums,
 }
 
@@ -28,11 +28,11 @@ pub struct Configuration {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Membership {
     window: u32,
-    /// Never empty, and in the order of their first slots.
+    /// The configurations, ordered by first slot. Never empty.
     configurations: Vec<Configuration>,
-    /// The length of the prefix that has been read.
+    /// The number of chosen slots that have been scanned for changes.
     read: u32,
-    /// The commands that are changes.
+    /// The commands that are membership changes, with their meaning.
     changes: Vec<(Value, Change)>,
 }
 
@@ -46,12 +46,12 @@ impl Membership {
         }
     }
 
-    /// All configurations so far, oldest first.
+    /// Returns all configurations so far, oldest first.
     pub fn configurations(&self) -> &[Configuration] {
         &self.configurations
     }
 
-    /// The last slot whose configuration is known.
+    /// Returns the last slot whose configuration is known.
     pub fn horizon(&self) -> u32 {
         self.read.saturating_add(self.window)
     }
@@ -61,52 +61,52 @@ impl Membership {
         place.unwrap_or(0)
     }
 
-    /// The configuration of a slot. Beyond the [horizon](Self::horizon), this is only the latest known one.
+    /// Returns the configuration of a slot. Beyond the [horizon](Self::horizon), this is only the latest known one.
     pub fn at(&self, slot: u32) -> &Configuration {
         &self.configurations[self.place_of(slot)]
     }
 
-    /// The configuration before that of a slot, or the first one.
+    /// Returns the predecessor of a slot's configuration, or the first configuration if there is no predecessor.
     pub(super) fn before(&self, slot: u32) -> &Configuration {
         &self.configurations[self.place_of(slot).saturating_sub(1)]
     }
 
-    /// The last slot of a slot's configuration, if its successor is known.
+    /// Returns the last slot of a slot's configuration, if the next configuration is known.
     pub(super) fn end_of(&self, slot: u32) -> Option<u32> {
         let next = self.configurations.get(self.place_of(slot) + 1);
         next.map(|next| next.from - 1)
     }
 
-    /// The configuration of the first slot that is not chosen.
+    /// Returns the configuration of the first slot that is not chosen.
     pub fn current(&self) -> &Configuration {
         self.at(self.read + 1)
     }
 
-    /// The configuration that is chosen but does not govern yet.
+    /// Returns the latest configuration if it is chosen but has not taken effect yet.
     pub fn upcoming(&self) -> Option<&Configuration> {
         self.configurations
             .last()
             .filter(|last| last.from > self.read + 1)
     }
 
-    /// Whether a server was a member, and no longer is at this slot.
+    /// Returns whether a server was a member in an earlier configuration, but is not in that of `slot`.
     pub fn has_left(&self, server: ProcessId, slot: u32) -> bool {
         let (earlier, rest) = self.configurations.split_at(self.place_of(slot));
         !rest[0].quorums.is_acceptor(server)
             && earlier.iter().any(|its| its.quorums.is_acceptor(server))
     }
 
-    /// Whether a server is a former member.
+    /// Returns whether a server is a former member.
     pub fn is_removed(&self, server: ProcessId) -> bool {
         self.has_left(server, self.read + 1)
     }
 
-    /// Whether a command is a membership change.
+    /// Returns whether a command is a membership change.
     pub fn is_change(&self, command: Value) -> bool {
         self.changes.iter().any(|(known, _)| *known == command)
     }
 
-    /// Each server that was proposed as a replacement, with the one that it replaces, oldest first.
+    /// Returns each proposed replacement as `(new server, old server)`, oldest first.
     #[doc(hidden)]
     pub fn replacements(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
         let changes = self.changes.iter();
@@ -133,7 +133,7 @@ impl Membership {
         members
     }
 
-    /// If a command is a change, puts it in force from a slot on.
+    /// If `command` changes the members, adds the resulting configuration, starting at slot `from`.
     pub(super) fn apply(&mut self, command: Value, from: u32) {
         let Some((_, change)) = self.changes.iter().find(|(known, _)| *known == command) else {
             return;
@@ -145,7 +145,7 @@ impl Membership {
         }
     }
 
-    /// Reads the slots that are newly chosen, up to the first gap.
+    /// Scans the newly chosen slots for changes, up to the first gap.
     pub(super) fn follow(&mut self, chosen: &dyn Fn(u32) -> Option<Value>) {
         while let Some(command) = chosen(self.read + 1) {
             self.read += 1;
@@ -160,7 +160,8 @@ mod tests {
 
     const CHANGES: [(&[u16], &[u16]); 3] = [(&[3], &[0]), (&[0], &[]), (&[], &[1, 2, 3])];
 
-    /// The first slot and the members of each configuration after these commands. Commands 0 to 2 are the `CHANGES`.
+    /// Returns the first slot and the members of each configuration after these commands. Commands 0 to 2 are the
+    /// `CHANGES`.
     fn configurations(log: &[u32]) -> Vec<(u32, Vec<u16>)> {
         let ids = |ids: &[u16]| ids.iter().copied().map(ProcessId).collect::<Vec<_>>();
         let mut membership =

@@ -1,13 +1,25 @@
-//! The protocols, and the boundary between them and everything else.
+//! The protocols, and the [`Protocol`] trait through which the simulator runs them.
 //!
-//! Each protocol is a folder: its roles as pure state machines, what it says in words, and who may see
-//! what of it. [`single`] is single-decree Paxos; [`naive`] is what one tries before, and why that is not
-//! enough. [`Protocol`] is what the simulation needs of any of them, and [`Any`] is one of them, decided
-//! when a run begins: everything above the simulation sees `Cluster<Any>`.
+//! | module | protocol |
+//! |---|---|
+//! | [`single`] | single-decree Paxos, which chooses one value |
+//! | [`multi`] | Multi-Paxos, which chooses a replicated log of commands |
+//! | [`naive`] | the first-vote protocol, whose failure to make progress motivates Paxos |
+//! | [`actor`] | a small interface for a protocol of your own |
 //!
-//! A handler takes a message, changes one node and returns a *step*: what it did and why, as data. The message to be
-//! sent follows from the step, and its recipients from the message. For local time, further messages and timers,
-//! [`Protocol::on_start`], [`Protocol::on_step`] and [`Protocol::on_timer`] get a [`Context`].
+//! [`Any`] forwards to the built-in protocol that a run's setup names. Code above the simulator uses `Cluster<Any>`.
+//!
+//! # Terms
+//!
+//! - A *node* is the protocol state of one process.
+//! - A *step* records, as data, what a handler did and why. A handler takes a message, changes one node and returns a
+//!   step. The outgoing message follows from the step, and its recipients follow from the message.
+//! - The *observer* sees every step of every process as it happens. Unlike any process, it therefore knows which values
+//!   are chosen and which invariants hold. The protocol's handlers never read it.
+//! - A *mutation* is a switch that breaks one rule of a protocol, or replaces it with a safe variant.
+//!
+//! For local time, further messages and timers, [`Protocol::on_start`], [`Protocol::on_step`] and
+//! [`Protocol::on_timer`] get a [`Context`].
 
 pub mod actor;
 mod any;
@@ -54,44 +66,47 @@ pub use parameters::{Parameters, PrepareTo};
 pub use summary::{Attempt, Milestone, StepSummary};
 pub use tally::{Tally, ballot_of};
 
-// These are deprecated paths too. This file needs them, and a private import would shadow the glob above.
+// This file needs these names. They are re-exported because they are also deprecated public paths.
 #[doc(hidden)]
 pub use crate::base::{Amnesia, Ballot, ProcessId, ProcessSet, Value, Vote};
 #[doc(hidden)]
 pub use single::Learner;
 
-/// A protocol by which processes agree on a value.
+/// A consensus protocol, as the simulator runs it.
+///
+/// All functions are deterministic and have no `self`: the simulator owns the state and passes it in. To write your own
+/// protocol, the much smaller [`actor::Actor`] trait is usually enough.
 pub trait Protocol: Clone + Debug + PartialEq + Eq {
-    /// What does not change while a run lasts.
+    /// The settings that all nodes share. They do not change during a run.
     type Config: Debug + PartialEq + Eq;
-    /// The state of one process: its roles.
+    /// The protocol state of one process, for all of its roles.
     type Node: Clone + Debug + PartialEq + Eq;
-    /// What one process says to another.
+    /// A message between processes.
     type Message: HasKind + Clone + Debug + PartialEq + Eq;
-    /// What a node did, and why.
+    /// A record of what a node did, and why.
     type Step: Clone + Debug + PartialEq + Eq;
-    /// Who sees every step at the instant at which it is made, and so knows what is chosen and which
-    /// invariants hold, as nobody in the cluster can.
+    /// The global view of a run. It sees every step as it happens, so it knows which values are chosen and which
+    /// invariants hold.
     type Observer: Clone + Debug + PartialEq + Eq;
 
-    /// What the nodes of a run have in common.
+    /// Builds the shared settings from the parameters of a run.
     fn config(parameters: Parameters) -> Self::Config;
 
-    /// The values that a run has from the start.
+    /// Returns the texts of the values that exist before any proposal, such as the no-op. They are numbered from 0.
     fn values(_: &Self::Config) -> &'static [&'static str] {
         &[]
     }
 
-    /// A node that has done nothing yet.
+    /// Creates a node in its initial state.
     fn node(config: &Self::Config, id: ProcessId, roles: Roles) -> Self::Node;
 
-    /// A client asks this node to get a value chosen.
+    /// Asks a node to get a value chosen.
     ///
     /// # Errors
-    /// Why it cannot try.
+    /// Fails if the node cannot propose, for example because it is not a proposer.
     fn propose(config: &Self::Config, node: &mut Self::Node, value: Value) -> Tried<Self::Step>;
 
-    /// The same for a protocol whose handlers read the value's text.
+    /// Like [`Protocol::propose`], for a protocol whose handlers read the value's text.
     #[doc(hidden)]
     fn propose_text(
         config: &Self::Config,
@@ -102,23 +117,23 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         Self::propose(config, node, value)
     }
 
-    /// The step that a process takes when it restarts, if it takes one.
+    /// Returns the step that a process takes when it restarts, if it takes one.
     #[doc(hidden)]
     fn on_restart(_: &Self::Config, _: &mut Self::Node) -> Option<Self::Step> {
         None
     }
 
-    /// Tells a node the time before one of its handlers runs. Manual delivery has no time.
+    /// Tells a node the time before one of its handlers runs. The time is `None` under manual delivery.
     #[doc(hidden)]
     fn set_time(_: &mut Self::Node, _: &Self::Observer, _now: Option<u64>) {}
 
-    /// Whether a node has a timer of its own, which the `timeout` command fires in manual delivery.
+    /// Returns whether a node has a timer of its own, which the `timeout` command fires under manual delivery.
     #[doc(hidden)]
     fn has_timer(_: &Self::Node) -> bool {
         false
     }
 
-    /// The replies of a step to clients. Only the observer knows which client has sent a command.
+    /// Returns the replies that a step sends to clients. Only the observer knows which client sent a command.
     #[doc(hidden)]
     fn replies(
         _: &Self::Config,
@@ -128,59 +143,63 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         Vec::new()
     }
 
-    /// Whether a process's messages to itself bypass the network.
+    /// Returns whether a process's messages to itself bypass the network.
     #[doc(hidden)]
     fn has_loopback() -> bool {
         true
     }
 
-    /// The configuration for another run of the same processes.
+    /// Builds the shared settings for another run of the same processes.
     #[doc(hidden)]
     fn config_again(_: &Self::Config, parameters: Parameters) -> Self::Config {
         Self::config(parameters)
     }
 
-    /// Whether any of a process's state survives a crash.
+    /// Returns whether any of a process's state survives a crash.
     #[doc(hidden)]
     fn has_storage(_: &Self::Config) -> bool {
         true
     }
 
-    /// If steps are computed on another thread: whether a step is missing. A run records nothing until it has arrived.
+    /// Returns whether a step is still missing, if steps are computed on another thread, and otherwise `None`. A run
+    /// records nothing until the step has arrived.
     #[doc(hidden)]
     fn is_waiting(_: &Self::Config) -> Option<bool> {
         None
     }
 
-    /// What identifies a step in another version of the protocol's code: its handler, its sender and its effects.
+    /// Returns the handler, sender and effects of a step. They identify the step in another version of the protocol's
+    /// code.
     #[doc(hidden)]
     fn step_key(_: &Self::Step) -> Option<(String, Option<ProcessId>, String)> {
         None
     }
 
-    /// Whether a node takes commands for a key-value store, instead of values.
+    /// Returns whether proposals are commands for a key-value store rather than arbitrary values.
     #[doc(hidden)]
     fn takes_commands(_: &Self::Config) -> bool {
         false
     }
 
-    /// What sentences call the messages of a kind.
+    /// Returns the name that sentences use for a message kind.
     #[doc(hidden)]
     fn kind_name(_: &Self::Config, kind: Kind) -> &str {
         kind.name()
     }
 
-    /// Its time is over. What it was asked for is not finished, and it tries again; or its next heartbeat is due.
+    /// Handles a timeout: the node retries its unfinished work, or sends its next heartbeat.
     ///
     /// # Errors
-    /// Why it cannot try.
+    /// Fails if the node has nothing to retry, or cannot start another ballot.
     fn retry(config: &Self::Config, node: &mut Self::Node) -> Tried<Self::Step>;
 
-    /// What a node has not finished, if there is something.
+    /// Returns what a node is waiting for and would retry after a timeout, if anything.
     fn unfinished(node: &Self::Node) -> Option<Unfinished>;
 
-    /// A message reaches a node. It may concern several roles of it, one after the other: `turn` counts
-    /// them from 0, and `None` says that there is none left.
+    /// Handles a message, one step per call.
+    ///
+    /// A message can cause several steps, for example one in each role of the node. The simulator calls this with
+    /// `turn` = 0, 1, 2 and so on, until it returns `None`.
     fn receive(
         config: &Self::Config,
         node: &mut Self::Node,
@@ -189,73 +208,74 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         turn: usize,
     ) -> Option<Received<Self::Step>>;
 
-    /// Notes in a node what a message tells of its sender, for who knows it by its messages alone. Returns the
-    /// vote that it tells of, as the step that cast it.
+    /// Updates a model of a message's sender with what the message reveals about it. This builds one process's view of
+    /// the others. If the message reports a vote, returns the step that cast it.
     fn hear(node: &mut Self::Node, message: &Self::Message) -> Option<Self::Step>;
 
-    /// A node stops: it loses what is volatile, and of what is durable this. Returns what an acceptor has
-    /// stored before and after.
+    /// Crashes a node, which erases its volatile state and the `lost` parts of its durable state. For an acceptor,
+    /// returns the stored state before and after the crash.
     fn crash(
         config: &Self::Config,
         node: &mut Self::Node,
         lost: Amnesia,
     ) -> Option<(Durable, Durable)>;
 
-    /// The message that a step sends.
+    /// Returns the message that a step sends, if any.
     fn message(config: &Self::Config, step: &Self::Step) -> Option<Self::Message>;
 
-    /// Who gets a message: the first, second, … of them, in the order in which it is sent to them.
+    /// Returns the recipient of a message at `index` in sending order, or `None` after the last recipient.
     fn recipient(config: &Self::Config, message: &Self::Message, index: usize)
     -> Option<ProcessId>;
 
-    /// Whether a sender sends a message to one of its recipients. It may know that one of them has left the cluster.
+    /// Returns whether a sender really sends a message to one of its recipients. It may skip a process that has left
+    /// the cluster.
     fn sends_to(_: &Self::Config, _sender: &Self::Node, _: &Self::Message, _to: ProcessId) -> bool {
         true
     }
 
-    /// Whether a command with this text is a read that a process may answer without consensus.
+    /// Returns whether a command with this text is a read that a process may answer without consensus.
     fn is_local_read(_: &Self::Config, _text: &str) -> bool {
         false
     }
 
-    /// A process finds something out without a message.
+    /// Gives a node information that does not come in a message.
     fn notify(_: &Self::Config, _: &mut Self::Node, _: &Notice) {}
 
-    /// The observer finds out the same.
+    /// Gives the observer information that does not come in a step.
     fn saw_notice(_: &mut Self::Observer, _: &Notice) {}
 
-    /// The configurations of a log whose membership can change.
+    /// Returns the configurations of a log whose membership can change.
     fn membership(_: &Self::Observer) -> Option<&Membership> {
         None
     }
 
-    /// Whether a node is trying to get a membership change chosen.
+    /// Returns whether a node is trying to get a membership change chosen.
     fn is_changing_membership(_: &Self::Node) -> bool {
         false
     }
 
-    /// An observer that starts from what one node knows about the membership.
+    /// Creates an observer that starts from what one node knows about the membership.
     fn observer_at(config: &Self::Config, _: &Self::Node) -> Self::Observer {
         Self::observer(config)
     }
 
-    /// What a step means for the time that an attempt has.
+    /// Returns how a step affects the retry timer.
     fn timer(step: &Self::Step) -> Timing;
 
-    /// What a step means for the time of a server, if leaders send heartbeats: then that goes by who leads, and not by
-    /// [`Protocol::timer`].
+    /// Returns how a step affects a server's election and heartbeat timers. `Some` overrides [`Protocol::timer`].
     fn pulse(_: &Self::Node, _: &Self::Step) -> Option<Pulse> {
         None
     }
 
-    /// A process has started, restarted or joined. By default, a server starts its election timeout.
+    /// Runs when a process starts, restarts or joins. By default, a server starts its election timeout.
     ///
     /// No events are recorded while a cluster is created, so send first messages from a timer of 0 ms.
     fn on_start(_: &Self::Config, node: &mut Self::Node, context: &mut Context<Self::Message>) {
         election::start(Self::unfinished(node), context);
     }
 
-    /// A process has made a step. By default, its timers follow [`Protocol::pulse`] or else [`Protocol::timer`].
+    /// Runs after each step of a process. By default, its timers follow [`Protocol::pulse`] or else
+    /// [`Protocol::timer`].
     fn on_step(
         _: &Self::Config,
         node: &mut Self::Node,
@@ -268,10 +288,10 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         }
     }
 
-    /// A timer has fired. By default, this calls [`Protocol::retry`].
+    /// Runs when a timer fires. By default, this calls [`Protocol::retry`].
     ///
     /// # Errors
-    /// Why the node makes no step. The context's effects are then discarded.
+    /// Fails if the node takes no step. The context's effects are then discarded.
     fn on_timer(
         config: &Self::Config,
         node: &mut Self::Node,
@@ -284,13 +304,13 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         Ok(step)
     }
 
-    /// Somebody asks for this value.
+    /// Tells the observer that a value was proposed.
     fn saw_proposal(observer: &mut Self::Observer, value: Value);
 
-    /// The observer of a run that begins.
+    /// Creates the observer for a new run.
     fn observer(config: &Self::Config) -> Self::Observer;
 
-    /// A process made this step.
+    /// Tells the observer that a process took a step. Returns what the step chose and which invariants it violated.
     fn saw_step(
         observer: &mut Self::Observer,
         config: &Self::Config,
@@ -299,7 +319,7 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         step: &Self::Step,
     ) -> Seen;
 
-    /// A crash has lost what an acceptor had stored.
+    /// Tells the observer that a crash erased some of an acceptor's stored state. Returns the violated invariants.
     fn saw_loss(
         observer: &mut Self::Observer,
         config: &Self::Config,
@@ -307,42 +327,43 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         node: &Self::Node,
     ) -> Seen;
 
-    /// The invariants that say something about this protocol.
+    /// Returns the invariants that apply to this protocol.
     fn invariants(config: &Self::Config) -> InvariantSet;
 
-    /// The observer watches no invariant any more, for measuring raw speed.
+    /// Turns off the observer's invariant checks, to measure the simulator's raw speed.
     fn unwatch(observer: &mut Self::Observer);
 
-    /// How much the observer keeps in mind: what may still be chosen, or the slots of a log.
+    /// Returns the number of entries that the observer retains: proposals that may still be chosen, or log slots.
     fn remembered(observer: &Self::Observer) -> usize;
 
-    /// An estimate of the heap memory of a node, in bytes, for the budgets of a history.
+    /// Estimates the heap memory of a node, in bytes, for the memory budget of a run's history.
     #[doc(hidden)]
     fn heap_bytes(_: &Self::Node) -> usize {
         0
     }
 
-    /// The first choice, if there is one.
+    /// Returns the first value that was chosen, with its ballot. For a replicated log, this refers to slot 1.
     fn chosen(observer: &Self::Observer) -> Option<Vote>;
 
-    /// The first choice for a slot of a log, which is counted from 1.
+    /// Returns the first value that was chosen in a log slot, with its ballot. Slots count from 1.
     fn chosen_in(_: &Self::Observer, _slot: u32) -> Option<Vote> {
         None
     }
 
-    /// Who voted for what in every ballot so far.
+    /// Returns the votes that were cast so far, grouped by ballot and value.
     fn votes_cast(observer: &Self::Observer) -> &[Tally];
 
-    /// The attempt of a node to get a value chosen, if it may try.
+    /// Returns the state of a node's proposer, if it has one.
     fn attempt(node: &Self::Node) -> Option<Attempt<'_>>;
 
-    /// The learner of a node, if it is one: all protocols count votes alike.
+    /// Returns the node's learner, if it has one. All single-value protocols share this type.
     fn learner(node: &Self::Node) -> Option<&Learner>;
 
-    /// What a step is about.
+    /// Returns a protocol-independent summary of a step.
     fn summary(step: &Self::Step) -> StepSummary<'_>;
 
-    /// Why nothing can be chosen with the processes that are up, if so.
+    /// Returns the reason why the processes that are up cannot choose a value, if there is one. `under_way` lists the
+    /// messages that are in flight or held.
     fn obstacle(
         observer: &Self::Observer,
         config: &Self::Config,
@@ -350,7 +371,7 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         under_way: &[Sent<Self::Message>],
     ) -> Option<Obstacle>;
 
-    /// A step, as a sentence with its reason.
+    /// Describes a step and its reason in a sentence.
     fn describe(
         names: &dyn Vocabulary,
         config: &Self::Config,
@@ -358,80 +379,81 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         step: &Self::Step,
     ) -> Phrase;
 
-    /// A message, as it is written.
+    /// Formats a message, such as `Accept(1.P, Hello)`.
     fn describe_message(names: &dyn Vocabulary, message: &Self::Message) -> Token;
 }
 
-/// A message, of which every kind has a name.
+/// A message that has a [`Kind`], by which commands can select it.
 pub trait HasKind {
-    /// Its kind.
+    /// Returns the message's kind.
     fn kind(&self) -> Kind;
 
-    /// The value that it refers to by number, if any.
+    /// Returns the value that the message refers to by its number, if any.
     #[doc(hidden)]
     fn numbered_value(&self) -> Option<Value> {
         None
     }
 }
 
-/// A step, or why it could not be made.
+/// A step, or the reason why the node could not take one.
 pub type Tried<Step> = Result<Step, CannotTry>;
 
-/// Why a node cannot try to get a value chosen.
+/// The reason why a node cannot propose or retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CannotTry {
-    /// It has no proposer role.
+    /// The node has no proposer role.
     NotAProposer,
-    /// A client without a server.
+    /// The node is a client, and there is no server to send to.
     NoServer,
-    /// It was asked for nothing.
+    /// The node has nothing to retry.
     NothingToTry,
-    /// It has used up its ballots.
+    /// The node has used its highest possible round.
     OutOfRounds,
 }
 
-/// What became of a message.
+/// The result of handling a message.
 #[derive(Clone, Debug)]
 pub struct Received<Step> {
-    /// What the node did with it.
+    /// The step that the node took.
     pub step: Step,
-    /// How many small things were looked at for that: what takes long is charged to a run.
+    /// The number of entries that the handler had to examine or move. The simulator adds this to the run's cost.
     pub looks: usize,
 }
 
-/// What an observer saw in a step.
+/// The observer's findings about one step.
 #[derive(Clone, Debug, Default)]
 pub struct Seen {
-    /// A value is chosen: by this vote.
+    /// The value that this step's vote caused to be chosen, if any.
     pub chosen: Option<Choice>,
-    /// The invariants that do not hold now, whether or not they did before.
+    /// The invariants that this step violates, whether or not they were violated before.
     pub broken: InvariantSet,
-    /// How many small things were looked at, for each of what was watched.
+    /// The number of entries that the observer examined, first for the vote or promise and then for the acceptor's new
+    /// state. The simulator adds both to the run's cost.
     pub looks: [usize; 2],
     /// The configurations that this step has determined.
     pub configurations: Vec<Configuration>,
 }
 
-/// A value is chosen.
+/// The fact that a quorum has voted for a value in one ballot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// For which slot, if it is one of a log.
+    /// The slot, if the protocol has a replicated log.
     pub slot: Option<u32>,
     /// The value, with its ballot.
     pub vote: Vote,
-    /// Who voted for it.
+    /// The acceptors that voted for it.
     pub voted_by: ProcessSet,
-    /// What had been chosen before: another value, if any was, or else the same.
+    /// An earlier choice, if there was one. A choice of a different value takes precedence over one of the same value.
     pub before: Option<Vote>,
 }
 
-/// A message that has neither arrived nor was lost.
+/// A message that is in flight or held.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sent<Message> {
     /// The sender.
     pub from: ProcessId,
     /// The receiver.
     pub to: ProcessId,
-    /// What it says.
+    /// The content.
     pub message: Message,
 }

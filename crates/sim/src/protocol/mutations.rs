@@ -1,16 +1,16 @@
-//! Mutations: what happens to a protocol without one of its rules.
+//! The mutations of single-decree Paxos: switches that each break one rule, or replace it with a safe variant.
 //!
-//! Every rule is there for a reason, and the reason is best seen by leaving the rule out. A
-//! [`Mutation`] breaks one rule; [`Mutations`] is a set of them, empty unless somebody asks. The handlers
-//! take it and read like the paper with a "mutated" branch at the line in question.
+//! The best way to see why a rule exists is to leave it out. A [`Mutation`] changes one rule, and [`Mutations`] is a
+//! set of them, empty by default. The handlers take that set. They read like the paper, with an extra branch wherever a
+//! rule can be changed.
 //!
-//! Some mutations are [variants](Mutation::is_variant): another way to keep a rule, which is as safe.
+//! A [variant](Mutation::is_variant) is a mutation that implements a rule differently and is just as safe.
 
 use crate::base::{Amnesia, named_enum};
 
 use super::{Invariant, InvariantSet};
 
-/// What there is to say about a mutation.
+/// The texts that describe a mutation.
 struct Row {
     name: &'static str,
     label: &'static str,
@@ -20,12 +20,12 @@ struct Row {
 }
 
 named_enum! {
-    /// One way to change a rule of Paxos: to break it, or to keep it in another way.
+    /// A broken rule or safe variant of single-decree Paxos.
     ///
-    /// Links know a mutation by its place in this table, so a new one goes to the end.
+    /// Links encode a mutation by its position in this enum, so add new ones at the end.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
     pub enum Mutation: Row {
-        /// Breaks: no two proposers ever use the same ballot.
+        /// Breaks the rule that no two proposers use the same ballot.
         SharedBallots = Row {
             name: "shared-ballots",
             label: "Proposers share ballot numbers",
@@ -33,7 +33,7 @@ named_enum! {
             line: "P2",
             source: "PMS §2.5; Phase2a(b, v): no 2a message of ballot b was sent",
         },
-        /// Breaks: an acceptor votes in no ballot below its promise.
+        /// Breaks the rule that an acceptor does not vote below its promise.
         AcceptIgnoresPromise = Row {
             name: "accept-ignores-promise",
             label: "Acceptors ignore their promises",
@@ -41,7 +41,7 @@ named_enum! {
             line: "A5",
             source: "PMS §2.2, P1a; Phase2b(a): m.bal ≥ maxBal[a]",
         },
-        /// Breaks: a vote raises the promise to its ballot.
+        /// Breaks the rule that a vote raises the promise to its ballot.
         AcceptKeepsPromise = Row {
             name: "accept-keeps-promise",
             label: "Acceptors vote without raising their promise",
@@ -49,7 +49,7 @@ named_enum! {
             line: "A6",
             source: "Phase2b(a): maxBal'[a] = m.bal",
         },
-        /// Breaks: a proposer is bound by the votes that are reported to it.
+        /// Breaks the rule that a proposer adopts a reported vote.
         OwnValueAlways = Row {
             name: "own-value-always",
             label: "Proposers insist on their own value",
@@ -57,7 +57,7 @@ named_enum! {
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
-        /// Breaks: it is bound by the vote of the highest ballot. Here by that of the lowest.
+        /// Breaks the rule that a proposer adopts the highest reported vote, by adopting the lowest.
         LowestVote = Row {
             name: "lowest-vote",
             label: "Proposers adopt the lowest reported vote",
@@ -65,7 +65,7 @@ named_enum! {
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
-        /// Breaks the same. Here it is bound by the last vote that is reported.
+        /// Breaks the rule that a proposer adopts the highest reported vote, by adopting the one that arrives last.
         AnyVote = Row {
             name: "any-vote",
             label: "Proposers adopt the last reported vote",
@@ -73,7 +73,7 @@ named_enum! {
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
-        /// Breaks: a promise reports the acceptor's vote.
+        /// Breaks the rule that a promise reports the acceptor's vote.
         PromiseHidesVote = Row {
             name: "promise-hides-vote",
             label: "Acceptors hide their votes",
@@ -82,7 +82,7 @@ named_enum! {
             line: "A3",
             source: "PMS §2.2, phase 1(b); Phase1b(a): mbal = maxVBal[a], mval = maxVal[a]",
         },
-        /// Breaks: promise and vote are durable.
+        /// Breaks the rule that the promise and the vote survive a crash.
         Amnesia = Row {
             name: "amnesia",
             label: "Acceptors forget everything in a crash",
@@ -91,7 +91,7 @@ named_enum! {
             source: "PMS §2.5, stable storage; no action lowers maxBal or forgets maxVBal and \
                      maxVal",
         },
-        /// Breaks: the promise is durable.
+        /// Breaks the rule that the promise survives a crash.
         AmnesiaPromise = Row {
             name: "amnesia-promise",
             label: "Acceptors forget their promise in a crash",
@@ -100,7 +100,7 @@ named_enum! {
             source: "PMS §2.5, stable storage; no action lowers maxBal or forgets maxVBal and \
                      maxVal",
         },
-        /// Breaks: the vote is durable.
+        /// Breaks the rule that the vote survives a crash.
         AmnesiaVote = Row {
             name: "amnesia-vote",
             label: "Acceptors forget their vote in a crash",
@@ -109,7 +109,7 @@ named_enum! {
             source: "PMS §2.5, stable storage; no action lowers maxBal or forgets maxVBal and \
                      maxVal",
         },
-        /// Breaks: a learner adds up only votes of one ballot.
+        /// Breaks the rule that a learner counts the votes of each ballot separately.
         LearnerAddsBallots = Row {
             name: "learner-adds-ballots",
             label: "Learners add up votes from different ballots",
@@ -118,7 +118,7 @@ named_enum! {
             line: "L1",
             source: "PMS §2.2, a single proposal; ChosenAt(b, v) of Voting",
         },
-        /// Breaks: only promises of the present ballot count.
+        /// Breaks the rule that only promises for the current ballot count.
         StalePromise = Row {
             name: "stale-promise",
             label: "Proposers count promises for older ballots",
@@ -126,7 +126,7 @@ named_enum! {
             line: "P4",
             source: "PMS §2.2, phase 2(a); Phase2a(b, v): promises for ballot b. Found in MyPaxos (issue 18), and in MIT 6.824 notes until 2015",
         },
-        /// Breaks: the highest round that a proposer has used is durable.
+        /// Breaks the rule that a proposer's highest round survives a crash.
         ForgetfulProposer = Row {
             name: "forgetful-proposer",
             label: "Proposers forget their ballots in a crash",
@@ -134,7 +134,7 @@ named_enum! {
             line: "P2",
             source: "PMS §2.5, the highest number in stable storage; Phase2a(b, v): no 2a message of ballot b was sent. Suspected in phxpaxos (issue 145)",
         },
-        /// Breaks: a quorum is a set of acceptors.
+        /// Breaks the rule that a quorum consists of distinct acceptors.
         CountsMessages = Row {
             name: "counts-messages",
             label: "Proposers count messages, not acceptors",
@@ -142,7 +142,7 @@ named_enum! {
             line: "P4",
             source: "PMS §2.2, a majority of acceptors; Phase2a(b, v): a promise from each member of Q. Like the vote counting in booth (pull request 47) and hotstuff (issue 244)",
         },
-        /// Breaks: a promise reports the ballot in which the vote was cast.
+        /// Breaks the rule that a vote is reported with the ballot in which it was cast.
         PromiseAsVoteBallot = Row {
             name: "promise-as-vote-ballot",
             label: "Acceptors report votes with the promised ballot",
@@ -150,7 +150,7 @@ named_enum! {
             line: "A3",
             source: "PMS §2.2, phase 1(b); Phase1b(a): mbal = maxVBal[a]. Found in the published EPaxos (Sutra, arXiv 1906.10917)",
         },
-        /// Breaks what [`Mutation::LowestVote`] does. Here the number of reports decides.
+        /// Breaks the rule that a proposer adopts the highest reported vote, by adopting the most frequent value.
         MostVotes = Row {
             name: "most-votes",
             label: "Proposers adopt the most reported value",
@@ -158,7 +158,7 @@ named_enum! {
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
-        /// Breaks: it takes a quorum of votes to learn a value.
+        /// Breaks the rule that a learner needs a quorum of votes.
         OneVoteLearns = Row {
             name: "one-vote-learns",
             label: "Learners believe the first vote",
@@ -166,7 +166,7 @@ named_enum! {
             line: "L2",
             source: "PMS §2.3; ChosenAt(b, v) of Voting: a quorum has voted",
         },
-        /// Breaks: an acceptor may vote again, in a higher ballot.
+        /// Breaks the rule that an acceptor may vote again in a higher ballot.
         FirstVoteOnly = Row {
             name: "first-vote-only",
             label: "Acceptors vote only once",
@@ -175,7 +175,7 @@ named_enum! {
             source: "PMS §2.2, an acceptor must be allowed to accept more than one proposal; \
                      Phase2b(a)",
         },
-        /// A variant: an acceptor votes in no ballot that it has not promised.
+        /// Safe variant: an acceptor votes only in the ballot that it has promised.
         StrictAccept = Row {
             name: "strict-accept",
             label: "Acceptors vote only in the promised ballot",
@@ -183,7 +183,7 @@ named_enum! {
             line: "A5",
             source: "Lamport, The Part-Time Parliament (1998); Phase2b(a) with m.bal = maxBal[a]",
         },
-        /// A variant: the vote is what is kept, not the promise.
+        /// Safe variant: a vote does not raise the promise, but never replaces a higher vote.
         KeepsHighestVote = Row {
             name: "keeps-highest-vote",
             label: "Acceptors keep their highest vote instead of raising the promise",
@@ -191,7 +191,7 @@ named_enum! {
             line: "A6",
             source: "CASSANDRA-17162; Phase2b(a) with maxBal unchanged, and maxVBal never lowered",
         },
-        /// A variant: a lost promise can be asked for again.
+        /// Safe variant: a lost promise can be requested again.
         AnswersEqualPrepare = Row {
             name: "answers-equal-prepare",
             label: "Acceptors answer the same Prepare again",
@@ -199,7 +199,7 @@ named_enum! {
             line: "A2",
             source: "phxpaxos (issue 34); Phase1b(a) with m.bal ≥ maxBal[a]",
         },
-        /// A variant: an acceptor tells whoever asks.
+        /// Safe variant: an acceptor also reports its vote to a lower ballot.
         AnswersAnyPrepare = Row {
             name: "answers-any-prepare",
             label: "Acceptors answer lower Prepares too",
@@ -207,7 +207,7 @@ named_enum! {
             line: "A2",
             source: "Phase1b(a) with m.bal ≠ maxBal[a], and maxBal never lowered",
         },
-        /// A variant: an acceptor holds against a ballot with two values what it can.
+        /// Safe variant: an acceptor refuses to vote for a second value in the same ballot.
         OneVotePerBallot = Row {
             name: "one-vote-per-ballot",
             label: "Acceptors vote for one value per ballot",
@@ -219,7 +219,7 @@ named_enum! {
 }
 
 impl Mutation {
-    /// Whether it is another way to keep a rule, and not one to break it: agreement stays.
+    /// Returns whether this is a safe variant, which preserves agreement, rather than a broken rule.
     pub fn is_variant(self) -> bool {
         matches!(
             self,
@@ -231,44 +231,44 @@ impl Mutation {
         )
     }
 
-    /// Those that break a rule.
+    /// Iterates over the mutations that break a rule.
     pub fn broken_rules() -> impl Iterator<Item = Mutation> {
         let all = Mutation::ALL.into_iter();
         all.filter(|mutation| !mutation.is_variant())
     }
 
-    /// The one of [`Mutation::broken_rules`] with this name.
+    /// Returns the broken rule with this name, if there is one.
     pub fn broken_rule(name: &str) -> Option<Mutation> {
         Mutation::broken_rules().find(|its| its.name() == name)
     }
 
-    /// The one of [`Mutation::variants`] with this name.
+    /// Returns the safe variant with this name, if there is one.
     pub fn variant(name: &str) -> Option<Mutation> {
         Mutation::variants().find(|its| its.name() == name)
     }
 
-    /// Those that keep it in another way.
+    /// Iterates over the safe variants.
     pub fn variants() -> impl Iterator<Item = Mutation> {
         Mutation::ALL.into_iter().filter(|its| its.is_variant())
     }
 
-    /// What is done by whoever breaks the rule, in a few words.
+    /// Returns a description in a few words.
     pub fn label(self) -> &'static str {
         self.row().label
     }
 
-    /// What breaks, in one sentence.
+    /// Returns an explanation in a sentence or two.
     pub fn meaning(self) -> &'static str {
         self.row().meaning
     }
 
-    /// The line of the pseudocode in which the broken rule is: the role's letter and a number.
+    /// Returns the pseudocode line that it changes: the role's initial and a number, such as `A5`.
     pub fn line(self) -> &'static str {
         self.row().line
     }
 
-    /// Where the broken rule stands: *Paxos Made Simple* with its section, and the line of Lamport's
-    /// TLA+ module `Paxos`.
+    /// Returns where the literature states the rule: a section of *Paxos Made Simple*, and the formula in Lamport's
+    /// TLA+ modules.
     pub fn source(self) -> &'static str {
         self.row().source
     }
@@ -279,50 +279,49 @@ impl Mutation {
 pub struct Mutations(u32);
 
 impl Mutations {
-    /// Paxos as it is written.
+    /// The empty set, which gives correct Paxos.
     pub const NONE: Mutations = Mutations(0);
 
-    /// Paxos with these mutations.
+    /// Creates a set of the given mutations.
     pub fn of(mutations: impl IntoIterator<Item = Mutation>) -> Self {
         let bits = mutations.into_iter().map(|mutation| 1 << mutation as u16);
         Self(bits.fold(0, |all, bit: u32| all | bit))
     }
 
-    /// The same with this mutation, or without it.
+    /// Returns the set with `mutation` added if `broken` is true, and removed otherwise.
     pub fn with(self, mutation: Mutation, broken: bool) -> Self {
         let others = self.iter().filter(|&other| other != mutation);
         Self::of(others.chain(broken.then_some(mutation)))
     }
 
-    /// Whether this mutation is among them.
+    /// Returns whether the set contains `mutation`.
     pub fn has(self, mutation: Mutation) -> bool {
         self.0 & (1 << mutation as u16) != 0
     }
 
-    /// All of them, in the order of [`Mutation::ALL`].
+    /// Iterates over the mutations, in the order of [`Mutation::ALL`].
     pub fn iter(self) -> impl Iterator<Item = Mutation> {
         Mutation::ALL
             .into_iter()
             .filter(move |&mutation| self.has(mutation))
     }
 
-    /// The invariants that a variant does without, since it keeps a rule by other means.
+    /// Returns the invariants that do not apply, because a variant in this set ensures safety in another way.
     pub fn replaced(self) -> InvariantSet {
         let votes_above = self.has(Mutation::KeepsHighestVote);
         InvariantSet::unless(!votes_above, Invariant::PromiseAtLeastVote)
     }
 
-    /// Whether a second value may be proposed in a ballot.
+    /// Returns whether these mutations allow two values to be proposed in one ballot.
     pub fn reuses_ballots(self) -> bool {
         self.has(Mutation::SharedBallots) || self.has(Mutation::ForgetfulProposer)
     }
 
-    /// What any crash loses, because storage is broken.
+    /// Returns the durable state that every crash loses under these mutations.
     pub fn amnesia(self) -> Amnesia {
         let all = self.has(Mutation::Amnesia);
         Amnesia {
-            // Two narrower rules beside the whole one: either loss alone is enough to lose
-            // agreement.
+            // Each loss also has a mutation of its own, because either one is enough to violate agreement.
             promise: all || self.has(Mutation::AmnesiaPromise),
             vote: all || self.has(Mutation::AmnesiaVote),
         }
@@ -358,7 +357,7 @@ mod tests {
         let twice = Mutations::of([Mutation::AnyVote, Mutation::AnyVote]);
         assert!(
             twice.has(Mutation::AnyVote),
-            "what is asked for twice is asked for"
+            "a repeated mutation stays in the set"
         );
     }
 

@@ -1,6 +1,6 @@
-//! The registry of protocols, and what each of them has: rules, invariants, ballots, messages.
+//! The registry of built-in protocols, and what each of them has: rules, invariants, ballots and message kinds.
 //!
-//! Other code never compares a [`ProtocolName`] with a constant. It asks one of the questions here, or reaches the
+//! Other code never compares a [`ProtocolName`] with a constant. It calls one of the methods here, or reaches the
 //! protocol's implementation of a trait through [`with_protocol`](crate::with_protocol).
 
 use std::fmt;
@@ -9,19 +9,19 @@ use super::{
     AnyMutation, ExtensionRule, Invariant, InvariantSet, Kind, Mutation, Mutations, multi,
 };
 
-/// The name of a protocol.
+/// The name of a built-in protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ProtocolName {
-    /// [`single`](super::single).
+    /// Single-decree Paxos: see [`single`](super::single).
     #[default]
     Paxos,
-    /// [`naive`](super::naive).
+    /// The first-vote protocol: see [`naive`](super::naive).
     FirstVote,
-    /// [`multi`](super::multi).
+    /// Multi-Paxos: see [`multi`](super::multi).
     MultiPaxos,
 }
 
-/// The invariants about who executes a log.
+/// The invariants that apply only to a replicated log.
 const LOG: [Invariant; 4] = [
     Invariant::PrefixConsistency,
     Invariant::ExactlyOnce,
@@ -30,14 +30,14 @@ const LOG: [Invariant; 4] = [
 ];
 
 impl ProtocolName {
-    /// All of them.
+    /// All built-in protocols.
     pub const ALL: [ProtocolName; 3] = [
         ProtocolName::Paxos,
         ProtocolName::FirstVote,
         ProtocolName::MultiPaxos,
     ];
 
-    /// The name in scenario files.
+    /// Returns the name that is used in scenario files.
     pub fn name(self) -> &'static str {
         match self {
             ProtocolName::Paxos => "paxos",
@@ -51,7 +51,7 @@ impl ProtocolName {
         Self::ALL.into_iter().find(|known| known.name() == name)
     }
 
-    /// What it is, in one sentence.
+    /// Returns a description in one sentence.
     pub fn meaning(self) -> &'static str {
         match self {
             ProtocolName::Paxos => "Single-decree Paxos.",
@@ -62,7 +62,8 @@ impl ProtocolName {
         }
     }
 
-    /// The table that its rules come from, in the order that links rely on. See [`ProtocolName::has`].
+    /// Returns the table that this protocol's mutations come from, in the order that links rely on. The protocol may
+    /// support only some of them: see [`ProtocolName::has`].
     pub fn mutations(self) -> Vec<AnyMutation> {
         match self {
             ProtocolName::Paxos | ProtocolName::FirstVote => {
@@ -72,7 +73,7 @@ impl ProtocolName {
         }
     }
 
-    /// [`ProtocolName::mutations`], followed by the rules of its [extensions](super::Extensions).
+    /// Returns [`ProtocolName::mutations`], followed by the rules of the protocol's [extensions](super::Extensions).
     pub fn all_rules(self) -> Vec<AnyMutation> {
         let mut rules = self.mutations();
         if self.has_log() {
@@ -87,7 +88,7 @@ impl ProtocolName {
         rules.find(|rule| rule.name() == name && self.has(*rule))
     }
 
-    /// Whether it has this broken rule or variant.
+    /// Returns whether the protocol supports this broken rule or variant.
     pub fn has(self, mutation: AnyMutation) -> bool {
         match mutation {
             AnyMutation::Single(mutation) => self.has_rule_of(mutation),
@@ -95,20 +96,21 @@ impl ProtocolName {
         }
     }
 
-    /// Whether it has the rule that a mutation breaks. A vote can be lost wherever there are votes.
+    /// Returns whether the protocol supports a single-decree mutation. The first-vote protocol supports only those that
+    /// lose a vote.
     pub fn has_rule_of(self, mutation: Mutation) -> bool {
         match self {
             ProtocolName::Paxos => true,
             ProtocolName::FirstVote => Mutations::of([mutation]).amnesia().vote,
-            // Its rules are `multi::Mutation`s.
+            // Multi-Paxos has its own mutations, in `multi::Mutation`.
             ProtocolName::MultiPaxos => false,
         }
     }
 
-    /// Whether it has all rules that are to be broken.
+    /// Checks that the protocol supports all of these mutations.
     ///
     /// # Errors
-    /// The first that it does not have.
+    /// Returns the first mutation that it does not support.
     pub fn check(self, mutations: Mutations) -> Result<(), NoSuchRule> {
         let foreign = |mutation: &Mutation| !self.has_rule_of(*mutation);
         match mutations.iter().find(foreign) {
@@ -120,13 +122,13 @@ impl ProtocolName {
         }
     }
 
-    /// The invariants that say something about it.
+    /// Returns the invariants that apply to this protocol.
     pub fn invariants(self) -> InvariantSet {
         match self {
             ProtocolName::Paxos => InvariantSet::ALL
                 .without(InvariantSet::of(LOG))
                 .without(InvariantSet::of([Invariant::FreshReads])),
-            // The others are about ballots and promises.
+            // The other invariants concern ballots, promises or a log.
             ProtocolName::FirstVote => InvariantSet::of([
                 Invariant::Agreement,
                 Invariant::Validity,
@@ -138,7 +140,7 @@ impl ProtocolName {
         }
     }
 
-    /// Whether attempts have numbers. Without them acceptors promise nothing, and nobody tries again.
+    /// Returns whether the protocol has ballots. Without them, there are no promises and no retries.
     pub fn has_ballots(self) -> bool {
         match self {
             ProtocolName::Paxos | ProtocolName::MultiPaxos => true,
@@ -146,8 +148,8 @@ impl ProtocolName {
         }
     }
 
-    /// Whether it decides a replicated log instead of a single value. A log has slots, clients and a leader that can send
-    /// heartbeats.
+    /// Returns whether the protocol chooses a replicated log instead of a single value. A log has slots, clients and a
+    /// leader that can send heartbeats.
     pub fn has_log(self) -> bool {
         match self {
             ProtocolName::MultiPaxos => true,
@@ -155,7 +157,7 @@ impl ProtocolName {
         }
     }
 
-    /// The kinds of its messages.
+    /// Returns the kinds of the protocol's messages.
     pub fn kinds(self) -> &'static [Kind] {
         match self {
             ProtocolName::Paxos => &[
@@ -183,10 +185,10 @@ impl ProtocolName {
     }
 }
 
-/// A rule is to be broken that the protocol does not have.
+/// The error for a mutation that the protocol does not support.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoSuchRule {
-    /// What breaks it.
+    /// The unsupported mutation.
     pub mutation: Mutation,
     /// The protocol.
     pub protocol: ProtocolName,

@@ -1,33 +1,33 @@
-//! The nodes of a run, as an observer sees them.
+//! Read-only access to all nodes of a run, for a protocol's observer.
 
 use crate::base::ProcessId;
 
-/// All nodes of a run.
+/// Read-only access to all nodes of a run.
 pub trait Nodes<Node> {
-    /// The node with this number, if there is one.
+    /// Returns the node whose process id is `index`, if there is one.
     fn get(&self, index: usize) -> Option<One<'_, Node>>;
 }
 
-/// One node of a run.
+/// One node, with the status of its process.
 pub struct One<'a, Node> {
-    /// The node.
+    /// The protocol state.
     pub node: &'a Node,
-    /// Whether it is there yet: some join later.
+    /// Whether the process has joined the cluster. Some processes join late.
     pub joined: bool,
-    /// Whether it runs.
+    /// Whether the process is running rather than crashed.
     pub up: bool,
 }
 
 impl<'a, Node> dyn Nodes<Node> + 'a {
-    /// All of them, with their ids.
+    /// Iterates over all nodes with their ids, including those that have not joined.
     pub fn all(&self) -> impl Iterator<Item = (ProcessId, One<'_, Node>)> {
         (0..u16::MAX).map_while(|index| Some((ProcessId(index), self.get(usize::from(index))?)))
     }
 
-    /// Whether this one is there and runs.
+    /// Returns whether a process has joined and is running.
     pub fn is_up(&self, id: ProcessId) -> bool {
         let one = self.get(usize::from(id.0));
-        // Who is to join later has a machine that counts as up all the while.
+        // `up` is already true for a process that has not joined yet.
         one.is_some_and(|one| one.joined && one.up)
     }
 }

@@ -1,39 +1,38 @@
-//! Why nothing can be chosen, in the terms that all protocols share.
+//! The reasons why a cluster currently cannot choose a value, in terms that all protocols share.
 
 use std::fmt;
 
 use super::nodes::Nodes;
 
-/// Why nothing can be chosen as things stand.
+/// The reason why a cluster currently cannot choose a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Obstacle {
-    /// Nobody votes.
+    /// The cluster has no acceptor.
     NoAcceptor,
-    /// Nobody proposes.
+    /// The cluster has no proposer.
     NoProposer,
     /// Every proposer is down.
     NoProposerUp,
     /// Too few acceptors are up for a quorum.
     TooFewAcceptors {
-        /// How many are up.
+        /// The number of acceptors that are up.
         up: u16,
-        /// How many a ballot needs, in the phase that needs more.
+        /// The number that a quorum needs. For single-decree Paxos, this is the larger of the two phases' quorums.
         need: u16,
-        /// How many there are.
+        /// The total number of acceptors.
         of: u16,
     },
-    /// Every acceptor that is up has voted, and the votes that are left to cast are too few for any value:
-    /// only a protocol without ballots gets here.
+    /// The votes are split so that no value can reach a quorum. This happens only in a protocol without ballots.
     SplitVote {
-        /// How many votes a value has at most, once everybody has voted.
+        /// The most votes that any value can still reach.
         most: u16,
-        /// How many it takes.
+        /// The number of votes that a quorum needs.
         need: u16,
     },
 }
 
 impl Obstacle {
-    /// That nobody is there to propose, if so.
+    /// Returns the obstacle if there is no proposer, or none is up.
     pub(in crate::protocol) fn of_proposers<Node>(
         nodes: &dyn Nodes<Node>,
         proposes: impl Fn(&Node) -> bool,
@@ -41,7 +40,7 @@ impl Obstacle {
         let proposers = || {
             nodes
                 .all()
-                // Somebody who is to join later may never do so, and is no way out now.
+                // A proposer that has not joined may never do so, so it does not count.
                 .filter(|(_, one)| one.joined && proposes(one.node))
         };
         if proposers().next().is_none() {

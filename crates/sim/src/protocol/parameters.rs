@@ -1,40 +1,40 @@
-//! What a protocol has to know of a run before it begins.
+//! The part of a run's setup that protocols need.
 
 use crate::base::{Quorums, Roles};
 
 use super::{Mutations, ProtocolName, multi};
 
-/// What a protocol has to know of a run before it begins.
+/// The part of a run's setup from which a protocol builds its configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parameters {
-    /// Which protocol.
+    /// The protocol to run.
     pub protocol: ProtocolName,
-    /// The roles of each process, by their ids.
+    /// The roles of each process, indexed by id.
     pub roles: Vec<Roles>,
-    /// The acceptors and what makes a quorum of them.
+    /// The acceptors and their quorums.
     pub quorums: Quorums,
-    /// Which rules are broken.
+    /// The broken rules and variants of single-decree Paxos.
     pub mutations: Mutations,
-    /// Which rules of a log are.
+    /// The broken rules and variants of Multi-Paxos.
     pub log_mutations: multi::Mutations,
-    /// Whether acceptors say so when they refuse.
+    /// Whether an acceptor sends a `Nack` when it refuses a ballot.
     pub nack: bool,
-    /// To whom a `Prepare` goes.
+    /// The acceptors that receive a `Prepare`.
     pub prepare_to: PrepareTo,
-    /// If leaders send heartbeats, how many of them are as long as anybody waits.
+    /// The retry timeout, measured in heartbeat intervals. `None` if leaders send no heartbeats.
     pub patience: Option<u32>,
-    /// Membership changes and leases.
+    /// The settings for membership changes and leases.
     pub extensions: super::Extensions,
 }
 
-/// To whom a `Prepare` goes. An `Accept` always goes to every acceptor.
+/// The acceptors that receive a `Prepare`. An `Accept` always goes to every acceptor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum PrepareTo {
-    /// To every acceptor.
+    /// Every acceptor.
     #[default]
     All,
-    /// Only to as many acceptors as phase 1 needs: fewer messages, and no spare. Round 1 takes the
-    /// first ones of the list, and each round begins one further on and goes round, so that a
-    /// retry is not stopped by the same acceptor that is down.
+    /// Only as many acceptors as phase 1 needs, which saves messages but tolerates no loss. Round 1 starts at the first
+    /// acceptor and each later round one further on, wrapping around, so that one crashed acceptor cannot block every
+    /// retry.
     Majority,
 }

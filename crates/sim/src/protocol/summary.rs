@@ -1,56 +1,56 @@
-//! What steps and proposers are about, for those who do not know their protocol.
+//! Protocol-independent summaries of steps and proposers, for code that works with every protocol.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value};
 
-/// What a step means to whoever watches a run, whatever protocol it is of.
+/// A step that is a key event for a viewer, in any protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Milestone {
-    /// A proposer takes over a value that was voted for.
+    /// A proposer adopts the value of a reported vote.
     Adopted,
     /// An acceptor votes.
     Voted,
-    /// A learner knows which value is chosen.
+    /// A learner learns the chosen value.
     Learned,
-    /// A learner has heard enough votes for another value than it has learned.
+    /// A learner counts a quorum for a different value than it has learned.
     Contradicted,
 }
 
-/// What a step is about. Whatever it does not speak of is empty.
+/// A protocol-independent summary of a step. Fields that do not apply are empty.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct StepSummary<'a> {
-    /// What the process did: a name that programs rely on. Where protocols do the same they share it.
+    /// The stable, machine-readable name of the step. Protocols use the same name for the same kind of step.
     pub name: &'static str,
-    /// The role in which a process made it.
+    /// The role that took the step.
     pub role: &'static str,
-    /// What it means, if it is more than a step on the way.
+    /// The milestone that the step reaches, if any.
     pub milestone: Option<Milestone>,
-    /// The ballot; [`Ballot::NONE`] for a vote where there are no ballots.
+    /// The ballot. A vote in a protocol without ballots has [`Ballot::NONE`].
     pub ballot: Option<Ballot>,
-    /// The slot, if it is one of a log.
+    /// The slot, if the step concerns one slot of a log.
     pub slot: Option<u32>,
     /// The value.
     pub value: Option<Value>,
-    /// Who promised or voted, if that completed a quorum.
+    /// The acceptors that promised or voted, if the step completed a quorum.
     pub quorum: Option<&'a ProcessSet>,
-    /// Who of them voted in another ballot, and in which: nobody, unless a rule is broken.
+    /// The members of `quorum` that voted in a different ballot, with that ballot. Empty unless a rule is broken.
     pub elsewhere: &'a [(ProcessId, Ballot)],
-    /// How many promises or votes there are now, and how many it takes.
+    /// The promises or votes so far and the number needed, as `(have, need)`.
     pub counted: Option<(u16, u16)>,
 }
 
-/// How far a proposer is with getting a value chosen.
+/// A protocol-independent view of a proposer's progress.
 #[derive(Clone, Copy, Debug)]
 pub struct Attempt<'a> {
-    /// `idle`, `preparing`, `accepting` or `done`.
+    /// The phase: `idle`, `preparing`, `accepting` or `done`.
     pub phase: &'static str,
-    /// The current ballot, if there are ballots.
+    /// The current ballot, if there is one.
     pub ballot: Option<Ballot>,
-    /// The value that it was asked for.
+    /// The value that the proposer was asked to propose.
     pub own_value: Option<Value>,
-    /// The value that it asks votes for, once that is fixed.
+    /// The value that it proposes in phase 2, once that is fixed.
     pub value: Option<Value>,
-    /// Who has promised, while it prepares.
+    /// The acceptors that have promised, if the proposer still tracks them.
     pub promised_by: Option<&'a ProcessSet>,
-    /// Who is known to have voted, after that.
+    /// The acceptors that are known to have voted, from phase 2 on.
     pub voted_by: Option<&'a ProcessSet>,
 }

@@ -1,29 +1,31 @@
-//! Votes that belong together: they are for one value in one ballot.
+//! The tally of votes for one value in one ballot.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Vote};
 
-/// The votes known for one value in one ballot; in whatever ballot if
-/// [`Mutation::LearnerAddsBallots`](super::Mutation::LearnerAddsBallots) is broken, and then it goes by the first.
+/// The known votes for one value in one ballot.
+///
+/// Under [`Mutation::LearnerAddsBallots`](super::Mutation::LearnerAddsBallots), a tally has the votes for one value in
+/// all ballots, and `vote` is the first of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tally {
     /// The ballot and its value.
     pub vote: Vote,
-    /// Who voted.
+    /// The acceptors that voted.
     pub voted_by: ProcessSet,
-    /// Those of them whose vote is of another ballot, with that ballot. Nobody, unless
-    /// [`Mutation::LearnerAddsBallots`](super::Mutation::LearnerAddsBallots) is broken.
+    /// The voters whose vote was in a different ballot, with that ballot. Empty except under
+    /// [`Mutation::LearnerAddsBallots`](super::Mutation::LearnerAddsBallots).
     pub elsewhere: Vec<(ProcessId, Ballot)>,
 }
 
 impl Tally {
-    /// In which ballot this voter's counted vote was cast.
+    /// Returns the ballot in which this voter's counted vote was cast.
     pub fn ballot_of(&self, voter: ProcessId) -> Ballot {
         ballot_of(voter, self.vote.ballot, &self.elsewhere)
     }
 
-    /// Whose vote is of another ballot than this, lowest id first.
+    /// Returns the voters whose vote is not in the ballot `of`, with their ballots, lowest id first.
     pub(super) fn outside(&self, of: Ballot) -> Vec<(ProcessId, Ballot)> {
-        // Paxos always ends here. What follows is for a learner that adds up ballots.
+        // Correct Paxos always returns here. The rest is for a learner that adds up ballots.
         if self.elsewhere.is_empty() && self.vote.ballot == of {
             return Vec::new();
         }
@@ -32,7 +34,7 @@ impl Tally {
     }
 }
 
-/// In which ballot a vote was cast: in this one, unless it is listed with another.
+/// Returns the ballot in which `voter` voted: the one listed in `elsewhere`, or else `usual`.
 pub fn ballot_of(voter: ProcessId, usual: Ballot, elsewhere: &[(ProcessId, Ballot)]) -> Ballot {
     let listed = elsewhere.iter().find(|(who, _)| *who == voter);
     listed.map_or(usual, |(_, ballot)| *ballot)

@@ -5,34 +5,37 @@ use crate::protocol::Protocol;
 use super::transit::Due;
 use super::{Cluster, Command, Envelope, Event, Fact, LossReason, Millis, Refusal, Selector};
 
-/// What kind of thing happens next.
+/// The source of the next thing to happen.
 #[derive(Clone, Copy)]
 enum Next {
     Delivery,
     Command,
+    /// A command from `schedule_after`.
     Asked,
     Timer,
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// When the next thing happens by itself, if anything does.
+    /// Returns the time of the next delivery, timer or scheduled command, if there is one.
     pub fn next_due(&self) -> Option<Millis> {
         self.next().map(|((at, _), _)| at)
     }
 
-    /// Carries out a command now. What cannot be followed changes nothing, and is said; what names
-    /// a message that is not sent yet waits for it, and that is said too.
+    /// Executes a command now, and appends the resulting events.
+    ///
+    /// A command that cannot be executed changes nothing and produces [`Fact::Refused`]. A command that names a message
+    /// that has not been sent yet produces [`Fact::Waits`], and runs once the message is sent.
     pub fn apply(&mut self, command: Command, events: &mut Vec<Event<P>>) {
         self.count_act(&command);
         self.take_from_script(&command);
         self.follow(command, events);
     }
 
-    /// Carries out a command at this very instant.
+    /// Executes a command at the current instant, or records why it waits or is refused.
     fn follow(&mut self, command: Command, events: &mut Vec<Event<P>>) {
         match self.execute(&command, events) {
             Ok(()) => {}
-            // A script may name a message that is not sent yet. The command is no mistake then, it is early.
+            // A script may name a message before it is sent, so this is not an error.
             Err(Refusal::MessageNotSent) => {
                 if let Some(Selector::Nth(which)) = command.message() {
                     let (order, waits) = (self.next_order(), command.clone());
@@ -42,38 +45,38 @@ impl<P: Protocol> Cluster<P> {
             }
             Err(why) => self.record(events, Fact::Refused { command, why }),
         }
-        // The command may have sent what others were waiting for.
+        // The command may have sent a message for which other commands were waiting.
         self.run_ready_commands(events);
         self.deliver_own(events);
     }
 
-    /// Lets the next thing happen, at its time. `false` if there is nothing left to happen.
+    /// Advances to the next delivery, timer or scheduled command, and processes it. Returns `false` if nothing is
+    /// pending.
     pub fn step(&mut self, events: &mut Vec<Event<P>>) -> bool {
         self.step_until(Millis(u64::MAX), events)
     }
 
-    /// Lets everything happen that is due up to and at this time, and lets time pass until then.
-    /// Time never goes back.
+    /// Processes everything that is due up to and including `time`, and advances the clock to `time`. The clock never
+    /// goes back.
     pub fn run_until(&mut self, time: Millis, events: &mut Vec<Event<P>>) {
         while self.step_until(time, events) {}
-        // Time passes although nothing happens in it.
+        // Advance the clock even if nothing was due.
         self.now = self.now.max(time);
     }
 
-    /// Lets everything happen that is due before this time, and lets time pass until then. What is
-    /// done now comes before all else at this instant, as what a script says does.
+    /// Processes everything that is due before `time`, and advances the clock to `time`. A command that is applied next
+    /// comes before everything else at that instant, as a scripted command would.
     pub fn run_before(&mut self, time: Millis, events: &mut Vec<Event<P>>) {
-        // Time is whole milliseconds: what is due before this one is due at the last one at the
-        // latest.
+        // Time is in whole milliseconds, so "before `time`" means "up to `time - 1`".
         if let Some(last) = time.0.checked_sub(1) {
             while self.step_until(Millis(last), events) {}
         }
         self.now = self.now.max(time);
     }
 
-    /// Lets the next thing happen, unless it is later than this.
+    /// Processes the next thing that is due, unless it is later than `last`. Returns whether there was one.
     fn step_until(&mut self, last: Millis, events: &mut Vec<Event<P>>) -> bool {
-        // Time jumps to what happens next; between two events nothing changes.
+        // Nothing changes between two events, so time jumps straight to the next one.
         let Some(((at, _), next)) = self.next().filter(|((at, _), _)| *at <= last) else {
             return false;
         };
@@ -105,7 +108,7 @@ impl<P: Protocol> Cluster<P> {
         true
     }
 
-    /// The command that the next step carries out, if it is one and nothing that happens by itself.
+    /// Returns the command that the next step executes, or `None` if the next step is a delivery or a timer.
     #[doc(hidden)]
     pub fn next_command(&self) -> Option<&Command> {
         match self.next()?.1 {
@@ -115,9 +118,9 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// What happens next: no two things have the same place in the order.
+    /// Returns when the next thing is due, and its source.
     fn next(&self) -> Option<(Due, Next)> {
-        // Each list is in order by itself; what is first of all is the first of one of them.
+        // Each queue is sorted, so the earliest item is at the head of one of them.
         let mut next = self.transit.next_due().map(|due| (due, Next::Delivery));
         let mut earlier = |due: Option<Due>, what| {
             if let Some(due) = due
@@ -131,7 +134,8 @@ impl<P: Protocol> Cluster<P> {
             self.script.first().map(|&(due, _)| self.turn(due)),
             Next::Command,
         );
-        // Before or after all else of that instant: no other order is 0, or the highest.
+        // A command from `schedule_after` goes first in its instant once enough events have happened, and otherwise
+        // last. No other item has the order 0 or `u64::MAX`.
         let asked = self.asked.first().map(|asked| {
             let is_early = self.recorded < asked.after;
             (asked.at, if is_early { u64::MAX } else { 0 })
@@ -140,22 +144,22 @@ impl<P: Protocol> Cluster<P> {
         next
     }
 
-    /// Carries out the commands whose message has been sent by now. A message is sent at an instant
-    /// and arrives in a later step, so none is missed.
+    /// Executes the waiting commands whose message has now been sent. A message arrives in a later step than it is sent
+    /// in, so the commands always run in time.
     pub(super) fn run_ready_commands(&mut self, events: &mut Vec<Event<P>>) {
         while let Some(command) = self.waiting.pop_ready() {
             self.count_act(&command);
-            // It has waited for its turn, and by now it may not be possible any more.
+            // The command may have become impossible while it waited.
             if let Err(why) = self.execute(&command, events) {
                 self.record(events, Fact::Refused { command, why });
             }
         }
     }
 
-    /// A message arrives, if the link and the receiver let it.
+    /// Delivers a message and runs the receiver's handlers, unless the link is cut or the receiver is down.
     pub(super) fn deliver(&mut self, envelope: Envelope<P::Message>, events: &mut Vec<Event<P>>) {
         let (from, to) = (envelope.from, envelope.to);
-        // Judged at arrival too: a cut stops what was on its way when it was made.
+        // The link is checked again on arrival, so a cut also loses the messages in flight.
         let lost = if self.links.is_cut(from, to) {
             Some(LossReason::CutOnTheWay)
         } else if !self.process_mut(to).up {
@@ -167,8 +171,7 @@ impl<P: Protocol> Cluster<P> {
             self.record(events, Fact::Lost { envelope, why });
             return;
         }
-        // One message may concern several roles of a process: a vote goes to its proposer and to its
-        // learner.
+        // One message can cause several steps: a vote goes to both the proposer and the learner of a process.
         let message = envelope.message.clone();
         self.record(events, Fact::Delivered(envelope));
         self.show_clock(to);

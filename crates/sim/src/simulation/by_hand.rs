@@ -1,4 +1,6 @@
-//! The network in somebody's hand: time is logical, each act is one unit of it, and what may happen next is a list.
+//! Manual delivery, in which the user decides which message arrives next.
+//!
+//! Time is logical in this mode: nothing happens by itself, and each action takes one unit.
 
 use crate::base::ProcessId;
 use crate::protocol::Protocol;
@@ -7,20 +9,20 @@ use super::transit::Due;
 use super::{Cluster, Command, Event, MessageId, Millis, Selector};
 
 impl<P: Protocol> Cluster<P> {
-    /// Whether somebody has the network in hand ([`Network::hand`](super::Network::hand)).
+    /// Returns whether the run uses manual delivery ([`Network::hand`](super::Network::hand)).
     pub fn is_in_hand(&self) -> bool {
         self.network.hand
     }
 
-    /// A moment of the run in words: "120 ms", or "act 3" if the network is in hand.
+    /// Formats a time of this run: "120 ms", or "action 3" under manual delivery.
     pub fn moment(&self, at: Millis) -> String {
         self.network.moment(at)
     }
 
-    /// What may happen next without a fault: any message arrives, a proposer loses patience and tries a higher ballot,
-    /// or the script gets what it wants. Messages come first, in the order in which they were sent.
+    /// Returns every action that can come next without a fault: delivering a message, firing a process's timeout, or
+    /// executing a scripted command. Messages come first, in sending order.
     ///
-    /// Every schedule without faults is a sequence of these.
+    /// Every schedule without faults is a sequence of such actions.
     pub fn possible(&self) -> Vec<Command> {
         let mut messages: Vec<MessageId> = self.under_way().map(|envelope| envelope.id).collect();
         messages.sort_by_cached_key(|id| id.0);
@@ -40,21 +42,21 @@ impl<P: Protocol> Cluster<P> {
             .collect()
     }
 
-    /// The cluster as it would be if this were done now, and what would follow. Nothing changes.
+    /// Applies a command to a copy of the cluster, and returns the copy and the resulting events.
     pub fn foresee(&self, command: Command) -> (Self, Vec<Event<P>>) {
         let (mut after, mut events) = (self.clone(), Vec::new());
         after.apply(command, &mut events);
         (after, events)
     }
 
-    /// With the network in hand, an act takes one unit of time. What cannot be followed is none.
+    /// Under manual delivery, advances time by one unit if the command can be executed.
     pub(super) fn count_act(&mut self, command: &Command) {
         if self.network.hand && self.check(command).is_ok() {
             self.now = self.now.after(Millis(1));
         }
     }
 
-    /// With the network in hand, who does what the script still wants has done it for the script.
+    /// Under manual delivery, removes a command from the script when the user gives it, so that it does not run twice.
     pub(super) fn take_from_script(&mut self, command: &Command) {
         let wanted = |(_, planned): &super::plan::Scheduled| planned == command;
         if self.network.hand
@@ -64,8 +66,8 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// When an entry of the script has its turn. With the network in hand no two acts share a time, so one that would
-    /// be too early comes directly after the last one.
+    /// Returns when a script entry actually runs. Under manual delivery no two actions share a time, so an overdue
+    /// entry runs one unit after the latest action.
     pub(super) fn turn(&self, (at, order): Due) -> Due {
         let earliest = match self.network.hand && self.recorded > 0 {
             true => self.now.after(Millis(1)),
@@ -74,7 +76,8 @@ impl<P: Protocol> Cluster<P> {
         (at.max(earliest), order)
     }
 
-    /// With the network in hand, what a process says to itself has arrived when the act is over.
+    /// Under manual delivery, delivers the messages that processes have sent to themselves, as part of the current
+    /// action.
     pub(super) fn deliver_own(&mut self, events: &mut Vec<Event<P>>) {
         while self.network.hand
             && let Some(envelope) = self.transit.pop_next()

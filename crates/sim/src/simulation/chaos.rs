@@ -1,8 +1,8 @@
-//! Seeded random faults, at a pace that a person can follow.
+//! Chaos mode: seeded random faults, at a pace that a viewer can follow.
 //!
 //! A fault depends only on the seed and the cluster's state, and is an ordinary [`Command`]. A run with chaos can
-//! therefore be rewound, saved and shared like any other. Unlike the nemesis of the tests, chaos keeps few faults open
-//! at a time and repairs them soon, so the cluster makes progress in between.
+//! therefore be rewound, saved and shared like any other. Unlike the nemesis of the tests, chaos keeps few faults
+//! active at a time and repairs them soon, so the cluster makes progress in between.
 
 use crate::base::{Amnesia, ProcessId};
 use crate::protocol::Protocol;
@@ -10,9 +10,9 @@ use crate::protocol::Protocol;
 use super::rng::Rng;
 use super::{Cluster, Command, Link, Millis, Selector};
 
-/// How many commands are drawn before an instant passes without a fault.
+/// The number of attempts to draw a command that can be executed, before giving up for this instant.
 const DRAWS: usize = 32;
-/// What single-decree proposers are given.
+/// The values that chaos proposes in a single-value protocol.
 const VALUES: [&str; 3] = ["red", "green", "blue"];
 
 impl<P: Protocol + 'static> Cluster<P> {
@@ -26,7 +26,8 @@ impl<P: Protocol + 'static> Cluster<P> {
         self.network.delay.longest().max(10).saturating_mul(3)
     }
 
-    /// Returns a random command that the cluster can follow now. No crash loses stored state unless a rule is broken.
+    /// Returns a random command that the cluster can execute now, if one is found. No crash loses stored state unless a
+    /// rule is broken.
     pub fn fault(&self, seed: u64) -> Option<Command> {
         let mut rng = Rng::new(seed ^ self.now.0.wrapping_mul(0x9e37_79b9_7f4a_7c15));
         let mut drawn = (0..DRAWS).filter_map(|_| self.draw_fault(&mut rng));

@@ -1,4 +1,4 @@
-//! Each process's own clock, which only leases read.
+//! A process's local clock, which can run slow. Only leases read it.
 
 use super::Millis;
 
@@ -7,7 +7,8 @@ use super::Millis;
 pub(super) struct Clock {
     /// Its speed, as a percentage of real time.
     pub(super) speed: u8,
-    /// When that speed was set, and what it showed then, in hundredths of a millisecond.
+    /// The real time at which the speed was set. `hundredths` is the reading at that time, in hundredths of a
+    /// millisecond.
     since: Millis,
     hundredths: u64,
 }

@@ -1,4 +1,4 @@
-//! What a user or a scenario can ask for.
+//! The commands that a user or a scenario can give a cluster, and the reasons for refusing one.
 
 use std::sync::Arc;
 
@@ -7,152 +7,151 @@ use crate::protocol::{Change, HasKind, Kind};
 
 use super::{DelayRange, Envelope, Link, MessageId, NetworkChange};
 
-/// One request. Everything that reaches a running cluster from outside is one of these, and each
-/// is one `do` of a scenario file ([`Command::name`]).
+/// An input to a running cluster. All outside input is a command, and each variant is one `do` of a scenario file
+/// ([`Command::name`]).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// A client asks a proposer to get this value chosen.
+    /// Asks a proposer or a client to get a value chosen.
     Propose {
-        /// The proposer.
+        /// The proposer or client.
         process: ProcessId,
-        /// Any text.
+        /// The text of the value.
         value: Arc<str>,
     },
-    /// The process stops: it loses what is not durable, and the messages that reach it. What it
-    /// had sent stays on its way.
+    /// Crashes a process. It loses its volatile state and all messages that reach it while it is down. Messages that it
+    /// has already sent stay in flight.
     Crash {
-        /// The process that stops.
+        /// The process to crash.
         process: ProcessId,
-        /// What is lost although it should be durable; broken rules may add to it.
+        /// The durable state to erase as well. Broken rules may add to this.
         amnesia: Amnesia,
     },
-    /// The process comes back with what is durable.
+    /// Restarts a crashed process from its durable state.
     Restart {
-        /// The process that comes back.
+        /// The process to restart.
         process: ProcessId,
     },
-    /// The proposer's retry timer fires now, running or not: an unfinished ballot is left behind
-    /// and the next one starts with the same value of its own. Where leaders send heartbeats, who leads sends the next one,
-    /// and any other server begins a ballot.
+    /// Fires a process's retry timer now, whether or not it is running.
+    ///
+    /// A proposer abandons its unfinished ballot and starts a higher one with the same value. A client tries the next
+    /// server. With heartbeats, a leader sends its next one, and any other server starts a ballot.
     Timeout {
-        /// The proposer.
+        /// The proposer or client.
         process: ProcessId,
     },
-    /// A process that was to come later ([`Setup::late`](super::Setup::late)) is there from now on,
-    /// up and with nothing done or heard. Its links are whole, also while others are parted.
+    /// Starts a [late](super::Setup::late) process in its initial state. Its links work, even during a partition.
     Join {
-        /// Who. An acceptor is not a member until [`Command::Reconfigure`] adds it.
+        /// The process that joins. An acceptor is not a member until [`Command::Reconfigure`] adds it.
         process: ProcessId,
     },
-    /// A server is asked to change the membership through the log. New servers that have not joined yet join now.
+    /// Asks a server to change the membership through the log. New servers that have not joined yet join now.
     Reconfigure {
-        /// The server that is asked; by default the leader.
+        /// The server to ask, or `None` for the leader.
         process: Option<ProcessId>,
         /// The change.
         change: Change,
     },
-    /// The process's clock runs at another speed from now on. Only leases read that clock.
+    /// Sets the speed of a process's clock. Only leases read that clock.
     Clock {
         /// The process.
         process: ProcessId,
         /// The speed as a percentage of real time, from 0 to 100.
         speed: u8,
     },
-    /// What the script was going to do is dropped.
+    /// Removes commands from the script.
     Cancel {
-        /// Which entry, counted from 0; `None` is all that is left.
+        /// The index of the script entry, from 0. `None` removes all remaining commands.
         entry: Option<u32>,
     },
-    /// Nothing gets through this link any more.
+    /// Cuts a link, so that it loses all messages.
     Cut {
-        /// The link, one way or both.
+        /// The link, in one or both directions.
         link: Link,
     },
-    /// The link works again; `None` mends everything, partitions included.
+    /// Restores a cut link.
     Heal {
-        /// The link, one way or both.
+        /// The link, in one or both directions. `None` restores all links, which also ends a partition.
         link: Option<Link>,
     },
-    /// From now on whoever shares a group reach each other, and nobody else does: a process in no
-    /// group reaches only itself. This replaces every cut made before. Groups may overlap.
+    /// Partitions the network, so that two processes can communicate only if they share a group. This replaces all
+    /// earlier cuts.
     Partition {
-        /// The groups.
+        /// The groups, which may overlap. A process in no group is isolated.
         groups: Vec<Vec<ProcessId>>,
     },
-    /// The message is lost.
+    /// Drops a message.
     Drop {
-        /// The message that is lost.
+        /// The message to drop.
         message: Selector,
     },
-    /// There is a second one of the message, with a delay of its own.
+    /// Duplicates a message. The copy gets its own random delay.
     Duplicate {
-        /// The message that is doubled.
+        /// The message to duplicate.
         message: Selector,
     },
-    /// The message stays where it is until it is let go; `None` holds every message, those to
-    /// come included.
+    /// Pauses a message until it is released.
     Hold {
-        /// The message that is held.
+        /// The message to hold. `None` holds all messages, including future ones.
         message: Option<Selector>,
     },
-    /// The message goes on with what was left of its way; `None` lets all messages go and those
-    /// to come pass.
+    /// Lets a held message continue with its remaining delay.
     Release {
-        /// The message that goes on.
+        /// The message to release. `None` releases all messages, and stops holding new ones.
         message: Option<Selector>,
     },
-    /// The message arrives now, held or not, whatever was sent before it.
+    /// Delivers a message now, even if it is held or earlier messages are still in flight.
     Deliver {
-        /// The message that arrives.
+        /// The message to deliver.
         message: Selector,
     },
-    /// The message arrives this much later.
+    /// Postpones the arrival of a message.
     Delay {
-        /// The message that is slowed down.
+        /// The message to delay.
         message: Selector,
-        /// In milliseconds.
+        /// The extra delay, in milliseconds.
         by: u32,
     },
-    /// The network has other settings for the messages sent from now on.
+    /// Changes the network's settings for messages that are sent from now on.
     Network {
-        /// What changes.
+        /// The settings to change.
         change: NetworkChange,
     },
-    /// A link has delays of its own, or those of the network again, for the messages sent from
-    /// now on.
+    /// Sets or resets one link's delay for messages that are sent from now on.
     Link {
-        /// The link, one way or both.
+        /// The link, in one or both directions.
         link: Link,
-        /// The range; `None` is the network's.
+        /// The range of delays, or `None` to use the network's.
         delay: Option<DelayRange>,
     },
 }
 
-/// Which message is meant.
+/// Identifies the message that a command acts on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Selector {
-    /// The one with this number, as a page knows it.
+    /// A message by its id, which it gets when it is sent.
     Id(MessageId),
-    /// The one that a script can name in advance. Named before it is sent, the command waits.
+    /// A message by its kind, endpoints and count, which a script can know in advance. If it has not been sent yet, the
+    /// command waits for it.
     Nth(Nth),
 }
 
-/// The nth message of a kind from one process to another, counted over the whole run from 1. A
-/// duplicate has the number of its original, and is meant once the original is gone.
+/// The nth message of a kind from one process to another, counted over the whole run from 1.
+///
+/// A duplicate has the same `Nth` as its original, and is selected once the original is gone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Nth {
-    /// The kind.
+    /// The kind of the message.
     pub kind: Kind,
     /// The sender.
     pub from: ProcessId,
     /// The receiver.
     pub to: ProcessId,
-    /// From 1; 0 is never sent.
+    /// The count, from 1. Zero never matches a message.
     pub nth: u32,
 }
 
 impl Nth {
-    /// Returns the name of a message, which stays the same wherever its run is played again.
+    /// Returns the `Nth` of a message, which stays the same whenever its run is replayed.
     pub fn of(envelope: &Envelope<impl HasKind>) -> Self {
         Self {
             kind: envelope.message.kind(),
@@ -164,7 +163,7 @@ impl Nth {
 }
 
 impl Command {
-    /// Asks the cluster to add a server, to remove one, or to replace one with another.
+    /// Creates the command that adds a server, removes one, or replaces one with another.
     pub fn change_server(add: Option<ProcessId>, remove: Option<ProcessId>) -> Self {
         let change = Change {
             add: add.as_slice().to_vec(),
@@ -176,7 +175,7 @@ impl Command {
         }
     }
 
-    /// The `do` of a scenario file.
+    /// Returns the command's name, which is the `do` field in a scenario file.
     pub fn name(&self) -> &'static str {
         match self {
             Command::Propose { .. } => "propose",
@@ -201,7 +200,7 @@ impl Command {
         }
     }
 
-    /// The process that it is done to, if it is done to one.
+    /// Returns the process that the command acts on, if any.
     pub fn process(&self) -> Option<ProcessId> {
         match *self {
             Command::Propose { process, .. }
@@ -215,7 +214,7 @@ impl Command {
         }
     }
 
-    /// The message that it is done to, if it is done to one.
+    /// Returns the message that the command acts on, if any.
     pub fn message(&self) -> Option<Selector> {
         match *self {
             Command::Drop { message }
@@ -227,7 +226,7 @@ impl Command {
         }
     }
 
-    /// If it is done to a message, it is done to this one instead.
+    /// Replaces the message that the command acts on. A command without one is unchanged.
     pub fn set_message(&mut self, to: Selector) {
         match self {
             Command::Drop { message }
@@ -244,7 +243,7 @@ impl Command {
         }
     }
 
-    /// The link that it is done to, if it is done to one.
+    /// Returns the link that the command acts on, if any.
     pub fn link(&self) -> Option<Link> {
         match *self {
             Command::Cut { link } | Command::Link { link, .. } => Some(link),
@@ -253,29 +252,27 @@ impl Command {
         }
     }
 
-    /// Every process that it names, in no particular order and maybe twice.
+    /// Returns every process that the command names, in no particular order and possibly with duplicates.
     pub fn processes(&self) -> Vec<ProcessId> {
-        // A copy, so that one function knows where commands have ids, and not a second one for
-        // reading.
+        // Cloning lets this reuse `each_process`, so that only one function knows where commands store ids.
         let mut copy = self.clone();
         let mut named = Vec::new();
         copy.each_process(|id| named.push(*id));
         named
     }
 
-    /// The same command after a process has left the configuration: `None` if it was about that
-    /// one. Ids above it move down, and groups lose it.
+    /// Adapts the command to a setup from which the process `gone` was deleted. Higher ids move down by one, and
+    /// partition groups lose that process. Returns `None` if the command was about it.
     pub fn without(mut self, gone: ProcessId) -> Option<Self> {
         let moved = |id: ProcessId| ProcessId(id.0 - u16::from(id > gone));
         let stays = self.map_ids(&|id| (id != gone).then(|| moved(id)));
         stays.then_some(self)
     }
 
-    /// Makes it a command to a cluster in which processes have other ids; groups lose who is not
-    /// there. `false` if it is about somebody who is not.
+    /// Translates the command's process ids with `to`. Partition groups lose any process that maps to `None`. Returns
+    /// `false` if the command names such a process anywhere else.
     pub fn map_ids(&mut self, to: &dyn Fn(ProcessId) -> Option<ProcessId>) -> bool {
-        // First, since a partition without somebody is still one; any other command that names who
-        // is gone is not.
+        // Filter the groups first, because only a partition still makes sense without one of its processes.
         if let Command::Partition { groups } = self {
             let here = |group: &mut Vec<ProcessId>| group.retain(|&id| to(id).is_some());
             groups.iter_mut().for_each(here);
@@ -333,52 +330,52 @@ impl Command {
     }
 }
 
-/// Why a command cannot be followed, or would change nothing.
+/// The reason why a command cannot be executed, or would change nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
     /// There is no such process.
     UnknownProcess,
     /// The process has not joined yet.
     NotJoined,
-    /// The process has no proposer role, and is no client.
+    /// The process is neither a proposer nor a client.
     NotAProposer,
-    /// A client has no server to ask.
+    /// There is no server to send the request to.
     NoServer,
     /// The process is down.
     Down,
-    /// The process is up.
+    /// The process is already up.
     Up,
-    /// There is nothing to propose.
+    /// The value is blank.
     EmptyValue,
-    /// The proposer has used up its ballots.
+    /// The proposer has no higher ballot left.
     OutOfRounds,
-    /// The proposer has no unfinished ballot, and a client no command for which it waits.
+    /// The process has no unfinished ballot and is not waiting for a reply.
     NothingToRetry,
     /// Both ends of the link are the same process, which always reaches itself.
     SameProcess,
-    /// The link is cut already.
+    /// The link is already cut.
     AlreadyCut,
-    /// The link is not cut, or none is.
+    /// The link is not cut, or no link is.
     NotCut,
-    /// The message has arrived or is lost.
+    /// The message has already arrived or been lost.
     MessageGone,
-    /// No message with this number was sent.
+    /// No message with this id was sent.
     NoSuchMessage,
-    /// The message was not sent yet: as a command it would wait for it.
+    /// The message has not been sent yet. If applied, the command waits for it.
     MessageNotSent,
-    /// The message is from a process to itself, which takes no time and cannot go wrong.
+    /// The message is from a process to itself, so it bypasses the network.
     OwnMessage,
-    /// The message is held already, or all messages are.
+    /// The message is already held, or all messages are.
     AlreadyHeld,
-    /// The message is not held, or none is.
+    /// The message is not held, or no message is.
     NotHeld,
-    /// Everything is like that already.
+    /// The command would change nothing.
     NoChange,
-    /// The process is there already.
+    /// The process has already joined.
     AlreadyThere,
-    /// The script is not going to do that.
+    /// The script has no such entry.
     NotPlanned,
-    /// The network is in somebody's hand: every message waits there, and nothing takes time.
+    /// The command changes delays or holds messages, which has no meaning under manual delivery.
     InHand,
     /// The run's membership cannot change.
     FixedMembership,
@@ -390,13 +387,13 @@ pub enum Refusal {
     ReusedName,
     /// The server is not in the configuration.
     NotAMember,
-    /// The server is in the configuration already.
+    /// The server is already in the configuration.
     AlreadyAMember,
     /// The process has no acceptor role.
     NotAnAcceptor,
     /// The run has no leases, so nothing reads a clock.
     NoLeases,
-    /// A clock can only run slow.
+    /// The speed is above 100%. A clock can only run slow.
     FastClock,
 }
 

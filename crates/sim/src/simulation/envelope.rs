@@ -1,4 +1,4 @@
-//! Messages on their way, and the time by which they move.
+//! A message in the network with its addresses and timing, and the type of virtual time.
 
 use std::fmt;
 
@@ -10,12 +10,12 @@ use crate::protocol::AnyMessage;
 pub struct Millis(pub u64);
 
 impl Millis {
-    /// This much later, or as late as can be said.
+    /// Returns this time plus `delay`, saturating at the largest time.
     pub fn after(self, delay: Millis) -> Millis {
         Millis(self.0.saturating_add(delay.0))
     }
 
-    /// How long after another instant this is; nothing, if it is before.
+    /// Returns the time since `earlier`, or 0 if `earlier` is later.
     pub fn since(self, earlier: Millis) -> Millis {
         Millis(self.0.saturating_sub(earlier.0))
     }
@@ -27,54 +27,53 @@ impl fmt::Display for Millis {
     }
 }
 
-/// A message's number in its run, in the order of sending; a duplicate has one of its own.
+/// The id of a message in its run, assigned in sending order. A duplicate gets its own id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId(pub u64);
 
-/// A message on its way, or held.
+/// A message that is in flight or held, with its addresses and timing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Envelope<M = AnyMessage> {
-    /// Its number.
+    /// The message's id.
     pub id: MessageId,
     /// The sender.
     pub from: ProcessId,
     /// The receiver.
     pub to: ProcessId,
-    /// Which message of its kind between these two it is, from 1; a duplicate has the number of
-    /// its original.
+    /// The count of this message among those of its kind from this sender to this receiver, from 1. A duplicate has the
+    /// count of its original.
     pub nth: u32,
-    /// What it says.
+    /// The content.
     pub message: M,
-    /// When it left.
+    /// The time of sending.
     pub sent: Millis,
-    /// When it arrives. If it is held: when it would have arrived.
+    /// The time of arrival. For a held message, this is when it would have arrived.
     pub arrives: Millis,
-    /// Since when it moves as it does now, or stands.
+    /// The time at which it was last sent, duplicated, held, released or delayed.
     pub since: Millis,
-    /// How much of its way it had behind it then, in parts per million.
+    /// The part of its journey that it had completed at the time `since`, in parts per million.
     pub moved: u32,
-    /// Whether it is held: it stands where it is.
+    /// Whether the message is held, and so does not move.
     pub held: bool,
-    /// Whether it is the second one of a message.
+    /// Whether the message is a duplicate.
     pub copy: bool,
 }
 
 impl<M> Envelope<M> {
-    /// Whether the sender and the receiver are the same process.
+    /// Returns whether the sender and the receiver are the same process.
     pub fn is_own(&self) -> bool {
         self.from == self.to
     }
 
-    /// How much of its way it has behind it at this instant, in parts per million: a function of
-    /// time alone.
+    /// Returns the part of its journey that the message has completed at the time `now`, in parts per million.
     pub fn progress(&self, now: Millis) -> u32 {
-        // Twice as wide as a time: times of any length are multiplied by this.
+        // `u128`, so that multiplying it by any `u64` time cannot overflow.
         const WHOLE: u128 = 1_000_000;
         let total = u128::from(self.arrives.since(self.since).0);
         if self.held {
             return self.moved;
         }
-        // To oneself a message takes no time, and has arrived as soon as it is sent.
+        // A message without delay has arrived as soon as it is sent.
         if total == 0 {
             return WHOLE as u32;
         }
@@ -83,7 +82,7 @@ impl<M> Envelope<M> {
         (moved + WHOLE.saturating_sub(moved) * passed / total) as u32
     }
 
-    /// The same envelope with other content.
+    /// Returns the same envelope with different content.
     #[doc(hidden)]
     pub fn carrying<N>(&self, message: N) -> Envelope<N> {
         Envelope {
@@ -101,24 +100,24 @@ impl<M> Envelope<M> {
         }
     }
 
-    /// It stops here, with the rest of its way to go.
+    /// Holds the message at its current position.
     pub(super) fn stop(&mut self, now: Millis) {
         self.moved = self.progress(now);
         self.since = now;
         self.held = true;
     }
 
-    /// It goes on with the rest of its way.
+    /// Releases the message, which continues from its current position.
     pub(super) fn go_on(&mut self, now: Millis) {
-        // As long as it still had to go when it was stopped.
+        // The remaining delay is what it was when the message was held.
         self.arrives = now.after(self.arrives.since(self.since));
         self.since = now;
         self.held = false;
     }
 
-    /// It arrives later, from where it is now.
+    /// Postpones the message's arrival.
     pub(super) fn slow_down(&mut self, now: Millis, by: Millis) {
-        // Where it is now stays true: only what is left of its way becomes slower.
+        // Keep the current position, so that only the rest of the journey is slower.
         if !self.held {
             self.moved = self.progress(now);
             self.since = now;

@@ -1,4 +1,4 @@
-//! What happened: facts, each with the evidence for its reason.
+//! The events of a run. Each records what happened, with the data that explains why.
 
 use crate::base::{Amnesia, Ballot, Durable, ProcessId, ProcessSet, Vote};
 use crate::protocol::{Any, Invariant, Protocol, Unfinished};
@@ -10,190 +10,186 @@ use super::network::{DelayRange, Link, Network};
 /// One thing that happened, and when.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event<P: Protocol = Any> {
-    /// The instant.
+    /// The virtual time.
     pub at: Millis,
     /// What happened.
     pub fact: Fact<P>,
 }
 
-/// What can happen.
+/// The content of an [`Event`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact<P: Protocol = Any> {
-    /// A message left. What becomes of it may follow at once: lost, doubled, held.
+    /// A message was sent. An event that loses, duplicates or holds it may follow at once.
     Sent(Envelope<P::Message>),
-    /// A message arrived. What the receiver made of it follows, one fact for each role that
-    /// took part.
+    /// A message arrived. The receiver's steps follow as separate events.
     Delivered(Envelope<P::Message>),
-    /// A message is gone.
+    /// A message was lost.
     Lost {
         /// The message.
         envelope: Envelope<P::Message>,
-        /// How it was lost.
+        /// The reason for the loss.
         why: LossReason,
     },
-    /// There is a second one of a message.
+    /// A message was duplicated.
     Duplicated {
-        /// The second one.
+        /// The duplicate.
         envelope: Envelope<P::Message>,
-        /// The message that it is a copy of.
+        /// The id of the original.
         of: MessageId,
-        /// Whether somebody asked for it; if not, it was chance.
+        /// Whether a command caused this, rather than the network's random duplication.
         by_hand: bool,
     },
-    /// A message stands still until it is let go.
+    /// A message was held, and does not move until it is released.
     Held {
         /// The message.
         envelope: Envelope<P::Message>,
     },
-    /// A message goes on, with the rest of its way.
+    /// A held message was released, and continues with its remaining delay.
     Released {
         /// The message.
         envelope: Envelope<P::Message>,
     },
-    /// A message takes longer than it would have.
+    /// A message was delayed.
     Delayed {
         /// The message, with its new time of arrival.
         envelope: Envelope<P::Message>,
-        /// By how much, in milliseconds.
+        /// The extra delay, in milliseconds.
         by: u32,
     },
-    /// A process did something, as its protocol says.
+    /// A process took a step of its protocol.
     Step {
         /// The process.
         process: ProcessId,
         /// What it did and why.
         step: P::Step,
     },
-    /// A phase-2 quorum has now voted for one value in one ballot. A fact about the whole
-    /// cluster, at the instant of the last vote, before any process knows.
+    /// A phase-2 quorum has voted for one value in one ballot. This is a fact about the whole cluster: it occurs at the
+    /// deciding vote, before any process knows.
     Chosen {
-        /// For which slot, if it is one of a log.
+        /// The slot, if the protocol has a replicated log.
         slot: Option<u32>,
         /// The ballot and the value.
         vote: Vote,
-        /// Who voted.
+        /// The acceptors that voted.
         voted_by: ProcessSet,
-        /// What had been chosen before, if this is not the first time: another value, if any was,
-        /// which is what Paxos exists to prevent, or else the same.
+        /// An earlier choice, if there was one. A choice of a different value, which violates agreement, takes
+        /// precedence over one of the same value.
         before: Option<Vote>,
     },
-    /// A proposer's ballot was not finished in time, and its next one follows; or a client has waited too long, and
-    /// asks another server.
+    /// A process timed out. A proposer then starts a higher ballot, and a client tries the next server.
     TimedOut {
-        /// Who tries again.
+        /// The process that timed out.
         process: ProcessId,
-        /// The unfinished ballot, or the command.
+        /// What it was waiting for.
         left: Unfinished,
-        /// Whether somebody asked for it; if not, the retry timer ran out.
+        /// Whether a `timeout` command caused this, rather than the timer.
         by_hand: bool,
     },
-    /// So many have refused a ballot that those who have not are too few for a quorum, and its
-    /// proposer shortens its time to a random while. What was sent before the refusals may still
-    /// finish the ballot by then.
+    /// Too many acceptors have refused a ballot, so its proposer shortens its timeout to a random delay. Answers that
+    /// were sent before the refusals may still complete the ballot before then.
     BacksOff {
         /// The proposer.
         process: ProcessId,
-        /// The hopeless ballot.
+        /// The refused ballot.
         ballot: Ballot,
-        /// When it tries a higher one.
+        /// The time at which the proposer starts a higher ballot.
         until: Millis,
     },
-    /// A process stopped. What is not durable is gone.
+    /// A process crashed, and lost its volatile state.
     Crashed {
-        /// The process that stopped.
+        /// The process that crashed.
         process: ProcessId,
-        /// What should have been durable and was not: broken storage, whether or not there was
-        /// something in it.
+        /// The durable state that a storage fault erased, whether or not anything was stored there.
         lost: Amnesia,
-        /// What its acceptor has stored, before and after.
+        /// The acceptor's stored state before and after the crash.
         stored: Stored,
     },
-    /// A process came back with what was durable.
+    /// A process restarted from its durable state.
     Restarted {
-        /// The process that came back.
+        /// The process that restarted.
         process: ProcessId,
-        /// What its acceptor had stored before the crash, and what is left of it.
+        /// The acceptor's stored state before and after the crash.
         stored: Stored,
     },
-    /// A process that was not there before has joined.
+    /// A late process joined the cluster.
     Joined {
-        /// The process that is there now.
+        /// The process that joined.
         process: ProcessId,
     },
-    /// A membership change is chosen, and so is every slot before it. Like [`Fact::Chosen`], no process may know yet.
+    /// A membership change is chosen, and so is every slot before it. As with [`Fact::Chosen`], it is possible that no
+    /// process knows yet.
     Reconfigured {
         /// The first slot of the new configuration.
         from: u32,
         /// Its acceptors.
         members: ProcessSet,
     },
-    /// A process's clock runs at another speed.
+    /// The speed of a process's clock changed.
     ClockChanged {
         /// The process.
         process: ProcessId,
         /// The speed as a percentage of real time.
         speed: u8,
     },
-    /// What the script was going to do is dropped.
+    /// A command was removed from the script.
     Cancelled {
-        /// What will not be done.
+        /// The removed command.
         command: Command,
-        /// Which entry of the script it is; none, if it was to come after so many events.
+        /// Its index in the script. `None` for a command that was waiting for a message or a number of events.
         entry: Option<u32>,
     },
-    /// Nothing gets through a link any more.
+    /// A link was cut.
     Cut {
-        /// The link, one way or both.
+        /// The link, in one or both directions.
         link: Link,
     },
-    /// A link works again.
+    /// A link was restored.
     Healed {
-        /// The link, one way or both; `None` is all of them.
+        /// The link, in one or both directions. `None` means all links.
         link: Option<Link>,
     },
-    /// The processes are in groups that do not reach each other.
+    /// The network was partitioned, so that two processes can communicate only if they share a group.
     Partitioned {
-        /// The groups. Who is in none reaches nobody.
+        /// The groups. A process in no group is isolated.
         groups: Vec<Vec<ProcessId>>,
     },
-    /// From now on every message is held. Those on their way follow, each by itself.
+    /// All messages are held from now on. A [`Fact::Held`] follows for each message in flight.
     AllHeld,
-    /// From now on messages pass. Those that were held follow, each by itself.
+    /// Messages are no longer held. A [`Fact::Released`] follows for each held message.
     AllReleased,
-    /// The network's settings changed, for the messages sent from now on.
+    /// The network's settings changed, for messages that are sent from now on.
     NetworkChanged {
-        /// All settings, as they are now.
+        /// All of the new settings.
         network: Network,
     },
-    /// A link's delays changed, for the messages sent from now on.
+    /// A link's delay changed, for messages that are sent from now on.
     LinkChanged {
-        /// The link, one way or both.
+        /// The link, in one or both directions.
         link: Link,
-        /// Its own range, or the network's again.
+        /// The new range of delays, or `None` for the network's.
         delay: Option<DelayRange>,
     },
-    /// A command names a message that was not sent yet; it will be carried out once that is sent.
+    /// A command names a message that has not been sent yet. It runs once the message is sent.
     Waits {
         /// The command.
         command: Command,
     },
-    /// A command that could not be followed; nothing changed.
+    /// A command could not be executed, and changed nothing.
     Refused {
         /// The command.
         command: Command,
-        /// Why it cannot be followed.
+        /// The reason.
         why: Refusal,
     },
-    /// An invariant does not hold any more. What broke it is the last event before this one that
-    /// is not of this kind.
+    /// An invariant was violated for the first time. The cause is the latest earlier event that is not a `Violated`.
     Violated {
-        /// The invariant that does not hold.
+        /// The violated invariant.
         invariant: Invariant,
     },
 }
 
 impl<P: Protocol> Fact<P> {
-    /// To whom it happened. What happens to the network or to the whole cluster happens to nobody.
+    /// Returns the process at which the event happened, or `None` for an event of the network or of the whole cluster.
     pub fn actor(&self) -> Option<ProcessId> {
         match self {
             Fact::Sent(envelope) => Some(envelope.from),
@@ -210,49 +206,48 @@ impl<P: Protocol> Fact<P> {
     }
 }
 
-/// What a crash did to an acceptor's storage; empty for who is no acceptor.
+/// An acceptor's stored state before and after a crash. Both are empty for a process that is not an acceptor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stored {
-    /// What was stored before it.
+    /// The stored state before the crash.
     pub before: Durable,
-    /// What is stored after it.
+    /// The stored state after the crash.
     pub after: Durable,
 }
 
 impl Stored {
-    /// The promise that was forgotten, unless the vote tells as much.
+    /// Returns the promise that the crash erased, unless the remaining vote implies it.
     pub fn lost_promise(&self) -> Option<Ballot> {
         let lost = self.before.promised();
         lost.filter(|_| self.after.promised() < lost)
     }
 
-    /// The vote that was forgotten.
+    /// Returns the vote that the crash erased, if any.
     pub fn lost_vote(&self) -> Option<Vote> {
         let lost = self.before.vote();
         lost.filter(|_| self.after.vote() != lost)
     }
 
-    /// Whether neither was.
+    /// Returns whether the crash erased neither a promise nor a vote.
     pub fn is_unharmed(&self) -> bool {
         self.lost_promise().is_none() && self.lost_vote().is_none()
     }
 }
 
-/// Why a message is gone.
+/// The reason why a message was lost.
 ///
-/// A link has to be whole twice for a message to get through: when it leaves and when it arrives.
-/// So a cut stops at once whatever is sent, loses what is on its way unless it is healed in time,
-/// and forgets nothing that passed before.
+/// A message gets through only if its link works both when it is sent and when it arrives. A cut therefore loses new
+/// messages at once, and messages in flight unless it is healed in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LossReason {
-    /// The receiver was down when it arrived.
+    /// The receiver was down when the message arrived.
     ReceiverDown,
-    /// The link was cut when it was sent.
+    /// The link was cut when the message was sent.
     CutWhenSent,
-    /// The link was cut when it should have arrived.
+    /// The link was cut when the message should have arrived.
     CutOnTheWay,
-    /// The network lost it, by its setting.
+    /// The network lost it at random, according to its loss rate.
     Chance,
-    /// Somebody took it out.
+    /// A `drop` command removed it.
     ByHand,
 }

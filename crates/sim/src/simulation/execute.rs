@@ -1,4 +1,4 @@
-//! What each command does, and when it cannot be followed.
+//! Validates and executes each kind of [`Command`].
 
 use std::sync::Arc;
 
@@ -12,10 +12,10 @@ use super::{
 };
 
 impl<P: Protocol> Cluster<P> {
-    /// Whether a command could be followed now and would change something.
+    /// Checks whether a command can be executed now and would change something.
     ///
     /// # Errors
-    /// Why not. [`Refusal::MessageNotSent`] says that the command would wait.
+    /// Returns the reason for refusing it. [`Refusal::MessageNotSent`] means that the command would wait instead.
     pub fn check(&self, command: &Command) -> Result<(), Refusal> {
         let of_time = matches!(
             command,
@@ -56,7 +56,7 @@ impl<P: Protocol> Cluster<P> {
             Command::Cancel { entry } => require(self.is_planned(entry), Refusal::NotPlanned),
             Command::Cut { link } => {
                 self.check_link(link)?;
-                // One direction is enough: a link that is half cut can be cut the rest of the way.
+                // A link that is cut in one direction can still be cut in the other.
                 let whole = link.directions().any(|(from, to)| !self.is_cut(from, to));
                 require(whole, Refusal::AlreadyCut)
             }
@@ -70,14 +70,14 @@ impl<P: Protocol> Cluster<P> {
                 for &id in groups.iter().flatten() {
                     self.known(id)?;
                 }
-                // Tried first: groups that change nothing are no partition.
+                // Compute the new links, to refuse a partition that changes nothing.
                 let links = self.partition(groups);
                 require(!links.same_cuts(&self.links), Refusal::NoChange)
             }
             Command::Drop { message } | Command::Duplicate { message } => {
                 self.check_foreign(message).map(drop)
             }
-            // One's own message too: it arrives at this instant anyway.
+            // A process's message to itself is allowed here, because it arrives at this instant anyway.
             Command::Deliver { message } => self.find(message).map(drop),
             Command::Delay { message, by } => {
                 self.check_foreign(message)?;
@@ -90,7 +90,7 @@ impl<P: Protocol> Cluster<P> {
                 message: Some(message),
             } => require(self.check_foreign(message)?.held, Refusal::NotHeld),
             Command::Hold { message: None } => {
-                // Where all are held, some may have been let go one by one since.
+                // Even while all messages are held, some may have been released individually.
                 let loose = self.in_flight().any(|it| !Self::is_local(it.from, it.to));
                 require(!self.network.hold || loose, Refusal::AlreadyHeld)
             }
@@ -111,20 +111,19 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// Carries out a command.
+    /// Executes a command, or returns the reason for refusing it.
     pub(super) fn execute(
         &mut self,
         command: &Command,
         events: &mut Vec<Event<P>>,
     ) -> Result<(), Refusal> {
-        // Charged before it is found out whether the message is there: looking for it is what takes the
-        // time.
+        // Charge for the lookup before the check, because it costs the same if the message is not found.
         if command.message().is_some() {
             let looks = self.transit.name();
-            // To put a message into the index takes much longer than to look at it.
+            // Indexing a message takes much longer than scanning it.
             self.spend(looks * 64);
         }
-        // All or nothing: past this line a command succeeds, so what cannot be followed changes nothing.
+        // Nothing has changed so far, so a refused command has no effect.
         self.check(command)?;
         match *command {
             Command::Propose { process, ref value } => self.propose(process, value, events)?,
@@ -133,7 +132,7 @@ impl<P: Protocol> Cluster<P> {
             Command::Restart { process } => {
                 let machine = self.process_mut(process);
                 machine.up = true;
-                // What the crash has left matters from now on, so the event says it again.
+                // The event repeats what the crash left on disk, because it matters from now on.
                 let stored = machine.stored.clone();
                 self.record(events, Fact::Restarted { process, stored });
                 let node = &mut self.processes[usize::from(process.0)].node;
@@ -172,8 +171,7 @@ impl<P: Protocol> Cluster<P> {
             Command::Partition { ref groups } => {
                 self.spend_on(groups);
                 self.links = self.partition(groups);
-                // The event has the groups as they were asked for, for the sentence and for whoever
-                // plays it again.
+                // The event keeps the groups as they were given, for its sentence and for replays.
                 let groups = groups.clone();
                 self.record(events, Fact::Partitioned { groups });
             }
@@ -182,9 +180,8 @@ impl<P: Protocol> Cluster<P> {
                 let why = LossReason::ByHand;
                 self.record(events, Fact::Lost { envelope, why });
             }
-            // The second one is as long on its way as a new message would be.
             Command::Duplicate { message } => {
-                // Copied, not taken: the first one goes on.
+                // The original continues unchanged, and the duplicate gets a new random delay.
                 let envelope = self.find(message)?.clone();
                 let delay = self.draw_delay(envelope.from, envelope.to);
                 self.copy(envelope, delay, true, events);
@@ -213,7 +210,8 @@ impl<P: Protocol> Cluster<P> {
     ) -> Result<(), Refusal> {
         let is_read = P::is_local_read(&self.setup.protocol, value);
         let value = match is_read || self.roles(process).client {
-            // A client's command is always a new one, though it may read like another. So is a read that may get no slot.
+            // A client's command is always new, even if its text equals an earlier one. So is a read that may get no
+            // slot.
             true => self.intern(&self.numbered(value)),
             false => self.intern(value),
         };
@@ -225,9 +223,9 @@ impl<P: Protocol> Cluster<P> {
         self.show_clock(process);
         let machine = &mut self.processes[usize::from(process.0)];
         let step = P::propose_text(&self.setup.protocol, &mut machine.node, value, &text)?;
-        // A new request is no retry: its back-off begins at the shortest.
+        // A new proposal is not a retry, so the backoff starts over.
         machine.retries = 0;
-        // The observer has to know first that somebody wants this: a value that nobody wants is not valid.
+        // Tell the observer before the step, or it would report the value as never proposed.
         P::saw_proposal(&mut self.observer, value);
         self.did(process, step, events);
         Ok(())
@@ -239,7 +237,7 @@ impl<P: Protocol> Cluster<P> {
         events: &mut Vec<Event<P>>,
     ) -> Result<(), Refusal> {
         let mut envelope = self.take(message)?;
-        // The event says when it did arrive, not when it would have.
+        // The event shows the actual time of arrival, not the planned one.
         envelope.arrives = self.now;
         envelope.held = false;
         self.deliver(envelope, events);
@@ -254,8 +252,7 @@ impl<P: Protocol> Cluster<P> {
     ) -> Result<(), Refusal> {
         let mut envelope = self.take(message)?;
         envelope.slow_down(self.now, Millis(u64::from(by)));
-        // A new place, behind what is due at that instant already: the old one belongs to another
-        // time.
+        // The message gets a new order, after everything that is already due at its new arrival time.
         let order = self.next_order();
         self.transit.put(envelope.clone(), order);
         self.record(events, Fact::Delayed { envelope, by });
@@ -263,12 +260,12 @@ impl<P: Protocol> Cluster<P> {
     }
 
     fn crash(&mut self, process: ProcessId, amnesia: Amnesia, events: &mut Vec<Event<P>>) {
-        // Only acceptors store something that a crash may take: a proposer's last round is never lost.
+        // Storage faults affect only acceptors. They never erase a proposer's last round.
         let lost = match self.roles(process).acceptor {
             true => amnesia.or(self.setup.amnesia),
             false => Amnesia::NONE,
         };
-        // The ballot that it timed is forgotten, and after a restart nobody asks for it.
+        // Timers are volatile.
         self.cancel_timers(process);
         let setup = self.setup.clone();
         let machine = self.process_mut(process);
@@ -280,7 +277,7 @@ impl<P: Protocol> Cluster<P> {
             stored,
         };
         self.record(events, crashed);
-        // Without that no acceptor has changed, and nothing that an invariant speaks of.
+        // Without a storage fault, a crash changes nothing that an invariant depends on.
         if !lost.is_none() {
             self.observe_loss(process, events);
         }
@@ -294,7 +291,7 @@ impl<P: Protocol> Cluster<P> {
         let meant: Vec<MessageId> = match message {
             Some(message) => vec![self.find(message)?.id],
             None => {
-                // What is sent from now on is held too, until all are let go.
+                // New messages are held too, until all are released.
                 self.network.hold = true;
                 self.record(events, Fact::AllHeld);
                 let others = self
@@ -347,19 +344,20 @@ impl<P: Protocol> Cluster<P> {
         self.record(events, Fact::LinkChanged { link, delay });
     }
 
-    /// What a partition costs: a look at every process, and at a set of them for each member.
+    /// Charges the cost of a partition: a pass over all processes, and one set operation per group and member.
     fn spend_on(&mut self, groups: &[Vec<ProcessId>]) {
         let (all, members) = (self.processes.len(), groups.iter().map(Vec::len));
         self.spend(16 * all + (16 + all / 8) * (groups.len() + members.sum::<usize>()));
     }
 
-    /// Everywhere else somebody who has not joined is unknown; here that is what is asked for.
+    /// Checks that a process exists and has not joined. Every other command needs a process that has joined.
     fn check_join(&self, id: ProcessId) -> Result<(), Refusal> {
         let process = self.processes.get(usize::from(id.0));
         let joined = process.ok_or(Refusal::UnknownProcess)?.joined;
         require(!joined, Refusal::AlreadyThere)
     }
 
+    /// Returns a process, or the refusal if it does not exist or has not joined.
     fn known(&self, id: ProcessId) -> Result<&Process<P>, Refusal> {
         let process = self.processes.get(usize::from(id.0));
         let process = process.ok_or(Refusal::UnknownProcess)?;
@@ -367,6 +365,7 @@ impl<P: Protocol> Cluster<P> {
         Ok(process)
     }
 
+    /// Returns a process, or the refusal if it is not a running proposer or client.
     pub(super) fn proposer_up(&self, id: ProcessId) -> Result<&Process<P>, Refusal> {
         let process = self.known(id)?;
         require(self.roles(id).can_be_asked(), Refusal::NotAProposer)?;
@@ -380,11 +379,10 @@ impl<P: Protocol> Cluster<P> {
         require(link.from != link.to, Refusal::SameProcess)
     }
 
-    /// A message that the network carries, and so may be tampered with.
+    /// Returns the selected message if it travels through the network. Faults cannot affect any other message.
     fn check_foreign(&self, message: Selector) -> Result<&Envelope<P::Message>, Refusal> {
         if let Selector::Nth(nth) = message {
-            // Before it is looked for: if it is not sent yet, the command would wait for it, and in
-            // vain.
+            // Check this before the lookup. Otherwise the command would wait for the message, only to be refused then.
             require(!Self::is_local(nth.from, nth.to), Refusal::OwnMessage)?;
         }
         let envelope = self.find(message)?;
@@ -411,7 +409,7 @@ impl<P: Protocol> Cluster<P> {
         self.transit.take(id).ok_or(Refusal::MessageGone)
     }
 
-    /// The links as these groups say. Whoever has not joined yet is in none, and parted from nobody.
+    /// Returns the links that a partition into these groups gives. Processes that have not joined are unaffected.
     fn partition(&self, groups: &[Vec<ProcessId>]) -> Links {
         let there: Vec<ProcessId> = self.processes().map(|(id, _)| id).collect();
         self.links.partition(groups, &there)

@@ -1,4 +1,4 @@
-//! The cluster as one of its processes knows it.
+//! Builds the view that one process has of the cluster, from its own steps and the messages that it has received.
 
 use crate::base::ProcessId;
 use crate::protocol::Protocol;
@@ -9,9 +9,11 @@ use super::process::All;
 use super::{Cluster, Event, Fact, Process};
 
 impl<P: Protocol> Cluster<P> {
-    /// Returns the cluster as one process knows it, after these events of its run: of the others only what
-    /// their messages have told it, as chosen what it can tell by those, and on their way the messages
-    /// that it sent itself. It is there to be looked at, and does not go on.
+    /// Returns the cluster as the process `id` knows it after these events.
+    ///
+    /// The other processes show only what their messages have revealed, and a value counts as chosen only if those
+    /// messages prove it. The only messages in flight are those that `id` sent. The result is for display, and is not
+    /// meant to be run.
     pub fn known_by<'a>(
         &self,
         id: ProcessId,
@@ -22,7 +24,7 @@ impl<P: Protocol> Cluster<P> {
     {
         let mut known = self.clone();
         let config = known.setup.clone();
-        // Whether somebody else is up nobody can know: silence says nothing.
+        // Every other process appears to be up, because silence does not prove a crash.
         let strangers = (0..).map(ProcessId).zip(&self.processes);
         let strangers = strangers.map(|(other, process)| match other == id {
             true => process.clone(),
@@ -42,7 +44,7 @@ impl<P: Protocol> Cluster<P> {
                     steps.extend(vote.map(|step| (envelope.from, step)));
                 }
                 Fact::Step { process, step } if *process == id => steps.push((id, step.clone())),
-                // What others said was only in its memory. What it did itself can be read from its storage.
+                // A crash erases what the process had heard from others. Its own steps are reflected in its storage.
                 Fact::Crashed { process, .. } if *process == id => {
                     known.processes.clone_from(&strangers);
                     steps.retain(|(process, _)| *process == id);
@@ -54,7 +56,7 @@ impl<P: Protocol> Cluster<P> {
             Some(process) => P::observer_at(&config.protocol, &process.node),
             None => P::observer(&config.protocol),
         };
-        // Invariants are about the whole cluster, and this is not it.
+        // The invariants concern the real cluster, not this partial view.
         P::unwatch(&mut known.observer);
         for (process, step) in &steps {
             let nodes = All(&known.processes);
@@ -67,7 +69,7 @@ impl<P: Protocol> Cluster<P> {
             );
         }
         known.transit.keep_those_of(id);
-        // Neither the network nor the script is known to anybody in the cluster.
+        // No process knows the state of the links or the script.
         known.links = Links::default();
         known.script = Plan::default();
         known.asked = Plan::default();

@@ -1,4 +1,4 @@
-//! Clocks, leases and grants as the cluster shows them.
+//! Passes each process its local time, and reports the running leases and grants.
 
 use crate::base::ProcessId;
 use crate::protocol::{Countdown, Notice, Protocol};
@@ -7,13 +7,13 @@ use super::Cluster;
 use super::clock::Clock;
 
 impl<P: Protocol> Cluster<P> {
-    /// The speed of a process's clock, as a percentage of real time.
+    /// Returns the speed of a process's clock, as a percentage of real time.
     pub fn clock_speed(&self, id: ProcessId) -> u8 {
         self.process(id)
             .map_or(Clock::EXACT.speed, |process| process.clock.speed)
     }
 
-    /// Lets a process read its clock before one of its handlers runs.
+    /// Tells a process the time, before one of its handlers runs.
     pub(super) fn show_clock(&mut self, id: ProcessId) {
         let process = &mut self.processes[usize::from(id.0)];
         let now = (!self.network.hand).then_some(self.now.0);
@@ -29,7 +29,7 @@ impl<P: Protocol> Cluster<P> {
 }
 
 impl Cluster {
-    /// How long a server's lease still lasts by its own clock, if it leads and holds one.
+    /// Returns the remaining milliseconds of a server's lease by its own clock, if it leads and holds one.
     pub fn lease_of(&self, id: ProcessId) -> Option<u64> {
         let process = self.process(id)?;
         let node = process.node.multi()?;
@@ -39,7 +39,7 @@ impl Cluster {
             .left(leader.ballot()?, process.clock.read(self.now))
     }
 
-    /// An acceptor's running grant.
+    /// Returns an acceptor's running grant, if it has one.
     pub fn grant_of(&self, id: ProcessId) -> Option<Countdown> {
         let process = self.process(id)?;
         process

@@ -1,4 +1,4 @@
-//! Which process reaches which, and how fast.
+//! The state of the links between processes: which are cut, and which have their own delay.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,11 +7,11 @@ use crate::base::{ProcessId, ProcessSet};
 
 use super::{DelayRange, Link};
 
-/// Which links are cut, and which have a delay of their own. A process always reaches itself.
+/// The cuts and delays of all links. A process always reaches itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Links {
-    /// For each sender, whom it does not reach; empty as long as nothing is cut. Those who are cut
-    /// from the same processes share a set, in which they may be themselves.
+    /// For each sender, the processes that it cannot reach. Empty if nothing is cut. Senders in the same partition
+    /// group share one set, so a set may contain its own sender.
     cut: Vec<Arc<ProcessSet>>,
     delays: BTreeMap<(ProcessId, ProcessId), DelayRange>,
 }
@@ -19,11 +19,11 @@ pub(super) struct Links {
 impl Links {
     pub(super) fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
         let cut = self.cut.get(usize::from(from.0));
-        // The set may be shared with others, who do not reach this process.
+        // A shared set may contain the sender itself.
         from != to && cut.is_some_and(|cut| cut.contains(to))
     }
 
-    /// For each sender, whom it does not reach; empty as long as nothing is cut.
+    /// Returns, for each sender, the processes that it cannot reach. Empty if nothing is cut.
     pub(super) fn all_cut(&self) -> &[Arc<ProcessSet>] {
         &self.cut
     }
@@ -36,7 +36,7 @@ impl Links {
     pub(super) fn cut(&mut self, link: Link) {
         for (from, to) in link.directions() {
             let index = usize::from(from.0);
-            // Most runs cut nothing, and most others little: the list is no longer than it has to be.
+            // The list grows only as needed, because most runs cut few links or none.
             if index >= self.cut.len() {
                 self.cut.resize(index + 1, Arc::default());
             }
@@ -56,13 +56,12 @@ impl Links {
         self.cut.clear();
     }
 
-    /// Links as these groups say, whatever was cut before: of those that are there, whoever shares
-    /// a group reaches each other, and nobody else does.
+    /// Returns the links after a partition, which replaces all earlier cuts. Two of the joined processes can
+    /// communicate only if they share a group.
     pub(super) fn partition(&self, groups: &[Vec<ProcessId>], there: &[ProcessId]) -> Self {
         let all: ProcessSet = there.iter().copied().collect();
         let all = Arc::new(all);
-        // At first nobody reaches anybody; each group then takes its members out of what they are cut
-        // from.
+        // Start with every process cut from all others, and then reconnect the members of each group.
         let count = there.last().map_or(0, |last| usize::from(last.0) + 1);
         let mut cut = vec![Arc::default(); count];
         for me in there {
@@ -75,8 +74,8 @@ impl Links {
             let others = Arc::new(others);
             for from in group {
                 let own = &mut cut[usize::from(from.0)];
-                // In one group only, as nearly everybody is, members share a set. Who is in several
-                // reaches the members of all of them.
+                // Members of only one group share its set. A member of several groups gets its own, and reaches all of
+                // them.
                 if Arc::ptr_eq(own, &all) {
                     *own = others.clone();
                 } else if !Arc::ptr_eq(own, &others) {
@@ -84,12 +83,12 @@ impl Links {
                 }
             }
         }
-        // A partition cuts links, and makes none slower or faster.
+        // A partition does not change delays.
         let delays = self.delays.clone();
         Self { cut, delays }
     }
 
-    /// Whether the same links are cut.
+    /// Returns whether the same links are cut.
     pub(super) fn same_cuts(&self, other: &Self) -> bool {
         let none = Arc::default();
         (0..self.cut.len().max(other.cut.len())).all(|index| {
@@ -99,7 +98,7 @@ impl Links {
     }
 
     pub(super) fn delay(&self, from: ProcessId, to: ProcessId) -> Option<DelayRange> {
-        // Asked for every message that is sent, and most runs have none.
+        // This runs for every message, and most runs have no link delays.
         if self.delays.is_empty() {
             return None;
         }
@@ -136,7 +135,7 @@ mod tests {
         assert_eq!(cuts.collect::<Vec<Vec<_>>>(), [vec![A], vec![]]);
         links.heal(Link::both_ways(P, A));
         assert!(!links.any_cut());
-        assert!(links.same_cuts(&Links::default()), "room kept is no cut");
+        assert!(links.same_cuts(&Links::default()), "an empty set is not a cut");
     }
 
     #[test]
@@ -148,9 +147,9 @@ mod tests {
         assert!(!links.is_cut(B, A) && links.is_cut(P, B) && links.is_cut(B, P));
         assert!(
             links.is_cut(ProcessId(3), P),
-            "in no group, it reaches nobody"
+            "a process in no group is isolated"
         );
-        assert!(!links.is_cut(ProcessId(3), ProcessId(3)), "but itself");
+        assert!(!links.is_cut(ProcessId(3), ProcessId(3)), "it reaches itself");
     }
 
     fn first(count: u16) -> Vec<ProcessId> {

@@ -1,29 +1,55 @@
-//! The deterministic world in which Paxos runs: processes, a network and a clock.
+//! A deterministic simulator that runs a protocol on a faulty network, in virtual time.
 //!
-//! A [`Cluster`] is a function of its [`Setup`] and of the [`Command`]s that it is given: it draws
-//! from one seeded generator and reads no clock, so the same commands give the same [`Event`]s,
-//! byte for byte, on every machine.
+//! # The problem
+//!
+//! Bugs in consensus protocols need rare orderings of messages and crashes, which a real network does not reproduce on
+//! demand. Here a whole cluster is one value, a [`Cluster`], whose state depends only on its [`Setup`] and on the
+//! [`Command`]s that it was given. The same input gives the same [`Event`]s, byte for byte, on every machine. A run can
+//! therefore be saved as a list of commands, and rewound by cloning a cluster and replaying.
+//!
+//! # Running a cluster
+//!
+//! 1. [`Cluster::new`] creates the processes that a setup lists.
+//! 2. [`Cluster::apply`] executes a command now, such as a proposal or a crash. [`Cluster::schedule`] adds one to the
+//!    *script*, the list of commands for later.
+//! 3. [`Cluster::step`] and [`Cluster::run_until`] jump to each delivery, timer and scripted command in turn, and call
+//!    the protocol's handlers.
+//!
+//! Each call appends events to a vector. A command that cannot be executed changes nothing, and its event says why.
+//! [`Names`] turns an event into a sentence.
 //!
 //! # Time
 //!
-//! Time is virtual, in whole milliseconds. Processing takes none; a message to another process
-//! takes a delay drawn evenly from the range of its link or of the network; a message to oneself
-//! takes none, cannot be doubled, held or cut, and is lost only if the process crashes at that instant. At the same instant things happen in the
-//! order in which they were sent or scheduled.
+//! Time is virtual, in whole milliseconds, and handlers take none. A message's delay is drawn uniformly from the range
+//! of its link or of the network. A message from a process to itself bypasses the network: it arrives in the same
+//! instant, and is lost only if the process crashes first. Things that are due at the same instant happen in the order
+//! in which they were sent or scheduled.
 //!
-//! With the network in hand ([`Network::hand`]) time is logical: nothing happens by itself, each act takes one unit, and
-//! [`Cluster::possible`] lists what may come next.
+//! Under *manual delivery* ([`Network::hand`]), nothing happens by itself and each action takes one unit of time.
+//! [`Cluster::possible`] lists the actions that can come next.
 //!
-//! # What can go wrong
+//! # Faults
 //!
-//! Every fault is a [`Command`], and what came of it a [`Fact`] with its reason. A message may be
-//! lost or doubled by chance, or taken out, doubled, delayed, held, released or delivered by hand;
-//! it is lost if its link is cut when it leaves or when it arrives, or if the receiver is down
-//! then. A process may crash, with what is durable or without, and restart. Whatever happens, a
-//! message between two processes costs the same number of draws, so that changing one setting
-//! leaves the chances of the others alone.
+//! - The network loses and duplicates messages at random, and its random delays reorder them.
+//! - A command can drop, duplicate, delay, hold, release or deliver one message.
+//! - A link can be cut in one or both directions. A message is lost if its link is cut when it is sent or when it
+//!   arrives, or if its receiver is down when it arrives.
+//! - A process can crash and restart. It keeps its durable state, unless the crash includes a storage fault.
+//! - A process's clock can run slow, which matters only to leases.
 //!
-//! The live monitor ([`Cluster::invariants`]) says at each instant which invariants hold.
+//! Messages are never corrupted or forged, and storage has no latency or partial writes.
+//!
+//! # Why it is deterministic
+//!
+//! All randomness comes from one seeded generator. The simulator reads no real clock, and never iterates over a hash
+//! map. Every message between two processes uses the same number of random draws, whatever happens to it, so changing
+//! one setting does not shift the draws for the others.
+//!
+//! # Observing a run
+//!
+//! The protocol's observer sees each step as it happens. It reports [`Fact::Chosen`] at the instant of the deciding
+//! vote, before any process knows, and [`Fact::Violated`] when an invariant first fails. [`Cluster::invariants`] lists
+//! the state of each. A run follows only one schedule; the model checker explores all of them.
 
 mod advance;
 mod by_hand;

@@ -1,11 +1,11 @@
-//! The network's settings.
+//! The network's settings (delay, loss and duplication), and the type that names a link.
 
 use crate::base::ProcessId;
 
 use super::envelope::Millis;
 use super::setup_error::SetupError;
 
-/// A range from which delays are drawn evenly, in milliseconds, both ends included.
+/// An inclusive range of delays in milliseconds, from which each delay is drawn uniformly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DelayRange {
     shortest: u32,
@@ -13,10 +13,10 @@ pub struct DelayRange {
 }
 
 impl DelayRange {
-    /// A range.
+    /// Creates a range.
     ///
     /// # Errors
-    /// If it is upside down.
+    /// Fails if `shortest` is greater than `longest`.
     pub fn new(shortest: u32, longest: u32) -> Result<Self, SetupError> {
         if shortest > longest {
             return Err(SetupError::DelayRange { shortest, longest });
@@ -24,18 +24,18 @@ impl DelayRange {
         Ok(Self { shortest, longest })
     }
 
-    /// The shortest delay.
+    /// Returns the shortest delay.
     pub fn shortest(self) -> u32 {
         self.shortest
     }
 
-    /// The longest delay.
+    /// Returns the longest delay.
     pub fn longest(self) -> u32 {
         self.longest
     }
 }
 
-/// 40 to 80 ms: far enough apart that messages overtake each other.
+/// The default is 40 to 80 ms, which is wide enough for messages to overtake each other.
 impl Default for DelayRange {
     fn default() -> Self {
         Self {
@@ -45,49 +45,49 @@ impl Default for DelayRange {
     }
 }
 
-/// A probability, in parts per million, so that no rounding differs between machines.
+/// A probability in parts per million. It is an integer, so that rounding cannot differ between machines.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Chance(u32);
 
 impl Chance {
-    /// It never happens.
+    /// A probability of 0.
     pub const NEVER: Chance = Chance(0);
-    /// It always happens.
+    /// A probability of 1.
     pub const CERTAIN: Chance = Chance(1_000_000);
 
-    /// So many parts per million; `None` for more than a million.
+    /// Creates a probability from parts per million. Returns `None` for more than a million.
     pub fn per_million_of(parts: u32) -> Option<Self> {
         (parts <= Self::CERTAIN.0).then_some(Self(parts))
     }
 
-    /// How many parts per million.
+    /// Returns the probability in parts per million.
     pub fn per_million(self) -> u32 {
         self.0
     }
 }
 
-/// How messages between different processes travel.
+/// The settings for messages between different processes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Network {
-    /// How long they take, on links without a range of their own.
+    /// The delay of a message, on links without their own range.
     pub delay: DelayRange,
-    /// How likely one is lost on its way.
+    /// The probability that a message is lost.
     pub loss: Chance,
-    /// How likely the network makes a second one of it, which then travels by itself.
+    /// The probability that a message is duplicated. The copy then travels independently.
     pub duplicate: Chance,
-    /// Whether every message is held as soon as it is sent, until somebody lets it go.
+    /// Whether every message is held as soon as it is sent, until a command releases it.
     pub hold: bool,
-    /// Whether somebody has the network in hand, for the whole run: time is logical then. Nothing arrives, gets
-    /// lost or fires by itself, and each act takes one unit of time. All other settings mean nothing.
+    /// Whether the whole run uses manual delivery. No message arrives or is lost and no timer fires without a command,
+    /// and each action takes one unit of logical time. The other settings then have no effect.
     pub hand: bool,
 }
 
 impl Network {
-    /// A network with delays drawn evenly from this range, in milliseconds, both ends included,
-    /// that loses and doubles nothing.
+    /// Creates a network without loss or duplication, whose delays are drawn uniformly from this inclusive range of
+    /// milliseconds.
     ///
     /// # Errors
-    /// If the range is upside down.
+    /// Fails if `shortest` is greater than `longest`.
     pub fn with_delay(shortest: u32, longest: u32) -> Result<Self, SetupError> {
         Ok(Self {
             delay: DelayRange::new(shortest, longest)?,
@@ -95,7 +95,7 @@ impl Network {
         })
     }
 
-    /// A network that somebody has in hand.
+    /// Creates a network with manual delivery.
     pub fn in_hand() -> Self {
         Self {
             hand: true,
@@ -103,7 +103,7 @@ impl Network {
         }
     }
 
-    /// A moment of a run in this network, in words: "120 ms", or "act 3" if the network is in hand.
+    /// Formats a time of a run: "120 ms", or "action 3" under manual delivery.
     pub fn moment(&self, at: Millis) -> String {
         match self.hand {
             true => format!("action {at}"),
@@ -111,47 +111,47 @@ impl Network {
         }
     }
 
-    /// The range of delays, in milliseconds, both ends included.
+    /// Returns the shortest and the longest delay, in milliseconds.
     pub fn delay(&self) -> (u32, u32) {
         (self.delay.shortest, self.delay.longest)
     }
 
-    /// These settings with some of them changed.
+    /// Returns these settings with `change` applied.
     pub fn changed(self, change: &NetworkChange) -> Self {
         Self {
             delay: change.delay.unwrap_or(self.delay),
             loss: change.loss.unwrap_or(self.loss),
             duplicate: change.duplicate.unwrap_or(self.duplicate),
-            // To hold all messages is a command of its own.
+            // Holding all messages has its own command.
             ..self
         }
     }
 }
 
-/// New settings for a network; what is `None` stays. They hold for messages sent from then on.
+/// A change to the network's settings, for messages that are sent afterward. A field that is `None` stays as it is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NetworkChange {
-    /// How long messages take.
+    /// The new range of delays.
     pub delay: Option<DelayRange>,
-    /// How likely a message is lost.
+    /// The new probability that a message is lost.
     pub loss: Option<Chance>,
-    /// How likely a message is doubled.
+    /// The new probability that a message is duplicated.
     pub duplicate: Option<Chance>,
 }
 
-/// A way between two processes.
+/// The connection between two processes, in one or both directions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Link {
-    /// One end; the sender, if only one direction is meant.
+    /// One end of the link. For a one-way link, this is the sender.
     pub from: ProcessId,
     /// The other end.
     pub to: ProcessId,
-    /// Whether only the direction from `from` to `to` is meant.
+    /// Whether this is only the direction from `from` to `to`.
     pub one_way: bool,
 }
 
 impl Link {
-    /// The link in both directions.
+    /// Creates a link in both directions.
     pub fn both_ways(from: ProcessId, to: ProcessId) -> Self {
         Self {
             from,
@@ -160,7 +160,7 @@ impl Link {
         }
     }
 
-    /// The direction from one process to another.
+    /// Creates a link from one process to another.
     pub fn one_way(from: ProcessId, to: ProcessId) -> Self {
         Self {
             from,
@@ -169,7 +169,7 @@ impl Link {
         }
     }
 
-    /// The directions that are meant: sender and receiver.
+    /// Iterates over the link's one or two directions, as `(sender, receiver)`.
     pub fn directions(self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
         let back = (!self.one_way).then_some((self.to, self.from));
         std::iter::once((self.from, self.to)).chain(back)

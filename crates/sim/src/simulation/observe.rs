@@ -1,7 +1,7 @@
-//! The live monitor: which invariants hold, and when one first failed.
+//! Passes each step to the protocol's observer, and records chosen values and violated invariants as events.
 //!
-//! A step costs the same however long the run is, and next to nothing beside the step itself:
-//! `examples/throughput.rs` measures both. [`Cluster::unwatched`] goes without.
+//! Checking a step costs the same however long the run is, and little compared with the step itself:
+//! `examples/throughput.rs` measures both. [`Cluster::unwatched`] turns the checks off.
 
 use crate::base::ProcessId;
 use crate::protocol::{Invariant, InvariantSet, Protocol, Seen};
@@ -11,32 +11,31 @@ use super::watch::Failure;
 use super::{Cluster, Event, Fact};
 
 impl<P: Protocol> Cluster<P> {
-    /// The same cluster without its monitor, for measuring raw speed: no invariant fails, because
-    /// nobody looks.
+    /// Turns off the invariant checks, to measure the simulator's raw speed. No violation is reported afterward.
     pub fn unwatched(mut self) -> Self {
         self.watch = None;
         P::unwatch(&mut self.observer);
         self
     }
 
-    /// How much the monitor keeps in mind: Accepts that may yet be voted for, or the slots of a log.
+    /// Returns the number of entries that the observer retains: proposals that may still get votes, or log slots.
     pub fn watched(&self) -> usize {
         P::remembered(&self.observer)
     }
 
-    /// When this invariant first failed; `None` as long as it holds.
+    /// Returns when an invariant was first violated, or `None` if it still holds.
     pub fn failure(&self, invariant: Invariant) -> Option<Failure> {
         let watch = self.watch.as_ref()?;
         watch.failures[invariant as usize]
     }
 
-    /// Every invariant of the protocol, and when it first failed, if it did.
+    /// Iterates over the protocol's invariants, each with its first violation, if any.
     pub fn invariants(&self) -> impl Iterator<Item = (Invariant, Option<Failure>)> {
         let all = P::invariants(self.config()).iter();
         all.map(|invariant| (invariant, self.failure(invariant)))
     }
 
-    /// A process made this step: what is chosen by it, and what it breaks.
+    /// Shows a step to the observer, and returns what the step chose and violated.
     pub(super) fn observe(&mut self, process: ProcessId, step: &P::Step) -> Seen {
         let nodes = All(&self.processes);
         P::saw_step(
@@ -48,16 +47,16 @@ impl<P: Protocol> Cluster<P> {
         )
     }
 
-    /// A crash lost what was stored.
+    /// Tells the observer that a crash erased stored state, and records any violations.
     pub(super) fn observe_loss(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
         let node = &self.processes[usize::from(process.0)].node;
         let seen = P::saw_loss(&mut self.observer, &self.setup.protocol, process, node);
         self.note(seen, events);
     }
 
-    /// Records what was seen.
+    /// Records the observer's findings as events.
     pub(super) fn note(&mut self, seen: Seen, events: &mut Vec<Event<P>>) {
-        // What is watched costs time too, and a run is charged for all that it costs.
+        // The observer's work counts toward the cost of the run.
         seen.looks.into_iter().for_each(|looks| self.spend(looks));
         if let Some(choice) = seen.chosen {
             let chosen = Fact::Chosen {
@@ -68,15 +67,15 @@ impl<P: Protocol> Cluster<P> {
             };
             self.record(events, chosen);
         }
-        // After the choice, which may be what breaks an invariant: the last event is taken for the
-        // cause.
+        // This follows the choice, because the latest event counts as the cause of a violation, and the choice may be
+        // it.
         self.report(seen.broken, events);
         for configuration in seen.configurations {
             self.announce(configuration, events);
         }
     }
 
-    /// Says which invariants do not hold any more since the last event.
+    /// Records the invariants that the latest event violated for the first time.
     fn report(&mut self, broken: InvariantSet, events: &mut Vec<Event<P>>) {
         if broken.is_empty() {
             return;
@@ -86,7 +85,7 @@ impl<P: Protocol> Cluster<P> {
             event: self.recorded.saturating_sub(1),
         };
         let Some(watch) = &mut self.watch else { return };
-        // Said once: a broken invariant stays broken, and the first time is the one that explains it.
+        // Report only the first violation of each invariant, because that is the one that explains the failure.
         let new = broken.without(watch.broken);
         watch.broken = watch.broken.union(new);
         for invariant in new.iter() {

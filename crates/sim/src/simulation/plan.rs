@@ -1,33 +1,33 @@
-//! Lists of what is to be done to a cluster later.
+//! A queue of scheduled commands that is cheap to clone.
 
 use std::sync::Arc;
 
 use super::transit::Due;
 use super::{Command, Millis};
 
-/// A list that is followed from its beginning. Copies of a cluster share it: a script of ten
-/// thousand commands costs a copy nothing.
+/// A queue that is consumed from the front. Clones share its storage, so cloning a cluster does not copy a long script.
 #[derive(Clone, Debug)]
 pub(super) struct Plan<T> {
     all: Arc<Vec<T>>,
+    /// The number of items that were consumed.
     done: usize,
 }
 
-/// A command of a script.
+/// A script entry: a command and when it is due.
 pub(super) type Scheduled = (Due, Command);
 
-/// A command that was given at a moment of a run. The time does not say which moment that is: several
-/// things may happen in the same millisecond.
+/// A command that a user gave during a run, with the exact moment at which to replay it.
 ///
-/// It counts events, since these are what files and their readers know of a run. A place in its history
-/// (`history::Position`) counts steps, each of which may bring several events.
+/// The time alone is not enough, because several things can happen in one millisecond. The moment is a count of events,
+/// because files and their readers see events. In contrast, `history::Position` counts steps, each of which can produce
+/// several events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
-    /// The instant at which it was given.
+    /// The time at which the command was given.
     pub at: Millis,
-    /// How many events there had been.
+    /// The number of events before the command.
     pub after: u64,
-    /// The command itself.
+    /// The command.
     pub command: Command,
 }
 
@@ -38,7 +38,7 @@ impl<T> Default for Plan<T> {
     }
 }
 
-/// Equal if the same is left.
+/// Two queues are equal if their remaining items are.
 impl<T: PartialEq> PartialEq for Plan<T> {
     fn eq(&self, other: &Self) -> bool {
         self.left() == other.left()
@@ -48,35 +48,35 @@ impl<T: PartialEq> PartialEq for Plan<T> {
 impl<T: Eq> Eq for Plan<T> {}
 
 impl<T> Plan<T> {
-    /// What is still to come, in that order.
+    /// Returns the remaining items, in order.
     pub(super) fn left(&self) -> &[T] {
         &self.all[self.done..]
     }
 
-    /// What comes next.
+    /// Returns the next item.
     pub(super) fn first(&self) -> Option<&T> {
         self.all.get(self.done)
     }
 
-    /// What comes last.
+    /// Returns the last remaining item.
     pub(super) fn last(&self) -> Option<&T> {
         self.left().last()
     }
 }
 
 impl<T: Clone> Plan<T> {
-    /// Takes what comes next.
+    /// Removes and returns the next item.
     pub(super) fn pop_first(&mut self) -> Option<T> {
         let first = self.first().cloned();
-        // Counted and not removed, so that copies of the cluster go on sharing the list.
+        // Advance the index instead of removing the item, so that clones keep sharing the list.
         self.done += usize::from(first.is_some());
         first
     }
 
-    /// What is still to come, to be changed.
+    /// Returns the remaining items for modification.
     pub(super) fn rest_mut(&mut self) -> &mut Vec<T> {
         let all = Arc::make_mut(&mut self.all);
-        // What is done is dropped only here, where the list is copied anyway if others share it.
+        // Consumed items are dropped only here, where a shared list has to be copied anyway.
         all.drain(..std::mem::take(&mut self.done));
         all
     }

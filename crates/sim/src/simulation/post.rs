@@ -1,12 +1,12 @@
-//! What follows from a step: it is recorded, watched, and its message is sent.
+//! Processes a step: records it, shows it to the observer, and sends its messages into the network.
 
 use crate::base::ProcessId;
 use crate::protocol::{HasKind as _, Protocol};
 
 use super::{Cluster, Envelope, Event, Fact, LossReason, MessageId, Millis};
 
-/// What the network has in mind for a message, drawn all at once: always four draws, so that the
-/// settings of one thing do not shift the chances of another.
+/// The random outcome of sending one message. It always takes four draws, so that changing one setting does not shift
+/// the draws for the others.
 struct Fate {
     delay: Millis,
     lost: bool,
@@ -15,18 +15,18 @@ struct Fate {
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// A process made a step: it is recorded, watched, and its message is sent.
+    /// Records a step, shows it to the observer, applies its effects, and sends its messages.
     pub(super) fn did(&mut self, process: ProcessId, step: P::Step, events: &mut Vec<Event<P>>) {
         let message = P::message(&self.setup.protocol, &step);
         let ((), effects) = self.handle(process, |config, node, context| {
             P::on_step(config, node, &step, context)
         });
-        // The observer sees the step before anybody is told of it: a value is chosen when the vote is cast,
-        // not when its message arrives.
+        // The observer sees the step at once, because a value is chosen when the vote is cast and not when its message
+        // arrives.
         let seen = self.observe(process, &step);
         let replies = P::replies(&self.setup.protocol, &self.observer, &step);
         self.record(events, Fact::Step { process, step });
-        // After the step, which is the reason for them.
+        // The effects come after the step's own event, because the step is their cause.
         self.apply_effects(process, effects, false, events);
         for (client, reply) in replies {
             self.post(process, client, reply, events);
@@ -37,18 +37,18 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// Whether a message bypasses the network.
+    /// Returns whether a message bypasses the network.
     pub(super) fn is_local(from: ProcessId, to: ProcessId) -> bool {
         from == to && P::has_loopback()
     }
 
-    /// Sends a message to everybody whom it concerns.
+    /// Sends a message to all of its recipients.
     fn send(&mut self, from: ProcessId, message: P::Message, events: &mut Vec<Event<P>>) {
         for index in 0.. {
-            // In a fixed order: the draws of the generator follow it.
+            // The order of the recipients is fixed, because it determines the order of the random draws.
             let to = P::recipient(&self.setup.protocol, &message, index);
             let Some(to) = to else { return };
-            // Who joins later has heard nothing of it.
+            // A process that has not joined gets no messages.
             let sender = &self.processes[usize::from(from.0)].node;
             if self.processes[usize::from(to.0)].joined
                 && P::sends_to(&self.setup.protocol, sender, &message, to)
@@ -58,7 +58,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// Sends a message to one process. To oneself it takes no time and cannot go wrong.
+    /// Sends a message to one process. A message to the sender itself has no delay and no faults.
     pub(super) fn post(
         &mut self,
         from: ProcessId,
@@ -66,18 +66,18 @@ impl<P: Protocol> Cluster<P> {
         message: P::Message,
         events: &mut Vec<Event<P>>,
     ) {
-        // A process that is proposer and acceptor talks to itself without the network.
+        // A process with several roles sends messages to itself.
         let own = Self::is_local(from, to);
         let kind = message.kind();
-        // In hand the network does nothing by itself.
+        // Under manual delivery, the network causes no delays or faults.
         let fate = if own || self.network.hand {
             Fate::own()
         } else {
             self.draw_fate(from, to)
         };
-        // Lost or not: a script names what was sent, and cannot know what will arrive.
+        // Lost messages count too, because a script cannot know which messages will arrive.
         let nth = self.transit.count(kind, from, to);
-        // A command may have been waiting for this very message.
+        // A command may be waiting for this message.
         self.waiting.sent(from, to, kind, nth);
         let envelope = Envelope {
             id: self.next_message_id(),
@@ -89,12 +89,12 @@ impl<P: Protocol> Cluster<P> {
             arrives: self.now.after(fate.delay),
             since: self.now,
             moved: 0,
-            // In hand it lies where it was sent until somebody lets it arrive.
+            // Under manual delivery, a message stays at its sender until a command delivers it.
             held: self.network.hand && !own,
             copy: false,
         };
         self.record(events, Fact::Sent(envelope.clone()));
-        // The draws are made by now, lost or not: one link less must not change what happens on the others.
+        // The random draws were made even if the link is cut, so cutting one link does not affect the others.
         let lost = if self.links.is_cut(from, to) {
             Some(LossReason::CutWhenSent)
         } else if fate.lost {
@@ -113,7 +113,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// Puts a message on its way; if all are held, it stands at once.
+    /// Puts a message in flight, or holds it at once if all messages are being held.
     fn put(&mut self, mut envelope: Envelope<P::Message>, events: &mut Vec<Event<P>>) {
         if self.network.hold && !Self::is_local(envelope.from, envelope.to) {
             envelope.stop(self.now);
@@ -124,7 +124,7 @@ impl<P: Protocol> Cluster<P> {
         self.transit.put(envelope, order);
     }
 
-    /// Makes a second one of a message, which starts where the first one is.
+    /// Duplicates a message. `by_hand` says that a command asked for this.
     pub(super) fn copy(
         &mut self,
         mut envelope: Envelope<P::Message>,
@@ -134,7 +134,7 @@ impl<P: Protocol> Cluster<P> {
     ) {
         let of = envelope.id;
         envelope.id = self.next_message_id();
-        // From where the first one is, and not from the sender: that is where the network copied it.
+        // The duplicate starts at the original's current position, not at the sender.
         envelope.moved = envelope.progress(self.now);
         envelope.since = self.now;
         envelope.arrives = self.now.after(delay);
@@ -161,8 +161,7 @@ impl<P: Protocol> Cluster<P> {
 
     fn draw_fate(&mut self, from: ProcessId, to: ProcessId) -> Fate {
         Fate {
-            // The order of these draws is part of what a seed means: with another one, links and
-            // files would play other runs.
+            // Never reorder these draws: a seed in a saved link or file would then give a different run.
             delay: self.draw_delay(from, to),
             lost: self.rng.happens(self.network.loss),
             duplicated: self.rng.happens(self.network.duplicate),
@@ -172,7 +171,7 @@ impl<P: Protocol> Cluster<P> {
 
     fn next_message_id(&mut self) -> MessageId {
         let id = MessageId(self.next_message);
-        // Numbers are never used again: a message that is lost keeps its own.
+        // Ids are never reused, even after a message is lost.
         self.next_message += 1;
         id
     }

@@ -1,4 +1,4 @@
-//! A machine that takes part in a protocol.
+//! A simulated process: its protocol state, and what the simulator tracks for it, such as timers and its clock.
 
 use crate::base::Amnesia;
 use crate::protocol::{Any, Nodes, One, Protocol, Running, TimerName};
@@ -6,28 +6,28 @@ use crate::protocol::{Any, Nodes, One, Protocol, Running, TimerName};
 use super::clock::Clock;
 use super::{Millis, Stored};
 
-/// A process: the roles that its protocol gives it, on one machine, which crash together.
+/// A simulated process. It can have several roles, which crash together.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Process<P: Protocol = Any> {
-    /// Whether it has joined: some do so only later.
+    /// Whether it has joined the cluster. Some processes join late.
     pub(super) joined: bool,
-    /// Whether it runs.
+    /// Whether the process is running rather than crashed.
     pub up: bool,
-    /// Its state.
+    /// The protocol state.
     pub node: P::Node,
     /// Its running timers. Volatile.
     pub(super) timers: Vec<Running>,
-    /// Whether the retry timer was shortened because the ballot became hopeless. Volatile.
+    /// Whether the retry timer was shortened because too many acceptors refused the ballot. Volatile.
     pub(super) backs_off: bool,
-    /// How many attempts in a row it has started because one before timed out. Volatile.
+    /// The number of consecutive timeouts, which widens the random backoff. Volatile.
     pub(super) retries: u32,
-    /// What the last crash did to the storage.
+    /// The stored state before and after the latest crash.
     pub(super) stored: Stored,
     pub(super) clock: Clock,
 }
 
 impl<P: Protocol> Process<P> {
-    /// A process that has done nothing.
+    /// Creates a process that has joined and is running.
     pub(super) fn new(node: P::Node) -> Self {
         Self {
             joined: true,
@@ -41,23 +41,23 @@ impl<P: Protocol> Process<P> {
         }
     }
 
-    /// Whether its last crash lost a promise or a vote.
+    /// Returns whether the latest crash erased a promise or a vote.
     pub fn has_lost_state(&self) -> bool {
         !self.stored.is_unharmed()
     }
 
-    /// When it starts the next attempt unless this one is finished by then, or it hears from who leads.
+    /// Returns the time at which the retry timer or election timeout fires, if it is running.
     pub fn retries_at(&self) -> Option<Millis> {
         let mut timers = self.timers.iter();
         timers.find_map(|&(name, (at, _))| (name == TimerName::RETRY).then_some(Millis(at)))
     }
 
-    /// Stops: what is durable stays, except for what of it is lost; the rest goes.
+    /// Crashes the process, which erases its volatile state and the `lost` parts of its durable state.
     pub(super) fn crash(&mut self, config: &P::Config, lost: Amnesia) {
         self.up = false;
-        // How long it has been waiting is volatile: it begins with short times again.
+        // The backoff is volatile, so it starts over.
         self.retries = 0;
-        // Only acceptors store what a crash could take, so the others have nothing to tell.
+        // Only acceptors report their stored state.
         if let Some((before, after)) = P::crash(config, &mut self.node, lost) {
             self.stored = Stored { before, after };
         }
@@ -65,14 +65,14 @@ impl<P: Protocol> Process<P> {
 }
 
 impl<P: Protocol> Process<P> {
-    /// Whether it makes sense to fire its retry timer now.
+    /// Returns whether it makes sense to fire the process's retry timer now.
     #[doc(hidden)]
     pub fn may_retry(&self) -> bool {
         self.up && (P::unfinished(&self.node).is_some() || P::has_timer(&self.node))
     }
 }
 
-/// The processes of a cluster, as a protocol sees them.
+/// Presents a cluster's processes to the observer as [`Nodes`].
 pub(super) struct All<'a, P: Protocol>(pub(super) &'a [Process<P>]);
 
 impl<P: Protocol> Nodes<P::Node> for All<'_, P> {

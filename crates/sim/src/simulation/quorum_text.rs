@@ -1,19 +1,22 @@
-//! Quorums as text: `A,B|C,D` is either of two sets, and `2 of A,B,C + 2 of D,E,F` any two of each.
+//! Parses and formats quorums as text.
+//!
+//! `A,B|C,D` means either of two sets. `2 of A,B,C + 2 of D,E,F` means any two acceptors from each group.
 
 use crate::base::{ProcessId, ProcessSet};
 
 use super::uneven::SET_LIMIT;
 
-/// Who has this name.
+/// Looks up an acceptor by name.
 type Find<'a> = &'a dyn Fn(&str) -> Option<ProcessId>;
 
-/// The sets of one phase.
+/// Parses the quorums of one phase, such as `A,B|C,D` or `2 of A,B,C + 2 of D,E,F`. `find` looks up an acceptor by
+/// name.
 ///
 /// # Errors
-/// A sentence that names what is wrong.
+/// Returns a message that says what is wrong with the text.
 pub fn read_quorums(text: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
     let mut sets = Vec::new();
-    // As sets are written elsewhere: {A, B} or {C, D}.
+    // Also accept set notation, such as `{A, B} or {C, D}`.
     let plain = text.replace(['{', '}'], "").replace(" or ", "|");
     let text = if text.starts_with('{') { &plain } else { text };
     for alternative in text.split('|') {
@@ -35,7 +38,7 @@ pub fn read_quorums(text: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
     Ok(sets)
 }
 
-/// All sets of so many of these: `2 of A,B,C`; or of all of them.
+/// Parses one group. `2 of A,B,C` gives all subsets of that size, and `A,B,C` gives the whole set.
 fn part_of(part: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
     let (size, names) = match part.split_once(" of ") {
         Some((size, names)) if size.trim().parse::<usize>().is_ok() => {
@@ -64,12 +67,13 @@ fn part_of(part: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
     Ok(some_of(&members, size))
 }
 
+/// Returns the subsets of `members` that have this size. It stops just above `SET_LIMIT`.
 fn some_of(members: &[ProcessId], size: usize) -> Vec<ProcessSet> {
     let mut sets = vec![Vec::new()];
     for place in 0..size {
         let longer = sets.iter().flat_map(|set: &Vec<usize>| {
             let next = set.last().map_or(0, |last| last + 1);
-            // As many have to be left as are still missing.
+            // Stop early enough to leave members for the remaining positions.
             (next..=members.len() + place - size).map(move |member| {
                 let mut set = set.clone();
                 set.push(member);
@@ -83,11 +87,13 @@ fn some_of(members: &[ProcessId], size: usize) -> Vec<ProcessSet> {
         .collect()
 }
 
-/// A shape that says both phases: `grid: A,B|C,D`, whose rows promise and whose columns vote, or
-/// `2 of each: A,B,C|D,E,F`, of data centres, say.
+/// Parses a shorthand that defines the quorums of both phases.
+///
+/// - `grid: A,B|C,D` lists rows. Phase 1 needs a whole row, and phase 2 needs one acceptor from each row.
+/// - `2 of each: A,B,C|D,E,F` lists groups, such as data centers. Both phases need two acceptors from each group.
 ///
 /// # Errors
-/// A sentence that names what is wrong.
+/// Returns a message that says what is wrong with the text.
 pub fn read_shape(text: &str, find: Find) -> Result<[Vec<ProcessSet>; 2], String> {
     let (name, groups) = text.split_once(':').unwrap_or((text, ""));
     let each = |size: &str| {
@@ -98,7 +104,7 @@ pub fn read_shape(text: &str, find: Find) -> Result<[Vec<ProcessSet>; 2], String
     };
     let words: Vec<&str> = name.split_whitespace().collect();
     match words.as_slice() {
-        // Whatever has one of each row meets every row.
+        // A set with one acceptor from each row intersects every row.
         ["grid"] => Ok([read_quorums(groups, find)?, read_quorums(&each("1"), find)?]),
         [size, "of", "each"] => {
             let sets = read_quorums(&each(size), find)?;
@@ -110,7 +116,8 @@ pub fn read_shape(text: &str, find: Find) -> Result<[Vec<ProcessSet>; 2], String
     }
 }
 
-/// Sets as text that [`read_quorums`] understands: as short as they can be said.
+/// Formats quorums as text that [`read_quorums`] can parse. It uses the `2 of A, B, C` form if that applies and is not
+/// longer.
 pub fn write_quorums(sets: &[ProcessSet], name: &dyn Fn(ProcessId) -> String) -> String {
     let names = |members: &[ProcessId]| {
         let names: Vec<String> = members.iter().map(|id| name(*id)).collect();
@@ -130,15 +137,15 @@ pub fn write_quorums(sets: &[ProcessSet], name: &dyn Fn(ProcessId) -> String) ->
                 false => format!("{size} of {}", names(members)),
             });
         let says = parts.collect::<Vec<_>>().join(" + ");
-        // Of two or three sets, the sets themselves may be read more easily.
+        // With only a few sets, listing them can be shorter.
         let sets = sets_say();
         return if sets.len() < says.len() { sets } else { says };
     }
     sets_say()
 }
 
-/// The groups of which any so many are a quorum together, if the sets are all of that kind: acceptors are
-/// of one group if it makes no difference which of them is in a set.
+/// Returns `(size, members)` for each group, if the sets are exactly the ways to pick `size` members from every group.
+/// Two acceptors are in the same group if swapping them leaves the sets unchanged.
 fn groups(sets: &[ProcessSet]) -> Option<Vec<(usize, Vec<ProcessId>)>> {
     let all: ProcessSet = sets.iter().flat_map(ProcessSet::iter).collect();
     let alike = |one: ProcessId, other: ProcessId| {
@@ -165,7 +172,7 @@ fn groups(sets: &[ProcessSet]) -> Option<Vec<(usize, Vec<ProcessId>)>> {
     });
     let groups: Vec<_> = groups.collect();
     let ways = |(size, group): &(usize, Vec<ProcessId>)| some_of(group, *size).len();
-    // There may be other sets beside those.
+    // Check that the groups account for all of the sets.
     let fits = groups.iter().all(|(size, _)| *size > 0)
         && groups.iter().map(ways).product::<usize>() == sets.len();
     fits.then_some(groups)

@@ -1,5 +1,6 @@
-//! Submitting a membership change, as an operator would. The protocol is safe with any sequence of changes; the checks
-//! here refuse those that make no sense.
+//! Submits a membership change, as an operator would.
+//!
+//! The protocol is safe with any sequence of changes. The checks here only refuse those that make no sense.
 
 use crate::base::{ProcessId, Quorums};
 use crate::protocol::{Change, Configuration, Membership, Notice, Protocol};
@@ -8,35 +9,36 @@ use super::execute::require;
 use super::{Cluster, Event, Fact, Refusal};
 
 impl<P: Protocol> Cluster<P> {
-    /// The configurations of the log, if its membership can change.
+    /// Returns the configurations of the log, if its membership can change.
     pub fn membership(&self) -> Option<&Membership> {
         P::membership(&self.observer)
     }
 
-    /// The acceptors and quorums that govern a slot.
+    /// Returns the acceptors and quorums that govern a slot.
     pub fn quorums_in(&self, slot: u32) -> &Quorums {
         self.membership()
             .map_or(&self.setup.quorums, |all| &all.at(slot).quorums)
     }
 
-    /// Whether a process was a member and no longer is.
+    /// Returns whether a process is a former member.
     pub fn is_removed(&self, id: ProcessId) -> bool {
         self.membership().is_some_and(|all| all.is_removed(id))
     }
 
-    /// Whether a new server could be added now, in place of another if one is given.
+    /// Checks whether a new server could be added now, in place of `replaces` if that is given.
     ///
     /// # Errors
-    /// Why not.
+    /// Returns the reason why the change would be refused.
     pub fn check_addition(&self, replaces: Option<ProcessId>) -> Result<(), Refusal> {
         self.check_removal(replaces.as_slice())?;
         self.server_for_change(None).map(drop)
     }
 
-    /// Checks that no other change is under way, and that these servers are members.
+    /// Checks that no other change is in progress, and that these servers are members.
     fn check_removal(&self, servers: &[ProcessId]) -> Result<&Membership, Refusal> {
         let all = self.membership().ok_or(Refusal::FixedMembership)?;
-        // A change that is stuck behind a partition must not keep the others from changing the membership.
+        // A change that is stuck behind a partition must not block the rest of the cluster from changing the
+        // membership.
         let leader = self.server_for_change(None).ok();
         let mut running = self.processes().filter(|&(id, process)| {
             process.up && leader.is_none_or(|leader| !self.is_cut(id, leader))
@@ -53,7 +55,7 @@ impl<P: Protocol> Cluster<P> {
         Ok(all)
     }
 
-    /// Checks a change, and returns the server that takes it.
+    /// Checks a change, and returns the server that will propose it.
     pub(super) fn check_change(
         &self,
         asked: Option<ProcessId>,
@@ -75,12 +77,13 @@ impl<P: Protocol> Cluster<P> {
         self.server_for_change(asked)
     }
 
-    /// Whether a process may lead in a configuration. A proposer that is not an acceptor always may.
+    /// Returns whether a process may lead in a configuration. A proposer that is not an acceptor always may.
     fn may_lead(&self, id: ProcessId, members: &Quorums) -> bool {
         self.roles(id).proposer && (members.is_acceptor(id) || !self.roles(id).acceptor)
     }
 
-    /// The server that is asked, or else the leader, or else any member that is up.
+    /// Returns the server that proposes a change: `asked` if it is given, or else the leader, or else any member that
+    /// is up.
     fn server_for_change(&self, asked: Option<ProcessId>) -> Result<ProcessId, Refusal> {
         let may_lead = |id| self.may_lead(id, self.quorums());
         if let Some(asked) = asked {
@@ -124,7 +127,7 @@ impl<P: Protocol> Cluster<P> {
         self.propose(server, &text, events)
     }
 
-    /// A change is chosen, together with every slot before it.
+    /// Announces a new configuration to all processes, once its change and every earlier slot are chosen.
     pub(super) fn announce(&mut self, configuration: Configuration, events: &mut Vec<Event<P>>) {
         let (from, members) = (
             configuration.from,
@@ -134,7 +137,7 @@ impl<P: Protocol> Cluster<P> {
         self.record(events, Fact::Reconfigured { from, members });
     }
 
-    /// Tells the observer and every process, including those that join later.
+    /// Gives a notice to the observer and to every process, including those that have not joined yet.
     pub(super) fn notify_all(&mut self, notice: &Notice) {
         self.spend(16 * self.processes.len());
         P::saw_notice(&mut self.observer, notice);
@@ -145,8 +148,8 @@ impl<P: Protocol> Cluster<P> {
 }
 
 impl Cluster {
-    /// Whether a former member must keep running. It may be the only one with the end of its configuration's log until
-    /// a majority of the servers of a later configuration have learned those slots.
+    /// Returns whether a former member must keep running. It may have the only copy of its configuration's last slots,
+    /// until a majority of the servers in a later configuration have learned them.
     pub fn is_still_needed(&self, id: ProcessId) -> bool {
         let Some(all) = self.membership().filter(|all| all.is_removed(id)) else {
             return false;
@@ -176,14 +179,14 @@ impl Cluster {
 }
 
 impl<P: Protocol + 'static> Cluster<P> {
-    /// Whether a former member can be switched off.
+    /// Returns whether a process is a former member that can be switched off.
     pub fn is_retired(&self, id: ProcessId) -> bool {
         self.built_in()
             .is_some_and(|it| it.is_removed(id) && !it.is_still_needed(id))
     }
 }
 
-/// The command that stands for a change in the log, such as "replace A with D".
+/// Returns the text of the log command for a change, such as "replace A with D".
 pub(super) fn change_text(change: &Change, name: &dyn Fn(ProcessId) -> String) -> String {
     let [add, remove] = [&change.add, &change.remove].map(|ids| {
         ids.iter()

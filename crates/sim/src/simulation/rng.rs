@@ -1,11 +1,11 @@
-//! The one source of chance.
+//! The simulator's seeded random number generator, which is its only source of randomness.
 
 use rand_core::{Rng as _, SeedableRng as _};
 use rand_pcg::Pcg32;
 
 use super::Chance;
 
-/// PCG-XSH-RR 64/32. Seeds live in links and files, so its stream never changes: the tests pin it.
+/// A PCG-XSH-RR 64/32 generator. Links and files store seeds, so its output must never change. A test pins it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Rng(Pcg32);
 
@@ -14,20 +14,20 @@ impl Rng {
         Self(Pcg32::seed_from_u64(seed))
     }
 
-    /// Evenly from `low` to `high`, both included; `low` must not exceed `high`. Exactly one draw,
-    /// even where there is no choice, so that a setting does not shift what follows. The price is
-    /// that with `n` outcomes one may be likelier than another by `n` in four thousand million.
+    /// Returns a uniformly distributed number in `low..=high`. `low` must not exceed `high`.
+    ///
+    /// This takes exactly one draw, even if `low == high`, so that a setting cannot shift later draws. The price is a
+    /// bias of up to `n / 2^32` for `n` outcomes.
     pub(super) fn between(&mut self, low: u32, high: u32) -> u32 {
         let outcomes = u64::from(high - low) + 1;
         let draw = u64::from(self.0.next_u32());
-        // The upper half of the product. To reject draws would be exactly even, and take any number
-        // of them.
+        // Scale by multiplication. Rejection sampling would have no bias, but would take a varying number of draws.
         low + ((draw * outcomes) >> 32) as u32
     }
 
-    /// Whether something happens that has this chance. Exactly one draw.
+    /// Returns `true` with the given probability. This takes exactly one draw.
     pub(super) fn happens(&mut self, chance: Chance) -> bool {
-        // Below a million, so that no chance never happens and a whole one always does.
+        // The draw is below a million, so `NEVER` is always false and `CERTAIN` is always true.
         self.between(0, Chance::CERTAIN.per_million() - 1) < chance.per_million()
     }
 }

@@ -1,19 +1,18 @@
-//! Commands that come later: at a time, or after so many events.
+//! Schedules commands for later, either at a time or after a number of events.
 
 use crate::protocol::Protocol;
 
 use super::{Asked, Cluster, Command, Millis};
 
 impl<P: Protocol> Cluster<P> {
-    /// Has a command carried out when its time comes; now, if that has passed.
+    /// Adds a command to the script, to run at the time `at`. If that time has passed, the command is due now.
     pub fn schedule(&mut self, at: Millis, command: Command) {
         self.schedule_all([(at, command)]);
     }
 
-    /// The same for several: at the same time they come in this order.
+    /// Adds several commands to the script. Those with the same time run in the given order.
     pub fn schedule_all(&mut self, commands: impl IntoIterator<Item = (Millis, Command)>) {
         for (at, command) in commands {
-            // The past cannot be changed: what is late is done at once.
             let due = (at.max(self.now), self.next_order());
             self.script.rest_mut().push((due, command));
         }
@@ -24,10 +23,12 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// Has a command carried out at this time, between what happens at that instant: once there
-    /// were so many events, or else when nothing else is due. After those that are to come already.
+    /// Schedules a command between the events of one instant, to replay what a user did.
+    ///
+    /// It runs at `asked.at`, as soon as `asked.after` events have happened, or else when nothing more is due at that
+    /// instant. It never runs before a command that was passed to this method earlier.
     pub fn schedule_after(&mut self, mut asked: Asked) {
-        // They are followed in the order in which they were asked for, so none may be before another.
+        // These commands run in the order of scheduling, so their times must not decrease.
         let last = self.asked.last().map_or(self.now, |last| last.at);
         asked.at = asked.at.max(last);
         self.asked.rest_mut().push(asked);

@@ -1,4 +1,4 @@
-//! What a run starts from.
+//! The setup of a run: its protocol, processes, quorums, network and rules, and their validation.
 
 use std::sync::Arc;
 
@@ -11,47 +11,47 @@ use super::setup_error::{ExtensionError, NAME_LIMIT, PROCESS_LIMIT, SetupError, 
 use super::uneven::Uneven;
 use super::{Millis, Network};
 
-/// What a run starts from. The acceptors and their quorums are the configuration, which is fixed unless
-/// [`Extensions::window`] is set.
+/// Everything that determines how a run starts. The acceptors and their quorums are the *configuration*, which is fixed
+/// unless [`Extensions::window`] is set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setup {
-    /// Which protocol the processes follow.
+    /// The protocol that the processes run.
     pub protocol: ProtocolName,
-    /// Where the one generator starts.
+    /// The seed of the simulator's random number generator.
     pub seed: u64,
-    /// The processes; a [`ProcessId`] is a position in this list.
+    /// The processes. A [`ProcessId`] is an index into this list.
     pub processes: Vec<ProcessSpec>,
-    /// Who is not there at first, and joins when a [`Command::Join`](super::Command::Join) says so:
-    /// proposers and learners, and acceptors if the membership can change.
+    /// The processes that are absent until a [`Command::Join`](super::Command::Join) starts them. An acceptor can be
+    /// late only if the membership can change.
     pub late: ProcessSet,
-    /// How many promises phase 1 needs; a majority of the acceptors if `None`.
+    /// The number of promises that phase 1 needs, or `None` for a majority.
     pub phase1: Option<u16>,
-    /// How many votes phase 2 needs; a majority of the acceptors if `None`.
+    /// The number of votes that phase 2 needs, or `None` for a majority.
     pub phase2: Option<u16>,
-    /// What makes quorums other than that.
+    /// Weights or explicit sets, for quorums that are not just a number of acceptors.
     pub uneven: Uneven,
-    /// How messages travel.
+    /// The network's initial settings.
     pub network: Network,
-    /// Which rules are broken.
+    /// The broken rules and variants of single-decree Paxos.
     pub mutations: Mutations,
-    /// Which rules of a log are.
+    /// The broken rules and variants of Multi-Paxos.
     pub log_mutations: multi::Mutations,
-    /// Whether acceptors say so when they refuse. Without it a proposer only waits in vain.
+    /// Whether an acceptor sends a `Nack` when it refuses a ballot. Without one, the proposer waits for its timeout.
     pub nack: bool,
-    /// To whom a `Prepare` goes.
+    /// The acceptors that receive a `Prepare`.
     pub prepare_to: PrepareTo,
-    /// When a proposer tries again.
+    /// The timeout and backoff for retries.
     pub retry: Retry,
-    /// How long it is from one heartbeat of a leader to the next, if leaders send any. Whoever hears none for
-    /// [`Retry::timeout`] and a random time more wants to lead.
+    /// The interval between a leader's heartbeats, or `None` for no heartbeats. A server that hears none for
+    /// [`Retry::timeout`] plus a random delay starts a ballot.
     pub heartbeat: Option<Millis>,
     /// If set, every client keeps sending commands, each this long after the reply to its previous one.
     pub workload: Option<Millis>,
-    /// Membership changes and leases.
+    /// The settings for membership changes and leases.
     pub extensions: Extensions,
 }
 
-/// No processes, majorities, Paxos with all its rules, `Nack` on, no retry.
+/// The default is correct single-decree Paxos with majority quorums and `Nack`s, but no processes and no retries.
 impl Default for Setup {
     fn default() -> Self {
         Self {
@@ -75,17 +75,17 @@ impl Default for Setup {
     }
 }
 
-/// When a proposer tries again.
+/// The settings that determine when a proposer retries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Retry {
-    /// How long a ballot has to be finished, which is until the proposer knows that its value is
+    /// The time that a proposer gives a ballot. The ballot is finished once the proposer knows that its value is
     /// chosen.
     pub timeout: Millis,
-    /// What follows then.
+    /// The policy for retrying an unfinished ballot.
     pub backoff: Backoff,
 }
 
-/// 400 ms, and no retry.
+/// The default is a timeout of 400 ms, without retries.
 impl Default for Retry {
     fn default() -> Self {
         Self {
@@ -95,61 +95,61 @@ impl Default for Retry {
     }
 }
 
-/// What follows when a ballot's time is over.
+/// The policy for retrying a ballot that does not finish in time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Backoff {
-    /// Nothing, ever.
+    /// Never retry.
     #[default]
     None,
-    /// The next ballot, always exactly the timeout after the last one began, whatever the
-    /// proposer hears of other ballots. Two proposers can so keep each other from ever finishing
-    /// (PMS §2.4).
+    /// Retry exactly one timeout after the previous ballot started, regardless of any refusals. Two proposers can then
+    /// interrupt each other forever (PMS §2.4).
     Fixed,
-    /// The next ballot, after the timeout and a random time more: at first up to one timeout, and
-    /// up to twice as much with each retry, 64 times at most. If refusals leave no quorum for a
-    /// ballot, the random time begins at once. So one of two proposers gets its turn in the end.
+    /// Retry after the timeout plus a random delay, so that one of two competing proposers eventually finishes.
+    ///
+    /// The delay is at most one timeout at first. That limit doubles with each retry, up to 64 timeouts. If refusals
+    /// leave too few acceptors for a quorum, the proposer skips the rest of the timeout and waits only for a random
+    /// delay.
     Random,
 }
 
-/// A process of the configuration.
+/// The name and roles of one process in a [`Setup`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProcessSpec {
-    /// Its name, unique in the cluster.
+    /// The name, which is unique in the cluster.
     pub name: Arc<str>,
-    /// Its roles, at least one.
+    /// The roles. There must be at least one.
     pub roles: Roles,
 }
 
 impl ProcessSpec {
-    /// Its name as it is shown: what is not seen in it by its number.
+    /// Returns the name for display, with invisible characters escaped.
     pub fn shown(&self) -> String {
         shorten(&self.name, usize::MAX)
     }
 }
 
-/// Whether a process can be given this name: from 1 to [`NAME_LIMIT`] characters, of which
-/// something is seen, and none that is a control, invisible or turns the direction of writing.
+/// Returns whether a new process may have this name. It needs 1 to [`NAME_LIMIT`] characters, at least one of them
+/// visible, and no control, invisible or bidirectional formatting characters.
 pub fn is_name(name: &str) -> bool {
     is_showable(name) && name.chars().count() <= NAME_LIMIT
 }
 
-/// A name as it is read: blanks around it are not seen, and several are one.
+/// Normalizes a name's whitespace to how a reader sees it: trims both ends, and collapses each run to one space.
 pub fn as_read(name: &str) -> String {
     let words: Vec<&str> = name.split_whitespace().collect();
     words.join(" ")
 }
 
-/// Whether a process may bear this name: one that links and kept sessions have, from before some
-/// were refused. It is shown with the numbers of what is not seen in it.
+/// Returns whether a setup may contain this name. This is more lenient than `is_name`, so that existing links and saved
+/// sessions still open. Invisible characters are escaped for display.
 fn was_name(name: &str) -> bool {
     let length = name.chars().count();
     !is_blank(name) && length <= NAME_LIMIT && !name.chars().any(char::is_control)
 }
 
 impl Setup {
-    /// Whether this is the same cluster to whoever tries every schedule: as many processes with the
-    /// same roles, the same quorums and the same rules, whatever they are called and however long
-    /// messages take.
+    /// Returns whether two setups are equivalent for the model checker: they have the same protocol, roles, quorums,
+    /// rules and extensions. Names and timing may differ.
     pub fn is_like(&self, other: &Self) -> bool {
         let roles = |setup: &Self| {
             setup
@@ -166,7 +166,7 @@ impl Setup {
             && roles(self) == roles(other)
     }
 
-    /// Whether this broken rule or variant is switched on.
+    /// Returns whether this broken rule or variant is switched on.
     pub fn has_rule(&self, rule: AnyMutation) -> bool {
         match rule {
             AnyMutation::Single(rule) => self.mutations.has(rule),
@@ -175,7 +175,7 @@ impl Setup {
         }
     }
 
-    /// The broken rules and variants that can be switched on.
+    /// Returns the broken rules and variants that can be switched on.
     pub fn possible_rules(&self) -> Vec<AnyMutation> {
         let mut rules = self.protocol.all_rules();
         rules.retain(|rule| match *rule {
@@ -185,7 +185,7 @@ impl Setup {
         rules
     }
 
-    /// The broken rules and variants that are switched on.
+    /// Returns the broken rules and variants that are switched on.
     pub fn rules(&self) -> Vec<AnyMutation> {
         let mut rules = self.protocol.all_rules();
         rules.retain(|rule| self.has_rule(*rule));
@@ -206,21 +206,21 @@ impl Setup {
         }
     }
 
-    /// What an acceptor loses in every crash because a storage rule is broken.
+    /// Returns the durable state that an acceptor loses in every crash because a storage rule is broken.
     pub fn amnesia(&self) -> Amnesia {
         self.mutations.amnesia().or(self.log_mutations.amnesia())
     }
 
-    /// The quorums of the first configuration.
+    /// Returns the quorums of the initial configuration.
     ///
     /// # Errors
-    /// If a size cannot be filled.
+    /// Fails if a size, weight or set does not fit the acceptors.
     pub fn quorums(&self) -> Result<Quorums, SetupError> {
         let acceptors: ProcessSet = self
             .ids()
             .filter(|&id| self.spec(id).roles.acceptor && !self.late.contains(id))
             .collect();
-        // A cluster without acceptors is allowed, and no size would fit it.
+        // The default must bypass validation, because a cluster may have no acceptors, and then no size is valid.
         if self.phase1.is_none() && self.phase2.is_none() && self.uneven.is_none() {
             return Ok(Quorums::majority(acceptors));
         }
@@ -228,10 +228,10 @@ impl Setup {
         quorums.map_err(SetupError::Quorum)
     }
 
-    /// What of this the protocol has to know.
+    /// Returns the part of the setup that the protocol needs.
     ///
     /// # Errors
-    /// If a quorum cannot be filled.
+    /// Fails if the quorums are invalid.
     pub(super) fn parameters(&self) -> Result<Parameters, SetupError> {
         Ok(Parameters {
             protocol: self.protocol,
@@ -249,27 +249,27 @@ impl Setup {
         })
     }
 
-    /// All process ids, in order.
+    /// Iterates over all process ids, in order.
     pub fn ids(&self) -> impl Iterator<Item = ProcessId> + use<> {
-        // A setup may be asked before it is found to have too many.
+        // This can be called before validation has rejected a setup with too many processes.
         let count = u16::try_from(self.processes.len()).unwrap_or(u16::MAX);
         (0..count).map(ProcessId)
     }
 
-    /// A process by its id, which must be one of [`Setup::ids`].
+    /// Returns a process by its id, which must be one of [`Setup::ids`].
     pub fn spec(&self, id: ProcessId) -> &ProcessSpec {
         &self.processes[usize::from(id.0)]
     }
 
-    /// The process with this name.
+    /// Returns the id of the process with this name, if there is one.
     pub fn id_of(&self, name: &str) -> Option<ProcessId> {
         self.ids().find(|&id| &*self.spec(id).name == name)
     }
 
-    /// Whether a cluster can be made of this.
+    /// Checks that a cluster can be created from this setup.
     ///
     /// # Errors
-    /// The first thing that is wrong, with the name of its field.
+    /// Returns the first problem, which names the offending field.
     pub fn validate(&self) -> Result<(), SetupError> {
         let count = self.processes.len();
         if count > PROCESS_LIMIT {
@@ -277,7 +277,7 @@ impl Setup {
         }
         let mut names = std::collections::BTreeSet::new();
         for (index, ProcessSpec { name, roles }) in self.processes.iter().enumerate() {
-            // More names than may be given today: links and files from before have them.
+            // Use the lenient check, because existing links and files have names that `is_name` rejects.
             if !was_name(name) {
                 return Err(SetupError::Name { index });
             }
@@ -305,14 +305,14 @@ impl Setup {
             let index = index.into();
             return Err(SetupError::LateAcceptor { index });
         }
-        // A switch that does nothing would look like a rule that nobody needs.
+        // Reject a mutation that would have no effect, because it would make the rule look unnecessary.
         let rules = self.protocol.check(self.mutations);
         rules.map_err(SetupError::NoSuchRule)?;
         let mut log_rules = self.log_mutations.iter();
         if let Some(rule) = log_rules.find(|rule| !self.protocol.has((*rule).into())) {
             return Err(SetupError::LogRule(rule));
         }
-        // A proposer that tries again at once would do so for ever, and no time would pass.
+        // A proposer with a timeout of 0 would retry forever without time advancing.
         if self.retry.timeout == Millis(0) && self.retry.backoff != Backoff::None {
             return Err(SetupError::RetryTimeout);
         }
@@ -354,17 +354,17 @@ impl Setup {
         })
     }
 
-    /// Whether leaders can send heartbeats like this.
+    /// Checks the heartbeat interval.
     ///
     /// # Errors
-    /// If the protocol has no leaders, or others lose patience before the next one.
+    /// Fails if the protocol has no leaders, or if the interval is 0 or not shorter than the timeout.
     #[doc(hidden)]
     pub fn check_heartbeat(&self) -> Result<(), SetupError> {
         let timeout = self.retry.timeout;
         match self.heartbeat {
             None => Ok(()),
             Some(_) if !self.protocol.has_log() => Err(SetupError::NoLeaders),
-            // Without a time between them no time would pass.
+            // With an interval of 0, time would never advance.
             Some(every) if every == Millis(0) || every >= timeout => {
                 Err(SetupError::Heartbeat { every, timeout })
             }

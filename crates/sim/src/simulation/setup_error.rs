@@ -1,4 +1,4 @@
-//! Why no cluster can be made of a setup.
+//! The limits on a setup, and the errors for an invalid one.
 
 use std::fmt;
 use std::sync::Arc;
@@ -8,79 +8,79 @@ use crate::protocol::{ExtensionRule, LeaseTerms, NoSuchRule};
 
 use super::Millis;
 
-/// The most processes of one cluster.
+/// The maximum number of processes in a cluster.
 pub const PROCESS_LIMIT: usize = 1_000;
-/// The longest name of a process, in characters.
+/// The maximum length of a process's name, in characters.
 pub const NAME_LIMIT: usize = 40;
 /// The largest window of a membership change, in slots.
 pub const WINDOW_LIMIT: u32 = 100;
 
-/// Why a setup cannot be run. Each names the field, as a scenario file spells it.
+/// The reason why a setup is invalid. Each message names the field as a scenario file spells it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SetupError {
-    /// More than [`PROCESS_LIMIT`].
+    /// There are more than [`PROCESS_LIMIT`] processes.
     TooManyProcesses {
-        /// How many there are.
+        /// The number of processes.
         count: usize,
     },
-    /// What is no name, and, where it is newly given, not one by [`is_name`](super::is_name).
+    /// A name is blank, too long, or has a control character. A new name must also pass [`is_name`](super::is_name).
     Name {
-        /// The position in the list.
+        /// The index of the process.
         index: usize,
     },
     /// Two processes have the same name.
     DoubleName {
-        /// The position of the second one.
+        /// The index of the second process.
         index: usize,
         /// The name.
         name: Arc<str>,
     },
-    /// A process without a role.
+    /// A process has no role.
     NoRole {
-        /// The position in the list.
+        /// The index of the process.
         index: usize,
     },
-    /// A client of a protocol that has none: they are asked for a value, and not for a log.
+    /// A process is a client, but only a protocol with a replicated log has clients.
     NoClients {
-        /// The position in the list.
+        /// The index of the process.
         index: usize,
     },
-    /// A client with another role: it is no server.
+    /// A client also has another role.
     ClientAndServer {
-        /// The position in the list.
+        /// The index of the process.
         index: usize,
     },
-    /// An acceptor that is to join later: the acceptors are the configuration of a run.
+    /// An acceptor is late, but the membership is fixed.
     LateAcceptor {
-        /// The position in the list.
+        /// The index of the process.
         index: usize,
     },
-    /// A rule is broken that the protocol does not have.
+    /// The protocol does not support one of the single-decree mutations.
     NoSuchRule(NoSuchRule),
-    /// A quorum that the acceptors cannot fill.
+    /// The quorums do not fit the acceptors.
     Quorum(QuorumError),
-    /// A retry after no time at all would never let time pass.
+    /// The retry timeout is 0, so time would never advance.
     RetryTimeout,
-    /// Heartbeats of leaders in a protocol that has none.
+    /// Heartbeats are on, but the protocol has no leaders.
     NoLeaders,
-    /// A rule of Multi-Paxos in another protocol.
+    /// A Multi-Paxos mutation is on in another protocol.
     LogRule(crate::protocol::multi::Mutation),
-    /// A workload without a pause, or in a protocol that has no clients.
+    /// The workload's pause is 0, or the protocol has no clients.
     Workload,
     /// The settings for membership changes or leases are unusable.
     Extension(ExtensionError),
-    /// Heartbeats without any time between them, or so rare that others lose patience.
+    /// The heartbeat interval is 0, or so long that followers would time out between heartbeats.
     Heartbeat {
-        /// The time between them.
+        /// The heartbeat interval.
         every: Millis,
-        /// How long others wait.
+        /// The retry timeout.
         timeout: Millis,
     },
     /// The shortest delay is longer than the longest.
     DelayRange {
-        /// In milliseconds.
+        /// The shortest delay, in milliseconds.
         shortest: u32,
-        /// In milliseconds.
+        /// The longest delay, in milliseconds.
         longest: u32,
     },
 }
@@ -144,7 +144,7 @@ impl fmt::Display for SetupError {
 
 impl std::error::Error for SetupError {}
 
-/// Why the settings for membership changes or leases are unusable.
+/// The reason why the settings for membership changes or leases are unusable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ExtensionError {
@@ -152,15 +152,15 @@ pub enum ExtensionError {
     Protocol,
     /// The window is 0 or above [`WINDOW_LIMIT`].
     Window(u32),
-    /// Custom quorums would not fit the next configuration.
+    /// The quorums are not majorities, so they would not fit the next configuration.
     Quorums,
-    /// The clock error is as long as the lease.
+    /// The clock error is at least as long as the lease.
     ClockError(LeaseTerms),
-    /// Nothing would renew the lease.
+    /// Leases are on without heartbeats, which request and renew them.
     NoHeartbeat,
-    /// Under manual delivery, no lease would expire.
+    /// Leases are on under manual delivery, where they would never expire.
     NoClocks,
-    /// A rule is broken whose extension is off.
+    /// A broken rule belongs to an extension that is off.
     Rule(ExtensionRule),
 }
 

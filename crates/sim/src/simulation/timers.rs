@@ -8,11 +8,11 @@ use crate::protocol::{CannotTry, Context, Effect, Protocol, TimerName, Timing};
 use super::workload::PAUSE;
 use super::{Backoff, Cluster, Command, Event, Fact, Millis, Refusal};
 
-/// How often the random time is doubled at most.
+/// The maximum number of times that the range of the random backoff doubles.
 const DOUBLINGS: u32 = 6;
 
 impl<P: Protocol> Cluster<P> {
-    /// Calls a handler of a process, and returns its result and the effects that it asked for.
+    /// Calls a handler of a process, and returns its result and the effects that it requested.
     pub(super) fn handle<T>(
         &mut self,
         process: ProcessId,
@@ -44,7 +44,7 @@ impl<P: Protocol> Cluster<P> {
                 Effect::Retry(Timing::Begins) => {
                     self.cancel_timer(process, PAUSE);
                     let backoff = match self.setup.retry.backoff {
-                        // No other process asks for a client's command, so a client always retries.
+                        // No other process would resend a client's command, so a client always retries.
                         Backoff::None if self.roles(process).client => Backoff::Fixed,
                         backoff => backoff,
                     };
@@ -76,14 +76,14 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// A process has started, restarted or joined.
+    /// Runs the start handler of a process that has started, restarted or joined.
     pub(super) fn start(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
         let ((), effects) = self.handle(process, P::on_start);
         self.apply_effects(process, effects, false, events);
         self.pause_client(process);
     }
 
-    /// A timer has run out.
+    /// Handles a timer that has expired.
     pub(super) fn timer_fires(
         &mut self,
         process: ProcessId,
@@ -99,7 +99,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// Calls the handler of a timer, whether or not it was running.
+    /// Calls the handler of a timer, whether or not the timer was running.
     pub(super) fn fire(
         &mut self,
         process: ProcessId,
@@ -136,7 +136,7 @@ impl<P: Protocol> Cluster<P> {
     pub(super) fn set_timer(&mut self, process: ProcessId, name: TimerName, after: Millis) {
         self.cancel_timer(process, name);
         if !self.network.hand {
-            // Each timer has its own rank within its instant, so two timers never fire as one.
+            // Each timer gets its own order within its instant, so the keys of two timers never collide.
             let (at, order) = (self.now.after(after), self.next_order());
             self.timers.insert((at, order), (process, name));
             self.process_mut(process).timers.push((name, (at.0, order)));
@@ -154,8 +154,8 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// A ballot has become hopeless. With random backoff, the random wait starts now, once per ballot. A fixed wait would
-    /// make two proposers retry together again.
+    /// Shortens the retry timer when too many acceptors have refused a ballot. This happens once per ballot, and only
+    /// with random backoff, because a fixed wait would make two proposers retry together again.
     fn give_up_early(&mut self, process: ProcessId, ballot: Ballot, events: &mut Vec<Event<P>>) {
         let extra = self.draw_extra(process);
         let until = self.now.after(extra);
@@ -175,12 +175,12 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// From nothing to one timeout, twice as much with each retry.
+    /// Draws the random part of the backoff. Its limit starts at one timeout, and doubles with each retry.
     fn draw_extra(&mut self, process: ProcessId) -> Millis {
         let retries = self.process_mut(process).retries;
         let timeout = self.setup.retry.timeout.0;
-        // Two proposers that keep outbidding each other draw from ever longer times, until one is done
-        // before the other begins.
+        // Two proposers that keep interrupting each other wait longer and longer, until one finishes before the other
+        // retries.
         let longest = timeout.saturating_mul(1 << retries.min(DOUBLINGS));
         let longest = u32::try_from(longest).unwrap_or(u32::MAX);
         Millis(u64::from(self.rng.between(0, longest)))

@@ -1,4 +1,4 @@
-//! The messages that are on their way or held.
+//! The messages that are in flight or held, ordered by arrival, with an optional index for finding one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -8,29 +8,30 @@ use crate::protocol::{HasKind, Kind};
 
 use super::{Envelope, MessageId, Millis, Nth, Refusal, Selector};
 
-/// When something happens, and its place among what happens at the same instant.
+/// The time at which something is due, and its order among the things that are due at the same instant.
 pub(super) type Due = (Millis, u64);
 
 /// With up to this many messages, searching them is faster than maintaining an index.
 const FEW: usize = 96;
 
-/// How many messages of each kind were sent.
+/// The number of messages sent, indexed by kind.
 type Counts = [u32; Kind::ALL.len()];
 
-/// All messages between sending and arrival, and how many were sent so far.
+/// All messages that are in flight or held, and counts of the messages sent so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Transit<M> {
     moving: BTreeMap<Due, Envelope<M>>,
     held: BTreeMap<MessageId, Envelope<M>>,
-    /// For each sender, and each receiver up to the last one that it has sent something.
+    /// The message counts, indexed by sender and then by receiver.
     sent: Vec<Vec<Counts>>,
-    /// Whether a command has named a message.
+    /// Whether a command has ever selected a message.
     is_named: bool,
-    /// Exists while there are many messages and one was named. Copies share it until one of them changes.
+    /// The index, which exists only while there are many messages and a command has selected one. Clones share it until
+    /// one of them changes.
     index: Option<Arc<Index>>,
 }
 
-/// Finds a message without looking at all of them. Most runs name none, and go without.
+/// An index that finds a message by id or by [`Nth`] without a scan. Most runs never select a message, and need none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Index {
     moving: BTreeMap<MessageId, Due>,
@@ -51,7 +52,7 @@ impl Index {
         self.named.remove(&name(envelope));
     }
 
-    /// Of a message and its copies, the one that is oldest.
+    /// Returns the id of the oldest remaining message among an original and its duplicates.
     fn oldest(&self, which: Nth) -> Option<MessageId> {
         let Nth {
             kind,
@@ -59,15 +60,14 @@ impl Index {
             to,
             nth,
         } = which;
-        // Copies have the same name and a higher number, so the first in the range is the original, or the
-        // oldest that is left.
+        // Duplicates have the same `Nth` and a higher id, so the oldest is first in the range.
         let all = |id| (from, to, kind, nth, MessageId(id));
         let mut found = self.named.range(all(0)..=all(u64::MAX));
         found.next().map(|name| name.4)
     }
 }
 
-/// What a script can call a message, and its number.
+/// Returns a message's key in the index: the fields of its [`Nth`], followed by its id.
 fn name<M: HasKind>(envelope: &Envelope<M>) -> (ProcessId, ProcessId, Kind, u32, MessageId) {
     let &Envelope { from, to, nth, .. } = envelope;
     (from, to, envelope.message.kind(), nth, envelope.id)
@@ -84,9 +84,9 @@ impl<M: HasKind + Clone> Transit<M> {
         }
     }
 
-    /// Counts one more message of this kind between these two, and returns which one it is.
+    /// Counts one more message of this kind from `from` to `to`, and returns the new count.
     pub(super) fn count(&mut self, kind: Kind, from: ProcessId, to: ProcessId) -> u32 {
-        // Only as far as it has sent something: in a large cluster most pairs never talk.
+        // The table grows only as needed, because most pairs in a large cluster never communicate.
         let own = &mut self.sent[usize::from(from.0)];
         let to = usize::from(to.0);
         if own.len() <= to {
@@ -122,13 +122,12 @@ impl<M: HasKind + Clone> Transit<M> {
         Some(envelope)
     }
 
-    /// Puts a message on its way, after what was put there before for the same instant; or among
-    /// those that stand.
+    /// Adds a message that is in flight or held. `order` breaks ties between messages that arrive at the same instant.
     pub(super) fn put(&mut self, envelope: Envelope<M>, order: u64) {
         if let Some(index) = &mut self.index {
             Arc::make_mut(index).add(&envelope, order);
         }
-        // A held message has no place in time, and must not hold up what is due.
+        // A held message has no arrival time, so it stays out of the delivery queue.
         if envelope.held {
             self.held.insert(envelope.id, envelope);
         } else {
@@ -137,8 +136,8 @@ impl<M: HasKind + Clone> Transit<M> {
         self.update_index();
     }
 
-    /// A message is going to be named: from now on finding one does not take longer the more there
-    /// are. How many were looked at.
+    /// Allows the index to be built, because a command is about to select a message. Returns the cost: the number of
+    /// messages on the first call, and 0 afterward.
     pub(super) fn name(&mut self) -> usize {
         if std::mem::replace(&mut self.is_named, true) {
             return 0;
@@ -164,13 +163,13 @@ impl<M: HasKind + Clone> Transit<M> {
             index.add(envelope, due.1);
         }
         for envelope in self.held.values() {
-            // What is held has no place in time, so its order says nothing.
+            // The index ignores the order of a held message.
             index.add(envelope, 0);
         }
         self.index = Some(Arc::new(index));
     }
 
-    /// The message that is meant.
+    /// Returns the selected message, or the reason why it is not in the network.
     pub(super) fn find(&self, selector: Selector) -> Result<&Envelope<M>, Refusal> {
         let found = match selector {
             Selector::Id(id) => self.find_id(id),
@@ -192,7 +191,7 @@ impl<M: HasKind + Clone> Transit<M> {
         }
     }
 
-    /// Of a message and its copies, the one that is oldest.
+    /// Returns the oldest remaining message among an original and its duplicates.
     fn find_nth(&self, which: Nth) -> Option<&Envelope<M>> {
         if let Some(index) = &self.index {
             return self.find_id(index.oldest(which)?);
@@ -202,13 +201,13 @@ impl<M: HasKind + Clone> Transit<M> {
                 && envelope.message.kind() == which.kind
         };
         let all = self.moving.values().chain(self.held.values());
-        // By number and not by arrival: a copy may overtake its original.
+        // Compare ids rather than arrival times, because a duplicate may overtake its original.
         all.filter(is_meant).min_by_key(|envelope| envelope.id)
     }
 
-    /// Takes a message out.
+    /// Removes and returns a message.
     pub(super) fn take(&mut self, id: MessageId) -> Option<Envelope<M>> {
-        // Who takes out one message often takes out more, so the index pays.
+        // One removal is often followed by more, so the index is worth building.
         self.name();
         let envelope = match (self.held.remove(&id), &self.index) {
             (Some(held), _) => held,
@@ -224,7 +223,7 @@ impl<M: HasKind + Clone> Transit<M> {
         Some(envelope)
     }
 
-    /// Drops what others have sent.
+    /// Removes all messages except those from `sender`.
     pub(super) fn keep_those_of(&mut self, sender: ProcessId) {
         (self.is_named, self.index) = (false, None);
         self.moving.retain(|_, envelope| envelope.from == sender);
@@ -235,7 +234,7 @@ impl<M: HasKind + Clone> Transit<M> {
         self.index.is_some()
     }
 
-    /// How many there are.
+    /// Returns the number of messages that are in flight or held.
     pub(super) fn len(&self) -> usize {
         self.moving.len() + self.held.len()
     }
@@ -256,7 +255,7 @@ mod tests {
     use crate::nemesis::Nemesis;
     use crate::simulation::{Cluster, Command};
 
-    /// Whether a message is found by number and by name as if all were looked at.
+    /// Returns whether the index and a scan agree on every message, both by id and by `Nth`.
     fn finds_all(cluster: &Cluster) -> bool {
         let transit = &cluster.transit;
         let mut plain = transit.clone();
@@ -308,7 +307,7 @@ mod tests {
         let mut cluster = Cluster::new(&Nemesis::setup(0, 1, 100, 1)).unwrap();
         let (process, value, mut events) = (ProcessId(0), "Hello".into(), Vec::new());
         cluster.apply(Command::Propose { process, value }, &mut events);
-        assert!(cluster.transit.index.is_none(), "nobody has named one");
+        assert!(cluster.transit.index.is_none(), "no message was selected");
         cluster.apply(Command::Hold { message: None }, &mut events);
         assert!(cluster.transit.index.is_some());
     }

@@ -1,31 +1,32 @@
-//! Quorums that are more than a number: acceptors that weigh more than others, and sets.
+//! Settings for quorums that are not just a number of acceptors: weights and explicit sets.
 
 use crate::base::{ProcessId, ProcessSet, Quorum, QuorumError, Quorums};
 
-/// The most that one acceptor can weigh.
+/// The maximum weight of an acceptor.
 pub const WEIGHT_LIMIT: u16 = 100;
-/// The most sets that can be quorums of a phase.
+/// The maximum number of explicit quorum sets per phase.
 pub const SET_LIMIT: usize = 256;
 
-/// What makes quorums other than any so many acceptors; nothing, as a rule.
+/// The weights and explicit quorum sets of a setup. By default there are none, and any acceptors count equally.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Uneven {
-    /// Who does not weigh 1, and how much instead. A size is then what a quorum weighs.
+    /// The weights of individual acceptors. An acceptor that is not listed has weight 1. With weights, a quorum size is
+    /// a total weight.
     pub weights: Vec<(ProcessId, u16)>,
-    /// The sets of which one has to promise; none if the size decides.
+    /// The explicit quorums of phase 1. If this is empty, the quorum size applies.
     pub promises: Vec<ProcessSet>,
-    /// The same of votes.
+    /// The explicit quorums of phase 2. If this is empty, the quorum size applies.
     pub votes: Vec<ProcessSet>,
 }
 
 impl Uneven {
-    /// Whether sizes alone decide.
+    /// Returns whether there are no weights and no explicit sets.
     pub fn is_none(&self) -> bool {
         *self == Self::default()
     }
 
-    /// The quorums of these acceptors, with these sizes where there are no sets. One that is not given is
-    /// more than half.
+    /// Builds the quorums of these acceptors. A phase without explicit sets uses its size, which defaults to more than
+    /// half of the total weight.
     pub(super) fn quorums(
         &self,
         acceptors: ProcessSet,
@@ -62,7 +63,7 @@ impl Uneven {
         Quorums::new(acceptors, promises, votes)
     }
 
-    /// The same after processes got other ids; who has none any more is gone.
+    /// Translates the process ids with `to`, and removes any process that maps to `None`.
     pub fn map_ids(&mut self, to: &dyn Fn(ProcessId) -> Option<ProcessId>) {
         let weights = std::mem::take(&mut self.weights).into_iter();
         self.weights = weights
@@ -72,7 +73,7 @@ impl Uneven {
             for set in sets.iter_mut() {
                 *set = set.iter().filter_map(to).collect();
             }
-            // Without its last member a set would be a quorum of nobody.
+            // An empty set is not a valid quorum.
             sets.retain(|set| !set.is_empty());
         }
     }

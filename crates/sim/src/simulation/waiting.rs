@@ -1,4 +1,4 @@
-//! Commands that name a message which was not sent yet.
+//! Commands that wait because the message that they name has not been sent yet.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -7,15 +7,14 @@ use crate::protocol::Kind;
 
 use super::{Command, Nth};
 
-/// A sender, a receiver, a kind of message between them, and its number.
+/// The sender, receiver, kind and count of a message, as in [`Nth`].
 type Key = (ProcessId, ProcessId, Kind, u32);
 
-/// The waiting commands, found by their message, so that a long script costs nothing while its
-/// messages are far away.
+/// The waiting commands. They are indexed by message, so that sending stays fast however many commands wait.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Waiting {
     by_message: BTreeMap<Key, Vec<(u64, Command)>>,
-    /// Those whose message was sent just now.
+    /// The commands whose message has just been sent.
     ready: VecDeque<Command>,
 }
 
@@ -28,9 +27,9 @@ impl Waiting {
             .push((order, command));
     }
 
-    /// The nth message of this kind between these two is sent.
+    /// Marks the commands that were waiting for this message as ready.
     pub(super) fn sent(&mut self, from: ProcessId, to: ProcessId, kind: Kind, nth: u32) {
-        // Asked of every message of every run, and most runs wait for none.
+        // This runs for every message, and most runs have no waiting command.
         if self.by_message.is_empty() {
             return;
         }
@@ -40,30 +39,30 @@ impl Waiting {
         }
     }
 
-    /// All that still wait, by their messages.
+    /// Returns all waiting commands, ordered by message.
     pub(super) fn into_all(self) -> impl Iterator<Item = Command> {
         let all = self.by_message.into_values().flatten();
         all.map(|(_, command)| command)
     }
 
-    /// Whether none waits.
+    /// Returns whether no command is waiting.
     pub(super) fn is_empty(&self) -> bool {
         self.by_message.is_empty()
     }
 
-    /// The next command whose message was sent, in the order in which they were sent.
+    /// Removes and returns the next ready command, in the order in which their messages were sent.
     pub(super) fn pop_ready(&mut self) -> Option<Command> {
         self.ready.pop_front()
     }
 
-    /// How many still wait.
+    /// Returns the number of waiting commands.
     pub(super) fn len(&self) -> usize {
         self.by_message.values().map(Vec::len).sum()
     }
 
-    /// All that still wait, oldest first.
+    /// Returns all waiting commands, oldest first.
     pub(super) fn all(&self) -> Vec<&Command> {
-        // The map has them by their messages, which is not the order in which they were given.
+        // The map is ordered by message, so restore the order in which the commands were given.
         let mut all: Vec<_> = self.by_message.values().flatten().collect();
         all.sort_by_cached_key(|(order, _)| *order);
         all.into_iter().map(|(_, command)| command).collect()

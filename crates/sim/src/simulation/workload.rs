@@ -5,10 +5,11 @@ use crate::protocol::{Protocol, TimerName};
 
 use super::{Cluster, Command, Event};
 
-/// The pause between a client's reply and its next command.
+/// The timer for the pause between a client's reply and its next command.
 pub(super) const PAUSE: TimerName = TimerName("workload");
 
-/// Every reply reports the counter, so a lost or repeated command shows up as a linearizability violation.
+/// The commands that clients send. Every reply reports the counter, so a lost or repeated command shows up as a
+/// linearizability violation.
 const COMMANDS: [&str; 4] = ["get x", "add x 1", "add x 1", "add x 1"];
 
 impl<P: Protocol> Cluster<P> {
@@ -21,7 +22,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// Has a client send the workload's next command.
+    /// Makes a client send the workload's next command.
     pub(super) fn send_workload(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
         let value = COMMANDS[self.values().len() % COMMANDS.len()].into();
         let command = Command::Propose { process, value };

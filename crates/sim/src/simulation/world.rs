@@ -1,4 +1,6 @@
-//! The state of a cluster.
+//! The [`Cluster`] type, which holds all state of a simulation: its construction and its accessors.
+//!
+//! The other files of this module add its behavior. `advance.rs` has the event loop.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,10 +19,10 @@ use super::waiting::Waiting;
 use super::watch::Watch;
 use super::{Asked, Command, Envelope, Event, Fact, Millis, Network, Process, Setup, SetupError};
 
-/// Looks at something small that take as long as an event.
+/// The number of small operations, such as examining one tally, that cost as much as one event.
 const LOOKS: u64 = 256;
 
-/// All state of a running cluster.
+/// A simulated cluster: its processes, network, timers and virtual time. A clone continues independently.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cluster<P: Protocol = Any> {
     pub(super) now: Millis,
@@ -28,42 +30,44 @@ pub struct Cluster<P: Protocol = Any> {
     pub(super) network: Network,
     pub(super) links: Links,
     pub(super) processes: Vec<Process<P>>,
+    /// The text of each value. A `Value` is an index into this list.
     values: Vec<Arc<str>>,
-    /// Their places, in the order of the texts: each command of a log is another one.
+    /// The indexes of `values`, sorted by text. A log adds a value for every command, so lookups use binary search.
     by_text: Vec<u32>,
-    /// Sees every step at the instant at which it is made, and so knows what is chosen.
+    /// The protocol's global view. It sees every step as it happens, and so knows what is chosen.
     pub(super) observer: P::Observer,
+    /// The violations so far, or `None` if the invariants are not checked.
     pub(super) watch: Option<Watch>,
     pub(super) rng: Rng,
     pub(super) transit: Transit<P::Message>,
-    /// Commands whose time is to come.
+    /// The commands that are scheduled for a time.
     pub(super) script: Plan<Scheduled>,
-    /// Commands that come after so many events, in their order.
+    /// The commands that are scheduled after a number of events, in order.
     pub(super) asked: Plan<Asked>,
-    /// The running timers, and whose they are.
+    /// The running timers, ordered by when they fire.
     pub(super) timers: BTreeMap<Due, (ProcessId, TimerName)>,
-    /// Commands whose message is to come.
+    /// The commands that wait for a message to be sent.
     pub(super) waiting: Waiting,
-    /// How much was put on a date so far: the order of what happens at the same instant.
+    /// The counter that orders things that are due at the same instant.
     next_order: u64,
-    /// How many timers were started before the script was scheduled.
+    /// The number of timers that were started before the script was scheduled.
     #[doc(hidden)]
     pub initial_timers: u32,
     pub(super) next_message: u64,
-    /// How many events there were.
+    /// The number of events so far.
     pub(super) recorded: u64,
-    /// What there was to do beyond those, in events.
+    /// The cost of the work that produced no event, measured in events.
     beyond: u64,
 }
 
-/// What does not change while a run lasts.
+/// The settings that do not change during a run. Clones of a cluster share them.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Config<P: Protocol> {
     /// The roles of each process.
     roles: Vec<Roles>,
     pub(super) quorums: Quorums,
     pub(super) mutations: Mutations,
-    /// What every crash of an acceptor loses.
+    /// The durable state that every crash of an acceptor loses.
     pub(super) amnesia: crate::base::Amnesia,
     pub(super) retry: super::Retry,
     /// The time between two heartbeats of a leader, if leaders send any.
@@ -73,30 +77,30 @@ pub(super) struct Config<P: Protocol> {
     pub(super) extensions: Extensions,
     /// The names that membership changes use in the log. Empty if the membership is fixed.
     pub(super) names: Vec<Arc<str>>,
-    /// What the protocol knows.
+    /// The protocol's own settings.
     pub(super) protocol: P::Config,
 }
 
 impl Cluster {
-    /// A cluster at time 0, in which nothing has happened, of the protocol that its setup names.
+    /// Creates a cluster at time 0, running the built-in protocol that the setup names.
     ///
     /// # Errors
-    /// If the setup is unsound, with the name of the field.
+    /// Fails if the setup is invalid. The error names the field.
     pub fn new(setup: &Setup) -> Result<Self, SetupError> {
         Self::of_protocol(setup)
     }
 }
 
 impl<P: Protocol + 'static> Cluster<P> {
-    /// The same cluster, if it runs a built-in protocol.
+    /// Returns this cluster as a `Cluster<Any>`, if it runs a built-in protocol.
     #[doc(hidden)]
     #[inline(always)]
     pub fn built_in(&self) -> Option<&Cluster> {
         (self as &dyn std::any::Any).downcast_ref()
     }
 
-    /// How to ask a server for a command that reads like this. One that it has carried out is done, however often somebody
-    /// asks: whoever wants it once more wants another one, which has a number.
+    /// Returns the text to propose to a server so that it counts as a new command. A server treats a command that it
+    /// has already executed as a retry, so such a text gets a tag like `#2`.
     pub fn asked_anew(&self, process: ProcessId, text: &Arc<str>) -> Arc<str> {
         let known = self.values().iter().position(|known| known == text);
         let replica = self
@@ -117,21 +121,21 @@ impl<P: Protocol + 'static> Cluster<P> {
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// The same of the protocol that is this type's parameter, whatever the setup names.
+    /// Creates a cluster at time 0 that runs the protocol `P`, whichever protocol the setup names.
     ///
     /// # Errors
-    /// As [`Cluster::new`].
+    /// Fails if the setup is invalid, like [`Cluster::new`].
     pub fn of_protocol(setup: &Setup) -> Result<Self, SetupError> {
         Self::with_config(setup, P::config)
     }
 
-    /// The same for a protocol whose configuration holds more than a setup says.
+    /// Like [`Cluster::of_protocol`], for a protocol whose settings hold more than a setup provides.
     #[doc(hidden)]
     pub fn with_config(
         setup: &Setup,
         config: impl FnOnce(Parameters) -> P::Config,
     ) -> Result<Self, SetupError> {
-        // Here and nowhere else: what follows relies on it.
+        // This is the only validation, and all other code relies on it.
         setup.validate()?;
         let parameters = setup.parameters()?;
         let quorums = parameters.quorums.clone();
@@ -191,7 +195,7 @@ impl<P: Protocol> Cluster<P> {
         Ok(cluster)
     }
 
-    /// Returns the same cluster as it goes on under the configuration of another one, which has the same
+    /// Returns a copy of this cluster that continues with the settings and rules of `other`, which must have the same
     /// processes.
     pub fn under_rules_of(&self, other: &Self) -> Self {
         let setup = other.setup.clone();
@@ -201,7 +205,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// A cluster at time 0 with the same processes and protocol, and another setup.
+    /// Creates a cluster at time 0 with the same processes and protocol as this one, from another setup.
     #[doc(hidden)]
     pub fn started_again(&self, setup: &Setup) -> Result<Self, SetupError> {
         Self::with_config(setup, |it| P::config_again(self.config(), it))
@@ -213,139 +217,141 @@ impl<P: Protocol> Cluster<P> {
         P::is_waiting(self.config())
     }
 
-    /// What the protocol's observer has seen.
+    /// Returns the protocol's observer.
     #[doc(hidden)]
     pub fn observer(&self) -> &P::Observer {
         &self.observer
     }
 
-    /// The virtual time.
+    /// Returns the current virtual time.
     pub fn now(&self) -> Millis {
         self.now
     }
 
-    /// The acceptors of the current configuration and what makes a quorum of them.
+    /// Returns the acceptors and quorums of the current configuration.
     pub fn quorums(&self) -> &Quorums {
         self.membership()
             .map_or(&self.setup.quorums, |all| &all.current().quorums)
     }
 
-    /// The run's settings for membership changes and leases.
+    /// Returns the run's settings for membership changes and leases.
     pub fn extensions(&self) -> Extensions {
         self.setup.extensions
     }
 
-    /// What the protocol knows of the whole cluster.
+    /// Returns the protocol's shared settings.
     #[doc(hidden)]
     pub fn config(&self) -> &P::Config {
         &self.setup.protocol
     }
 
-    /// Which rules are broken.
+    /// Returns the run's single-decree mutations.
     pub fn mutations(&self) -> Mutations {
         self.setup.mutations
     }
 
-    /// The network's settings as they are now.
+    /// Returns the network's current settings.
     pub fn network(&self) -> Network {
         self.network
     }
 
-    /// Whether what one process sends to another now would be stopped on its link.
+    /// Returns whether the link from `from` to `to` is cut.
     pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
         self.links.is_cut(from, to)
     }
 
-    /// For each sender, whom it does not reach; empty as long as nothing is cut. A process reaches
-    /// itself even if it is in its set, which it may share with others.
+    /// Returns, for each sender, the processes that it cannot reach. Empty if nothing is cut.
+    ///
+    /// Senders may share a set, so a set may contain its own sender. A process always reaches itself nonetheless.
     pub fn cuts(&self) -> &[Arc<crate::base::ProcessSet>] {
         self.links.all_cut()
     }
 
-    /// The delays that a direction of a link has of its own, if it does not have the network's.
+    /// Returns the delay of the link from `from` to `to`, or `None` if it uses the network's.
     pub fn link_delay(&self, from: ProcessId, to: ProcessId) -> Option<super::DelayRange> {
         self.links.delay(from, to)
     }
 
-    /// A process, if there is one with this id, and it has joined.
+    /// Returns a process, if it exists and has joined.
     pub fn process(&self, id: ProcessId) -> Option<&Process<P>> {
         let process = self.processes.get(usize::from(id.0));
         process.filter(|process| process.joined)
     }
 
-    /// The roles of a process; none, if there is no process with this id.
+    /// Returns the roles of a process. An unknown process has none.
     pub fn roles(&self, id: ProcessId) -> Roles {
         let roles = self.setup.roles.get(usize::from(id.0));
         roles.copied().unwrap_or_default()
     }
 
-    /// All processes that are there, in the order of their ids.
+    /// Iterates over the processes that have joined, in id order.
     pub fn processes(&self) -> impl Iterator<Item = (ProcessId, &Process<P>)> {
         let all = (0..).map(ProcessId).zip(&self.processes);
         all.filter(|(_, process)| process.joined)
     }
 
-    /// The text of a value of this run.
+    /// Returns the text of a value of this run.
     pub fn text(&self, value: Value) -> &Arc<str> {
         &self.values[value.0 as usize]
     }
 
-    /// The texts of all values so far, by their numbers.
+    /// Returns the texts of all values so far, indexed by value.
     pub fn values(&self) -> &[Arc<str>] {
         &self.values
     }
 
-    /// The first value that was chosen, with its ballot.
+    /// Returns the first value that was chosen, with its ballot. For a replicated log, this refers to slot 1.
     pub fn chosen(&self) -> Option<Vote> {
         P::chosen(&self.observer)
     }
 
-    /// The first command that was chosen for a slot of a log, which is counted from 1.
+    /// Returns the first command that was chosen in a log slot, with its ballot. Slots count from 1.
     pub fn chosen_in(&self, slot: u32) -> Option<Vote> {
         P::chosen_in(&self.observer, slot)
     }
 
-    /// Who voted for what in every ballot so far, as nobody in the cluster can know it.
+    /// Returns all votes that were cast so far, grouped by ballot and value. For a replicated log, this refers to slot
+    /// 1.
     pub fn votes_cast(&self) -> &[Tally] {
         P::votes_cast(&self.observer)
     }
 
-    /// The messages on their way, in the order in which they will arrive.
+    /// Iterates over the messages in flight, in order of arrival.
     pub fn in_flight(&self) -> impl Iterator<Item = &Envelope<P::Message>> {
         self.transit.moving()
     }
 
-    /// The messages that are held, in the order in which they were sent.
+    /// Iterates over the held messages, in sending order.
     pub fn held(&self) -> impl Iterator<Item = &Envelope<P::Message>> {
         self.transit.held()
     }
 
-    /// All that has been sent and neither arrived nor was lost: first what is on its way, then what
-    /// is held.
+    /// Iterates over all messages in the network: first those in flight, and then the held ones.
     pub fn under_way(&self) -> impl Iterator<Item = &Envelope<P::Message>> {
         self.in_flight().chain(self.held())
     }
 
-    /// The first of them, in the order of their numbers: there may be a million.
+    /// Returns the first `most` messages of [`Cluster::under_way`], sorted by id. The limit matters because there can
+    /// be a million.
     pub fn by_number(&self, most: usize) -> Vec<&Envelope<P::Message>> {
         let mut all: Vec<&Envelope<P::Message>> = self.under_way().take(most).collect();
         all.sort_by_cached_key(|envelope| envelope.id.0);
         all
     }
 
-    /// How many messages are under way.
+    /// Returns the number of messages that are in flight or held.
     pub fn count_under_way(&self) -> usize {
         self.transit.len()
     }
 
-    /// The commands that wait for a message that was not sent yet, oldest first. At the end of a
-    /// run these have named a message that never was.
+    /// Returns the commands that wait for a message to be sent, oldest first. At the end of a run, these name messages
+    /// that were never sent.
     pub fn waiting(&self) -> Vec<&Command> {
         self.waiting.all()
     }
 
-    /// What is to be done when its time comes, in that order: when, and the number of the entry, by
-    /// which [`Command::Cancel`] drops it. What comes after so many events has none.
+    /// Iterates over the scheduled commands, each with its time and the entry number that [`Command::Cancel`] takes.
+    /// Commands from [`Cluster::schedule_after`] come last, and have no number.
     pub fn planned(&self) -> impl Iterator<Item = (Millis, Option<u32>, &Command)> {
         let script = self.script.left().iter();
         let script = script.map(|&((at, order), ref command)| {
@@ -355,7 +361,7 @@ impl<P: Protocol> Cluster<P> {
         script.chain(asked.map(|asked| (asked.at, None, &asked.command)))
     }
 
-    /// The value that the script is going to have a process propose next.
+    /// Returns the next value that the script will make a process propose.
     #[doc(hidden)]
     pub fn planned_value(&self, id: ProcessId) -> Option<&Arc<str>> {
         self.planned().find_map(|(_, _, command)| match command {
@@ -364,7 +370,8 @@ impl<P: Protocol> Cluster<P> {
         })
     }
 
-    /// Whether this entry is planned, or anything at all, such as what waits for its message.
+    /// Returns whether a script entry is still scheduled. For `None`, returns whether any command is scheduled or
+    /// waiting.
     pub(super) fn is_planned(&self, entry: Option<u32>) -> bool {
         let mut planned = self.planned();
         match entry {
@@ -373,7 +380,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// Drops what is planned: this entry, or all and what waits for its message.
+    /// Removes one script entry, or for `None` all scheduled and waiting commands.
     pub(super) fn cancel(&mut self, entry: Option<u32>, events: &mut Vec<Event<P>>) {
         let mut dropped = Vec::new();
         self.script.rest_mut().retain(|((_, order), command)| {
@@ -384,7 +391,7 @@ impl<P: Protocol> Cluster<P> {
             }
             stays
         });
-        // Without a number all is dropped, and so is what waits for a message that may never be sent.
+        // This includes the commands that wait for a message, which may never be sent.
         if entry.is_none() {
             let asked = std::mem::take(&mut self.asked);
             let asked = asked.left().iter().cloned();
@@ -397,19 +404,19 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// How many events there were since the run began.
+    /// Returns the number of events since the run began.
     pub fn recorded(&self) -> u64 {
         self.recorded
     }
 
-    /// What the run has cost since it began, in events: those that there were, and what takes longer
-    /// than they do. It says how much playing the same again will cost, so budgets go by it.
+    /// Returns the cost of the run so far, measured in events: the events themselves, plus any other expensive work.
+    /// This predicts the cost of a replay, so budgets are based on it.
     pub fn work(&self) -> u64 {
         self.recorded + self.beyond
     }
 
-    /// How much is kept that grows with a run: the messages under way, the votes that are known, and
-    /// the commands that wait.
+    /// Returns the number of retained items that grow with a run: messages in the network, vote tallies and waiting
+    /// commands.
     pub fn kept(&self) -> usize {
         let processes = self.processes.iter();
         let learners = processes.filter_map(|process| P::learner(&process.node));
@@ -418,14 +425,14 @@ impl<P: Protocol> Cluster<P> {
         self.transit.len() + self.waiting.len() + votes
     }
 
-    /// Whether a message was named, so that there is an index of all.
+    /// Returns whether the cluster currently maintains an index of its messages.
     #[doc(hidden)]
     pub fn names_messages(&self) -> bool {
         self.transit.has_index()
     }
 
-    /// Why nothing can be chosen with the processes that are up now, if so: not even by what is on its
-    /// way, with the votes that crashed acceptors cast.
+    /// Returns the reason why the processes that are up cannot choose a value, if there is one. The single-value
+    /// protocols also take into account the messages in flight, and the votes of acceptors that have since crashed.
     pub fn obstacle(&self) -> Option<Obstacle> {
         let sent = |envelope: &Envelope<P::Message>| Sent {
             from: envelope.from,
@@ -441,6 +448,7 @@ impl<P: Protocol> Cluster<P> {
         &mut self.processes[usize::from(id.0)]
     }
 
+    /// Returns the value with this text, and adds it to the table if it is new.
     pub(super) fn intern(&mut self, text: &Arc<str>) -> Value {
         let known = |place: &u32| self.values[*place as usize].as_ref().cmp(text.as_ref());
         match self.by_text.binary_search_by(known) {
@@ -454,7 +462,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// This text; if this run has it already, with the first number behind it that makes it a new one.
+    /// Returns `text` if it is a new value in this run, and otherwise `text` with the first unused tag, such as `#2`.
     pub(super) fn numbered(&self, text: &Arc<str>) -> Arc<str> {
         let is_known = |text: &str| {
             let place = |place: &u32| self.values[*place as usize].as_ref().cmp(text);
@@ -464,7 +472,7 @@ impl<P: Protocol> Cluster<P> {
             return text.clone();
         }
         let with = |number: u32| format!("{text} #{number}");
-        // The same command may come thousands of times: first how many there are, roughly, and then exactly.
+        // The same text can occur thousands of times, so find the tag by doubling and then bisecting.
         let mut free = 2;
         while is_known(&with(free)) {
             free *= 2;
@@ -480,27 +488,28 @@ impl<P: Protocol> Cluster<P> {
         with(free).into()
     }
 
+    /// Returns a new tie-breaker, which sorts after everything that was scheduled earlier for the same instant.
     pub(super) fn next_order(&mut self) -> u64 {
         self.next_order += 1;
         self.next_order
     }
 
-    /// Something takes as long as so many looks at something small: some hundred are an event.
+    /// Adds `looks` small operations to the cost of the run.
     pub(super) fn spend(&mut self, looks: usize) {
-        // Rounded down: the few looks of a usual step are part of its event.
+        // Round down, because the few operations of an ordinary step are part of its event's cost.
         self.beyond += looks as u64 / LOOKS;
     }
 
+    /// Appends an event at the current time.
     pub(super) fn record(&mut self, events: &mut Vec<Event<P>>, fact: Fact<P>) {
-        // Counted here and nowhere else, so that the number of an event is its place in the whole
-        // run.
+        // Events are counted only here, so the count is always the index of the next event.
         self.recorded += 1;
         events.push(Event { at: self.now, fact });
     }
 }
 
-/// The number of an entry of the script, which is scheduled right after the initial timers.
+/// Converts a scheduling order to a script entry number. The script is scheduled right after the initial timers.
 fn entry_of(order: u64, initial_timers: u32) -> u32 {
-    // Places are counted from 1, entries from 0.
+    // Orders count from 1, and entries from 0.
     (order - 1) as u32 - initial_timers
 }

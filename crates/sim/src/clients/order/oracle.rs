@@ -8,7 +8,7 @@ use super::super::verdict::Linearizability::{Holds, Unchecked, Unknown, Violated
 use super::{Operation, check};
 use crate::protocol::multi::{Request, Store};
 
-/// Tries every order on a whole store, without splitting, pruning or memory.
+/// Tries every order on a whole store, without splitting by key, pruning or caching.
 fn brute_force(left: &[&Operation], store: &Store, until: u32) -> bool {
     let answer = |its: &Operation| its.answered.filter(|(at, _)| *at <= until);
     left.iter().all(|its| answer(its).is_none())
@@ -24,7 +24,7 @@ fn brute_force(left: &[&Operation], store: &Store, until: u32) -> bool {
         })
 }
 
-/// Four clients on two keys. Some answers and log positions are wrong or missing.
+/// Generates a history of four clients on two keys. Some replies and log positions are wrong or missing.
 fn random_history(seed: u64) -> Vec<Operation> {
     let mut random = Pcg32::seed_from_u64(seed);
     let mut below = |limit: u32| random.next_u32() % limit;
@@ -89,7 +89,7 @@ fn verdict_and_first_wrong_answer_match_brute_force() {
     assert!((500..2_500).contains(&violated), "{violated}");
 }
 
-/// 100 overlapping commands, of which number `n` is answered with `n`.
+/// Returns 100 overlapping commands, where command `n` gets the result `n`.
 fn concurrent(request: fn(i64) -> Request) -> Vec<Operation> {
     let operation = |n: u32| Operation {
         session: n as usize,

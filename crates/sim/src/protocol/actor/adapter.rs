@@ -58,7 +58,7 @@ impl<A: Actor> Protocol for Actors<A> {
     }
 
     fn on_start(roles: &Self::Config, node: &mut Self::Node, context: &mut Context<Self::Message>) {
-        // A handler that does nothing deserves no event.
+        // Try the handler on a copy first, so that one that does nothing causes no event.
         let mut tried = node.clone();
         let step = call(roles, &mut tried, A::on_start);
         if tried != *node || step != Step::new(node.0, roles.clone()) {

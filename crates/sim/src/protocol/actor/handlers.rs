@@ -1,4 +1,4 @@
-//! The handlers of an actor, and what they can do.
+//! The [`Actor`] trait, and the [`Step`] through which its handlers send messages and set timers.
 
 use std::fmt::Debug;
 use std::panic::Location;
@@ -9,19 +9,19 @@ use crate::protocol::TimerName;
 
 /// The state of one process, with its handlers. Handlers must be deterministic.
 pub trait Actor: Clone + Debug + Eq {
-    /// What processes send each other.
+    /// The type of the messages that processes send each other.
     type Message: Clone + Debug + Eq;
 
-    /// The state of a process that has done nothing yet.
+    /// Creates the initial state of a process.
     fn new(roles: Roles) -> Self;
 
-    /// The process has started or restarted. This runs on a timer, so manual delivery skips it.
+    /// Runs when the process starts or restarts. It runs from a timer, so manual delivery skips it.
     fn on_start(&mut self, _: &mut Step<Self::Message>) {}
 
-    /// A `propose` command has given the process a value. Only proposers and clients get one.
+    /// Runs when a `propose` command gives the process a value. Only proposers and clients get one.
     fn on_request(&mut self, value: Value, step: &mut Step<Self::Message>);
 
-    /// A message has arrived.
+    /// Runs when a message arrives.
     fn on_message(
         &mut self,
         from: ProcessId,
@@ -29,22 +29,23 @@ pub trait Actor: Clone + Debug + Eq {
         step: &mut Step<Self::Message>,
     );
 
-    /// A timer has fired.
+    /// Runs when a timer fires.
     fn on_timer(&mut self, _: TimerName, _: &mut Step<Self::Message>) {}
 
-    /// The process has crashed, which cancels its timers. Discard here whatever is not on disk.
+    /// Runs when the process crashes, which also cancels its timers. Discard all volatile state here.
     fn on_crash(&mut self) {}
 
-    /// The named fields that the process shows, with `None` for an empty one. A card has room for two fields of an
-    /// acceptor, and one for each other role. A process that is only a learner shows its first field that is not empty.
-    /// Long names and values are shortened.
+    /// Returns the named fields that are drawn on the process, with `None` for an empty field.
+    ///
+    /// There is room for two fields on an acceptor, and one for each other role. A process that is only a learner shows
+    /// its first field that is not empty. Long names and values are shortened.
     fn fields(&self, names: &dyn Vocabulary) -> Vec<(&'static str, Option<String>)>;
 
-    /// The text on a message.
+    /// Returns the text that is drawn on a message.
     fn label(message: &Self::Message, names: &dyn Vocabulary) -> String;
 }
 
-/// What one call of a handler did. The simulator applies its effects after the handler returns.
+/// The effects of one handler call. The simulator applies them after the handler returns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step<M> {
     me: ProcessId,
@@ -65,18 +66,18 @@ impl<M: Clone> Step<M> {
         }
     }
 
-    /// The process that runs the handler. Ids count from 0 in the order of the setup.
+    /// Returns the process that runs the handler. Ids count from 0 in the order of the setup.
     pub fn me(&self) -> ProcessId {
         self.me
     }
 
-    /// All other processes.
+    /// Returns all other processes.
     pub fn others(&self) -> Vec<ProcessId> {
         let all = (0..).map(ProcessId).take(self.roles.len());
         all.filter(|id| *id != self.me).collect()
     }
 
-    /// The other processes that have exactly these roles.
+    /// Returns the other processes that have exactly these roles.
     pub fn peers(&self, roles: Roles) -> Vec<ProcessId> {
         let all = (0..).map(ProcessId).zip(self.roles.iter());
         let peers = all.filter(|(id, its)| *id != self.me && **its == roles);
@@ -105,13 +106,14 @@ impl<M: Clone> Step<M> {
         self.timers.push((name, None));
     }
 
-    /// Describes the step by what follows the process's name, such as "votes yes". An animation captions only such steps.
+    /// Describes the step with the words that follow the process's name, such as "votes yes". An animation captions
+    /// only steps that have a description.
     #[track_caller]
     pub fn say(&mut self, predicate: impl Into<String>) {
         self.sentence = Some((predicate.into(), Location::caller()));
     }
 
-    /// The source line that called [`Step::say`].
+    /// Returns the source line that called [`Step::say`].
     pub fn source(&self) -> Option<&'static Location<'static>> {
         self.sentence.as_ref().map(|(_, source)| *source)
     }

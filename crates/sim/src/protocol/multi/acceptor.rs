@@ -1,4 +1,6 @@
-//! The acceptor of a log: one promise for all slots, and a vote for each.
+//! The Multi-Paxos acceptor, which stores one promise for all slots and one vote per slot.
+//!
+//! It applies the rules of the single-decree acceptor to each slot.
 
 use std::sync::Arc;
 
@@ -7,90 +9,90 @@ use crate::protocol::single::{self, AcceptorStep as OneSlot};
 
 use super::{Message, Mutation, Mutations, SlotVote};
 
-/// An acceptor. All of it is durable.
+/// The state of a Multi-Paxos acceptor. All of it is durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Acceptor {
     promised: Option<Ballot>,
-    /// The last vote in each slot, from slot 1.
+    /// The latest vote in each slot. Index 0 is slot 1.
     votes: Vec<Option<Vote>>,
 }
 
 /// What an acceptor did with a message, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AcceptorStep {
-    /// It promised, for every slot: the ballot is higher than any that it had promised.
+    /// The acceptor promised the ballot for all slots, because it is higher than its previous promise.
     Promised {
         /// The promised ballot.
         ballot: Ballot,
-        /// What it had promised until now.
+        /// The previous promise.
         before: Option<Ballot>,
-        /// What the promise reports.
+        /// The votes that the promise reports.
         votes: Arc<[SlotVote]>,
     },
-    /// Under a variant, it answers a `Prepare` that does not raise its promise.
+    /// The acceptor answered a `Prepare` that does not raise its promise. Only a safe variant does this.
     PromisedAgain {
         /// The ballot of the `Prepare`.
         ballot: Ballot,
-        /// The promise that it keeps.
+        /// The promise, which is unchanged.
         promised: Ballot,
-        /// What the answer reports.
+        /// The votes that the answer reports.
         votes: Arc<[SlotVote]>,
     },
-    /// It has given this very promise already.
+    /// The acceptor ignored a `Prepare` for the ballot that it has already promised.
     AlreadyPromised {
-        /// The ballot.
+        /// The ballot of the `Prepare`.
         ballot: Ballot,
     },
-    /// It keeps a promise to a higher ballot, and so does not promise this one.
+    /// The acceptor refused a `Prepare`, because it has promised a higher ballot.
     PrepareRefused {
         /// The refused ballot.
         ballot: Ballot,
-        /// The higher one.
+        /// The higher ballot that it has promised.
         promised: Ballot,
     },
-    /// It voted in a slot.
+    /// The acceptor voted in a slot.
     Voted {
         /// The slot.
         slot: u32,
         /// The vote.
         vote: Vote,
-        /// What it had promised until now; higher than the vote only if a rule is broken.
+        /// The previous promise. It is higher than the vote's ballot only if a rule is broken.
         before: Option<Ballot>,
     },
-    /// It has cast this very vote already, and says so again.
+    /// The acceptor had already cast this vote, and sends its `Accepted` again.
     VotedAgain {
         /// The slot.
         slot: u32,
         /// The vote.
         vote: Vote,
     },
-    /// It keeps a promise to a higher ballot, and so does not vote.
+    /// The acceptor refused an `Accept`, because it has promised a higher ballot.
     AcceptRefused {
         /// The slot.
         slot: u32,
         /// The refused ballot.
         ballot: Ballot,
-        /// The higher one.
+        /// The higher ballot that it has promised.
         promised: Ballot,
     },
-    /// Under a variant, it does not vote in a ballot that it has not promised.
+    /// The acceptor ignored an `Accept` for a ballot that it has not promised. Only a safe variant does this.
     NotPromised {
         /// The slot.
         slot: u32,
-        /// The ballot.
+        /// The ballot of the `Accept`.
         ballot: Ballot,
     },
-    /// Under a variant, it does not vote for a second command in one ballot and slot.
+    /// The acceptor ignored an `Accept` for a second command in one ballot and slot. Only a safe variant does this.
     HasVoted {
         /// The slot.
         slot: u32,
-        /// The vote that it keeps.
+        /// The earlier vote, which is unchanged.
         vote: Vote,
     },
 }
 
 impl AcceptorStep {
-    /// The message that the step sends, if any.
+    /// Returns the message that the step sends, if any.
     pub fn message(&self) -> Option<Message> {
         match *self {
             AcceptorStep::Promised {
@@ -121,31 +123,31 @@ impl AcceptorStep {
 }
 
 impl Acceptor {
-    /// The highest ballot that it has promised, for all slots.
+    /// Returns the highest ballot that the acceptor has promised. It applies to all slots.
     pub fn promised(&self) -> Option<Ballot> {
         self.promised
     }
 
-    /// Its last vote in a slot, which is counted from 1.
+    /// Returns the latest vote in a slot. Slots count from 1.
     pub fn vote(&self, slot: u32) -> Option<Vote> {
         *self.votes.get(slot.checked_sub(1)? as usize)?
     }
 
-    /// Its last votes, slot by slot from slot 1.
+    /// Returns the latest vote in each slot. Index 0 is slot 1.
     pub fn votes(&self) -> &[Option<Vote>] {
         &self.votes
     }
 
-    /// The acceptor of one decree that this one is in a slot.
+    /// Returns this acceptor's state in one slot, as a single-decree acceptor.
     fn in_slot(&self, slot: u32) -> single::Acceptor {
         single::Acceptor::stored(self.promised, self.vote(slot))
     }
 
-    /// `Phase1b`: promises if the ballot is higher than any that was promised, and reports the last vote of every
-    /// slot from this one on.
+    /// Handles a `Prepare` (`Phase1b`). If the ballot is higher than the current promise, the acceptor promises it and
+    /// reports its latest vote in each slot, starting at `from`.
     pub fn on_prepare(&mut self, ballot: Ballot, from: u32, mutations: Mutations) -> AcceptorStep {
         let votes = self.report(from, mutations);
-        // About promises all slots agree.
+        // All slots share one promise, so a single-decree acceptor without a vote can decide for all of them.
         let mut any = single::Acceptor::stored(self.promised, None);
         match any.on_prepare(ballot, mutations.in_one_slot()) {
             OneSlot::Promised { before, .. } => {
@@ -168,7 +170,7 @@ impl Acceptor {
         }
     }
 
-    /// The last vote of every slot from this one on.
+    /// Returns the latest vote in each slot starting at `from`, unless a broken rule distorts the report.
     fn report(&self, from: u32, mutations: Mutations) -> Arc<[SlotVote]> {
         let slots = (1..).zip(&self.votes).skip(from.saturating_sub(1) as usize);
         let votes = slots.filter_map(|(slot, vote)| vote.map(|vote| SlotVote { slot, vote }));
@@ -189,7 +191,7 @@ impl Acceptor {
         votes.into()
     }
 
-    /// `Phase2b`: does in one slot what an acceptor of one decree does.
+    /// Handles an `Accept` (`Phase2b`) by applying the single-decree rule to one slot.
     pub fn on_accept(
         &mut self,
         slot: u32,
@@ -216,7 +218,7 @@ impl Acceptor {
                     self.votes.resize(place + 1, None);
                 }
                 self.votes[place] = one.vote();
-                // A late vote in one slot must not lower the promise for the others.
+                // Under a broken rule, a vote below the promise must not lower the promise for the other slots.
                 self.promised = before.max(one.promised());
                 AcceptorStep::Voted { slot, vote, before }
             }
@@ -234,12 +236,12 @@ impl Acceptor {
         }
     }
 
-    /// A crash that loses durable state.
+    /// Erases the durable state that a crash with a storage fault loses.
     pub fn forget(&mut self, lost: Amnesia) {
         if lost.vote {
             self.votes.clear();
         }
-        // Votes that are left still say what was promised at least.
+        // Any remaining votes imply a promise of at least their highest ballot.
         if lost.promise {
             self.promised = self.votes.iter().flatten().map(|vote| vote.ballot).max();
         }

@@ -1,4 +1,4 @@
-//! The client: it has its commands done, one after the other, by whichever server answers.
+//! The Multi-Paxos client, which sends one command at a time and tries the next server after a timeout.
 
 use std::collections::VecDeque;
 
@@ -6,47 +6,47 @@ use crate::base::{ProcessId, Value};
 
 use super::Message;
 
-/// Who wants commands done. It knows nothing of ballots and slots, and forgets everything in a crash.
+/// The state of a client. It knows nothing about ballots or slots, and a crash erases all of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Client {
     id: ProcessId,
-    /// What it wants: first of all what it asks for now.
+    /// The commands that have no reply yet. The first is the current command.
     wanted: VecDeque<Value>,
-    /// Whether it has asked for that, and waits for the answer.
+    /// Whether the current command was sent and awaits its reply.
     waits: bool,
-    /// Which server it asks, by its place among them.
+    /// The index in the list of servers to which requests go.
     server: usize,
 }
 
 /// What a client did, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientStep {
-    /// It asks a server.
+    /// The client sent a command to a server.
     Asked {
-        /// Who asks.
+        /// The client's own id.
         client: ProcessId,
-        /// For what.
+        /// The command.
         command: Value,
-        /// Whom.
+        /// The server.
         of: ProcessId,
-        /// Whether it has asked for that before, and heard nothing.
+        /// Whether this is a retry after a timeout.
         again: bool,
     },
-    /// It wants one more command, and waits for an answer first.
+    /// The client queued a command, because an earlier one has no reply yet.
     Queued {
         /// The command.
         command: Value,
     },
-    /// It hears that its command is done.
+    /// The client received the reply to its current command.
     Told {
         /// The command.
         command: Value,
-        /// By whom.
+        /// The server that replied.
         by: ProcessId,
-        /// How many commands that server had carried out by then: what it says follows from them.
+        /// The number of commands that the server had executed. The command's result follows from this.
         after: u32,
     },
-    /// It hears of a command for which it does not wait any more.
+    /// The client ignored a reply to a command for which it is no longer waiting.
     Ignored {
         /// The command.
         command: Value,
@@ -54,7 +54,7 @@ pub enum ClientStep {
 }
 
 impl ClientStep {
-    /// The message that the step sends, if any.
+    /// Returns the message that the step sends, if any.
     pub fn message(&self) -> Option<Message> {
         match *self {
             ClientStep::Asked {
@@ -74,7 +74,7 @@ impl ClientStep {
 }
 
 impl Client {
-    /// One that wants nothing yet.
+    /// Creates a client without commands.
     pub fn new(id: ProcessId) -> Self {
         Self {
             id,
@@ -84,12 +84,12 @@ impl Client {
         }
     }
 
-    /// What it wants and has no answer for, in the order in which it asks.
+    /// Iterates over the commands that have no reply yet, in sending order.
     pub fn wanted(&self) -> impl Iterator<Item = Value> {
         self.wanted.iter().copied()
     }
 
-    /// It wants one more command done. Nothing if there is no server.
+    /// Queues a command, and sends it unless an earlier one awaits its reply. Returns `None` if there is no server.
     pub fn want(&mut self, command: Value, servers: &[ProcessId]) -> Option<ClientStep> {
         if servers.is_empty() {
             return None;
@@ -99,7 +99,7 @@ impl Client {
         asked.or(Some(ClientStep::Queued { command }))
     }
 
-    /// Asks for the next command, if there is one and it waits for no answer.
+    /// Sends the next queued command, if there is one and no reply is outstanding.
     pub fn next(&mut self, servers: &[ProcessId]) -> Option<ClientStep> {
         match self.waits {
             true => None,
@@ -107,7 +107,7 @@ impl Client {
         }
     }
 
-    /// It has heard nothing for too long, and asks the next server.
+    /// Sends the current command again, to the next server.
     pub fn retry(&mut self, servers: &[ProcessId]) -> Option<ClientStep> {
         self.server += 1;
         self.ask(true, servers)
@@ -126,7 +126,7 @@ impl Client {
         })
     }
 
-    /// A server says that a command is done.
+    /// Handles a server's reply to a command.
     pub fn on_reply(
         &mut self,
         by: ProcessId,
@@ -139,13 +139,13 @@ impl Client {
         }
         self.wanted.pop_front();
         self.waits = false;
-        // Who answers is the one to ask next.
+        // The server that replied is probably the leader, so it gets the next command.
         let place = servers.iter().position(|server| *server == by);
         self.server = place.unwrap_or(self.server);
         ClientStep::Told { command, by, after }
     }
 
-    /// The list of servers changes. The client stays with its server if that is still listed.
+    /// Switches to a new list of servers. The client stays with its server if that is still listed.
     pub(super) fn relist(&mut self, old: &[ProcessId], new: &[ProcessId]) {
         let place = new
             .iter()
@@ -153,7 +153,7 @@ impl Client {
         self.server = place.unwrap_or(0);
     }
 
-    /// A crash.
+    /// Erases all state, as a crash does.
     pub fn forget(&mut self) {
         *self = Self::new(self.id);
     }

@@ -1,4 +1,4 @@
-//! What the processes of a run have in common.
+//! The settings that all processes of a Multi-Paxos run share.
 
 use crate::base::{ProcessId, Quorums};
 use crate::protocol::audiences::Audiences;
@@ -6,16 +6,16 @@ use crate::protocol::{ExtensionRule, Extensions};
 
 use super::Mutations;
 
-/// What does not change while a run lasts.
+/// The settings of a Multi-Paxos run. They do not change during the run.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Config {
     pub(super) quorums: Quorums,
     pub(super) mutations: Mutations,
     pub(super) nack: bool,
     pub(super) audiences: Audiences,
-    /// Who executes the log.
+    /// The processes that execute the log: all proposers and learners, lowest id first.
     pub(super) replicas: Vec<ProcessId>,
-    /// If leaders send heartbeats, how many of them are as long as anybody waits.
+    /// The retry timeout, measured in heartbeat intervals. `None` if leaders send no heartbeats.
     pub(super) patience: Option<u32>,
     pub(super) extensions: Extensions,
 }

@@ -1,6 +1,39 @@
-//! Who leads while nobody wants anything: leaders say that they are there, and whoever hears none wants to lead.
+//! Leader election for Multi-Paxos, by heartbeats and timeouts.
 //!
-//! Nothing here matters to safety: at worst there is a ballot that nobody needed.
+//! # The problem
+//!
+//! Any proposer may start a ballot, but each new ballot interrupts the previous one. To make progress, the cluster
+//! needs one server to lead for a while, and another to take over when it fails (PMS §2.4). Without heartbeats, a
+//! server starts a ballot only when it has a command to get chosen. With them, the cluster also keeps a leader while it
+//! is idle.
+//!
+//! # The rules
+//!
+//! 1. The leader sends a `Heartbeat` at a fixed interval, with its ballot and the length of the chosen prefix of the
+//!    log.
+//! 2. A server follows the sender of a heartbeat, unless it knows of a higher ballot. A follower forwards commands to
+//!    its leader, and asks it for any slots that it is missing.
+//! 3. A server that hears from no leader for an election timeout starts a new ballot. Phase 1 is the election: the
+//!    server leads once a quorum has promised. The timeout is random and its range grows with each failed attempt, so
+//!    that two candidates do not keep interrupting each other.
+//! 4. A leader that hears of a higher ballot steps down.
+//!
+//! Messages can be lost, so two more rules repeat work that has stalled for a whole timeout:
+//!
+//! - A leader whose open slots are not getting chosen starts a new ballot, which proposes them again.
+//! - A follower forwards its waiting commands again. It also does so at once when the leader changes.
+//!
+//! This file has the decisions. The timers are in `protocol/election.rs`.
+//!
+//! # Why it is safe
+//!
+//! Safety does not depend on any of this. Two servers may both believe that they lead, but the acceptors' promises
+//! still let each slot choose only one command. At worst, a wrong timeout causes an unnecessary ballot.
+//!
+//! # Not implemented
+//!
+//! There is no pre-vote: a server that was cut off may depose a working leader when it returns. Unlike in Raft, a
+//! candidate's log need not be up to date, because phase 1 reports the votes that it lacks.
 
 use crate::base::{Ballot, ProcessId, Value};
 use crate::protocol::Unfinished;
@@ -8,22 +41,22 @@ use crate::protocol::Unfinished;
 use super::{Leader, LeaderStep, Mutations, Phase};
 
 impl Leader {
-    /// Whether leaders send heartbeats.
+    /// Returns whether leaders send heartbeats in this run.
     pub fn has_heartbeats(&self) -> bool {
         self.heartbeats.is_some()
     }
 
-    /// The highest ballot that it has heard of.
+    /// Returns the highest ballot that this server has heard of.
     pub fn heard_of(&self) -> Option<Ballot> {
         self.heard_of
     }
 
-    /// Whether it has its promises, and has heard of no higher ballot.
+    /// Returns whether this server has a quorum of promises and has heard of no higher ballot.
     pub fn leads(&self) -> bool {
         matches!(self.phase, Phase::Leading { .. }) && !self.is_outdone()
     }
 
-    /// What its time is for, if leaders send heartbeats.
+    /// Returns what this server's timer is waiting for, or `None` if leaders send no heartbeats.
     pub(super) fn waits_for(&self) -> Option<Unfinished> {
         let heartbeats = self.heartbeats.as_ref()?;
         Some(match self.phase {
@@ -35,8 +68,8 @@ impl Leader {
         })
     }
 
-    /// Its time is over. A leader says that it is there, unless its log has stood still for too long; everybody else
-    /// wants to lead.
+    /// Handles a timeout. A leader sends a heartbeat, unless its log has stalled for too long. In every other case, the
+    /// server starts a new ballot.
     pub(super) fn time_is_over(&mut self, chosen: u32, mutations: Mutations) -> Option<LeaderStep> {
         match (&self.phase, &mut self.heartbeats) {
             (
@@ -56,12 +89,13 @@ impl Leader {
                 let ballot = *ballot;
                 Some(LeaderStep::Beat { ballot, chosen })
             }
-            // What a leader asked for or the votes may be lost, and a new ballot asks again.
+            // For a stalled leader, `Accept`s or votes may have been lost. The new ballot proposes those slots again.
             _ => self.begin(self.waiting.first().copied(), chosen, mutations),
         }
     }
 
-    /// A leader that has heard of a higher ballot follows, where it will hear who leads.
+    /// Steps down if this server leads but has heard of a higher ballot. Without heartbeats this does nothing, because
+    /// the server could not tell whether the other leader is alive.
     pub(super) fn gives_way(&mut self) {
         let leads = matches!(self.phase, Phase::Leading { .. });
         let gives_way = leads && self.is_outdone();
@@ -71,7 +105,7 @@ impl Leader {
         }
     }
 
-    /// Somebody says that it leads.
+    /// Handles a heartbeat by following its sender, unless a higher ballot is known.
     pub(super) fn on_heartbeat(&mut self, ballot: Ballot) -> Option<LeaderStep> {
         let highest = self.heard_of.max(self.ballot());
         let heartbeats = self.heartbeats.as_mut()?;
@@ -82,7 +116,8 @@ impl Leader {
         let is_new = heartbeats.follows != Some(ballot);
         heartbeats.follows = Some(ballot);
         heartbeats.in_vain += 1;
-        // A new leader knows nothing of what it was asked for, and on the way to another one that may be lost.
+        // Forward the waiting commands to a new leader, which has not seen them. Repeat this after a timeout, because
+        // they may have been lost.
         if is_new || self.waiting.is_empty() || heartbeats.is_impatient() {
             heartbeats.in_vain = 0;
             heartbeats.passes_on = true;
@@ -92,7 +127,7 @@ impl Leader {
         Some(LeaderStep::Heard { ballot, is_new })
     }
 
-    /// What it passes on with the last heartbeat that it got.
+    /// Returns the commands to forward to the leader in response to the latest heartbeat.
     pub(super) fn to_pass_on(&self) -> &[Value] {
         match &self.heartbeats {
             Some(heartbeats) if heartbeats.passes_on => &self.waiting,
@@ -100,7 +135,8 @@ impl Leader {
         }
     }
 
-    /// Passes on a command, and waits until it is executed: whoever wants it does not ask again.
+    /// Forwards a command to the leader `to`. The command stays in `waiting` until it is executed, because its sender
+    /// may never retry.
     pub(super) fn pass_on(&mut self, command: Value, to: ProcessId) -> LeaderStep {
         if !self.waiting.contains(&command) {
             self.waiting.push(command);

@@ -1,4 +1,7 @@
-//! The leader: it puts commands into the log, one slot after the other, and waits for none of them.
+//! The Multi-Paxos leader, which runs phase 1 once for all slots and then proposes one command per slot.
+//!
+//! Proposals are pipelined: the leader does not wait for a slot to be chosen before it proposes the next one. In this
+//! file, a `chosen` parameter is the last slot up to which this server knows the log to be chosen.
 
 mod heartbeat;
 mod plan;
@@ -14,66 +17,67 @@ pub use plan::Source;
 use plan::{Entry, plan};
 pub use step::LeaderStep;
 
-/// Who gets commands into the log. It may be asked at any time, and leads from then on if it can.
+/// The proposer role of a Multi-Paxos server. It starts a ballot when it has a command or its election timeout fires,
+/// and leads once a quorum has promised.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leader {
     pub(super) id: ProcessId,
-    /// The last round that it began. Durable: a ballot is never used again.
+    /// The last round that it started. This is durable, so that no ballot is used twice.
     last_round: Round,
     /// The highest ballot that it has heard of.
     pub(super) heard_of: Option<Ballot>,
     pub(super) phase: Phase,
-    /// The commands that clients wait for, in the order in which they came.
+    /// The commands that await a reply, in order of arrival.
     pub(super) waiting: Vec<Value>,
-    /// Who is to be answered, where that is a process.
+    /// The client to reply to for each command. A command that was proposed directly to this server has no entry.
     pub(super) clients: Vec<(Value, ProcessId)>,
-    /// What it knows by heartbeats, if leaders send any.
+    /// The election state, if leaders send heartbeats.
     pub(super) heartbeats: Option<Box<Heartbeats>>,
-    /// The last slot in which it may propose for now. Only a membership that can change sets a limit.
+    /// The last slot in which it may currently propose. There is a limit only if the membership can change.
     pub(super) limit: Option<u32>,
 }
 
-/// How far a leader is.
+/// The progress of a leader's current ballot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Phase {
-    /// It leads nothing.
+    /// The server has no ballot of its own.
     #[default]
     Idle,
-    /// Phase 1, for all slots: it asks what was voted for.
+    /// Phase 1: the server is collecting promises for all slots.
     Preparing {
         /// The ballot.
         ballot: Ballot,
-        /// The first slot that it asks about.
+        /// The first slot for which it asks for earlier votes.
         from: u32,
-        /// What was reported, and by whom.
+        /// The promises so far, each with its sender and the votes that it reports.
         promises: Vec<(ProcessId, Arc<[SlotVote]>)>,
-        /// Who has promised.
+        /// The acceptors that have promised.
         promised_by: ProcessSet,
-        /// Who has refused.
+        /// The acceptors that have refused.
         refused_by: ProcessSet,
     },
-    /// Phase 2, for one slot after the other.
+    /// Phase 2: the server leads, and proposes commands slot by slot.
     Leading {
         /// The ballot.
         ballot: Ballot,
-        /// By whose promises.
+        /// The acceptors whose promises elected it.
         promised_by: ProcessSet,
-        /// What those report.
+        /// Those promises, each with its sender and the votes that it reports.
         promises: Vec<(ProcessId, Arc<[SlotVote]>)>,
-        /// The slot of the first entry.
+        /// The slot of the first entry in `log`.
         first: u32,
-        /// What it asks votes for, slot by slot.
+        /// The proposal for each slot, starting at `first`.
         log: Vec<Entry>,
-        /// For how many of these it has.
+        /// The number of entries of `log` for which an `Accept` was sent.
         sent: usize,
-        /// Who has refused.
+        /// The acceptors that have refused.
         refused_by: ProcessSet,
     },
 }
 
 impl Leader {
-    /// One that has done nothing yet. If leaders send heartbeats, it waits for so many of them before it does something
-    /// about it.
+    /// Creates an idle leader. `patience` is the timeout in heartbeat intervals, or `None` if leaders send no
+    /// heartbeats.
     pub fn new(id: ProcessId, patience: Option<u32>) -> Self {
         Self {
             id,
@@ -87,26 +91,26 @@ impl Leader {
         }
     }
 
-    /// Notes who is to be answered once this command is done.
+    /// Records that `client` needs a reply once `command` is done.
     pub fn owes(&mut self, command: Value, client: ProcessId) {
         if !self.clients.contains(&(command, client)) {
             self.clients.push((command, client));
         }
     }
 
-    /// Who leads, as far as it knows, if that is somebody else.
+    /// Returns the server that this one believes to be the leader, if that is another server.
     pub fn other_leader(&self) -> Option<ProcessId> {
         let leader = self.heard_of.map(|ballot| ballot.proposer);
         let follows = self.is_outdone() || matches!(self.phase, Phase::Idle);
         leader.filter(|leader| follows && *leader != self.id)
     }
 
-    /// How far it is.
+    /// Returns the progress of the current ballot.
     pub fn phase(&self) -> &Phase {
         &self.phase
     }
 
-    /// Its ballot, if it has begun one.
+    /// Returns the current ballot, if there is one.
     pub fn ballot(&self) -> Option<Ballot> {
         match self.phase {
             Phase::Idle => None,
@@ -114,7 +118,7 @@ impl Leader {
         }
     }
 
-    /// What it asks votes for, slot by slot.
+    /// Returns the proposal for each slot, starting at the first slot of the ballot. It is empty before phase 2.
     pub(super) fn log(&self) -> &[Entry] {
         match &self.phase {
             Phase::Leading { log, .. } => log,
@@ -122,7 +126,7 @@ impl Leader {
         }
     }
 
-    /// The first slot of its ballot, if it has begun one.
+    /// Returns the first slot of the current ballot, if there is one.
     pub fn first_slot(&self) -> Option<u32> {
         match self.phase {
             Phase::Idle => None,
@@ -130,7 +134,7 @@ impl Leader {
         }
     }
 
-    /// Fills its log with no-ops up to this slot.
+    /// Appends no-ops to the proposals, up to and including slot `last`.
     pub(super) fn pad_to(&mut self, last: u32) {
         if let Phase::Leading { first, log, .. } = &mut self.phase {
             let length = (last + 1).saturating_sub(*first) as usize;
@@ -138,19 +142,21 @@ impl Leader {
         }
     }
 
-    /// Stops waiting for these commands without answering them.
+    /// Stops waiting for the matching commands, without replying to them.
     pub(super) fn give_up(&mut self, is_meant: &dyn Fn(Value) -> bool) {
         self.waiting.retain(|command| !is_meant(*command));
         self.clients.retain(|(command, _)| !is_meant(*command));
     }
 
-    /// The commands that clients wait for.
+    /// Returns the commands that await a reply, in order of arrival.
     pub fn waiting(&self) -> &[Value] {
         &self.waiting
     }
 
-    /// A client wants a command in the log. `chosen` is how far the log is known to be. `None` if all ballots are
-    /// used up.
+    /// Handles a command by proposing it, queuing it during phase 1, or starting a ballot for it. `chosen` is the last
+    /// slot up to which the log is known to be chosen.
+    ///
+    /// Returns `None` if no higher ballot is left.
     pub fn on_request(
         &mut self,
         command: Value,
@@ -172,13 +178,14 @@ impl Leader {
             Phase::Leading {
                 first, log, sent, ..
             } => {
-                // What is chosen is executed too, and then nobody asks the leader for it.
+                // Search only the open slots. A command in the chosen prefix is already executed, and is answered
+                // before it gets here.
                 let open = (chosen + 1).saturating_sub(*first) as usize;
                 let mut behind = log.iter().skip(open);
                 let known = behind.position(|entry| entry.value == Some(command));
                 let known = known.map(|place| open + place);
-                // Without sessions it cannot tell that the client repeats itself. Otherwise it asks once more where
-                // the command stands: a vote may be lost.
+                // A retried command is proposed again in its old slot, because a vote may have been lost. Under
+                // `NoSessions` the leader does not recognize a retry, and gives it a new slot.
                 let place = known.filter(|_| !mutations.has(Mutation::NoSessions));
                 if place.is_none() {
                     log.push(Entry::own(command));
@@ -188,36 +195,36 @@ impl Leader {
                 if self.limit.is_some_and(|limit| slot > limit) {
                     return Some(LeaderStep::Deferred { slot, command });
                 }
-                // Those before it go first, and it follows by itself.
+                // Mark this entry as sent, so that `next` continues after it.
                 *sent = (*sent).max(place + 1);
                 self.ask(place, chosen)
             }
         }
     }
 
-    /// Notes a ballot that it has heard of: its next one is higher.
+    /// Records a ballot that this server has heard of. Its next ballot will be higher.
     pub fn hears_of(&mut self, ballot: Option<Ballot>) {
         self.heard_of = self.heard_of.max(ballot);
     }
 
-    /// Whether it has heard of a higher ballot than its own: somebody else may lead.
+    /// Returns whether this server has heard of a ballot above its current one, so another server may be leading.
     pub fn is_outdone(&self) -> bool {
         let ballot = self.ballot();
         ballot.is_some() && ballot < self.heard_of
     }
 
-    /// Begins the next ballot for the first command that somebody still waits for.
+    /// Starts a new ballot if a command still awaits a reply.
     pub fn retry(&mut self, chosen: u32, mutations: Mutations) -> Option<LeaderStep> {
         let command = *self.waiting.first()?;
         self.begin(Some(command), chosen, mutations)
     }
 
-    /// The ballot in which commands are not done that somebody waits for.
+    /// Returns the current ballot if any command still awaits a reply.
     pub fn unfinished(&self) -> Option<Ballot> {
         self.ballot().filter(|_| !self.waiting.is_empty())
     }
 
-    /// Begins its next ballot.
+    /// Starts a ballot above every ballot that this server has used or heard of. Returns `None` if no round is left.
     pub(super) fn begin(
         &mut self,
         command: Option<Value>,
@@ -250,7 +257,7 @@ impl Leader {
                 sent: 1,
                 refused_by: nobody(),
             };
-            // With no command to ask for it says that it leads.
+            // If there is no command to propose, send a heartbeat instead.
             let asks = self.ask(0, chosen);
             return asks.or(Some(LeaderStep::Beat { ballot, chosen }));
         }
@@ -269,7 +276,8 @@ impl Leader {
         })
     }
 
-    /// An acceptor has promised, and reports its votes.
+    /// Handles a promise for the ballot `of`. Once a quorum has promised, the server becomes leader and plans a
+    /// proposal for each slot.
     pub fn on_promise(
         &mut self,
         sender: ProcessId,
@@ -286,8 +294,8 @@ impl Leader {
                 promised_by,
                 ..
             } => (*ballot, *from, promises, promised_by, Vec::new()),
-            // One quorum speaks for all slots. By this broken rule a later promise has its say about those that are
-            // left.
+            // Normally one quorum of promises decides all slots. Under this broken rule, a late promise changes the
+            // plan for the slots that have not been proposed yet.
             Phase::Leading {
                 ballot,
                 promised_by,
@@ -335,7 +343,7 @@ impl Leader {
         }
     }
 
-    /// The next `Accept`, if there is a slot that it has not asked votes for.
+    /// Returns the step that sends the next `Accept`, if a planned slot has not been proposed yet and may be used.
     pub fn next(&mut self, chosen: u32) -> Option<LeaderStep> {
         let Phase::Leading {
             first, log, sent, ..
@@ -343,7 +351,7 @@ impl Leader {
         else {
             return None;
         };
-        // A slot that is left open has nothing to ask for.
+        // Skip the gaps that a broken rule leaves open.
         let open = |entry: &&Entry| entry.value.is_none();
         *sent += log[(*sent).min(log.len())..]
             .iter()
@@ -361,6 +369,7 @@ impl Leader {
         self.ask(place, chosen)
     }
 
+    /// Returns the step that proposes the entry at index `place` of the log, unless that slot is left open.
     fn ask(&self, place: usize, chosen: u32) -> Option<LeaderStep> {
         let Phase::Leading {
             ballot, first, log, ..
@@ -378,7 +387,7 @@ impl Leader {
         })
     }
 
-    /// An acceptor has refused.
+    /// Handles an acceptor's refusal of the ballot `of`.
     pub fn on_nack(
         &mut self,
         from: ProcessId,
@@ -399,7 +408,7 @@ impl Leader {
         if ballot != of {
             return LeaderStep::Ignored { ballot: of };
         }
-        // Whether those that have not refused are a quorum.
+        // Whether the acceptors that have not refused still form a quorum.
         let could = |refused_by: &ProcessSet| {
             let others = quorums.acceptors().iter();
             quorum.is_filled_by(&others.filter(|id| !refused_by.contains(*id)).collect())
@@ -414,14 +423,15 @@ impl Leader {
         }
     }
 
-    /// Tells a client that its command is done, if one waits for such: `after` so many were carried out.
+    /// Replies to the first waiting command for which `is_done` holds, if any. `after` is the number of commands that
+    /// this server has executed.
     pub fn answer(&mut self, after: u32, is_done: impl Fn(Value) -> bool) -> Option<LeaderStep> {
         let place = self.waiting.iter().position(|command| is_done(*command))?;
         let command = self.waiting.remove(place);
         Some(self.answered(command, after))
     }
 
-    /// The answer for a command that is done.
+    /// Returns the step that replies to a finished command, and forgets its client.
     pub fn answered(&mut self, command: Value, after: u32) -> LeaderStep {
         let client = self.clients.iter().position(|(known, _)| *known == command);
         LeaderStep::Answered {
@@ -432,7 +442,7 @@ impl Leader {
         }
     }
 
-    /// A crash: clients are forgotten, and so is what it led.
+    /// Erases everything except the last round, as a crash does.
     pub fn forget(&mut self) {
         *self = Self {
             last_round: self.last_round,
@@ -446,8 +456,8 @@ mod tests {
     use super::*;
     use crate::base::Vote;
 
-    /// The commands that a leader sends, with their slots, if the last of three promises comes after it has been
-    /// elected, and reports a vote for slot 2.
+    /// Returns the slots and commands that a leader proposes when the third of three promises arrives after its
+    /// election, and reports a vote in slot 2.
     fn sent(mutations: Mutations) -> Vec<(u32, Value)> {
         let acceptors = [1, 2, 3].map(ProcessId);
         let quorums = Quorums::majority(acceptors.into_iter().collect());

@@ -1,8 +1,38 @@
 //! Leader leases, which let a leader answer reads from its own state (*Paxos Made Live*, section 5.2).
 //!
-//! Each heartbeat asks the acceptors for a grant. While a grant runs, its acceptor neither promises nor votes for another
-//! server, so no other leader can choose anything while a phase 2 quorum of grants runs. Only a leader replies to clients,
-//! which keeps every acknowledged write in the holder's state.
+//! # The problem
+//!
+//! A read that goes through the log costs a slot and a round trip to a quorum. The leader cannot simply answer from its
+//! own state instead: another server may have become leader without its knowledge and acknowledged newer writes, so the
+//! answer could be stale. A lease is a period during which no other leader can get anything chosen.
+//!
+//! # The rules
+//!
+//! The labels are those of the page's pseudocode.
+//!
+//! - **R1.** Each heartbeat asks the acceptors for a *grant*, and carries the time on the leader's clock. An acceptor
+//!   that has promised no higher ballot stores the grant durably and answers with `Grant`.
+//! - **R2.** While its grant runs, an acceptor neither promises, votes nor grants for another server, and does not
+//!   start an election.
+//! - **R3.** With grants from a phase-2 quorum, the leader holds a lease. It counts the lease from when it sent the
+//!   request, not from when the grants arrived, and subtracts the largest possible clock error.
+//! - **R4.** The leader answers a read locally if it holds a lease, has executed every slot that its promises reported,
+//!   and expects no membership change.
+//! - **R5.** Any other read goes through the log. Only a leader replies to clients, which keeps every acknowledged
+//!   write in the holder's state.
+//!
+//! # Why it is safe
+//!
+//! A grant starts after the request was sent, so the lease ends before any of its grants does. Until then, another
+//! server cannot complete phase 1, because each phase-1 quorum includes a granter. Writes that earlier leaders
+//! acknowledged are among the reported slots, which the holder has executed. Its state therefore contains every
+//! acknowledged write.
+//!
+//! # Limits
+//!
+//! Unlike the rest of Paxos, this depends on clocks. If the holder's clock falls behind by more than
+//! [`LeaseTerms::clock_error`] during a lease, it can serve a stale read. The log itself stays safe. After a leader
+//! fails, no successor can be elected until the grants have expired. Followers never answer reads.
 
 mod words;
 
@@ -11,91 +41,92 @@ use crate::protocol::{Countdown, ExtensionRule, LeaseTerms};
 
 use super::{Config, Message};
 
-/// A server's part in leases. All times are by its own clock, in milliseconds.
+/// One server's lease state, both as a granter and as a holder. All times are by its own clock, in milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lease {
     pub(super) id: ProcessId,
     terms: LeaseTerms,
+    /// The time on this server's clock when its current handler was called.
     pub(super) clock: u64,
     /// The commands that only read, in ascending order.
     reads: Vec<Value>,
-    /// Whom its acceptor has granted a lease, and the grant's last millisecond. Durable.
+    /// The holder of the latest grant by this server's acceptor, and the grant's last millisecond. Durable.
     granted: Option<(ProcessId, u64)>,
     held: Held,
 }
 
-/// The grants that a leader has for its ballot. Volatile.
+/// The grants that a leader has received for its ballot. Volatile.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Held {
     ballot: Option<Ballot>,
-    /// The last slot that its promises reported.
+    /// The last slot that the leader's promises reported.
     reported: u32,
     /// For each granter, when the leader sent the latest request that it granted.
     grants: Vec<(ProcessId, u64)>,
-    /// When it sent the latest request that a quorum has granted.
+    /// The time at which the leader sent the latest request that a quorum has granted.
     since: Option<u64>,
-    /// When the lease expires.
+    /// The time at which the lease expires.
     until: u64,
 }
 
-/// What a server did about a lease.
+/// What a server did as a leaseholder or granter, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum LeaseStep {
-    /// The leader sends a heartbeat that asks for a lease.
+    /// The leader sent a heartbeat that asks for a lease.
     Asked {
-        /// Its ballot.
+        /// The leader's ballot.
         ballot: Ballot,
-        /// Up to which slot it knows the log to be chosen.
+        /// The last slot up to which the leader knows the log to be chosen.
         chosen: u32,
-        /// The time on its clock.
+        /// The time on the leader's clock.
         asked: u64,
     },
-    /// An acceptor grants it.
+    /// An acceptor granted or renewed the lease.
     Granted {
         /// The leader's ballot.
         ballot: Ballot,
-        /// When the leader asked.
+        /// The time of the request, by the leader's clock.
         asked: u64,
-        /// Whether it had no running grant to this leader.
+        /// Whether the acceptor had no running grant to this leader.
         is_new: bool,
     },
-    /// An acceptor does not grant it, because it has promised a higher ballot.
+    /// An acceptor did not grant the lease, because it has promised a higher ballot.
     Withheld {
         /// The leader's ballot.
         ballot: Ballot,
     },
-    /// A grant reaches the leader.
+    /// The leader received a grant.
     Counted {
-        /// The ballot that it is for.
+        /// The ballot that the grant is for.
         ballot: Ballot,
-        /// If the leader had no lease and now has one: how long it lasts.
+        /// The remaining milliseconds of the lease, if the leader had none before this grant and has one now.
         acquired: Option<u64>,
     },
-    /// An acceptor ignores a ballot while its grant to another server runs.
+    /// An acceptor ignored a ballot or postponed its own election, because its grant to another server is running.
     Bound {
-        /// The ballot, or `None` if it is its own election that has to wait.
+        /// The ignored ballot, or `None` for a postponed election.
         ballot: Option<Ballot>,
-        /// The grant.
+        /// The running grant.
         grant: Countdown,
     },
-    /// The leader answers a read from its own state.
+    /// The leader answered a read from its own state.
     Read {
         /// The command.
         command: Value,
-        /// The client, if that is a process.
+        /// The client, or `None` if the read was proposed directly to the server.
         to: Option<ProcessId>,
-        /// How many commands it has carried out.
+        /// The number of commands that the leader has executed.
         after: u32,
-        /// How many slots it has executed.
+        /// The number of slots that the leader has executed, including no-ops and duplicates.
         executed: u32,
-        /// How long its lease still lasts; `None` takes a broken rule.
+        /// The remaining milliseconds of the lease. `None` means no lease, which only a broken rule allows.
         left: Option<u64>,
     },
 }
 
 impl LeaseStep {
-    /// The message that the step sends, if any.
+    /// Returns the message that the step sends, if any.
     pub fn message(&self) -> Option<Message> {
         match *self {
             LeaseStep::Asked {
@@ -118,7 +149,7 @@ impl LeaseStep {
         }
     }
 
-    /// Whether it only keeps a running lease going.
+    /// Returns whether the step is part of an ordinary renewal, which starts no new lease or grant.
     pub fn is_routine(&self) -> bool {
         matches!(
             self,
@@ -141,7 +172,7 @@ impl Lease {
         }
     }
 
-    /// Its acceptor's grant, if that still runs at this time on its clock.
+    /// Returns the grant of this server's acceptor, if it is still running at the time `clock`.
     pub fn grant(&self, clock: u64) -> Option<Countdown> {
         let (holder, last) = self.granted?;
         Some(Countdown {
@@ -150,7 +181,7 @@ impl Lease {
         })
     }
 
-    /// How long its lease for a ballot lasts from this time on its clock.
+    /// Returns the remaining milliseconds of this server's lease for `ballot` at the time `clock`, if it holds one.
     pub fn left(&self, ballot: Ballot, clock: u64) -> Option<u64> {
         let left = self.held.until.saturating_sub(clock);
         (self.held.ballot == Some(ballot) && left > 0).then_some(left)
@@ -166,7 +197,7 @@ impl Lease {
         self.reads.binary_search(&command).is_ok()
     }
 
-    /// The running grant that keeps its acceptor from serving this proposer.
+    /// Returns the running grant that forbids this server's acceptor to serve `proposer`, if any.
     pub(super) fn binding(&self, config: &Config, proposer: ProcessId) -> Option<Countdown> {
         let grant = self.grant(self.clock);
         grant.filter(|grant| {
@@ -174,7 +205,7 @@ impl Lease {
         })
     }
 
-    /// The step of an acceptor that ignores a `Prepare` or an `Accept` of this ballot, if it must.
+    /// Returns the step that ignores a message of this ballot, if a running grant requires that.
     pub(super) fn refusal(&self, config: &Config, ballot: Ballot) -> Option<LeaseStep> {
         let grant = self.binding(config, ballot.proposer)?;
         Some(LeaseStep::Bound {
@@ -183,7 +214,7 @@ impl Lease {
         })
     }
 
-    /// The leader is elected. It has no grants for this ballot yet.
+    /// Resets the lease when this server becomes leader. It has no grants for the new ballot yet.
     pub(super) fn on_elected(&mut self, ballot: Ballot, reported: u32) {
         self.held = Held {
             ballot: Some(ballot),
@@ -192,7 +223,7 @@ impl Lease {
         };
     }
 
-    /// An acceptor is asked for a grant.
+    /// Handles a leader's request for a grant. `promised` is the promise of this server's acceptor.
     pub(super) fn on_renewal(
         &mut self,
         config: &Config,
@@ -217,6 +248,8 @@ impl Lease {
         }
     }
 
+    /// Counts a grant for the request that was sent at the time `asked`. Once a quorum has granted that request or a
+    /// later one, the lease runs from that time.
     pub(super) fn on_grant(
         &mut self,
         config: &Config,
@@ -256,12 +289,12 @@ impl Lease {
         }
     }
 
-    /// The last slot that its leader's promises reported.
+    /// Returns the last slot that this leader's promises reported.
     pub(super) fn reported(&self) -> u32 {
         self.held.reported
     }
 
-    /// A crash ends the lease that it holds. Its grant survives unless the disk is lost.
+    /// Handles a crash, which ends the lease that this server holds. Its own grant survives unless the disk is lost.
     pub(super) fn forget(&mut self, config: &Config, loses_disk: bool) {
         self.held = Held::default();
         if loses_disk || config.breaks(ExtensionRule::RestartForgetsGrant) {

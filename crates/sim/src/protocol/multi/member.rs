@@ -1,7 +1,39 @@
-//! What a server knows about the membership, and whose promises and votes it counts.
+//! Membership changes, which add and remove servers while the log keeps running (PMS §3).
 //!
-//! A ballot belongs to the configuration of its first slot. Its leader proposes only in slots of that configuration,
-//! and starts a new ballot when they are used up, so both phases always take place in the slot's own configuration.
+//! # The problem
+//!
+//! A *configuration* is a set of acceptors. Majorities of two different configurations need not intersect. If two
+//! leaders used different configurations for the same slot, each could get a different command chosen. All servers must
+//! therefore agree on the configuration of every slot, and they use the log itself for that.
+//!
+//! # The rules
+//!
+//! The labels are those of the page's pseudocode.
+//!
+//! - **M1.** A change is a command in the log. If it is chosen in slot `s`, the new configuration governs the slots
+//!   from `s + window` on. Lamport calls the window α.
+//! - **M2.** A leader proposes in a slot, and a replica counts votes in it, only once it knows the slot's
+//!   configuration. That limits the pipeline to `window` slots beyond the chosen prefix.
+//! - **M3.** A ballot belongs to the configuration of its first slot. Its leader proposes only in slots of that
+//!   configuration, and starts a new ballot when they are used up.
+//! - **M4.** After a change is chosen, the leader fills the rest of the window with no-ops, so that the change takes
+//!   effect without waiting for more commands.
+//!
+//! A removed server stops leading, but still answers requests for its log, which a new server may need to catch up.
+//!
+//! # Why it is safe
+//!
+//! By induction over the slots: all servers agree on the chosen slots up to `s`, so they agree on the configuration of
+//! slot `s + window`. Both phases for that slot use quorums of this one configuration, so the single-decree argument
+//! applies unchanged. The old and new configurations need not overlap at all.
+//!
+//! # Limits
+//!
+//! Every configuration uses majority quorums. A removed server cannot rejoin under its old name, because it may have
+//! lost its disk. A new server fetches the whole log, because there are no snapshots.
+//!
+//! [`Membership`] computes the configurations from the log. This file has a server's state, and decides whose promises
+//! and votes it counts. `node/changes.rs` has the handlers.
 
 mod words;
 
@@ -10,48 +42,48 @@ use crate::protocol::{ExtensionRule, Membership};
 
 use super::{Config, Leader};
 
-/// What a process knows about the membership. It follows from the replica's log, and so is durable.
+/// One process's knowledge of the membership. It follows from the replica's log, and so is durable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
     pub(super) id: ProcessId,
     pub(super) membership: Membership,
-    /// The servers that take commands, as last announced.
+    /// The servers that accept commands, as last announced.
     pub(super) servers: Vec<ProcessId>,
-    /// The servers that were announced earlier. One of them may be the only one that has the log.
+    /// The servers that were announced earlier and no longer are. One of them may be the only one that has the log.
     pub(super) former: Vec<ProcessId>,
-    /// Whether it has found out that it was removed.
+    /// Whether this server has found out that it was removed.
     pub(super) has_left: bool,
-    /// Whether its ballot ended with its configuration, and the next one is due.
+    /// Whether its ballot has ended with its configuration, so that it has to start the next one.
     pub(super) is_switching: bool,
-    /// How often it has asked around for the log.
+    /// The number of catch-up requests that it has sent. This selects the server to ask next.
     pub(super) asked: usize,
-    /// Whether it asked for the log at its last timeout, instead of starting a ballot.
+    /// Whether it sent a catch-up request at its last timeout, instead of starting a ballot.
     pub(super) has_looked: bool,
 }
 
-/// What a server did because the membership can change.
+/// A step that occurs only when the membership can change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum MemberStep {
-    /// It does not count a vote, because of the slot's configuration.
+    /// The server did not count a vote, because of the slot's configuration.
     Uncounted {
         /// The slot.
         slot: u32,
         /// The vote.
         vote: Vote,
-        /// The voter, if it is not in that configuration; `None` if the configuration is not known yet.
+        /// The voter, if it is not in the slot's configuration. `None` if that configuration is not known yet.
         outsider: Option<ProcessId>,
     },
-    /// Its ballot's configuration has no slots left.
+    /// The leader ended its ballot, because the ballot's configuration has no slots left.
     Outlived {
         /// The ballot.
         ballot: Ballot,
         /// The first slot of the next configuration.
         from: u32,
     },
-    /// It finds out that it is no longer a member. It stops leading, but still answers requests for its log.
+    /// The server found out that it is no longer a member. It stops leading, but still answers requests for its log.
     Left,
-    /// It is not a member and knows no leader, so it drops a command.
+    /// The server dropped a command, because it is not a member and knows no leader.
     Declined {
         /// The command.
         command: Value,
@@ -72,12 +104,12 @@ impl Member {
         }
     }
 
-    /// The configurations that it knows.
+    /// Returns the configurations that this process knows.
     pub fn membership(&self) -> &Membership {
         &self.membership
     }
 
-    /// Takes note of newly announced servers, and returns the previous ones.
+    /// Stores a newly announced list of servers, and returns the previous list.
     pub(super) fn relist(&mut self, servers: Vec<ProcessId>) -> Vec<ProcessId> {
         let old = std::mem::replace(&mut self.servers, servers);
         self.former
@@ -85,7 +117,7 @@ impl Member {
         old
     }
 
-    /// The acceptors whose promises count for a ballot that starts at this slot.
+    /// Returns the acceptors whose promises count for a ballot that starts at slot `first`.
     pub(super) fn promisers<'a>(
         member: &'a Option<Box<Self>>,
         config: &'a Config,
@@ -100,7 +132,7 @@ impl Member {
         }
     }
 
-    /// The acceptors whose votes count in a slot and ballot, if the server knows them.
+    /// Returns the acceptors whose votes count in a slot and ballot, if the server knows them.
     pub(super) fn voters<'a>(
         member: &'a Option<Box<Self>>,
         leader: &Option<Leader>,
@@ -125,7 +157,7 @@ impl Member {
     }
 }
 
-/// The last slot that a ballot may use if it starts at `first`.
+/// Returns the last slot that a ballot may use if it starts at `first`.
 pub(super) fn last_slot(config: &Config, all: &Membership, first: u32) -> u32 {
     match all
         .end_of(first)
@@ -136,7 +168,7 @@ pub(super) fn last_slot(config: &Config, all: &Membership, first: u32) -> u32 {
     }
 }
 
-/// The proposers that may lead among these members. A proposer that is not an acceptor always may.
+/// Returns the proposers that may lead among these members. A proposer that is not an acceptor always may.
 pub(super) fn servers(config: &Config, members: &ProcessSet) -> Vec<ProcessId> {
     let mut servers = config.audiences.proposers.clone();
     servers
@@ -144,6 +176,7 @@ pub(super) fn servers(config: &Config, members: &ProcessSet) -> Vec<ProcessId> {
     servers
 }
 
+/// Returns whether a broken rule lets a server use slots whose configuration is not known yet.
 pub(super) fn ignores_window(config: &Config) -> bool {
     config.breaks(ExtensionRule::WindowIgnored) || config.breaks(ExtensionRule::TakesEffectAtOnce)
 }

@@ -1,14 +1,14 @@
-//! What processes say to each other about a log.
+//! The messages of Multi-Paxos.
 
 use std::sync::Arc;
 
 use crate::base::{Ballot, ProcessId, Value, Vote};
 use crate::protocol::{HasKind, Kind};
 
-/// A vote as a promise reports it.
+/// A vote in one slot, as a promise reports it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SlotVote {
-    /// In which slot, from 1.
+    /// The slot, counted from 1.
     pub slot: u32,
     /// The vote.
     pub vote: Vote,
@@ -17,100 +17,100 @@ pub struct SlotVote {
 /// A message of Multi-Paxos. Slots are counted from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Message {
-    /// Phase 1, leader to acceptors, for all slots.
+    /// Phase 1a, from a would-be leader to the acceptors: asks for a promise that covers all slots.
     Prepare {
         /// The ballot.
         ballot: Ballot,
-        /// The first slot that the leader does not know to be chosen: it needs no report about those below.
+        /// The first slot that the sender does not know to be chosen. It needs no votes from earlier slots.
         from: u32,
     },
-    /// Phase 1, acceptor to leader, for all slots.
+    /// Phase 1b, from an acceptor to the ballot's owner: promises to reject lower ballots in all slots.
     Promise {
         /// The ballot.
         ballot: Ballot,
-        /// The last vote in each slot that was asked about, where there is one.
+        /// The acceptor's latest vote in each requested slot in which it has voted.
         votes: Arc<[SlotVote]>,
     },
-    /// Phase 2, leader to acceptors.
+    /// Phase 2a, from the leader to the acceptors: proposes a command for one slot.
     Accept {
         /// The ballot.
         ballot: Ballot,
         /// The slot.
         slot: u32,
-        /// What is to be there.
+        /// The proposed command.
         value: Value,
-        /// Up to which slot the leader knows the log to be chosen.
+        /// The last slot up to which the leader knows the log to be chosen. A replica that is behind can then catch up.
         chosen: u32,
     },
-    /// Phase 2, acceptor to replicas.
+    /// Phase 2b, from an acceptor to the replicas: announces a vote.
     Accepted {
         /// The ballot.
         ballot: Ballot,
         /// The slot.
         slot: u32,
-        /// What it voted for.
+        /// The command that the acceptor voted for.
         value: Value,
     },
-    /// Either phase, acceptor to leader.
+    /// From an acceptor to the ballot's owner, in either phase: refuses a ballot.
     Nack {
-        /// The ballot that is refused.
+        /// The refused ballot.
         ballot: Ballot,
-        /// The higher one that was promised.
+        /// The higher ballot that the acceptor has promised.
         promised: Ballot,
     },
-    /// A replica that lacks slots asks another one for them.
+    /// From one replica to another: asks for chosen slots that the sender is missing.
     Ask {
-        /// Whom.
+        /// The receiver.
         of: ProcessId,
-        /// The first slot that it lacks.
+        /// The first missing slot.
         from: u32,
     },
-    /// The answer, slot by slot.
+    /// The answer to [`Message::Ask`]. There is one for each chosen slot.
     Tell {
-        /// Who asked.
+        /// The receiver.
         to: ProcessId,
         /// The slot.
         slot: u32,
-        /// What is chosen there.
+        /// The chosen command, with its ballot.
         vote: Vote,
     },
-    /// A client to a server, or a server that passes it on to who leads.
+    /// From a client to a server, or from a server to the leader: submits a command.
     Request {
-        /// Whom.
+        /// The receiver.
         to: ProcessId,
-        /// Who wants it.
+        /// The process that gets the reply.
         client: ProcessId,
         /// The command.
         command: Value,
-        /// Whether the client has asked before.
+        /// Whether the client is retrying after a timeout.
         again: bool,
     },
-    /// The answer: it is done.
+    /// From a server to a client: reports that a command is done.
     Reply {
         /// The client.
         to: ProcessId,
         /// The command.
         command: Value,
-        /// How many commands the server had carried out by then.
+        /// The number of commands that the server had executed. The command's result follows from this.
         after: u32,
     },
-    /// A leader to the other servers: it is there.
+    /// From the leader to the other servers: shows that it is still alive.
     Heartbeat {
-        /// The ballot in which it leads.
+        /// The leader's ballot.
         ballot: Ballot,
-        /// Up to which slot it knows the log to be chosen.
+        /// The last slot up to which the leader knows the log to be chosen.
         chosen: u32,
     },
     /// A heartbeat that also asks the acceptors for a lease.
     Renewal {
         /// The leader's ballot.
         ballot: Ballot,
-        /// Up to which slot it knows the log to be chosen.
+        /// The last slot up to which the leader knows the log to be chosen.
         chosen: u32,
-        /// When it asked, by its own clock.
+        /// The time of sending, by the leader's clock.
         asked: u64,
     },
-    /// An acceptor grants the lease.
+    /// From an acceptor to the leader: grants the lease.
     Grant {
         /// The leader's ballot.
         ballot: Ballot,
@@ -120,8 +120,7 @@ pub enum Message {
 }
 
 impl Message {
-    /// The ballot that it is about; one that only brings a replica up to date is about none, nor
-    /// does a client know any.
+    /// Returns the message's ballot. Catch-up messages and client messages have none.
     pub fn ballot(&self) -> Option<Ballot> {
         match *self {
             Message::Prepare { ballot, .. }
@@ -139,7 +138,7 @@ impl Message {
         }
     }
 
-    /// The slot that it is about, if it is about one.
+    /// Returns the message's slot, if it concerns a single slot.
     pub fn slot(&self) -> Option<u32> {
         match *self {
             Message::Accept { slot, .. }
@@ -157,7 +156,7 @@ impl Message {
         }
     }
 
-    /// The command that it bears, if it bears one.
+    /// Returns the command that the message carries, if it carries exactly one.
     pub fn value(&self) -> Option<Value> {
         match *self {
             Message::Accept { value, .. } | Message::Accepted { value, .. } => Some(value),

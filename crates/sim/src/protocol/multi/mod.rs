@@ -1,10 +1,61 @@
-//! Multi-Paxos: a log of slots, each of which is decided as in [`single`](super::single), and one first phase for
-//! all of them.
+//! Multi-Paxos: a replicated log of commands, and the servers that execute it.
 //!
-//! An acceptor has *one* promise, which holds for every slot, and a vote for each. A leader takes one quorum of
-//! promises, which report the votes of all slots. What was voted for there it must ask for again; a slot between
-//! such, of which nobody has said anything, it closes with a no-op; behind them it puts commands, one slot after
-//! the other, and waits for none of them (*Paxos Made Simple*, section 3).
+//! # The problem
+//!
+//! Servers that execute the same commands in the same order have the same state. They therefore agree on a log, whose
+//! *slots* count from 1. Each slot is one instance of [single-decree Paxos](super::single), which you should read
+//! first. Running both phases for each slot would take two round trips per command. Multi-Paxos runs phase 1 once for
+//! all slots, after which each command takes only one.
+//!
+//! # The roles
+//!
+//! - A [`Leader`] is a proposer. It *leads* once a quorum has promised its ballot.
+//! - An [`Acceptor`] stores one promise, which covers all slots, and one vote per slot.
+//! - A [`Replica`] learns each slot from the votes, and executes the log in slot order. Every proposer has one.
+//! - A [`Client`] sends commands for a key-value [`Store`], one at a time, and retries until it gets a reply.
+//!
+//! # The rules
+//!
+//! 1. To become leader, a server sends `Prepare` with a new ballot and the first slot that it does not know to be
+//!    chosen.
+//! 2. An acceptor that has promised only lower ballots sends a `Promise` with its latest vote in each of those slots.
+//! 3. With promises from a quorum, the leader sends one `Accept` per slot, without waiting for earlier slots:
+//!     - A slot with reported votes gets the value of the vote with the highest ballot.
+//!     - A slot without one, but below a slot that has one, is a *gap* and gets the [`NOOP`].
+//!     - The following slots get the clients' commands.
+//! 4. An acceptor votes unless it has promised a higher ballot, and sends `Accepted` to every replica.
+//! 5. A replica executes a slot once it is chosen and all earlier slots are executed. A retried command can be chosen
+//!    in two slots, so the replica skips a command that it has already executed.
+//! 6. The server sends the client a `Reply` after it has executed the command.
+//!
+//! A replica that has missed votes catches up with `Ask` and `Tell` messages.
+//!
+//! # Why it is safe
+//!
+//! A promise for all slots is a single-decree promise for each of them, and the leader picks each slot's value by the
+//! single-decree rule. Each slot therefore chooses at most one command, even if several servers believe that they lead.
+//! Replicas execute the same commands in the same order, so they compute the same results.
+//!
+//! # Optional parts
+//!
+//! Each of these has its own explanation at the top of its source file.
+//!
+//! - **Election** (`election.rs`): the leader sends heartbeats, and a server that hears none starts a ballot.
+//! - **Leases** (`lease.rs`): the leader answers reads from its own state, without using a slot.
+//! - **Membership changes** (`member.rs`): a command in the log adds or removes servers.
+//!
+//! A [`Mutation`] breaks one of the rules, to show why it is needed.
+//!
+//! # Not implemented
+//!
+//! There are no snapshots, so the log and the set of executed commands only grow. Each `Accept` carries one command,
+//! without batching.
+//!
+//! # Sources
+//!
+//! L. Lamport, *Paxos Made Simple* (2001), section 3. R. van Renesse and D. Altinbuken, *Paxos Made Moderately Complex*
+//! (2015), for replicas and retried commands. T. Chandra, R. Griesemer and J. Redstone, *Paxos Made Live* (2007), for
+//! leases.
 
 mod acceptor;
 mod client;
@@ -44,7 +95,7 @@ pub use store::{KEY_LIMIT, NoCommand, Request, Store};
 
 use crate::base::{Value, named_enum};
 
-/// The command that does nothing: it closes a gap. Every run has it as its first value.
+/// The command that does nothing, with which a leader fills a gap. It is the first value of every Multi-Paxos run.
 pub const NOOP: Value = Value(0);
 
 struct Row {
@@ -53,20 +104,21 @@ struct Row {
 }
 
 named_enum! {
-    /// How much of what implementations do a leader keeps to. All of them agree on every slot.
+    /// How strictly the model checker's leaders follow a real implementation. Every style guarantees agreement in each
+    /// slot.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
     pub enum Style: Row {
-        /// Each slot by itself.
+        /// Slots are independent: a leader may propose any command in a slot without reported votes.
         Free = Row {
             name: "free",
             meaning: "a leader proposes any command in any slot with no reported vote",
         },
-        /// *Paxos Made Simple*, section 3.
+        /// A leader proposes commands in slot order and fills gaps with no-ops, as in *Paxos Made Simple*, section 3.
         Log = Row {
             name: "log",
             meaning: "a leader proposes commands in slot order, each once per ballot, and fills gaps with no-ops",
         },
-        /// What implementations do.
+        /// Like [`Style::Log`], but a leader uses one quorum of promises for all slots, as implementations do.
         #[default]
         View = Row {
             name: "view",
@@ -76,7 +128,7 @@ named_enum! {
 }
 
 impl Style {
-    /// What a leader does, in a few words.
+    /// Returns a short description of what a leader does in this style.
     pub fn meaning(self) -> &'static str {
         self.row().meaning
     }

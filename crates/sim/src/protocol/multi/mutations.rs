@@ -1,4 +1,4 @@
-//! The rules of Multi-Paxos, each by what is done without it.
+//! The mutations of Multi-Paxos: switches that each break one rule, or replace it with a safe variant.
 
 use crate::base::{Amnesia, named_enum};
 use crate::protocol::Mutation as Single;
@@ -10,7 +10,7 @@ struct Row {
     label: &'static str,
     line: &'static str,
     meaning: &'static str,
-    /// What breaks, how many ballots it takes, and how many slots.
+    /// The property that this mutation violates on its own, and the ballots and slots that a counterexample needs.
     breaks: Option<(Property, u32, u32)>,
     source: &'static str,
 }
@@ -21,7 +21,7 @@ named_enum! {
     /// A broken rule or safe variant of Multi-Paxos. A rule that single-decree Paxos shares has the same name there.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Mutation: Row {
-        /// Breaks: a new leader first asks what was voted for.
+        /// Breaks the rule that a new leader first asks for earlier votes.
         NoPhase1 = Row {
             name: "no-phase-1",
             label: "Leaders skip phase 1",
@@ -30,7 +30,7 @@ named_enum! {
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §3: a new leader executes phase 1 for all instances",
         },
-        /// Breaks: reported votes bind a leader.
+        /// Breaks the rule that a leader adopts reported votes.
         OwnValueAlways = Row {
             name: "own-value-always",
             label: "Leaders ignore reported votes",
@@ -39,7 +39,7 @@ named_enum! {
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.2, P2c",
         },
-        /// Breaks: in every slot.
+        /// Breaks the rule that a leader adopts reported votes in every slot.
         LeaderReadsOneSlot = Row {
             name: "leader-reads-one-slot",
             label: "Leaders adopt votes only in the first slot",
@@ -48,7 +48,7 @@ named_enum! {
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
         },
-        /// Breaks: a promise reports every slot.
+        /// Breaks the rule that a promise reports the votes of all slots.
         PromiseReportsLastSlot = Row {
             name: "promise-reports-last-slot",
             label: "Acceptors report only their last slot",
@@ -57,7 +57,8 @@ named_enum! {
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
         },
-        /// Breaks: the highest vote is taken for each slot by itself. Right in Raft, whose logs have no gaps.
+        /// Breaks the rule that the highest vote is picked separately for each slot. Taking one whole log is correct in
+        /// Raft, whose logs have no gaps.
         TakesOneWholeLog = Row {
             name: "takes-one-whole-log",
             label: "Leaders copy one acceptor’s whole log",
@@ -66,7 +67,7 @@ named_enum! {
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3; compare Raft §5.4.1",
         },
-        /// Breaks: one quorum of promises speaks for all slots.
+        /// Breaks the rule that one quorum of promises decides all slots.
         LeaderMixesViews = Row {
             name: "leader-mixes-views",
             label: "Leaders mix promises from several quorums",
@@ -75,7 +76,7 @@ named_enum! {
             breaks: Some((CommandsOnce, 2, 2)),
             source: "PMS §3: one phase 1 for all instances",
         },
-        /// Breaks: the highest vote binds.
+        /// Breaks the rule that a leader adopts the highest reported vote, by adopting the lowest.
         LowestVote = Row {
             name: "lowest-vote",
             label: "Leaders adopt the lowest reported vote",
@@ -84,7 +85,7 @@ named_enum! {
             breaks: Some((Agreement, 3, 1)),
             source: "PMS §2.2, P2c",
         },
-        /// Breaks the same.
+        /// Breaks the rule that a leader adopts the highest reported vote, by adopting an arbitrary one.
         AnyVote = Row {
             name: "any-vote",
             label: "Leaders adopt any reported vote",
@@ -93,7 +94,7 @@ named_enum! {
             breaks: Some((Agreement, 3, 1)),
             source: "PMS §2.2, P2c",
         },
-        /// Breaks: a vote keeps the ballot in which it was cast.
+        /// Breaks the rule that a vote is reported with the ballot in which it was cast.
         PromiseAsVoteBallot = Row {
             name: "promise-as-vote-ballot",
             label: "Acceptors report votes with the promised ballot",
@@ -102,7 +103,7 @@ named_enum! {
             breaks: Some((Agreement, 3, 1)),
             source: "Sutra, On the correctness of Egalitarian Paxos, 2020",
         },
-        /// Breaks the same: here it is one for the votes of all slots.
+        /// Breaks the rule that each slot's vote has its own ballot.
         OneVoteBallotForAll = Row {
             name: "one-vote-ballot-for-all",
             label: "Acceptors store one ballot for all votes",
@@ -111,7 +112,7 @@ named_enum! {
             breaks: Some((Agreement, 3, 2)),
             source: "PMS §3: each instance has its own vote",
         },
-        /// Breaks: an acceptor votes in no ballot below its promise.
+        /// Breaks the rule that an acceptor does not vote below its promise.
         AcceptIgnoresPromise = Row {
             name: "accept-ignores-promise",
             label: "Acceptors vote below their promise",
@@ -120,7 +121,7 @@ named_enum! {
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.2, P1a",
         },
-        /// Breaks: a promise holds for every slot.
+        /// Breaks the rule that a promise covers every slot.
         PromiseForFirstSlotOnly = Row {
             name: "promise-for-first-slot-only",
             label: "Acceptors honor their promise only in slot 1",
@@ -129,7 +130,7 @@ named_enum! {
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
         },
-        /// Breaks: a slot is executed after the one below it.
+        /// Breaks the rule that slots are executed in order.
         ExecutesOutOfOrder = Row {
             name: "executes-out-of-order",
             label: "Replicas execute slots out of order",
@@ -138,7 +139,7 @@ named_enum! {
             breaks: Some((PrefixConsistency, 1, 2)),
             source: "PMS §3: a server executes command i after all earlier ones",
         },
-        /// Breaks: a command that was executed before is skipped.
+        /// Breaks the rule that a command that was already executed is skipped.
         NoSessions = Row {
             name: "no-sessions",
             label: "Servers do not detect retried commands",
@@ -147,7 +148,7 @@ named_enum! {
             breaks: Some((ExactlyOnce, 1, 2)),
             source: "Paxos Made Moderately Complex, perform",
         },
-        /// Breaks: an answer says that a command is chosen.
+        /// Breaks the rule that a client gets a reply only for a chosen command.
         AckAtFirstVote = Row {
             name: "ack-at-first-vote",
             label: "Leaders reply after one vote",
@@ -156,7 +157,7 @@ named_enum! {
             breaks: Some((AckedIsChosen, 1, 1)),
             source: "PMS §2.3",
         },
-        /// Breaks: a new leader closes gaps.
+        /// Breaks the rule that a new leader fills gaps.
         GapLeftOpen = Row {
             name: "gap-left-open",
             label: "Leaders leave gaps open",
@@ -165,7 +166,7 @@ named_enum! {
             breaks: Some((Decides, 2, 2)),
             source: "PMS §3: no-ops fill the gap",
         },
-        /// Breaks: it closes them with no-ops.
+        /// Breaks the rule that gaps are filled with no-ops.
         GapGetsCommand = Row {
             name: "gap-gets-command",
             label: "Leaders fill gaps with commands",
@@ -174,7 +175,7 @@ named_enum! {
             breaks: None,
             source: "PMS §3: it could, but no-ops let commands keep their order",
         },
-        /// Breaks: an answer comes after the command was executed.
+        /// Breaks the rule that a client gets a reply only after its command is executed.
         AckWhenChosen = Row {
             name: "ack-when-chosen",
             label: "Leaders reply before executing",
@@ -183,7 +184,7 @@ named_enum! {
             breaks: None,
             source: "Paxos Made Moderately Complex, perform",
         },
-        /// Breaks: promise and votes are durable.
+        /// Breaks the rule that the promise and the votes survive a crash.
         Amnesia = Row {
             name: "amnesia",
             label: "Acceptors forget everything in a crash",
@@ -192,7 +193,7 @@ named_enum! {
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.5, stable storage",
         },
-        /// Breaks: the promise is durable.
+        /// Breaks the rule that the promise survives a crash.
         AmnesiaPromise = Row {
             name: "amnesia-promise",
             label: "Acceptors forget their promise in a crash",
@@ -201,7 +202,7 @@ named_enum! {
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.5, stable storage",
         },
-        /// Breaks: the votes are durable.
+        /// Breaks the rule that the votes survive a crash.
         AmnesiaVote = Row {
             name: "amnesia-vote",
             label: "Acceptors forget their votes in a crash",
@@ -210,7 +211,7 @@ named_enum! {
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.5, stable storage",
         },
-        /// A variant: an acceptor votes in no ballot that it has not promised.
+        /// Safe variant: an acceptor votes only in the ballot that it has promised.
         StrictAccept = Row {
             name: "strict-accept",
             label: "Acceptors vote only in the promised ballot",
@@ -219,7 +220,7 @@ named_enum! {
             breaks: None,
             source: "Lamport, The Part-Time Parliament (1998)",
         },
-        /// A variant: a vote does not raise the promise.
+        /// Safe variant: a vote does not raise the promise, but never replaces a higher vote.
         KeepsHighestVote = Row {
             name: "keeps-highest-vote",
             label: "Acceptors keep their highest vote instead of raising the promise",
@@ -228,7 +229,7 @@ named_enum! {
             breaks: None,
             source: "CASSANDRA-17162",
         },
-        /// A variant: a lost promise can be requested again.
+        /// Safe variant: a lost promise can be requested again.
         AnswersEqualPrepare = Row {
             name: "answers-equal-prepare",
             label: "Acceptors answer the same Prepare again",
@@ -237,7 +238,7 @@ named_enum! {
             breaks: None,
             source: "phxpaxos (issue 34)",
         },
-        /// A variant: an acceptor reports its votes to any leader.
+        /// Safe variant: an acceptor also reports its votes to a lower ballot.
         AnswersAnyPrepare = Row {
             name: "answers-any-prepare",
             label: "Acceptors answer lower Prepares too",
@@ -246,7 +247,7 @@ named_enum! {
             breaks: None,
             source: "Paxos, Phase1b(a) with m.bal ≠ maxBal[a], and maxBal never lowered",
         },
-        /// A variant: an acceptor does not rely on ballots being unique.
+        /// Safe variant: an acceptor does not rely on ballots being unique.
         OneVotePerBallot = Row {
             name: "one-vote-per-ballot",
             label: "Acceptors vote for one command per ballot and slot",
@@ -259,22 +260,23 @@ named_enum! {
 }
 
 impl Mutation {
-    /// What it does, in a few words.
+    /// Returns a description in a few words.
     pub fn label(self) -> &'static str {
         self.row().label
     }
 
-    /// The pseudocode line that it changes.
+    /// Returns the pseudocode line that it changes, such as `A5`.
     pub fn line(self) -> &'static str {
         self.row().line
     }
 
-    /// Whether it is a safe variant rather than a broken rule.
+    /// Returns whether it is a safe variant rather than a broken rule.
     pub fn is_variant(self) -> bool {
         self.in_one_slot().is_some_and(Single::is_variant)
     }
 
-    /// The single-decree variant or storage rule that an acceptor applies to each slot.
+    /// Returns the equivalent single-decree mutation, for a variant or storage rule that an acceptor applies to each
+    /// slot.
     fn in_one_slot(self) -> Option<Single> {
         Some(match self {
             Mutation::Amnesia => Single::Amnesia,
@@ -289,17 +291,18 @@ impl Mutation {
         })
     }
 
-    /// What is done without the rule, in one sentence.
+    /// Returns an explanation in a sentence or two.
     pub fn meaning(self) -> &'static str {
         self.row().meaning
     }
 
-    /// Where the rule stands.
+    /// Returns where the literature states the rule.
     pub fn source(self) -> &'static str {
         self.row().source
     }
 
-    /// The property that it breaks by itself, with how many ballots and slots it takes.
+    /// Returns the property that this mutation violates on its own, as `(property, ballots, slots)` with the size of
+    /// the smallest model that shows it.
     pub fn breaks(self) -> Option<(Property, u32, u32)> {
         self.row().breaks
     }
@@ -310,28 +313,28 @@ impl Mutation {
 pub struct Mutations(u32);
 
 impl Mutations {
-    /// These.
+    /// Creates a set of the given mutations.
     pub fn of(mutations: impl IntoIterator<Item = Mutation>) -> Self {
         let all = mutations.into_iter();
         Self(all.fold(0, |all, one| all | 1 << one as u32))
     }
 
-    /// Whether this one is among them.
+    /// Returns whether the set contains `mutation`.
     pub fn has(self, mutation: Mutation) -> bool {
         self.0 >> mutation as u32 & 1 == 1
     }
 
-    /// All of them, in the order of [`Mutation::ALL`].
+    /// Iterates over the mutations, in the order of [`Mutation::ALL`].
     pub fn iter(self) -> impl Iterator<Item = Mutation> {
         Mutation::ALL.into_iter().filter(move |one| self.has(*one))
     }
 
-    /// The same with this one too.
+    /// Returns the set with `mutation` added.
     pub fn with(self, mutation: Mutation) -> Self {
         Self(self.0 | 1 << mutation as u32)
     }
 
-    /// The variants and storage rules among them, as single-decree rules that apply to each slot.
+    /// Returns the set's variants and storage rules as single-decree mutations, which apply to each slot.
     pub fn in_one_slot(self) -> crate::protocol::Mutations {
         // This runs for every message, and most runs have no mutation.
         if self.0 == 0 {
@@ -340,7 +343,7 @@ impl Mutations {
         crate::protocol::Mutations::of(self.iter().filter_map(Mutation::in_one_slot))
     }
 
-    /// What every crash loses because storage is broken.
+    /// Returns the durable state that every crash loses under these mutations.
     pub fn amnesia(self) -> Amnesia {
         self.in_one_slot().amnesia()
     }

@@ -1,4 +1,4 @@
-//! One process of Multi-Paxos, and how its roles work together.
+//! One Multi-Paxos process: dispatches messages and timeouts to its roles, and passes information between them.
 
 mod changes;
 mod reads;
@@ -11,35 +11,36 @@ use super::{
     Mutation, Replica, Step,
 };
 
-/// The roles of one process.
+/// The state of one Multi-Paxos process, with one field per role.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// Its leader role, if it may be asked for commands.
+    /// The leader role, if the process is a proposer.
     pub leader: Option<Leader>,
-    /// Its acceptor role.
+    /// The acceptor role, if the process has it.
     pub acceptor: Option<Acceptor>,
-    /// Its replica role. Whoever answers clients has one.
+    /// The replica role. Every proposer and every learner has one.
     pub replica: Option<Replica>,
-    /// The client, which is no server.
+    /// The client role. A client has no other role.
     pub client: Option<Client>,
-    /// What it knows of the membership, if that can change.
+    /// The process's knowledge of the membership, if the membership can change.
     pub member: Option<Box<Member>>,
-    /// Its lease and its grant, if leaders use leases.
+    /// The server's lease and grant, if leases are on.
     pub lease: Option<Box<Lease>>,
 }
 
 impl Node {
-    /// Up to which slot it knows the log to be chosen.
+    /// Returns the last slot up to which this process knows the log to be chosen.
     pub fn chosen(&self) -> u32 {
         self.replica.as_ref().map_or(0, Replica::chosen)
     }
 
-    /// Whether it has found out that it was removed from the cluster.
+    /// Returns whether this process has found out that it was removed from the cluster.
     pub fn has_left(&self) -> bool {
         self.member.as_ref().is_some_and(|member| member.has_left)
     }
 
-    /// On one machine the leader knows what its acceptor has promised, and in which ballot its replica hears of votes.
+    /// Tells the leader role about the ballots that the other roles have seen: the acceptor's promise, and the ballot
+    /// of a vote in `message`. The leader steps down if one of them is higher than its own.
     pub(super) fn compare_notes(&mut self, message: Option<&Message>) {
         let Some(leader) = &mut self.leader else {
             return;
@@ -53,23 +54,24 @@ impl Node {
         leader.gives_way();
     }
 
-    /// How many bytes its log takes, which grows for as long as it runs.
+    /// Estimates the memory of this node's log, in bytes. It grows throughout a run.
     pub fn bytes(&self) -> usize {
         let votes = self.acceptor.as_ref().map_or(&[][..], Acceptor::votes);
         let known = self.replica.as_ref().map_or(&[][..], Replica::slots);
         let asked = self.leader.as_ref().map_or(&[][..], Leader::log);
-        // A replica also keeps a list of commands and how far each is.
+        // A replica also stores about 5 bytes per slot: the executed command and its progress.
         size_of_val(votes) + size_of_val(known) + size_of_val(asked) + 5 * known.len()
     }
 
-    /// What its acceptor has stored: the promise, and the vote in the last slot.
+    /// Returns the acceptor's promise and its vote in the last slot, if the process is an acceptor.
     pub fn stored(&self) -> Option<Durable> {
         let acceptor = self.acceptor.as_ref()?;
         let last = acceptor.votes().iter().rev().flatten().next();
         Some(Durable::new(acceptor.promised(), last.copied()))
     }
 
-    /// What follows from a message besides: more slots to ask votes for, slots to execute, clients to answer.
+    /// Takes the next step that an earlier one made possible: proposes a slot, replies to a client, executes a slot, or
+    /// switches to the next configuration.
     pub(super) fn go_on(&mut self, config: &Config) -> Option<Step> {
         self.follow_membership(config);
         let (chosen, may_reply) = (self.chosen(), self.may_reply(config));
@@ -91,7 +93,7 @@ impl Node {
             .or_else(|| self.switch_configuration(config))
     }
 
-    /// Somebody wants a command: a client, where that is a process.
+    /// Handles a command on a server. `client` is `None` if the command was proposed directly to this server.
     pub(super) fn on_request(
         &mut self,
         config: &Config,
@@ -119,7 +121,7 @@ impl Node {
             leader.owes(command, client);
         }
         match &mut self.replica {
-            // Nobody remembers that it was asked before.
+            // Under this broken rule, the server treats a retried command as a new one.
             Some(replica) if config.mutations.has(Mutation::NoSessions) => {
                 replica.overlook(command)
             }
@@ -129,7 +131,7 @@ impl Node {
             }
             _ => {}
         }
-        // Where leaders send heartbeats it will hear if that one is gone.
+        // With heartbeats, forwarding cannot get stuck: this server will notice if the leader fails.
         if let Some(to) = leader.other_leader().filter(|_| leader.has_heartbeats()) {
             return Ok(Step::Leader(leader.pass_on(command, to)));
         }
@@ -137,8 +139,8 @@ impl Node {
         step.map(Step::Leader).ok_or(CannotTry::OutOfRounds)
     }
 
-    /// A client’s request: who follows passes it on. Asked again it leads itself, for the leader may be gone, unless
-    /// heartbeats say so.
+    /// Handles a `Request` message. A follower forwards it to the leader. Without heartbeats, a retry may mean that the
+    /// leader has failed, so the server then tries to lead.
     fn on_client(
         &mut self,
         config: &Config,
@@ -159,7 +161,7 @@ impl Node {
         }
     }
 
-    /// What one role does with a message that concerns it.
+    /// Passes a message to the role that it is for, and returns the first step that it causes.
     pub(super) fn hear_first(
         &mut self,
         config: &Config,
@@ -246,14 +248,14 @@ impl Node {
                 let (client, servers) = self.client_and_servers(config)?;
                 Step::Client(client.on_reply(from, command, after, servers))
             }
-            // Answered slot by slot: see `receive`.
+            // `Multi::receive` handles these itself.
             Message::Ask { .. } | Message::Heartbeat { .. } | Message::Renewal { .. } => {
                 return None;
             }
         })
     }
 
-    /// Its client, and the servers that it can ask.
+    /// Returns the client role and the servers that it can send to, if the process is a client.
     pub(super) fn client_and_servers<'a>(
         &'a mut self,
         config: &'a Config,
@@ -265,7 +267,7 @@ impl Node {
         Some((self.client.as_mut()?, servers))
     }
 
-    /// A server's timer has fired.
+    /// Handles a server's timeout: sends a heartbeat, starts a ballot, or asks for missing slots.
     pub(super) fn on_timeout(&mut self, config: &Config) -> Tried<Step> {
         if !self.may_lead() && !self.leader.as_ref().is_some_and(Leader::leads) {
             return self.ask_around().ok_or(CannotTry::NothingToTry);
@@ -293,7 +295,8 @@ impl Node {
         })
     }
 
-    /// A heartbeat that asks for a lease: an acceptor answers first, and then it is an ordinary heartbeat.
+    /// Handles a heartbeat that asks for a lease, one step per `turn`. The acceptor answers first, and the rest is an
+    /// ordinary heartbeat.
     pub(super) fn on_renewal(
         &mut self,
         config: &Config,
@@ -320,7 +323,8 @@ impl Node {
         self.on_heartbeat(ballot, chosen, turn - usize::from(self.acceptor.is_some()))
     }
 
-    /// A heartbeat: first it knows who leads, then it passes on what it was asked for, and asks for slots that it lacks.
+    /// Handles a heartbeat, one step per `turn`: follows the leader, forwards each waiting command, and then asks for
+    /// missing slots.
     pub(super) fn on_heartbeat(
         &mut self,
         ballot: Ballot,

@@ -1,4 +1,7 @@
-//! Who sees every step at its instant, and so knows which slots are chosen and whether the log is one.
+//! The global view of a Multi-Paxos run.
+//!
+//! The observer sees every step as it happens. From that it determines which slots are chosen, checks the invariants,
+//! and records the clients' requests and replies for the linearizability check.
 
 use crate::base::{Ballot, ProcessId, Quorums, Value, Vote};
 use crate::protocol::single::Choices;
@@ -7,78 +10,82 @@ use crate::protocol::{Invariant, InvariantSet, Membership, Seen, Tally};
 use super::results::Results;
 use super::{AcceptorStep, ClientStep, Config, LeaderStep, LeaseStep, NOOP, ReplicaStep, Step};
 
-/// What nobody in the cluster can know.
+/// The global view of a Multi-Paxos run, which no process has.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Observer {
-    /// The votes and choices of each slot, from slot 1.
+    /// The votes and choices of each slot. Index 0 is slot 1.
     slots: Vec<Choices>,
-    /// The log as it was executed by whoever is furthest, with the slots.
+    /// The longest sequence of slots and commands that any replica has executed.
     order: Vec<(u32, Value)>,
-    /// What each process has executed, by its number.
+    /// The executed commands of each process, indexed by process id.
     logs: Vec<Executed>,
-    /// What it knows of each command, by its number.
+    /// The facts about each command, indexed by value.
     commands: Vec<Known>,
-    /// The last slot of a command that was answered.
+    /// The highest slot whose command has had a reply.
     answered: u32,
-    /// What clients have asked for, and what they were told, in the order in which they began to ask.
+    /// The commands of client processes, in the order of their first requests.
     operations: Vec<Operation>,
-    /// The commands of the store that were proposed directly to a server and have an answer, in the order of those.
+    /// The store commands that were proposed directly to a server and have a reply, in the order of the replies.
     direct: Vec<Operation>,
-    /// The command that the next step is about, and whether it is proposed for the first time.
+    /// The command that the next step proposes, and whether this is its first proposal.
     issuing: Option<(Value, bool)>,
     pub(super) results: Results,
-    /// How much has happened at clients so far.
+    /// A logical clock that orders requests and replies.
     moments: u32,
+    /// Whether the invariants are checked.
     watches: bool,
     /// The configurations, if the membership can change.
     pub(super) membership: Option<Box<Membership>>,
-    /// The proposals whose leader counts other acceptors than the log says, which takes a broken rule.
+    /// The slot, ballot and acceptors of each proposal whose leader uses a different configuration than the log
+    /// defines. This takes a broken rule.
     strays: Vec<(u32, Ballot, Quorums)>,
 }
 
-/// What is known of a command. A slot that is 0 is none.
+/// The facts about one command. Slot 0 means none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Known {
-    /// The first slot in which it is chosen.
+    /// The lowest slot in which it is chosen.
     slot: u32,
-    /// Whether somebody has asked for it, and behind which slot it has to stand: what was there then had been answered.
+    /// Whether it has been proposed.
     issued: bool,
+    /// The highest slot that had a reply when this command was first proposed. Real-time order requires a later slot.
     behind: u32,
-    /// When it was first proposed directly to a server; 0 if it never was.
+    /// The logical time at which it was first proposed directly to a server, or 0 if it never was.
     moment: u32,
     /// The server to which it was proposed directly, until it is answered.
     asked_at: Option<ProcessId>,
 }
 
-/// A command of a client, and when what happened to it: moments only have an order.
+/// A client's command, with the logical times of its request and reply. Logical times only define an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// Who wants it.
+    /// The client that sent the command.
     pub client: ProcessId,
     /// The command.
     pub command: Value,
-    /// When the client first asked.
+    /// The logical time of the first request.
     pub asked: u32,
-    /// What it was told, if it has an answer.
+    /// The reply, if one has arrived.
     pub told: Option<Told>,
 }
 
-/// An answer that a client has got.
+/// A reply that a client has received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Told {
-    /// When.
+    /// The logical time of its arrival.
     pub at: u32,
-    /// By which server.
+    /// The server that replied.
     pub by: ProcessId,
-    /// How many commands that had carried out by then.
+    /// The number of commands that the server had executed.
     pub after: u32,
 }
 
-/// What one process has executed.
+/// The slots and commands that one process has executed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Executed {
+    /// The number of slots that it has passed, including no-ops and duplicates.
     count: usize,
-    /// Whether it has carried out each command, by its number.
+    /// Whether it has executed each command, indexed by value.
     commands: Vec<bool>,
 }
 
@@ -105,24 +112,24 @@ impl Observer {
         self.watches = false;
     }
 
-    /// What was first chosen in a slot, which is counted from 1.
+    /// Returns the first value that was chosen in a slot, with its ballot. Slots count from 1.
     pub fn chosen(&self, slot: u32) -> Option<Vote> {
         let slot = self.slots.get(slot.checked_sub(1)? as usize)?;
         slot.votes().learned()
     }
 
-    /// The slots that it counts votes for, and those that it has seen executed.
+    /// Returns the number of slots with votes plus the number of executed slots, as a measure of memory.
     pub(super) fn remembered(&self) -> usize {
         self.slots.len() + self.order.len()
     }
 
-    /// How many slots anybody has voted in.
+    /// Returns the highest slot in which an acceptor has voted.
     pub fn slots(&self) -> u32 {
         self.slots.len() as u32
     }
 
     pub(super) fn votes_cast(&self) -> &[Tally] {
-        // Of the first slot: those of others are asked for by slot.
+        // This interface has no slot parameter, so it reports slot 1.
         self.slots
             .first()
             .map_or(&[], |slot| slot.votes().tallies())
@@ -182,7 +189,7 @@ impl Observer {
         seen
     }
 
-    /// Somebody asks for a command. Whoever repeats itself issues nothing new.
+    /// Records that a command was proposed. Only the first proposal of a command counts for real-time order.
     pub(super) fn saw_proposal(&mut self, command: Value) {
         let (behind, known) = (self.answered, self.known(command));
         let is_new = !std::mem::replace(&mut known.issued, true);
@@ -192,7 +199,7 @@ impl Observer {
         self.issuing = Some((command, is_new));
     }
 
-    /// A server answers a command. If no client process waits for that, the answer takes no time to arrive.
+    /// Records a server's reply. If the command was proposed directly to a server, the reply arrives at once.
     fn saw_answer(&mut self, by: ProcessId, command: Value, after: u32) {
         let known = self.known(command);
         let (server, asked) = (known.asked_at.take(), known.moment);
@@ -212,12 +219,12 @@ impl Observer {
         }
     }
 
-    /// The answered commands that were proposed directly to a server, which stands in for their client.
+    /// Returns the answered commands that were proposed directly to a server, which stands in for their client.
     pub(crate) fn direct_operations(&self) -> &[Operation] {
         &self.direct
     }
 
-    /// The result in a server's reply, if it has one: a number, or none for a key that is not set.
+    /// Returns the result in a server's reply, if it has one. The inner `None` is a key that is not set.
     pub(crate) fn result(
         &self,
         by: ProcessId,
@@ -228,17 +235,17 @@ impl Observer {
         self.results.of(by, command, after, has_leases)
     }
 
-    /// Whether a command of the store has this number.
+    /// Returns whether a value is a command of the store.
     pub(crate) fn is_request(&self, command: Value) -> bool {
         self.results.request(command).is_some()
     }
 
-    /// The acceptors that a ballot's leader counts in a slot, if they are not those that the log says.
+    /// Returns the acceptors that a ballot's leader counts in a slot, if they differ from the slot's configuration.
     pub(crate) fn stray_voters(&self, slot: u32, ballot: Ballot) -> Option<&Quorums> {
         stray(&self.strays, slot, ballot)
     }
 
-    /// The first two choices of different commands in a slot, if there are two.
+    /// Returns the first two different commands that were chosen in a slot, if agreement is violated there.
     pub(crate) fn conflict(&self, slot: u32) -> Option<[crate::base::Vote; 2]> {
         let choices = slot
             .checked_sub(1)
@@ -246,18 +253,20 @@ impl Observer {
         choices?.conflict()
     }
 
-    /// What clients have asked for, and what they were told, in the order in which they began to ask.
+    /// Returns the commands of client processes with their replies, in the order of their first requests.
     pub fn operations(&self) -> &[Operation] {
         &self.operations
     }
 
-    /// When a command was first proposed directly to a server, on the clock of [`Operation::asked`]; 0 if never.
+    /// Returns when a command was first proposed directly to a server, on the clock of [`Operation::asked`]; 0 if
+    /// never.
     pub(crate) fn issued_at(&self, command: Value) -> u32 {
         self.commands
             .get(command.0 as usize)
             .map_or(0, |known| known.moment)
     }
 
+    /// Records a client's first request for a command, or its reply.
     fn saw_client(&mut self, client: ProcessId, step: &ClientStep) {
         self.moments += 1;
         let at = self.moments;
@@ -273,7 +282,7 @@ impl Observer {
                 told: None,
             }),
             ClientStep::Told { command, by, after } => {
-                // It is one of the last: a client waits for one answer at a time.
+                // Search from the end: a client waits for one reply at a time, so the operation is recent.
                 let mut latest = self.operations.iter_mut().rev();
                 if let Some(operation) = latest.find(|its| its.command == command) {
                     operation.told = Some(Told { at, by, after });
@@ -291,7 +300,8 @@ impl Observer {
         &mut self.commands[place]
     }
 
-    /// A leader asks these acceptors to vote. It acts on their votes, so they decide whether the proposal is chosen.
+    /// Records which acceptors a leader asks to vote. It acts on their votes, so they decide whether the proposal is
+    /// chosen.
     pub(super) fn saw_voters(&mut self, slot: u32, ballot: Ballot, voters: &Quorums) {
         if self
             .membership
@@ -302,6 +312,7 @@ impl Observer {
         }
     }
 
+    /// Counts a vote, and checks agreement and real-time order if it completes a quorum.
     fn saw_vote(&mut self, config: &Config, process: ProcessId, slot: u32, vote: Vote) -> Seen {
         let place = slot.saturating_sub(1) as usize;
         if self.slots.len() <= place {
@@ -345,7 +356,8 @@ impl Observer {
         }
     }
 
-    /// A process has gone on in its log: `runs`, if it has carried out the command.
+    /// Records that a process has passed a slot, and checks prefix consistency and exactly-once execution. `runs` is
+    /// false for a no-op or a skipped duplicate.
     fn saw_execution(&mut self, process: ProcessId, entry: (u32, Value), runs: bool) -> Seen {
         let Some(log) = self.logs.get_mut(usize::from(process.0)) else {
             return Seen::default();
@@ -358,7 +370,7 @@ impl Observer {
         log.count += 1;
         let same = match self.order.get(place) {
             Some(known) => *known == entry,
-            // Nobody has come so far.
+            // This replica is the first to get this far.
             None => {
                 self.order.push(entry);
                 true

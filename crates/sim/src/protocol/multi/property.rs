@@ -1,4 +1,4 @@
-//! What holds of a log, and of those who execute it.
+//! The properties of Multi-Paxos that the model checker can check.
 
 use crate::base::named_enum;
 
@@ -8,56 +8,58 @@ struct Row {
 }
 
 named_enum! {
-    /// A statement about every moment of every run of Multi-Paxos.
+    /// A property of Multi-Paxos that the model checker can check.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
     pub enum Property: Row {
-        /// Slot by slot what [`Invariant::Agreement`](crate::protocol::Invariant::Agreement) says.
+        /// [`Invariant::Agreement`](crate::protocol::Invariant::Agreement) holds in every slot.
         #[default]
         Agreement = Row {
             name: "agreement",
             meaning: "At most one command is ever chosen in a slot.",
         },
-        /// Replicas may lag, but never differ.
+        /// A replica may lag behind the others, but never executes a different sequence.
         PrefixConsistency = Row {
             name: "prefix-consistency",
             meaning: "Of any two replicas, one's executed commands are a prefix of the other's.",
         },
-        /// However often a client asks.
+        /// A replica executes each command at most once, however often a client retries it.
         ExactlyOnce = Row {
             name: "exactly-once",
             meaning: "No replica executes a command twice.",
         },
-        /// Nobody is told what may still change.
+        /// A client gets a reply only for a command that is chosen.
         AckedIsChosen = Row {
             name: "acked-is-chosen",
             meaning: "A client gets a reply only for a chosen command.",
         },
-        /// Half of what makes a store linearizable.
+        /// The log respects the real-time order of commands, as linearizability requires.
         RealTimeOrder = Row {
             name: "real-time-order",
             meaning: "A command issued after the reply to another comes later in the log.",
         },
-        /// What a session table would not be needed for, if it always held.
+        /// No command is chosen in two slots. If this always held, replicas would not need to detect duplicates.
         CommandsOnce = Row {
             name: "commands-once",
             meaning: "No command is chosen in two slots.",
         },
-        /// Liveness, told from where runs come to rest.
+        /// Liveness: in every terminal state, slot 1 is chosen and the log has no gap.
         Decides = Row {
             name: "decides",
             meaning: "Eventually slot 1 is chosen and every gap is filled, if the fair processes keep running.",
         },
-        /// Not `commands-once`, which correct Multi-Paxos violates with three ballots.
+        /// The five safety properties above. It excludes `commands-once`, which correct Multi-Paxos violates with three
+        /// ballots.
         All = Row {
             name: "all",
             meaning: "Agreement, prefix consistency, exactly-once execution, acked-is-chosen and real-time order all hold.",
         },
-        /// No property: the checker searches for a state.
+        /// Not a property: the checker searches for a given state instead.
         Reach = Row {
             name: "reach",
             meaning: "A given state can be reached.",
         },
-        /// The last ballot's leader holds a lease and reads its own state. Queries reach this through the lease model.
+        /// A leaseholder's local read is never stale. The last ballot's leader holds the lease. Queries reach this
+        /// through the lease model.
         FreshReads = Row {
             name: "fresh-reads",
             meaning: "A read sees every write that was acknowledged before it.",
@@ -66,17 +68,17 @@ named_enum! {
 }
 
 impl Property {
-    /// What it says, in one sentence.
+    /// Returns the property as one sentence.
     pub fn meaning(self) -> &'static str {
         self.row().meaning
     }
 
-    /// Whether a query for a log can name it.
+    /// Returns whether a user can select this property in a Multi-Paxos query.
     pub fn is_offered(self) -> bool {
         !matches!(self, Property::Reach | Property::FreshReads)
     }
 
-    /// Whether it is about replicas that execute the log, and clients that are answered, and not about the log alone.
+    /// Returns whether the property concerns replicas and replies, rather than only the chosen log.
     pub fn is_about_execution(self) -> bool {
         match self {
             Property::PrefixConsistency

@@ -1,4 +1,5 @@
-//! Multi-Paxos as the simulator sees it: which handler takes a message, and who receives what.
+//! Implements [`Protocol`] for Multi-Paxos: which handler takes a message, who receives it, and how steps affect
+//! timers.
 
 use crate::base::{Amnesia, Durable, Phrase, ProcessId, Roles, Token, Value, Vocabulary, Vote};
 use crate::protocol::audiences::Audiences;
@@ -15,7 +16,7 @@ use super::{
     summary, words,
 };
 
-/// A log that processes agree on.
+/// The Multi-Paxos [`Protocol`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Multi;
 
@@ -119,7 +120,8 @@ impl Protocol for Multi {
                 node.compare_notes(Some(message));
                 step
             }
-            // With what a leader says of the log a replica sees what it lacks.
+            // The second step: the replica compares its log with the leader's chosen prefix, and may ask for missing
+            // slots.
             Message::Accept { ballot, chosen, .. } if turn == 1 => {
                 let replica = node.replica.as_mut()?;
                 replica
@@ -129,7 +131,7 @@ impl Protocol for Multi {
             Message::Promise { .. } | Message::Accepted { .. } | Message::Tell { .. } => {
                 node.go_on(config)
             }
-            // With an answer its turn comes to the next command.
+            // The second step: the client sends its next command.
             Message::Reply { .. } if turn == 1 => {
                 let (client, servers) = node.client_and_servers(config)?;
                 client.next(servers).map(Step::Client)
@@ -194,7 +196,8 @@ impl Protocol for Multi {
             Message::Promise { ballot, .. }
             | Message::Nack { ballot, .. }
             | Message::Grant { ballot, .. } => one(ballot.proposer),
-            // Its own acceptor grants too. `sends_to` leaves out the clients.
+            // This goes to every server, because the leader's own acceptor grants too. `sends_to` leaves out the
+            // clients.
             Message::Renewal { .. } => {
                 (index < config.audiences.roles.len()).then_some(ProcessId(index as u16))
             }
@@ -267,7 +270,8 @@ impl Protocol for Multi {
 
     fn timer(step: &Step) -> Timing {
         match *step {
-            // Also when it only waits for its turn: all may have been answered meanwhile, and the time stopped.
+            // A queued or deferred command also starts the timer, which may have stopped when earlier commands were
+            // answered.
             Step::Leader(
                 LeaderStep::Began { .. }
                 | LeaderStep::Queued { .. }
@@ -275,7 +279,7 @@ impl Protocol for Multi {
                 | LeaderStep::Deferred { .. },
             )
             | Step::Client(ClientStep::Asked { .. }) => Timing::Begins,
-            // If it wants more, the next request begins a time of its own.
+            // If the client has more commands, its next request starts the timer again.
             Step::Client(ClientStep::Told { .. }) => Timing::Ends,
             Step::Leader(LeaderStep::Answered { left: 0, .. }) => Timing::Ends,
             Step::Leader(LeaderStep::Refused {
@@ -292,13 +296,13 @@ impl Protocol for Multi {
             return Some(Pulse::Stops);
         }
         if matches!(step, Step::Replica(ReplicaStep::Asked { .. })) && node.is_looking_ahead() {
-            // It asks the next server after a timeout.
+            // Restart the timeout, after which it asks the next server.
             return Some(Pulse::Hears);
         }
         let leader = node.leader.as_ref().filter(|its| its.has_heartbeats())?;
         Some(match step {
             _ if leader.leads() => Pulse::Leads,
-            // A server that is not a member, or is bound by its grant, looks again after a timeout.
+            // A server that is not a member, or is bound by its grant, checks again after a timeout.
             Step::Replica(ReplicaStep::Asked { .. }) if !node.may_lead() => Pulse::Hears,
             Step::Lease(LeaseStep::Bound { ballot: None, .. })
             | Step::Leader(LeaderStep::Heard { .. })
@@ -347,7 +351,7 @@ impl Protocol for Multi {
     }
 
     fn saw_loss(_: &mut Observer, _: &Config, _: ProcessId, _: &Node) -> Seen {
-        // That something is forgotten breaks nothing by itself: only what follows may.
+        // Lost storage violates no Multi-Paxos invariant by itself. Only later steps can.
         Seen::default()
     }
 
@@ -394,7 +398,7 @@ impl Protocol for Multi {
     }
 
     fn learner(_: &Node) -> Option<&Learner> {
-        // It learns slot by slot, and no value as such.
+        // A replica learns each slot separately, so there is no single learner.
         None
     }
 

@@ -1,40 +1,40 @@
-//! The replica: it learns the log slot by slot, and executes it in order.
+//! The Multi-Paxos replica, which learns the log slot by slot, catches up on missing slots, and executes them in order.
 
 use crate::base::{ProcessId, ProcessSet, Quorums, Value, Vote};
 use crate::protocol::single::{self, Learner, LearnerStep};
 
 use super::{Message, Mutation, Mutations, NOOP};
 
-/// Who executes the log. What it knows to be chosen is its database, and so durable.
+/// The state of a replica. Its chosen slots and executed commands are durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Replica {
-    /// What it knows of each slot, from slot 1.
+    /// Its knowledge of each slot. Index 0 is slot 1.
     slots: Vec<Slot>,
-    /// How many slots it knows to be chosen without a gap.
+    /// The number of slots that it knows to be chosen, up to the first gap.
     chosen: u32,
-    /// How far it has executed the log.
+    /// The number of slots that it has executed, up to the first gap.
     executed: u32,
-    /// The commands that it has carried out, in their order.
+    /// The executed commands in order, without no-ops and skipped duplicates.
     done: Vec<Value>,
-    /// How far each command is, by its number.
+    /// The progress of each command, indexed by value.
     commands: Vec<Progress>,
-    /// From where on it has asked for slots.
+    /// The first slot of its latest catch-up request, or 0.
     asked: u32,
-    /// The first slot that it lacked at the last heartbeat, unless it asked then.
+    /// The first slot that it lacked at the last heartbeat, or 0 if it sent a catch-up request then.
     lacked: u32,
 }
 
-/// What a replica knows of a slot.
+/// A replica's knowledge of one slot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Slot {
-    /// Votes, and not yet enough. Volatile.
+    /// The slot is not known to be chosen. The learner holds the votes so far, and is volatile.
     Open(Learner),
-    /// What is chosen there, and whether it has executed that.
+    /// The chosen vote, and whether the replica has executed the slot.
     Chosen(Vote, bool),
 }
 
 impl Slot {
-    /// The vote that the replica knows to be chosen here.
+    /// Returns the vote that the replica knows to be chosen in this slot.
     pub fn learned(&self) -> Option<Vote> {
         match self {
             Slot::Open(_) => None,
@@ -43,7 +43,7 @@ impl Slot {
     }
 }
 
-/// How far a command is, as a replica knows it.
+/// The furthest stage that a replica has seen a command reach.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 enum Progress {
     #[default]
@@ -56,79 +56,79 @@ enum Progress {
 /// What a replica did, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ReplicaStep {
-    /// One more vote, not yet enough.
+    /// The replica counted a vote, but does not have a quorum yet.
     Counted {
         /// The slot.
         slot: u32,
         /// The vote.
         vote: Vote,
-        /// Whose.
+        /// The acceptor that voted.
         from: ProcessId,
-        /// How many there are now, and how many it takes.
+        /// The votes so far and the votes needed, as `(have, need)`.
         counted: (u16, u16),
     },
-    /// The last vote that was missing: this command is chosen for the slot.
+    /// The replica counted the vote that completes a quorum, and learned the slot.
     Learned {
         /// The slot.
         slot: u32,
         /// The ballot and the command.
         vote: Vote,
-        /// Who voted.
+        /// The acceptors that voted.
         voted_by: ProcessSet,
     },
-    /// A vote that is not needed any more.
+    /// The replica ignored a duplicate vote, or a message about a slot that it has already learned.
     Unneeded {
         /// The slot.
         slot: u32,
         /// The vote.
         vote: Vote,
     },
-    /// It executes the next slot.
+    /// The replica executed the command in the next slot.
     Executed {
         /// The slot.
         slot: u32,
         /// The command.
         command: Value,
     },
-    /// The command of the next slot was executed before: the client has asked twice.
+    /// The replica skipped the next slot, because it has already executed that command in another slot.
     Skipped {
         /// The slot.
         slot: u32,
         /// The command.
         command: Value,
     },
-    /// The next slot has a no-op.
+    /// The replica skipped the next slot, because it holds a no-op.
     Passed {
         /// The slot.
         slot: u32,
     },
-    /// It lacks slots that others know, and asks for them.
+    /// The replica asked another for slots that it is missing.
     Asked {
-        /// Whom.
+        /// The replica that it asked.
         of: ProcessId,
-        /// The first that it lacks.
+        /// The first missing slot.
         from: u32,
     },
-    /// It tells somebody what is chosen.
+    /// The replica sent a chosen slot to another that is missing it.
     Told {
-        /// Whom.
+        /// The receiver.
         to: ProcessId,
-        /// For which slot.
+        /// The slot.
         slot: u32,
-        /// What.
+        /// The chosen command, with its ballot.
         vote: Vote,
     },
-    /// It was told what is chosen.
+    /// The replica learned a slot from another replica.
     Heard {
-        /// For which slot.
+        /// The slot.
         slot: u32,
-        /// What.
+        /// The chosen command, with its ballot.
         vote: Vote,
     },
 }
 
 impl ReplicaStep {
-    /// The message that the step sends, if any.
+    /// Returns the message that the step sends, if any.
     pub fn message(&self) -> Option<Message> {
         match *self {
             ReplicaStep::Asked { of, from } => Some(Message::Ask { of, from }),
@@ -139,27 +139,27 @@ impl ReplicaStep {
 }
 
 impl Replica {
-    /// How many slots it knows to be chosen without a gap.
+    /// Returns the number of slots that the replica knows to be chosen, up to the first gap.
     pub fn chosen(&self) -> u32 {
         self.chosen
     }
 
-    /// How many slots it has executed without a gap.
+    /// Returns the number of slots that the replica has executed, up to the first gap.
     pub fn executed(&self) -> u32 {
         self.executed
     }
 
-    /// The commands that it has carried out, in their order.
+    /// Returns the executed commands in order, without no-ops and skipped duplicates.
     pub fn done(&self) -> &[Value] {
         &self.done
     }
 
-    /// What it knows of each slot, from slot 1.
+    /// Returns the replica's knowledge of each slot. Index 0 is slot 1.
     pub fn slots(&self) -> &[Slot] {
         &self.slots
     }
 
-    /// An acceptor has voted in a slot.
+    /// Counts an acceptor's vote, and learns the slot once a quorum has voted in one ballot.
     pub fn on_accepted(
         &mut self,
         from: ProcessId,
@@ -191,7 +191,7 @@ impl Replica {
         }
     }
 
-    /// Somebody has told it what is chosen.
+    /// Learns a slot that another replica reports as chosen.
     pub fn on_tell(&mut self, slot: u32, vote: Vote) -> ReplicaStep {
         if let Slot::Chosen(..) = self.slot_mut(slot) {
             return ReplicaStep::Unneeded { slot, vote };
@@ -200,11 +200,12 @@ impl Replica {
         ReplicaStep::Heard { slot, vote }
     }
 
-    /// A leader says how far the log is chosen: whether to ask it for what is missing here.
+    /// Handles a leader's report that the log is chosen up to slot `chosen`. Returns a catch-up request if this replica
+    /// is behind and has not asked yet.
     pub fn on_chosen(&mut self, leader: ProcessId, chosen: u32) -> Option<ReplicaStep> {
         let from = self.chosen + 1;
-        // Votes may still be on their way, so it asks for what it has heard nothing of, or what is behind by more than
-        // a slot.
+        // Votes may still be in flight. So ask only if no vote for the next slot has arrived, or if more than one slot
+        // is missing.
         let silent = match self.slots.get(self.chosen as usize) {
             Some(Slot::Open(learner)) => learner.tallies().is_empty(),
             _ => true,
@@ -216,7 +217,8 @@ impl Replica {
         Some(ReplicaStep::Asked { of: leader, from })
     }
 
-    /// The same with a heartbeat. Those go on, so it asks again once it has lacked the same slot for two of them.
+    /// Like [`Replica::on_chosen`], for a heartbeat. If the same slot is missing at two heartbeats in a row, the
+    /// replica asks even if it has asked before, because that request may have been lost.
     pub fn on_heartbeat(&mut self, leader: ProcessId, chosen: u32) -> Option<ReplicaStep> {
         let from = self.chosen + 1;
         if chosen < from {
@@ -233,7 +235,7 @@ impl Replica {
         asks
     }
 
-    /// What it can tell of a slot, if it knows that and all below.
+    /// Returns the step that sends a slot to another replica, if that slot and all earlier ones are known to be chosen.
     pub fn tell(&self, to: ProcessId, slot: u32) -> Option<ReplicaStep> {
         match self.slots.get(slot.checked_sub(1)? as usize) {
             Some(&Slot::Chosen(vote, _)) if slot <= self.chosen => {
@@ -243,7 +245,7 @@ impl Replica {
         }
     }
 
-    /// Executes the next slot, if that is chosen.
+    /// Executes the next slot, if it is chosen.
     pub fn execute(&mut self, mutations: Mutations) -> Option<ReplicaStep> {
         let chosen_here = |slot: &Slot| matches!(slot, Slot::Chosen(_, false));
         let place = match mutations.has(Mutation::ExecutesOutOfOrder) {
@@ -265,7 +267,7 @@ impl Replica {
         }
         let before = self.has_executed(command);
         self.reaches(command, Progress::Executed);
-        // This is the session table: whoever asks twice gets it once.
+        // This check is the session table: a retried command that was chosen twice is executed only once.
         if before && !mutations.has(Mutation::NoSessions) {
             return Some(ReplicaStep::Skipped { slot, command });
         }
@@ -273,19 +275,19 @@ impl Replica {
         Some(ReplicaStep::Executed { slot, command })
     }
 
-    /// Whether it has executed this command.
+    /// Returns whether the replica has executed this command.
     pub fn has_executed(&self, command: Value) -> bool {
         self.progress(command) >= Progress::Executed
     }
 
-    /// Takes a command for one that it has never seen, by [`Mutation::NoSessions`].
+    /// Forgets that the replica has seen a command, for [`Mutation::NoSessions`].
     pub fn overlook(&mut self, command: Value) {
         if let Some(known) = self.commands.get_mut(command.0 as usize) {
             *known = Progress::Unknown;
         }
     }
 
-    /// Whether a client may be told that this command is done.
+    /// Returns whether a client may be told that this command is done. Unless a rule is broken, it must be executed.
     pub fn may_answer(&self, command: Value, mutations: Mutations) -> bool {
         let enough = if mutations.has(Mutation::AckAtFirstVote) {
             Progress::Voted
@@ -297,7 +299,7 @@ impl Replica {
         self.progress(command) >= enough
     }
 
-    /// A crash: votes that were not enough are forgotten.
+    /// Erases the volatile state, as a crash does: the votes in open slots, and the record of catch-up requests.
     pub fn forget(&mut self) {
         for slot in &mut self.slots {
             if let Slot::Open(learner) = slot {
@@ -332,6 +334,7 @@ impl Replica {
         known.copied().unwrap_or_default()
     }
 
+    /// Raises a command's progress to at least this stage.
     fn reaches(&mut self, command: Value, progress: Progress) {
         let place = command.0 as usize;
         if self.commands.len() <= place {

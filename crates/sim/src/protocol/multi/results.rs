@@ -1,4 +1,6 @@
-//! The results that replicas have computed. A reply carries only a position in the log, and its result follows from that.
+//! The results that replicas have computed, as the observer tracks them.
+//!
+//! A `Reply` carries only the number of commands that its server had executed. The command's result is looked up here.
 
 use std::sync::Arc;
 
@@ -9,13 +11,13 @@ use super::{Request, Store};
 /// The result of every command that each replica has executed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Results {
-    /// What each command says, by its number. `None` unless it is a command of the store.
+    /// The parsed commands, indexed by value. A value that is not a store command has `None`.
     requests: Vec<Option<Arc<Request>>>,
-    /// By process.
+    /// The state of each replica, indexed by process id.
     replicas: Vec<Computed>,
 }
 
-/// What one replica has computed.
+/// One replica's store and results.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Computed {
     store: Store,
@@ -52,8 +54,8 @@ impl Results {
         }
     }
 
-    /// The result that a server had for a command after executing so many, if it had one. The inner `None` is a key
-    /// without a number. With leases, a read needs no slot: it sees the latest number of its key.
+    /// Returns the result of `command` on a server that had executed `after` commands, if it had one. The inner `None`
+    /// is a key that is not set. With leases, a read needs no slot, and returns the latest value of its key.
     pub(super) fn of(
         &self,
         server: ProcessId,

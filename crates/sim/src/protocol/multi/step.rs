@@ -1,26 +1,26 @@
-//! What a process did: one of its roles.
+//! The step of a Multi-Paxos process, which wraps the step of one of its roles.
 
 use super::{AcceptorStep, ClientStep, LeaderStep, LeaseStep, MemberStep, Message, ReplicaStep};
 
-/// A step of one of the roles.
+/// What one role of a Multi-Paxos process did, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// Of the leader, or of who wants to be it.
+    /// A step of the leader role, whether or not the server currently leads.
     Leader(LeaderStep),
-    /// Of the acceptor.
+    /// A step of the acceptor.
     Acceptor(AcceptorStep),
-    /// Of the replica.
+    /// A step of the replica.
     Replica(ReplicaStep),
-    /// Of a client.
+    /// A step of a client.
     Client(ClientStep),
-    /// Of a server whose membership can change.
+    /// A step that occurs only when the membership can change.
     Member(MemberStep),
-    /// Of a leaseholder or a granter.
+    /// A step of a leaseholder or a granter.
     Lease(LeaseStep),
 }
 
 impl Step {
-    /// The message that the step sends, if any.
+    /// Returns the message that the step sends, if any.
     pub fn message(&self) -> Option<Message> {
         match self {
             Step::Leader(step) => step.message(),
@@ -32,7 +32,7 @@ impl Step {
         }
     }
 
-    /// The slot that it is about, if it is about one.
+    /// Returns the step's slot, if it concerns a single slot.
     pub fn slot(&self) -> Option<u32> {
         match *self {
             Step::Leader(LeaderStep::Asked { slot, .. } | LeaderStep::Deferred { slot, .. })

@@ -1,30 +1,30 @@
-//! What replicas execute: commands to a small store of numbers by their names.
+//! The replicated state machine: a small key-value store of integers, and the parser for its commands.
 
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// The longest name of a key.
+/// The maximum length of a key, in characters.
 pub const KEY_LIMIT: usize = 20;
 
-/// A command of a client, as it stands in the log.
+/// A parsed command for the [`Store`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// `set x 1`.
+    /// `set x 1` sets a key.
     Set(String, i64),
-    /// `get x`.
+    /// `get x` reads a key.
     Get(String),
-    /// `add x 1`. It has no effect if the sum does not fit in an `i64`.
+    /// `add x 1` adds to a key. It has no effect if the sum does not fit in an `i64`.
     Add(String, i64),
-    /// `cas x 1 2`: to 2, if it is 1.
+    /// `cas x 1 2` (compare and swap) sets the key to 2 if its value is 1.
     Cas(String, i64, i64),
 }
 
-/// Why a text is no command.
+/// The error for a text that is not a valid command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoCommand {
-    /// At which character it goes wrong, from 1.
+    /// The position of the error, in characters from 1.
     pub column: usize,
-    /// What should be there.
+    /// A description of what was expected there.
     pub wanted: &'static str,
 }
 
@@ -38,12 +38,13 @@ impl fmt::Display for NoCommand {
     }
 }
 
-/// What a client wants to be done, and an answer if it wants to know something.
+/// A key-value store of integers. This is the state machine that replicas execute.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Store(BTreeMap<String, i64>);
 
 impl Store {
-    /// Carries out a command, and returns what the client is told: the number that is there now, if there is one.
+    /// Executes a command. Returns the key's value afterward, which is the command's result, or `None` if the key is
+    /// not set.
     pub fn apply(&mut self, request: &Request) -> Option<i64> {
         let Self(numbers) = self;
         let key = request.key();
@@ -55,7 +56,7 @@ impl Store {
         next
     }
 
-    /// Whether this is an `add` whose sum is out of range.
+    /// Returns whether this is an `add` whose sum is out of range.
     pub fn overflows(&self, request: &Request) -> bool {
         let Request::Add(key, more) = request else {
             return false;
@@ -65,14 +66,14 @@ impl Store {
             .is_some_and(|now| now.checked_add(*more).is_none())
     }
 
-    /// All names with their numbers.
+    /// Iterates over all keys and their values, in key order.
     pub fn all(&self) -> impl Iterator<Item = (&str, i64)> {
         self.0.iter().map(|(key, number)| (key.as_str(), *number))
     }
 }
 
 impl Request {
-    /// The name that it is about.
+    /// Returns the key that the command reads or writes.
     pub fn key(&self) -> &str {
         match self {
             Request::Set(key, _)
@@ -82,24 +83,26 @@ impl Request {
         }
     }
 
-    /// The number that is there once it was carried out, where this one was before. A client is told the same: one whose
-    /// `cas` did not find what it expected sees what it found.
+    /// Returns the key's value after the command, given its value `now`. This is also the command's result, so a failed
+    /// `cas` returns the value that it found.
     pub fn after(&self, now: Option<i64>) -> Option<i64> {
         match *self {
             Request::Get(_) => now,
             Request::Set(_, number) => Some(number),
-            // What was never set counts as 0.
+            // A key that was never set counts as 0.
             Request::Add(_, more) => now.unwrap_or(0).checked_add(more).or(now),
             Request::Cas(_, wanted, next) if now == Some(wanted) => Some(next),
             Request::Cas(..) => now,
         }
     }
 
-    /// Reads a command. A client that asks twice for the same says so with a `#` and a number behind it: without that it
-    /// is the same command, asked for again.
+    /// Parses a command.
+    ///
+    /// The text may end with a tag such as `#2`. Servers treat an identical text as a retry, so the tag makes a
+    /// repeated command a new one.
     ///
     /// # Errors
-    /// Where it goes wrong, and what should be there.
+    /// Returns the position of the first error, and what was expected there.
     pub fn parse(text: &str) -> Result<Self, NoCommand> {
         let mut words = Words { text, at: 0 };
         let (verb, column) = words.next();
@@ -124,14 +127,14 @@ impl Request {
     }
 }
 
-/// The words of a text, one after the other.
+/// A tokenizer that splits a command at whitespace.
 struct Words<'a> {
     text: &'a str,
     at: usize,
 }
 
 impl<'a> Words<'a> {
-    /// The next word, and at which character it begins.
+    /// Returns the next word and its position, in characters from 1. At the end of the text, the word is empty.
     fn next(&mut self) -> (&'a str, usize) {
         let rest = &self.text[self.at..];
         let word = rest.trim_start();

@@ -1,4 +1,4 @@
-//! What the steps of Multi-Paxos are about.
+//! Converts the steps of Multi-Paxos to protocol-independent summaries.
 
 use crate::base::Vote;
 use crate::protocol::{Milestone, StepSummary};

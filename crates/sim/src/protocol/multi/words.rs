@@ -1,4 +1,4 @@
-//! What a process of Multi-Paxos did, in words.
+//! The sentences that describe the steps of Multi-Paxos, and the labels of its messages.
 
 use crate::base::{Ballot, Phrase, ProcessId, Token, Value, Vocabulary, Vote, phrase};
 
@@ -6,7 +6,7 @@ use super::{
     AcceptorStep, ClientStep, LeaderStep, LeaseStep, Message, ReplicaStep, SlotVote, Source, Step,
 };
 
-/// The sentence for a step, with its reason.
+/// Describes a step and its reason in a sentence.
 pub(super) fn step(names: &dyn Vocabulary, process: ProcessId, step: &Step) -> Phrase {
     let (words, me) = (Words(names), names.process(process));
     let result = match *step {
@@ -33,7 +33,7 @@ pub(super) fn step(names: &dyn Vocabulary, process: ProcessId, step: &Step) -> P
     sentence
 }
 
-/// A message as the papers write it.
+/// Formats a message, such as `Accept(1.P, slot 2, set x 1)`.
 pub(super) fn message(names: &dyn Vocabulary, message: &Message) -> Token {
     let ballot = |ballot| names.ballot_text(ballot);
     let value = |value| names.value_text(value);
@@ -84,7 +84,7 @@ impl Words<'_> {
         self.0.ballot(ballot)
     }
 
-    /// A vote in a slot.
+    /// Formats a vote with its slot and ballot.
     fn vote(&self, slot: u32, vote: Vote) -> Phrase {
         let in_slot = format!(" in slot {slot}, ballot ");
         phrase![self.0.value(vote.value), in_slot, self.ballot(vote.ballot)]
@@ -243,7 +243,7 @@ impl Words<'_> {
             .and(left)
     }
 
-    /// Why a leader asks for this.
+    /// Returns the clause that explains why a leader proposes a command.
     fn why(&self, source: Source) -> Phrase {
         match source {
             Source::Own => Phrase::default(),

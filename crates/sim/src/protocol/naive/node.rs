@@ -1,4 +1,4 @@
-//! One process: it asks for a value, votes for the first that it gets, or counts votes.
+//! One process of the first-vote protocol, its observer, and the [`Protocol`] implementation that connects them.
 
 use crate::base::{
     Amnesia, Ballot, Durable, Phrase, ProcessId, Quorums, Roles, Token, Value, Vocabulary, Vote,
@@ -14,35 +14,36 @@ use crate::protocol::{
 use super::step::{Message, Step};
 use super::{summary, words};
 
-/// The first vote wins.
+/// The first-vote [`Protocol`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Naive;
 
-/// The roles of one process.
+/// The state of one process, for all of its roles.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// Whether it may be asked for a value.
+    /// Whether the process is a proposer.
     pub proposes: bool,
-    /// The value that it was asked for last. Volatile.
+    /// The latest value that it was asked to propose. Volatile.
     pub own_value: Option<Value>,
-    /// Its acceptor role: the vote, if it has cast one. Durable.
+    /// The acceptor's vote: `None` if the process is not an acceptor, and `Some(None)` if it has not voted. Durable.
     pub vote: Option<Option<Value>>,
-    /// Its learner role. Volatile.
+    /// The learner role, if the process has it. Volatile.
     pub learner: Option<Learner>,
 }
 
-/// What does not change while a run lasts.
+/// The settings of a first-vote run. They do not change during the run.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Config {
     quorums: Quorums,
     audiences: Audiences,
 }
 
-/// What nobody in the cluster can know.
+/// The global view of a first-vote run: which values are proposed and chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Observer {
     choices: Choices,
     proposed: Vec<Value>,
+    /// Whether the invariants are checked.
     watches: bool,
 }
 
@@ -73,7 +74,7 @@ impl Protocol for Naive {
         if !node.proposes {
             return Err(CannotTry::NotAProposer);
         }
-        // Asking once more does no harm: whoever has voted says so again, and votes no second time.
+        // Proposing again is harmless, because an acceptor that has voted only repeats its vote.
         node.own_value = Some(value);
         Ok(Step::Suggested { value })
     }
@@ -83,7 +84,7 @@ impl Protocol for Naive {
     }
 
     fn unfinished(_: &Node) -> Option<Unfinished> {
-        // Nobody tells a proposer how it ended, so it never tries again.
+        // A proposer never hears the outcome, so it never retries.
         None
     }
 
@@ -95,8 +96,7 @@ impl Protocol for Naive {
         turn: usize,
     ) -> Option<Received<Step>> {
         let step = match *message {
-            // Only a vote could concern a second role, and no proposer of this protocol hears of
-            // votes.
+            // Each message concerns only one role, because proposers do not receive votes.
             _ if turn > 0 => return None,
             Message::Suggest { value } => on_suggest(node.vote.as_mut()?, value),
             Message::Voted { value } => node.count(config, from, value)?,
@@ -123,7 +123,7 @@ impl Protocol for Naive {
             learner.forget();
         }
         let before = node.stored();
-        // There is no promise to lose: without ballots nothing is promised.
+        // This protocol has no promises, so only the vote can be lost.
         if let (Some(vote), true) = (&mut node.vote, lost.vote) {
             *vote = None;
         }
@@ -133,7 +133,7 @@ impl Protocol for Naive {
     fn message(_: &Config, step: &Step) -> Option<Message> {
         match *step {
             Step::Suggested { value } => Some(Message::Suggest { value }),
-            // Whoever is asked again says again what it voted for: its first answer may be lost.
+            // An acceptor repeats its vote, because its first `Voted` may have been lost.
             Step::Voted { value } | Step::VotedBefore { value, .. } => {
                 Some(Message::Voted { value })
             }
@@ -175,7 +175,7 @@ impl Protocol for Naive {
         step: &Step,
     ) -> Seen {
         match *step {
-            // The first time only. `VotedBefore` repeats a vote that was counted when it was cast.
+            // `VotedBefore` is not counted, because it repeats a vote that was counted when it was cast.
             Step::Voted { value } => observer.saw_vote(config, process, value),
             Step::Learned { value, .. } | Step::Contradicted { value, .. } => {
                 observer.saw_learned(config, value)
@@ -185,7 +185,7 @@ impl Protocol for Naive {
     }
 
     fn saw_loss(_: &mut Observer, _: &Config, _: ProcessId, _: &Node) -> Seen {
-        // That a vote is forgotten breaks nothing by itself: only another one may.
+        // A lost vote violates no invariant by itself. Only a later vote can.
         Seen::default()
     }
 
@@ -210,7 +210,7 @@ impl Protocol for Naive {
     }
 
     fn attempt(node: &Node) -> Option<Attempt<'_>> {
-        // It does nothing but ask for votes, and never hears what became of that.
+        // A proposer never hears the outcome, so it stays in the phase "accepting".
         node.proposes.then_some(Attempt {
             phase: if node.own_value.is_some() {
                 "accepting"
@@ -245,31 +245,31 @@ impl Protocol for Naive {
             return Some(Obstacle::NoAcceptor);
         }
         if Self::chosen(observer).is_some() {
-            // There is nothing more to choose.
+            // A value is chosen, so nothing is blocked.
             return None;
         }
         let most = Self::votes_cast(observer).iter();
         let most = most.map(|tally| tally.voted_by.len()).max().unwrap_or(0);
-        // The acceptors that have no vote yet: whoever has voted can help nobody else.
+        // Count the acceptors that have not voted, because only they can still add votes.
         let acceptors = nodes.all().filter(|(_, one)| one.node.vote == Some(None));
         let (mut free, mut free_and_up) = (0, 0);
         for (_, one) in acceptors {
             free += 1;
             free_and_up += u16::from(one.up);
         }
-        // An acceptor votes once, so even all that are left cannot help the value that has most.
+        // The vote is split if the leading value misses a quorum even with all remaining votes.
         let most_in_the_end = most + free;
         if most_in_the_end < need {
             let most = most_in_the_end;
             return Some(Obstacle::SplitVote { most, need });
         }
-        // They could, but for those that are down.
+        // The remaining votes would be enough, but too many of those acceptors are down.
         if most + free_and_up < need {
             let up = quorums.acceptors().iter().filter(|&id| nodes.is_up(id));
             let up = up.count() as u16;
             return Some(Obstacle::TooFewAcceptors { up, need, of });
         }
-        // As long as somebody is still being asked, a vote may come that needs no proposer.
+        // A `Suggest` in flight can still cause a vote, even if every proposer is down.
         let asked = under_way.iter();
         let mut asked = asked.filter(|sent| matches!(sent.message, Message::Suggest { .. }));
         match asked.next() {
@@ -292,21 +292,21 @@ impl Protocol for Naive {
     }
 }
 
-/// What an acceptor with this vote does when it is asked to vote for a value. This is the whole
-/// protocol: it votes once, for the first value that it gets.
+/// Handles a `Suggest` at an acceptor whose stored vote is `vote`. This is the whole protocol: an acceptor votes once,
+/// for the first value that it receives.
 pub fn on_suggest(vote: &mut Option<Value>, suggested: Value) -> Step {
     match *vote {
         None => {
             *vote = Some(suggested);
             Step::Voted { value: suggested }
         }
-        // With a second vote it could give another value a quorum beside the one that has it.
+        // A second vote could give two different values a quorum.
         Some(value) => Step::VotedBefore { value, suggested },
     }
 }
 
 impl Node {
-    /// What its acceptor has stored: no promise, and maybe a vote.
+    /// Returns the acceptor's stored state, which never has a promise, or `None` if the process is not an acceptor.
     pub fn stored(&self) -> Option<Durable> {
         let vote = self.vote?.map(|value| Vote {
             ballot: Ballot::NONE,
@@ -315,12 +315,12 @@ impl Node {
         Some(Durable::new(None, vote))
     }
 
-    /// Counts a vote as a learner of Paxos counts those of one ballot.
+    /// Counts a vote with the Paxos learner, as if all votes were in one ballot.
     fn count(&mut self, config: &Config, from: ProcessId, value: Value) -> Option<Step> {
         let learner = self.learner.as_mut()?;
         let (ballot, quorums) = (Ballot::NONE, &config.quorums);
         Some(
-            // No rule of a learner can be broken here, since all of them are about ballots.
+            // The learner's mutations do not exist in this protocol.
             match learner.on_accepted(from, ballot, value, quorums, Mutations::NONE) {
                 LearnerStep::Counted { have, need, .. } => Step::Counted {
                     value,
@@ -336,8 +336,7 @@ impl Node {
                     voted_by,
                     learned: learned.value,
                 },
-                // With one ballot there is no second choice of the same value, so `Confirmed` never
-                // comes.
+                // `Confirmed` needs a second ballot, so it cannot occur here.
                 LearnerStep::Confirmed { .. }
                 | LearnerStep::Unneeded { .. }
                 | LearnerStep::NotAnAcceptor { .. } => Step::Unneeded { value, from },
@@ -353,7 +352,7 @@ impl Observer {
             value,
         };
         let (chosen, moved) = self.choices.saw_vote(process, vote, &config.quorums);
-        // Nothing binds anybody to what was chosen before, so a second value may follow.
+        // A second value can be chosen if quorums do not intersect or a vote was lost.
         let before = chosen.as_ref().and_then(|choice| choice.before);
         let agrees = before.is_none_or(|before| before.value == value);
         let asked = self.proposed.contains(&value);
@@ -369,7 +368,7 @@ impl Observer {
 
     fn saw_learned(&self, config: &Config, value: Value) -> Seen {
         let quorum = config.quorums.votes();
-        // Asked of the votes: two values may be chosen here, and only the first is kept as such.
+        // Search all tallies, because `learned` holds only the first of several chosen values.
         let mut tallies = self.choices.votes().tallies().iter();
         let chosen =
             tallies.any(|tally| tally.vote.value == value && quorum.is_filled_by(&tally.voted_by));
@@ -405,7 +404,7 @@ mod tests {
     const HELLO: Value = Value(0);
     const WORLD: Value = Value(1);
 
-    /// P proposes, A, B and C vote, L learns.
+    /// Returns the settings for five processes: one proposer, three acceptors and one learner.
     fn config() -> Config {
         let acceptors: ProcessSet = (1..4).map(ProcessId).collect();
         let mut roles = vec![Roles::ACCEPTOR; 5];
@@ -436,7 +435,7 @@ mod tests {
             let again = receive(&config, &mut acceptor, 0, ask(suggested)).unwrap();
             let value = HELLO;
             assert_eq!(again, Step::VotedBefore { value, suggested });
-            // Whoever missed the vote hears of it now.
+            // The acceptor repeats its first vote, for any learner that missed it.
             assert_eq!(
                 Naive::message(&config, &again),
                 Some(Message::Voted { value })

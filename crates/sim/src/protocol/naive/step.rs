@@ -1,18 +1,18 @@
-//! What a process says, and what it does.
+//! The messages and steps of the first-vote protocol.
 
 use crate::base::{ProcessId, ProcessSet, Value};
 
-/// What one process says to another.
+/// A message of the first-vote protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Message {
-    /// "Vote for this value."
+    /// From a proposer to the acceptors: asks for a vote.
     Suggest {
-        /// The value.
+        /// The proposed value.
         value: Value,
     },
-    /// "I have voted for this value."
+    /// From an acceptor to the learners: announces its vote.
     Voted {
-        /// The value.
+        /// The value that the acceptor voted for.
         value: Value,
     },
 }
@@ -20,56 +20,56 @@ pub enum Message {
 /// What a process did, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// It asks every acceptor for its vote.
+    /// The proposer asked every acceptor for its vote.
     Suggested {
-        /// For what.
+        /// The proposed value.
         value: Value,
     },
-    /// It votes: this is the first value that it got.
+    /// The acceptor voted for the first value that it received.
     Voted {
-        /// For what.
+        /// The value that it voted for.
         value: Value,
     },
-    /// It has voted, and says so again.
+    /// The acceptor had already voted, and repeats that vote.
     VotedBefore {
-        /// For what it had voted.
+        /// The value that it voted for earlier.
         value: Value,
-        /// For what it is asked to vote now.
+        /// The value that it was asked to vote for now.
         suggested: Value,
     },
-    /// One more vote, not yet enough.
+    /// The learner counted a vote, but does not have a quorum yet.
     Counted {
-        /// For what.
+        /// The value of the vote.
         value: Value,
-        /// Who voted.
+        /// The acceptor that voted.
         from: ProcessId,
-        /// How many votes there are now.
+        /// The number of votes for this value so far.
         have: u16,
-        /// How many it takes.
+        /// The number of votes needed.
         need: u16,
     },
-    /// The last vote that was missing: now it knows what is chosen.
+    /// The learner counted the vote that completes a quorum, and learned the value.
     Learned {
-        /// What it learns.
+        /// The learned value.
         value: Value,
-        /// Who voted.
+        /// The acceptors that voted.
         voted_by: ProcessSet,
     },
-    /// The last vote that was missing for another value than it has learned: the quorums do not meet, or
-    /// an acceptor has forgotten its vote.
+    /// The learner counted a quorum for a different value than it has learned. Either the quorums do not intersect, or
+    /// an acceptor has lost its vote.
     Contradicted {
-        /// The other value.
+        /// The second value.
         value: Value,
-        /// Who voted.
+        /// The acceptors that voted for it.
         voted_by: ProcessSet,
-        /// What it has learned.
+        /// The value that the learner learned first.
         learned: Value,
     },
-    /// A vote that it has counted, or does not need any more.
+    /// The learner ignored a vote that it has already counted or no longer needs.
     Unneeded {
-        /// For what.
+        /// The value of the vote.
         value: Value,
-        /// Who voted.
+        /// The acceptor that voted.
         from: ProcessId,
     },
 }

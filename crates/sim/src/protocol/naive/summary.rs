@@ -1,4 +1,4 @@
-//! What the steps are about.
+//! Converts the steps of the first-vote protocol to protocol-independent summaries.
 
 use crate::base::Ballot;
 use crate::protocol::{Milestone, StepSummary};
@@ -15,7 +15,7 @@ pub(super) fn step(step: &Step) -> StepSummary<'_> {
         Step::Contradicted { value, .. } => ("learner-contradicted", "learner", value),
         Step::Unneeded { value, .. } => ("learner-ignored", "learner", value),
     };
-    // Whoever reads of a vote expects a ballot. Only to ask for one is not yet a vote.
+    // Readers of a summary expect every vote to have a ballot. A suggestion is not a vote, so it gets none.
     let is_vote = !matches!(step, Step::Suggested { .. });
     StepSummary {
         slot: None,

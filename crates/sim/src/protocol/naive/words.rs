@@ -1,10 +1,10 @@
-//! What a process did, in words.
+//! The sentences that describe the steps of the first-vote protocol, and the labels of its messages.
 
 use crate::base::{Phrase, ProcessId, Token, Value, Vocabulary, phrase};
 
 use super::step::{Message, Step};
 
-/// The sentence for a step, with its reason.
+/// Describes a step and its reason in a sentence.
 pub(super) fn step(
     names: &dyn Vocabulary,
     acceptors: usize,
@@ -28,7 +28,7 @@ pub(super) fn step(
             named(value),
             ": the first value it received"
         ],
-        // Asked twice for the same value, it has nothing to refuse.
+        // The acceptor was asked for the same value again, so it refuses nothing.
         Step::VotedBefore { value, suggested } if value == suggested => {
             phrase![me, " repeats its vote for ", named(value)]
         }
@@ -77,7 +77,7 @@ pub(super) fn step(
     }
 }
 
-/// A message, as it is written.
+/// Formats a message, such as `Suggest(Hello)`.
 pub(super) fn message(names: &dyn Vocabulary, message: &Message) -> Token {
     Token::Message(
         None,

@@ -1,10 +1,10 @@
-//! The acceptor: the memory of Paxos.
+//! The single-decree acceptor, which promises ballots and votes in them. Its stored state is what makes Paxos safe.
 
 use super::{Amnesia, Message, Mutation, Mutations};
 use crate::base::{Ballot, Durable, Value, Vote};
 
-/// An acceptor. Both fields are durable: they are on disk before the message that tells of them
-/// is sent (PMS §2.5), so a crash and restart changes nothing here.
+/// The state of an acceptor. Both fields are durable: they reach the disk before the message that reports them is sent
+/// (PMS §2.5), so a crash and restart changes nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Acceptor {
     promised: Option<Ballot>,
@@ -14,95 +14,92 @@ pub struct Acceptor {
 /// What an acceptor did with a message, and why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AcceptorStep {
-    /// It promised: the ballot is higher than any that it had promised.
+    /// The acceptor promised the ballot, because it is higher than its previous promise.
     Promised {
         /// The promised ballot.
         ballot: Ballot,
-        /// What it had promised until now.
+        /// The previous promise.
         before: Option<Ballot>,
-        /// What the promise reports.
+        /// The vote that the promise reports.
         report: Report,
     },
-    /// It answers although the ballot is not higher than what it has promised, and its promise
-    /// stays: by [`Mutation::AnswersEqualPrepare`] or [`Mutation::AnswersAnyPrepare`].
+    /// The acceptor answered a `Prepare` that does not raise its promise, under [`Mutation::AnswersEqualPrepare`] or
+    /// [`Mutation::AnswersAnyPrepare`].
     PromisedAgain {
-        /// The ballot that it was asked for.
+        /// The ballot of the `Prepare`.
         ballot: Ballot,
-        /// The same or a higher one, which it has promised.
+        /// The promise, which is unchanged and at least as high.
         promised: Ballot,
-        /// What the answer reports.
+        /// The vote that the answer reports.
         report: Report,
     },
-    /// It has given this very promise already, and a promise is given once.
+    /// The acceptor ignored a `Prepare` for the ballot that it has already promised.
     AlreadyPromised {
         /// The ballot of the promise.
         ballot: Ballot,
     },
-    /// It keeps an older promise to a higher ballot.
+    /// The acceptor refused a `Prepare`, because it has promised a higher ballot.
     PrepareRefused {
         /// The refused ballot.
         ballot: Ballot,
         /// The higher ballot that it has promised.
         promised: Ballot,
     },
-    /// It voted: nothing that it has promised forbids this.
+    /// The acceptor voted.
     Voted {
         /// The vote.
         vote: Vote,
-        /// What it had promised until now. The vote raises the promise to its own ballot; a
-        /// higher one stands here only by [`Mutation::AcceptIgnoresPromise`].
+        /// The previous promise. It is higher than the vote's ballot only under [`Mutation::AcceptIgnoresPromise`].
         before: Option<Ballot>,
-        /// What it has promised since: the ballot of the vote, unless a mutation keeps the vote from
-        /// raising it.
+        /// The promise after the vote. This is the vote's ballot, unless a mutation stops the vote from raising the
+        /// promise.
         promised: Option<Ballot>,
-        /// The higher vote that it keeps instead, by [`Mutation::KeepsHighestVote`].
+        /// The earlier, higher vote that stays stored instead of this one, under [`Mutation::KeepsHighestVote`].
         kept: Option<Vote>,
     },
-    /// It has cast this very vote already; nothing changes, and it says so again in case its
-    /// answer was lost.
+    /// The acceptor had already cast this vote. It sends its `Accepted` again, in case the first was lost.
     VotedAgain {
         /// The vote.
         vote: Vote,
     },
-    /// It has promised a higher ballot to take part in none like this.
+    /// The acceptor refused an `Accept`, because it has promised a higher ballot.
     AcceptRefused {
         /// The refused ballot.
         ballot: Ballot,
         /// The higher ballot that it has promised.
         promised: Ballot,
     },
-    /// It votes in no ballot that it has not promised, by [`Mutation::StrictAccept`].
+    /// The acceptor ignored an `Accept` for a ballot that it has not promised, under [`Mutation::StrictAccept`].
     NotPromised {
-        /// The ballot.
+        /// The ballot of the `Accept`.
         ballot: Ballot,
-        /// What it has promised.
+        /// The current promise.
         promised: Option<Ballot>,
     },
-    /// It has voted, and does not vote for anything else: ever, by [`Mutation::FirstVoteOnly`], or in
-    /// this ballot, by [`Mutation::OneVotePerBallot`].
+    /// The acceptor ignored an `Accept` because it has already voted: in any ballot under [`Mutation::FirstVoteOnly`],
+    /// or in this ballot under [`Mutation::OneVotePerBallot`].
     HasVoted {
-        /// The ballot.
+        /// The ballot of the `Accept`.
         ballot: Ballot,
-        /// Its vote.
+        /// The earlier vote.
         vote: Vote,
     },
 }
 
-/// What a promise says of the acceptor's last vote.
+/// The vote that a promise reports.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Report {
-    /// The vote that it names.
+    /// The reported vote, if any.
     pub vote: Option<Vote>,
-    /// The vote that the acceptor has, if a mutation makes the promise say anything else.
+    /// The acceptor's real vote, if a mutation makes the promise hide or misreport it.
     pub instead_of: Option<Vote>,
 }
 
 impl AcceptorStep {
-    /// The message that the step sends, if any.
+    /// Returns the message that the step sends, if any.
     pub fn message(&self) -> Option<Message> {
         match *self {
-            // The promise comes before the report: no vote below this ballot can follow that its
-            // proposer has not heard of.
+            // The promise is stored before the report is sent, so the acceptor casts no further vote below this ballot.
             AcceptorStep::Promised { ballot, report, .. }
             | AcceptorStep::PromisedAgain { ballot, report, .. } => Some(Message::Promise {
                 ballot,
@@ -121,53 +118,52 @@ impl AcceptorStep {
             | AcceptorStep::AcceptRefused { ballot, promised } => {
                 Some(Message::Nack { ballot, promised })
             }
-            // A refusal names a higher promise, and there is none.
+            // A `Nack` names a higher promise, and here there is none.
             AcceptorStep::NotPromised { .. } | AcceptorStep::HasVoted { .. } => None,
         }
     }
 }
 
 impl Acceptor {
-    /// An acceptor with this on its disk.
+    /// Creates an acceptor with this stored state.
     pub fn stored(promised: Option<Ballot>, vote: Option<Vote>) -> Self {
         Self { promised, vote }
     }
 
-    /// What is on its disk: all that it is.
+    /// Returns the stored state, which is all of the acceptor's state.
     pub fn durable(&self) -> Durable {
         Durable::new(self.promised, self.vote)
     }
 
-    /// The highest ballot in which it takes part: `maxBal`.
+    /// Returns the highest ballot that the acceptor has promised: `maxBal`.
     pub fn promised(&self) -> Option<Ballot> {
         self.promised
     }
 
-    /// The last vote that it cast: `maxVBal` and `maxVal`.
+    /// Returns the acceptor's latest vote: `maxVBal` and `maxVal`.
     pub fn vote(&self) -> Option<Vote> {
         self.vote
     }
 
-    /// `Phase1b`: promise if the ballot is *higher* than every ballot promised so far
-    /// (`m.bal > maxBal[a]`), and report the last vote. A second `Prepare` of the same ballot is
-    /// not higher, so it changes nothing.
+    /// Handles a `Prepare` (`Phase1b`). If the ballot is *higher* than the current promise (`m.bal > maxBal[a]`), the
+    /// acceptor promises it and reports its latest vote. A repeated `Prepare` is not higher, so it changes nothing.
     pub fn on_prepare(&mut self, ballot: Ballot, mutations: Mutations) -> AcceptorStep {
         if let Some(promised) = self.promised
             && ballot <= promised
         {
             return self.not_higher(ballot, promised, mutations);
         }
-        // The vote is what tells the proposer of a value that may be chosen already.
+        // The reported vote tells the proposer about a value that may already be chosen.
         let report = self.report(mutations);
         AcceptorStep::Promised {
             ballot,
-            // By the check above it is higher than before: `maxBal` only rises.
+            // The check above ensures that `maxBal` only increases.
             before: self.promised.replace(ballot),
             report,
         }
     }
 
-    /// What it does with a ballot that is not higher than what it has promised.
+    /// Handles a `Prepare` whose ballot is not higher than the current promise.
     fn not_higher(&self, ballot: Ballot, promised: Ballot, mutations: Mutations) -> AcceptorStep {
         let answers = match ballot == promised {
             true => Mutation::AnswersEqualPrepare,
@@ -181,17 +177,17 @@ impl Acceptor {
             };
         }
         match ballot == promised {
-            // By now it may have voted in this very ballot, which is nothing that phase 1 asks for.
+            // The acceptor may have voted in this ballot by now, and a promise reports only votes in lower ballots.
             true => AcceptorStep::AlreadyPromised { ballot },
-            // `Nack` is only a courtesy: silence would be as safe, and slower.
+            // The `Nack` is an optimization. Silence would be just as safe, but slower.
             false => AcceptorStep::PrepareRefused { ballot, promised },
         }
     }
 
-    /// What a promise given now says of its vote: all of it, unless a mutation has it say less.
+    /// Returns the vote that a promise reports: the latest one, unless a mutation hides or distorts it.
     fn report(&self, mutations: Mutations) -> Report {
         let named = self.vote.map(|vote| Vote {
-            // One variable for both ballots, which a promise has raised.
+            // This mutation imitates an acceptor that stores one ballot for both its promise and its vote.
             ballot: match mutations.has(Mutation::PromiseAsVoteBallot) {
                 true => self.promised.unwrap_or(vote.ballot),
                 false => vote.ballot,
@@ -205,17 +201,19 @@ impl Acceptor {
         }
     }
 
-    /// `Phase2b`: vote unless a *higher* ballot has been promised (`m.bal >= maxBal[a]`). No
-    /// promise of this ballot is needed. The vote also raises the promise: an acceptor that voted
-    /// in `n` takes part in nothing below `n`.
+    /// Handles an `Accept` (`Phase2b`). The acceptor votes unless it has promised a *higher* ballot (`m.bal >=
+    /// maxBal[a]`).
+    ///
+    /// It need not have promised this ballot. The vote raises the promise, so an acceptor that has voted in ballot `n`
+    /// rejects every lower ballot.
     pub fn on_accept(
         &mut self,
         ballot: Ballot,
         value: Value,
         mutations: Mutations,
     ) -> AcceptorStep {
-        // The promise is at stake here: the proposer of the higher ballot has been told of every vote that
-        // this acceptor would ever cast below it. One more would be behind its back.
+        // Keep the promise. The higher ballot's proposer relies on having heard of every vote that this acceptor will
+        // ever cast below it.
         let before = self.promised;
         if let Some(promised) = before
             && ballot < promised
@@ -227,20 +225,18 @@ impl Acceptor {
         if let Some(step) = self.abstains(vote, mutations) {
             return step;
         }
-        // Who votes in a ballot that it never promised has promised it by voting. Otherwise it could vote
-        // in a lower one next, and report that as its last vote.
+        // A vote implies a promise. Otherwise the acceptor could vote in a lower ballot next, and report that as its
+        // latest vote.
         let keeps_highest = mutations.has(Mutation::KeepsHighestVote);
         if !keeps_highest && !mutations.has(Mutation::AcceptKeepsPromise) {
             self.promised = Some(ballot);
         }
-        // Not a second vote, only a second answer. Quorums count acceptors, so it does no harm.
-        // Where a broken rule has let the vote lower the promise, it is more than an answer:
-        // whoever watches the invariants must hear of it.
+        // A repeated vote only repeats the answer, which is harmless because quorums count acceptors. But if a broken
+        // rule has just lowered the promise, the step must be `Voted`, so that the monitor sees the change.
         if self.vote == Some(vote) && self.promised == before {
             return AcceptorStep::VotedAgain { vote };
         }
-        // The vote before may be forgotten. While promises are kept this one is higher, and only
-        // the highest has to be reported (PMS §2.2).
+        // The earlier vote can be overwritten: this one is higher, and only the highest has to be reported (PMS §2.2).
         let kept = self
             .vote
             .filter(|known| keeps_highest && known.ballot > ballot);
@@ -253,7 +249,7 @@ impl Acceptor {
         }
     }
 
-    /// Why a mutation has it not vote where Paxos would let it.
+    /// Returns the step that ignores an `Accept`, if a mutation forbids a vote that Paxos would allow.
     fn abstains(&self, vote: Vote, mutations: Mutations) -> Option<AcceptorStep> {
         let Vote { ballot, .. } = vote;
         let promised = self.promised;
@@ -267,13 +263,13 @@ impl Acceptor {
         bound.then_some(AcceptorStep::HasVoted { ballot, vote: cast })
     }
 
-    /// A crash that loses durable state, which no acceptor of Paxos survives unharmed.
+    /// Erases the durable state that a crash with a storage fault loses. Paxos is not safe under such a fault.
     pub fn forget(&mut self, lost: Amnesia) {
-        // Paxos has no answer to this. Whoever has promised or voted has told others, who rely on it.
+        // Other processes already rely on the promise and the vote, so nothing here can repair the loss.
         if lost.vote {
             self.vote = None;
         }
-        // A vote that is left still says what was promised at least.
+        // A remaining vote implies a promise of at least its ballot.
         if lost.promise {
             self.promised = self.vote.map(|vote| vote.ballot);
         }
@@ -307,7 +303,7 @@ mod tests {
             })
         );
         assert_eq!(acceptor.promised(), Some(n(1)));
-        assert_eq!(acceptor.vote(), None, "a promise is no vote");
+        assert_eq!(acceptor.vote(), None, "a promise is not a vote");
     }
 
     #[test]
@@ -385,7 +381,7 @@ mod tests {
         acceptor.on_prepare(n(1), Mutations::NONE);
         acceptor.on_accept(n(3), HELLO, Mutations::NONE);
         assert_eq!(acceptor.promised(), Some(n(3)));
-        // The ballot in between is now out, in both phases.
+        // The acceptor now rejects ballot 2 in both phases.
         assert_eq!(
             acceptor.on_prepare(n(2), Mutations::NONE),
             AcceptorStep::PrepareRefused {
@@ -483,8 +479,8 @@ mod tests {
                 kept: None
             }
         );
-        assert_eq!(acceptor.promised(), Some(n(1)), "maxBal is the message's");
-        // The same vote once more lowers a promise given since.
+        assert_eq!(acceptor.promised(), Some(n(1)), "the promise was lowered");
+        // Repeating the vote lowers the promise again.
         acceptor.on_prepare(n(6), ignores);
         acceptor.on_accept(n(1), HELLO, ignores);
         assert_eq!(acceptor.promised(), Some(n(1)));
@@ -529,7 +525,7 @@ mod tests {
         assert!(acceptor.vote().is_some());
     }
 
-    /// An acceptor with these mutations that has promised ballot 2 and voted in it.
+    /// Returns an acceptor that has promised ballot 2 and voted in it.
     fn voted_in_2(mutations: Mutations) -> Acceptor {
         let mut acceptor = Acceptor::default();
         acceptor.on_prepare(n(2), mutations);

@@ -1,4 +1,7 @@
-//! What the processes of a run have in common.
+//! The settings that all processes of a single-decree run share, and the recipients of each message.
+//!
+//! The *owner* of a ballot is the process id in it. That is the proposer that started the ballot, except under
+//! [`Mutation::SharedBallots`], where all proposers use the first proposer's id.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Quorum, Quorums, Roles};
 use crate::protocol::Parameters;
@@ -6,7 +9,7 @@ use crate::protocol::audiences::Audiences;
 
 use super::{Mutation, Mutations, PrepareTo};
 
-/// What does not change while a run lasts.
+/// The settings of a single-decree run. They do not change during the run.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Config {
     pub(super) quorums: Quorums,
@@ -14,9 +17,9 @@ pub struct Config {
     pub(super) prepare_to: PrepareTo,
     pub(super) nack: bool,
     pub(super) audiences: Audiences,
-    /// For each id that ballots bear: who starts such ballots.
+    /// For each ballot owner, the proposers that use its ballots. They receive `Promise` and `Nack`.
     pub(super) proposers: Vec<Vec<ProcessId>>,
-    /// For each id that ballots bear: those and all learners, lowest id first.
+    /// For each ballot owner, those proposers and all learners, lowest id first. They receive `Accepted`.
     pub(super) proposers_and_learners: Vec<Vec<ProcessId>>,
 }
 
@@ -25,10 +28,10 @@ impl Config {
         let audiences = Audiences::new(parameters.roles);
         let mutations = parameters.mutations;
         let shared = mutations.has(Mutation::SharedBallots);
-        // With shared ballots all proposers number them alike, as if all were the first one.
+        // With shared ballots, every proposer uses the first proposer's id.
         let first = audiences.proposers.first().copied();
         let bears = |id| first.filter(|_| shared).unwrap_or(id);
-        // Only ids that ballots bear need a list; others have an empty one.
+        // A process that owns no ballots gets an empty list.
         let lists = |is_in: &dyn Fn(ProcessId, ProcessId, Roles) -> bool| {
             let ids = || (0..).map(ProcessId).zip(audiences.roles.iter().copied());
             let list = |of: ProcessId| ids().filter(move |&(id, roles)| is_in(of, id, roles));
@@ -52,8 +55,7 @@ impl Config {
         }
     }
 
-    /// The id that this proposer's ballots bear: its own, or with [`Mutation::SharedBallots`] that of the
-    /// first proposer, for all of them.
+    /// Returns the owner of this proposer's ballots: itself, or the first proposer under [`Mutation::SharedBallots`].
     pub(super) fn ballots_of(&self, id: ProcessId) -> ProcessId {
         match self.audiences.proposers.first() {
             Some(&first) if self.mutations.has(Mutation::SharedBallots) => first,
@@ -61,28 +63,26 @@ impl Config {
         }
     }
 
-    /// The acceptors that the `Prepare` of a ballot goes to, in the order of the list but for where it
-    /// begins: round 1 with the first acceptor, and each round one further on.
+    /// Returns the recipient at `index` of a ballot's `Prepare`, or `None` after the last one.
     pub(super) fn prepare_recipient(&self, ballot: Ballot, index: usize) -> Option<ProcessId> {
         let acceptors = &self.audiences.acceptors;
         let all = acceptors.len();
         let (first, count) = match self.prepare_to {
             PrepareTo::All => (0, all),
-            // Another majority each round: if somebody in the first one is down, the next ballot
-            // goes round it.
+            // Start one acceptor further on in each round, so that a retry can avoid an acceptor that is down.
             PrepareTo::Majority => match *self.quorums.promises() {
                 Quorum::Size(size) => (
                     ballot.round.0.wrapping_sub(1) as usize % all.max(1),
                     usize::from(size).min(all),
                 ),
-                // Whose promises are enough depends on who they are.
+                // These quorums have no fixed size, so ask every acceptor.
                 Quorum::Weight { .. } | Quorum::Sets(_) => (0, all),
             },
         };
         (index < count).then(|| acceptors[(first + index) % all])
     }
 
-    /// The same as a set.
+    /// Returns all recipients of a ballot's `Prepare`.
     pub(super) fn prepared(&self, ballot: Ballot) -> ProcessSet {
         let recipients = (0..).map_while(|index| self.prepare_recipient(ballot, index));
         recipients.collect()

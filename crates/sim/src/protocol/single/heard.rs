@@ -1,10 +1,12 @@
-//! What messages tell of their sender: all that anybody can know of another process.
+//! Reconstructs a process's state from the messages that it has sent, which is all that another process can know about
+//! it.
 
 use super::{Acceptor, AcceptorStep, Message, Node, Phase, Step};
 use crate::base::{Ballot, ProcessSet, Value, Vote};
 
 impl Node {
-    /// Notes what a message tells of this node, which sent it. Returns the vote that it tells of.
+    /// Updates this node with what one of its own messages reveals. If the message reports a vote, returns the step
+    /// that cast it.
     pub(super) fn hear(&mut self, message: &Message) -> Option<Step> {
         match *message {
             Message::Prepare { ballot } => self.hear_request(ballot, None),
@@ -17,10 +19,10 @@ impl Node {
         }
     }
 
-    /// Its proposer asks for promises, or for votes if there is a value.
+    /// Records that this node's proposer sent a `Prepare`, or an `Accept` if there is a value.
     fn hear_request(&mut self, ballot: Ballot, value: Option<Value>) -> Option<Step> {
         let proposer = self.proposer.as_mut()?;
-        // Messages overtake each other, and a ballot never goes back to its first phase.
+        // Messages can be reordered, but a proposer never returns to an earlier ballot or phase.
         let is_old = match (proposer.ballot(), value) {
             (Some(known), None) => known >= ballot,
             (Some(known), Some(_)) => known > ballot,
@@ -29,7 +31,7 @@ impl Node {
         if is_old {
             return None;
         }
-        // Who has answered it only the proposer itself can know.
+        // The messages do not reveal which acceptors have answered.
         let nobody = ProcessSet::new();
         *proposer = proposer.in_phase(match value {
             None => Phase::Preparing {
@@ -46,11 +48,11 @@ impl Node {
         None
     }
 
-    /// Its acceptor has promised this ballot, and tells of this vote.
+    /// Records that this node's acceptor has promised a ballot, and has cast `vote` if there is one.
     fn hear_answer(&mut self, promised: Ballot, vote: Option<Vote>) -> Option<Step> {
         let acceptor = self.acceptor.as_mut()?;
         let before = acceptor.promised();
-        // Of promises and of votes the highest is the latest, in whatever order one hears of them.
+        // The highest promise and the highest vote are the latest, in whatever order the messages arrive.
         let latest = [acceptor.vote(), vote].into_iter().flatten();
         let latest = latest.max_by_key(|vote| vote.ballot);
         *acceptor = Acceptor::stored(before.max(Some(promised)), latest);
@@ -111,7 +113,7 @@ mod tests {
         assert!(
             matches!(told, Some(Step::Acceptor(AcceptorStep::Voted { vote: of, .. })) if of == vote)
         );
-        // The same vote, told by itself: its promise is lower than what is known.
+        // A late `Accepted` for the same vote must not lower the known promise.
         node.hear(&Message::Accepted { ballot: low, value });
         let acceptor = node.acceptor.unwrap();
         assert_eq!(

@@ -1,12 +1,12 @@
-//! The learner: it counts votes.
+//! The single-decree learner, which counts votes and learns the value once a quorum has voted in one ballot.
 
 use super::{Mutation, Mutations, Tally};
 use crate::base::{Ballot, ProcessId, ProcessSet, Quorums, Value, Vote};
 
-/// A learner. It remembers who voted for what in which ballot: votes of different ballots are
-/// never added up, for a value is chosen only *in* a ballot (PMS §2.1, §2.3).
+/// The state of a learner. It counts each ballot separately, because a value is chosen only by votes in a single ballot
+/// (PMS §2.2, §2.3).
 ///
-/// All of it is volatile: a learner that crashed can learn again from any later ballot.
+/// All of it is volatile: after a crash, a learner can learn the value again from any later ballot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Learner {
     tallies: Vec<Tally>,
@@ -16,55 +16,54 @@ pub struct Learner {
 /// What a learner did with a vote, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LearnerStep {
-    /// One more vote, not yet enough.
+    /// The learner counted a vote, but does not have a quorum yet.
     Counted {
         /// The ballot and its value.
         vote: Vote,
-        /// Who voted.
+        /// The acceptor that voted.
         from: ProcessId,
-        /// How many votes are counted now: of this ballot, or of all if
-        /// [`Mutation::LearnerAddsBallots`] is broken.
+        /// The number of votes so far in this ballot, or in all ballots under [`Mutation::LearnerAddsBallots`].
         have: u16,
-        /// How many it takes.
+        /// The number of votes needed.
         need: u16,
     },
-    /// The last vote that was missing: the value is chosen, and now this learner knows.
+    /// The learner counted the vote that completes a quorum, and learned the value.
     Learned {
-        /// The ballot and its value; of the last vote, if votes `elsewhere` were added.
+        /// The ballot and value of the vote that completed the quorum.
         vote: Vote,
-        /// Who voted.
+        /// The acceptors that voted.
         voted_by: ProcessSet,
-        /// Who of them voted in another ballot, and in which: nobody, unless
-        /// [`Mutation::LearnerAddsBallots`] is broken.
+        /// The voters whose vote was in a different ballot, with that ballot. Empty except under
+        /// [`Mutation::LearnerAddsBallots`].
         elsewhere: Vec<(ProcessId, Ballot)>,
     },
-    /// The votes of another ballot are complete too, for the value that it knows.
+    /// Another ballot reached a quorum for the value that the learner has already learned.
     Confirmed {
         /// The ballot and its value.
         vote: Vote,
     },
-    /// The votes of another ballot are complete for *another* value. Paxos never lets this
-    /// happen; a broken Paxos does.
+    /// The votes reached a quorum for a *different* value than the learner has learned. Correct Paxos never allows
+    /// this.
     Contradicted {
-        /// The ballot and its value; of the last vote, if votes `elsewhere` were added.
+        /// The ballot and value of the vote that completed the quorum.
         vote: Vote,
-        /// Who voted.
+        /// The acceptors that voted.
         voted_by: ProcessSet,
-        /// Who of them voted in another ballot, as in [`LearnerStep::Learned`].
+        /// The voters whose vote was in a different ballot, as in [`LearnerStep::Learned`].
         elsewhere: Vec<(ProcessId, Ballot)>,
-        /// What it had learned.
+        /// The vote that the learner learned first.
         learned: Vote,
     },
-    /// A vote that it has counted already, or that was not needed any more.
+    /// The learner ignored a vote that it has already counted or no longer needs.
     Unneeded {
         /// The ballot and its value.
         vote: Vote,
-        /// Whether a vote of the same acceptor is counted there already.
+        /// Whether this acceptor was already counted.
         repeated: bool,
-        /// Where that one was cast, if in another ballot.
+        /// The ballot of the vote that was already counted, if it differs from this one.
         counted_in: Option<Ballot>,
     },
-    /// The sender is no acceptor of the configuration.
+    /// The learner ignored a vote, because its sender is not an acceptor.
     NotAnAcceptor {
         /// The ballot and its value.
         vote: Vote,
@@ -72,38 +71,37 @@ pub enum LearnerStep {
 }
 
 impl Learner {
-    /// The first value that it learned, with a ballot in which that was chosen.
+    /// Returns the first value that the learner learned, with the ballot that chose it.
     pub fn learned(&self) -> Option<Vote> {
         self.learned
     }
 
-    /// What it has counted, by ballot and then by value; in the order of arrival if
-    /// [`Mutation::LearnerAddsBallots`] is broken.
+    /// Returns the counted votes, sorted by ballot and then by value. Under [`Mutation::LearnerAddsBallots`], they are
+    /// in order of arrival.
     pub fn tallies(&self) -> &[Tally] {
         &self.tallies
     }
 
-    /// What it has counted for one value in one ballot.
+    /// Returns the counted votes for one value in one ballot.
     pub fn tally(&self, vote: Vote) -> Option<&Tally> {
         let index = self.find(vote).ok()?;
         Some(&self.tallies[index])
     }
 
-    /// Whether it has counted votes for another value in the same ballot.
+    /// Returns whether the learner has counted a vote for a different value in the same ballot.
     pub fn has_rival(&self, vote: Vote) -> bool {
         let (Ok(index) | Err(index)) = self.find(vote);
-        // They are in the order of ballot and value, so another value of this ballot stands beside
-        // this one.
+        // Tallies are sorted by ballot and value, so another value of this ballot would be adjacent.
         let near = [index.checked_sub(1), Some(index), index.checked_add(1)];
         let near = near.into_iter().flatten();
         near.filter_map(|index| self.tallies.get(index))
             .any(|tally| tally.vote.ballot == vote.ballot && tally.vote.value != vote.value)
     }
 
-    /// Where the tally of a vote is, or would be.
+    /// Returns the index of a vote's tally, or the index at which to insert it, like a binary search.
     fn find(&self, vote: Vote) -> Result<usize, usize> {
         let key = |vote: Vote| (vote.ballot, vote.value);
-        // Votes come mostly for the newest ballot, which is the last one.
+        // Most votes are for the newest ballot, which is last.
         match self.tallies.last() {
             Some(last) if key(last.vote) == key(vote) => Ok(self.tallies.len() - 1),
             Some(last) if key(last.vote) < key(vote) => Err(self.tallies.len()),
@@ -113,11 +111,11 @@ impl Learner {
         }
     }
 
-    /// The tally that a vote is counted in: that of its ballot and value, unless that is broken.
+    /// Returns the tally that a vote is counted in, and creates it if necessary.
     fn tally_for(&mut self, vote: Vote, mutations: Mutations) -> &mut Tally {
         let mut place = self.find(vote);
         if mutations.has(Mutation::LearnerAddsBallots) {
-            // They are in the order of arrival then, and cannot be searched by ballot.
+            // This mutation keeps one tally per value, in order of arrival.
             let same = |tally: &Tally| tally.vote.value == vote.value;
             place = self.tallies.iter().position(same).ok_or(self.tallies.len());
         }
@@ -133,7 +131,7 @@ impl Learner {
         &mut self.tallies[index]
     }
 
-    /// Counts a vote; learns the value once a phase-2 quorum voted for it in this ballot.
+    /// Counts a vote, and learns the value once a phase-2 quorum has voted for it in this ballot.
     pub fn on_accepted(
         &mut self,
         from: ProcessId,
@@ -143,7 +141,6 @@ impl Learner {
         mutations: Mutations,
     ) -> LearnerStep {
         let vote = Vote { ballot, value };
-        // Whoever is no acceptor has no vote, whatever it says.
         if !quorums.is_acceptor(from) {
             return LearnerStep::NotAnAcceptor { vote };
         }
@@ -156,7 +153,7 @@ impl Learner {
         };
         let is_complete = |(have, need): (u16, u16)| have >= need;
         let knew = is_complete(count(&tally.voted_by));
-        // Doubled by the network or said again by the acceptor, it is still one vote.
+        // A duplicated or repeated `Accepted` is still only one vote.
         if !tally.voted_by.insert(from) {
             let counted = tally.ballot_of(from);
             return LearnerStep::Unneeded {
@@ -165,8 +162,7 @@ impl Learner {
                 counted_in: Some(counted).filter(|&counted| counted != ballot),
             };
         }
-        // Only with the mutation that adds up ballots; the evidence must still say where each vote was
-        // cast.
+        // Only `LearnerAddsBallots` gets here. Record the vote's real ballot, so that the step can cite it.
         if tally.vote.ballot != ballot {
             tally.elsewhere.push((from, ballot));
         }
@@ -179,7 +175,7 @@ impl Learner {
                 need,
             };
         }
-        // The vote that completed the quorum was the news; further ones are none.
+        // The quorum was already complete, so this vote adds nothing.
         if knew {
             return LearnerStep::Unneeded {
                 vote,
@@ -187,8 +183,8 @@ impl Learner {
                 counted_in: None,
             };
         }
-        // A phase-2 quorum has voted for this value in one ballot: that is what chosen means (PMS §2.2). Only a
-        // broken rule gets here with votes of several ballots.
+        // A phase-2 quorum has voted for this value in one ballot, which is the definition of chosen (PMS §2.2). Only a
+        // broken rule gets here with votes from several ballots.
         let (voted_by, elsewhere) = (tally.voted_by.clone(), tally.outside(ballot));
         match learned {
             None => {
@@ -199,8 +195,8 @@ impl Learner {
                     elsewhere,
                 }
             }
-            // A higher ballot may choose again, and must choose the same. If it does not, agreement
-            // is broken, and what was learned first stays learned.
+            // Another ballot may choose again, but must choose the same value. If it does not, agreement is violated,
+            // and the learner keeps its first value.
             Some(learned) if learned.value == value => LearnerStep::Confirmed { vote },
             Some(learned) => LearnerStep::Contradicted {
                 vote,
@@ -211,18 +207,18 @@ impl Learner {
         }
     }
 
-    /// How many tallies it took to count this vote, if there were so many before: those that made
-    /// room for a new one, or were gone through for lack of their order.
+    /// Returns the cost of the vote that was just counted: the number of tallies that were shifted to insert a new one,
+    /// or scanned because they are unsorted. `before` is the number of tallies before that vote.
     pub fn moved(&self, before: usize, vote: Vote, mutations: Mutations) -> usize {
         match self.find(vote) {
             _ if mutations.has(Mutation::LearnerAddsBallots) => before,
-            // A tally of an old ballot is put between others, and all behind it have moved.
+            // A new tally for an old ballot is inserted in the middle, which shifts all later ones.
             Ok(place) if self.tallies.len() > before => before - place,
             _ => 0,
         }
     }
 
-    /// A crash: everything is gone.
+    /// Erases all state, as a crash does.
     pub fn forget(&mut self) {
         *self = Self::default();
     }
@@ -272,7 +268,7 @@ mod tests {
             learner.on_accepted(A, n(1), HELLO, &three(), Mutations::NONE),
             LearnerStep::Unneeded { repeated: true, .. }
         ));
-        assert_eq!(learner.learned(), None, "one voter, however often heard");
+        assert_eq!(learner.learned(), None, "a repeated vote counts once");
         assert!(matches!(
             learner.on_accepted(B, n(1), HELLO, &three(), Mutations::NONE),
             LearnerStep::Learned { .. }
@@ -292,7 +288,7 @@ mod tests {
         learner.on_accepted(A, n(1), HELLO, &three(), Mutations::NONE);
         learner.on_accepted(B, n(2), HELLO, &three(), Mutations::NONE);
         assert_eq!(learner.learned(), None, "not even for the same value");
-        // The vote of the first ballot still counts there, however late the second one comes.
+        // The first vote still counts in ballot 1, however late the second one arrives.
         learner.on_accepted(C, n(1), HELLO, &three(), Mutations::NONE);
         assert_eq!(learner.learned().map(|vote| vote.ballot), Some(n(1)));
     }
@@ -361,7 +357,7 @@ mod tests {
         };
         assert_eq!([1, 5, 7].map(|round| moved(round, Mutations::NONE)), [0; 3]);
         assert_eq!(moved(3, Mutations::NONE), 2);
-        assert_eq!(moved(3, Mutations::NONE), 0, "it is there");
+        assert_eq!(moved(3, Mutations::NONE), 0, "the tally already exists");
         let adds = Mutations::of([Mutation::LearnerAddsBallots]);
         assert_eq!(moved(9, adds), 4);
     }

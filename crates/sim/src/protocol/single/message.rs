@@ -1,49 +1,49 @@
-//! The five messages.
+//! The five messages of single-decree Paxos, and who receives each.
 
 use super::Kind;
 use crate::base::{Ballot, ProcessId, Value, Vote};
 
-/// What one process says to another.
+/// A message of single-decree Paxos.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// 1a: "will you promise to take part in no ballot lower than this one?" (PMS §2.2)
+    /// Phase 1a: asks an acceptor to promise to reject all lower ballots (PMS §2.2).
     Prepare {
         /// The new ballot.
         ballot: Ballot,
     },
-    /// 1b: the promise, and the vote that the acceptor cast last, which is what makes a later
-    /// proposer keep to a value that may already be chosen.
+    /// Phase 1b: gives the promise, and reports the acceptor's latest vote. The report makes the proposer adopt a value
+    /// that may already be chosen.
     Promise {
-        /// The ballot that is promised.
+        /// The promised ballot.
         ballot: Ballot,
-        /// The acceptor's last vote, always in a lower ballot; `None` if it never voted.
+        /// The acceptor's latest vote, or `None` if it has never voted. Without mutations, it is in a lower ballot.
         vote: Option<Vote>,
     },
-    /// 2a: "vote for this value in this ballot".
+    /// Phase 2a: asks an acceptor to vote for a value in this ballot.
     Accept {
-        /// The ballot, for which a phase-1 quorum has promised.
+        /// The ballot, which a phase-1 quorum has promised.
         ballot: Ballot,
-        /// The one value of that ballot.
+        /// The only value that is proposed in this ballot.
         value: Value,
     },
-    /// 2b: "I voted for this value in this ballot".
+    /// Phase 2b: announces an acceptor's vote.
     Accepted {
         /// The ballot of the vote.
         ballot: Ballot,
         /// The value of the vote.
         value: Value,
     },
-    /// "No: I have promised a higher ballot." Safety never needs it; it spares a proposer a
-    /// useless wait (PMS §2.4).
+    /// Refuses a ballot, because the acceptor has promised a higher one. Safety does not need this message, but it
+    /// saves the proposer from waiting for a timeout.
     Nack {
-        /// The ballot that is refused.
+        /// The refused ballot.
         ballot: Ballot,
         /// The higher ballot that the acceptor has promised.
         promised: Ballot,
     },
 }
 
-/// To whom a message goes.
+/// The recipients of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Audience {
     /// Every acceptor.
@@ -55,7 +55,7 @@ pub enum Audience {
 }
 
 impl Message {
-    /// The ballot that the message is about.
+    /// Returns the message's ballot. For a `Nack`, this is the refused one.
     pub fn ballot(&self) -> Ballot {
         match *self {
             Message::Prepare { ballot }
@@ -66,7 +66,7 @@ impl Message {
         }
     }
 
-    /// Its kind.
+    /// Returns the message's kind.
     pub fn kind(&self) -> Kind {
         match self {
             Message::Prepare { .. } => Kind::Prepare,
@@ -77,7 +77,7 @@ impl Message {
         }
     }
 
-    /// The value that it bears, if it bears one: a promise that of the vote that it reports.
+    /// Returns the value that the message carries, if any. For a `Promise`, this is the reported vote's value.
     pub fn value(&self) -> Option<Value> {
         match *self {
             Message::Promise { vote, .. } => vote.map(|vote| vote.value),
@@ -86,7 +86,7 @@ impl Message {
         }
     }
 
-    /// Who is to get it. The ballot names its proposer, so an answer needs no return address.
+    /// Returns the message's recipients. The ballot names its proposer, so an answer needs no return address.
     pub fn audience(&self) -> Audience {
         let proposer = self.ballot().proposer;
         match self {

@@ -1,50 +1,63 @@
-//! Single-decree Paxos as pure state machines.
+//! Single-decree Paxos, which chooses one value. Start here if you are new to the algorithm.
 //!
 //! # The problem
 //!
-//! Some processes may each propose a value. Exactly one of the proposed values is to be *chosen*,
-//! and whoever *learns* a value learns the one that was chosen. Messages may be late, lost,
-//! doubled or out of order, and processes may stop and come back; no message is ever forged.
+//! Several processes propose values. At most one of the proposed values may be *chosen*, and a process may *learn* only
+//! that value. Messages can be delayed, lost, duplicated or reordered, and processes can crash and restart. No message
+//! is ever forged.
 //!
 //! # The roles
 //!
-//! * A [`Proposer`] asks for a value to be chosen. Each attempt has a [`Ballot`](crate::base::Ballot), a number that no
-//!   other attempt of anyone ever has.
-//! * An [`Acceptor`] remembers two things: the highest ballot that it has promised to, and the
-//!   last [`Vote`](crate::base::Vote) that it cast.
-//! * A [`Learner`] counts votes, and knows the value once enough acceptors voted in one ballot.
+//! - A [`Proposer`] tries to get a value chosen. Each attempt has a [`Ballot`](crate::base::Ballot), a proposal number
+//!   that no other attempt shares.
+//! - An [`Acceptor`] stores two things on disk: the highest ballot that it has promised, and its latest
+//!   [`Vote`](crate::base::Vote), which is a proposal that it has accepted.
+//! - A [`Learner`] counts votes, and learns the value once a quorum has voted for it in one ballot.
+//!
+//! A *quorum* is a majority of the acceptors by default. One process can have several roles.
 //!
 //! # The two phases
 //!
-//! | step | who | what | Lamport's action |
+//! | phase | role | rule | code |
 //! |---|---|---|---|
-//! | 1a | proposer | sends `Prepare(n)` with a new ballot `n` | `Phase1a(b)` |
-//! | 1b | acceptor | if `n` is higher than any promise of its own: promises, and reports its vote | `Phase1b(a)` |
-//! | 2a | proposer | with promises from a phase-1 quorum: sends `Accept(n, v)`, where `v` is the value of the highest vote reported, or its own if there is none | `Phase2a(b, v)` |
-//! | 2b | acceptor | unless it has promised a higher ballot: votes, and tells the learners | `Phase2b(a)` |
+//! | 1a | proposer | Pick a new ballot `n`, and send `Prepare(n)`. | [`Proposer::propose`] |
+//! | 1b | acceptor | If `n` is above every earlier promise, promise to reject lower ballots, and report the latest vote. | [`Acceptor::on_prepare`] |
+//! | 2a | proposer | With promises from a quorum, send `Accept(n, v)`. `v` is the value of the highest reported vote, or the proposer's own if there is none. | [`Proposer::on_promise`] |
+//! | 2b | acceptor | Unless a higher ballot was promised, vote, and send `Accepted(n, v)`. | [`Acceptor::on_accept`] |
 //!
-//! A value is *chosen* at the instant at which a phase-2 quorum has voted for it in one ballot.
-//! Nobody may know it yet. From then on every higher ballot meets, in its phase-1 quorum, an
-//! acceptor that voted for it, and so proposes the same value: this is the whole of Paxos.
+//! A value is chosen at the instant at which a quorum has voted for it in one ballot, even if no process knows this
+//! yet.
+//!
+//! # Why it is safe
+//!
+//! Suppose that ballot `m` chooses `v`, and a higher ballot `n` reaches phase 2. The quorum that voted in `m` and the
+//! quorum that promised `n` share an acceptor. That acceptor voted in `m` before it promised `n`, because afterward it
+//! would have refused. So the highest vote that `n` hears of is from `m` or from a ballot between the two. By
+//! induction, all of those ballots proposed `v`, and therefore `n` proposes `v` too.
+//!
+//! Progress is not guaranteed: two proposers can keep interrupting each other with higher ballots (PMS §2.4). Random
+//! [backoff](crate::simulation::Backoff) makes such a livelock end with high probability.
+//!
+//! # Implementation choices
+//!
+//! - An acceptor answers a ballot that it refuses with a `Nack`, so that the proposer can give up early. The paper
+//!   suggests this as an optimization.
+//! - Acceptors send `Accepted` to the learners *and* to the ballot's proposer, so that the proposer knows when to stop.
+//!   The paper leaves this open (§2.3).
+//! - The two phases can have different [quorums](crate::base::Quorums), as in *Flexible Paxos*.
+//! - A [`Mutation`] breaks one rule, to show why it is needed. [`Mutations::NONE`] is correct Paxos.
+//! - The handlers have no clock and no network. Each takes a message, changes one process, and returns a [`Step`] that
+//!   says what it did and why. The outgoing message follows from the step.
+//!
+//! There is no leader and no log: see [`multi`](super::multi) for those. A learner cannot ask for votes that it has
+//! missed, so it has to wait for a later ballot.
 //!
 //! # Sources
 //!
-//! L. Lamport, *Paxos Made Simple* (2001), cited below as PMS with its section; and the TLA+
-//! module `Paxos` in tlaplus/Examples, whose variables are `maxBal` (here [`Acceptor::promised`])
-//! and `maxVBal`, `maxVal` (together [`Acceptor::vote`]).
-//!
-//! # What is ours
-//!
-//! * `Nack` is not in the paper's rules; §2.4 suggests it so that a proposer gives up early.
-//! * Acceptors send `Accepted` to the learners *and* to the proposer of the ballot, so that a
-//!   proposer knows when it may stop. The paper leaves open who is told (§2.3).
-//! * Quorums are sets of a given size, separately for each phase (H. Howard, D. Malkhi,
-//!   A. Spiegelman, *Flexible Paxos*, 2016); majorities unless configured.
-//!
-//! Any rule can be broken with a [`Mutation`] switch, to see why it is there; [`Mutations::NONE`] is Paxos.
-//!
-//! Nothing here knows of time, of a network or of a page: a handler takes a message, changes one
-//! process and says what it did and why. What is to be sent follows from that.
+//! - L. Lamport, *Paxos Made Simple* (2001), cited in this crate as PMS.
+//! - The TLA+ module `Paxos` in tlaplus/Examples. Its actions `Phase1a` to `Phase2b` are the four rules above. Its
+//!   variable `maxBal` is [`Acceptor::promised`], and `maxVBal` and `maxVal` together are [`Acceptor::vote`].
+//! - H. Howard, D. Malkhi and A. Spiegelman, *Flexible Paxos* (2016).
 
 mod acceptor;
 mod config;

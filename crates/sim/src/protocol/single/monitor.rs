@@ -1,88 +1,91 @@
-//! The monitor: it watches a run and says which step broke which invariant.
+//! The monitor, which checks the invariants of single-decree Paxos after every step of a run.
 //!
-//! It sees everything that happens, which nobody in the cluster does, and remembers just enough
-//! to judge the next step. A step costs about the same however long the run is: the votes of a
-//! ballot are looked at again only until nothing can be chosen in it any more, and each acceptor
-//! leaves a ballot behind once.
+//! Unlike any process, the monitor sees every promise and vote. Most of its work is for [`Invariant::AcceptIsSafe`],
+//! which needs to know whether a lower ballot can still choose a different value. For that it tracks the *open*
+//! proposals: each ballot and value that is not chosen, but for which a quorum has voted or still could.
+//!
+//! A step costs about the same however long the run is. A proposal is dropped once it is closed, and each acceptor's
+//! promise passes a ballot only once.
 
 use super::{Acceptor, Invariant, InvariantSet, Learner};
 use crate::base::{Ballot, ProcessId, ProcessSet, Quorums, Value, Vote};
 
-/// How many Accepts that nobody voted for are kept in mind at most, the highest ones: a run without
-/// end takes no more memory than a long one. Lower ones matter only once a promise has fallen.
+/// The most `Accept`s without votes that the monitor retains, so that an endless run uses bounded memory. The lowest
+/// are dropped first, because they matter only after a promise has decreased.
 const UNVOTED: usize = 1_024;
 
-/// Watches the invariants. It is told of every step right after it was taken, together with
-/// `votes`, the [`Learner`] that hears of each vote at the instant at which it is cast.
+/// Checks the invariants of single-decree Paxos, one step at a time.
+///
+/// Call the matching `saw_` method right after each step. It returns the invariants that the step violates. The `votes`
+/// parameter is a [`Learner`] that has counted every vote at the instant it was cast.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Monitor {
-    /// By number: whether somebody was asked to propose this value.
+    /// Whether each value was proposed, indexed by value.
     proposed: Vec<bool>,
-    /// How many values somebody was asked to propose.
+    /// The number of distinct values that were proposed.
     proposals: u32,
+    /// The record of each acceptor, indexed by process id.
     acceptors: Vec<Seen>,
-    /// What may yet be chosen: what was sent in an `Accept` or voted for, by ballot and value,
-    /// that a quorum could still vote for.
+    /// The proposals that are not chosen but still can be, sorted by ballot and value.
     open: Vec<Open>,
-    /// The Accepts that were sent and that nobody has voted for, by ballot and value. Of those
-    /// below every ballot that is undecided, only the highest for each value: who could vote for a
-    /// lower one could for that one too.
+    /// The `Accept`s that have no vote, sorted by ballot and value. Below the lowest undecided ballot, only the highest
+    /// for each value is retained: an acceptor that could vote for a lower one could vote for that one too.
     unvoted: Vec<(Ballot, Value)>,
-    /// The highest `Accept`, and the highest one for another value than that.
+    /// The `Accept` with the highest ballot. `highest_rival` is the highest one for any other value.
     highest: Option<Vote>,
     highest_rival: Option<Vote>,
-    /// How many entries of `open` there are for each value.
+    /// The number of entries in `open` for each value.
     open_values: Vec<(Value, u32)>,
-    /// The values that were chosen, each with the lowest ballot known to have chosen it.
+    /// The chosen values, each with the lowest ballot that is known to have chosen it.
     chosen: Vec<Vote>,
-    /// How many votes of earlier ballots were looked at again, since somebody asked.
+    /// The number of old votes that were examined again since the last call of `take_looks`.
     looks: usize,
 }
 
-/// The ballots in which an `Accept` for any value may still be sent.
+/// Bounds on the *undecided* ballots, in which an `Accept` for any value may still be sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Undecided {
-    /// The highest of them below the ballot in question.
+    /// The highest undecided ballot below the `Accept` that is being checked.
     pub below: Option<Ballot>,
-    /// The lowest of all.
+    /// The lowest undecided ballot.
     pub lowest: Option<Ballot>,
 }
 
-/// What was last seen of an acceptor.
+/// The monitor's record of one acceptor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Seen {
     promised: Option<Ballot>,
-    /// The highest ballot in which it ever voted, whatever it remembers of it.
+    /// The highest ballot in which it has ever voted, even if it has since lost that vote.
     voted: Option<Ballot>,
 }
 
-/// A value that was proposed in a ballot in which it is not chosen, and still may be.
+/// A proposal that is not chosen, but still can be.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Open {
     vote: Vote,
     voted_by: ProcessSet,
-    /// Who has voted for it or could: they promised nothing higher.
+    /// The acceptors that have voted for it, or still could because they have promised no higher ballot.
     could: ProcessSet,
 }
 
 impl Monitor {
-    /// A monitor for a run that begins now.
+    /// Creates a monitor for a new run.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// How many Accepts it keeps in mind because they may yet be voted for.
+    /// Returns the number of proposals that the monitor retains because they may still get votes.
     pub fn remembered(&self) -> usize {
         self.open.len() + self.unvoted.len()
     }
 
-    /// How many votes of earlier ballots had to be looked at again since this was asked last: what
-    /// a step costs beside its fixed share.
+    /// Returns and resets the number of old votes that the monitor had to examine again. This is the variable part of a
+    /// step's cost.
     pub fn take_looks(&mut self) -> usize {
         std::mem::take(&mut self.looks)
     }
 
-    /// Somebody was asked to propose this value.
+    /// Records that a value was proposed.
     pub fn saw_proposal(&mut self, value: Value) {
         let index = value.0 as usize;
         if index >= self.proposed.len() {
@@ -92,7 +95,7 @@ impl Monitor {
         self.proposals += u32::from(!known);
     }
 
-    /// An acceptor sent this promise.
+    /// Checks the vote that an acceptor reported in a promise.
     pub fn saw_promise(
         &mut self,
         from: ProcessId,
@@ -100,16 +103,15 @@ impl Monitor {
         reported: Option<Vote>,
         votes: &Learner,
     ) -> InvariantSet {
-        // Lamport's invariant asks two things of what a 1b message reports. First, that the vote
-        // was cast; to report none claims nothing.
+        // Lamport's invariant has two conditions for a 1b message. First, the reported vote, if any, was really cast.
         let cast = reported.is_none_or(|vote| {
             let tally = votes.tally(vote);
             tally.is_some_and(|tally| tally.voted_by.contains(from))
         });
-        // Second, that it is complete: there was no later vote below the promised ballot. While an
-        // acceptor keeps its promises, all its votes are below, and the last one is known.
+        // Second, the acceptor cast no later vote below the promised ballot. Normally all of its votes are below that
+        // ballot, so its highest vote is the one to compare.
         let last = match self.seen(from).voted {
-            // Only a broken rule or lost storage gets here, so this may take its time.
+            // Only a mutation or lost storage gets here, so a slow search is acceptable.
             Some(last) if last >= ballot => self.last_below(ballot, from, votes),
             last => last,
         };
@@ -117,8 +119,7 @@ impl Monitor {
         InvariantSet::unless(cast && complete, Invariant::ReportedVotesWereCast)
     }
 
-    /// A proposer sent `Accept(ballot, value)`, which has to be safe
-    /// ([`Invariant::AcceptIsSafe`]).
+    /// Records that a proposer sent `Accept(ballot, value)`, and checks [`Invariant::AcceptIsSafe`] and validity.
     pub fn saw_accept(
         &mut self,
         ballot: Ballot,
@@ -129,8 +130,8 @@ impl Monitor {
     ) -> InvariantSet {
         let vote = Vote { ballot, value };
         let tally = votes.tally(vote);
-        // Until somebody votes for it, only this list knows that it was sent. It is needed if a promise
-        // falls and the ballot opens again.
+        // Until the `Accept` gets a vote, only `unvoted` records it. It is needed if a promise decreases and reopens
+        // the ballot.
         if tally.is_none()
             && let Err(index) = self.unvoted.binary_search(&(ballot, value))
         {
@@ -140,15 +141,15 @@ impl Monitor {
                 self.unvoted.remove(0);
             }
         }
-        // There are votes for it already only if another proposer shares the ballot.
+        // There can already be votes only if the ballot is used twice.
         let voted_by = tally.map_or_else(ProcessSet::new, |tally| tally.voted_by.clone());
         let may_be_chosen = self.may_be_chosen(vote, voted_by, quorums);
-        // Three ways in which another value could be or become chosen: in a lower ballot that has no value
-        // yet, in a lower one that has another, and in this one under the eyes of a higher one.
+        // The `Accept` is unsafe if an undecided lower ballot could choose another value, if a lower `Accept` for
+        // another value is or can be chosen, or if this one can be chosen although a higher `Accept` has another value.
         let safe = self.undecided_allows(undecided.below, value, quorums)
             && self.decided_ballots_allow(ballot, value)
             && !(may_be_chosen && self.contradicts_higher(vote));
-        // Only now, so that it is not judged by itself.
+        // This comes last, so that the `Accept` is not compared with itself.
         self.note_highest(vote);
         InvariantSet::unless(safe, Invariant::AcceptIsSafe).union(InvariantSet::unless(
             self.is_proposed(value),
@@ -156,7 +157,7 @@ impl Monitor {
         ))
     }
 
-    /// A vote was cast, and `votes` has counted it.
+    /// Records and checks a vote, which `votes` must already have counted.
     pub fn saw_vote(
         &mut self,
         from: ProcessId,
@@ -164,11 +165,10 @@ impl Monitor {
         votes: &Learner,
         quorums: &Quorums,
     ) -> InvariantSet {
-        // Remembered here and not asked of the acceptor: a broken one may have forgotten it.
+        // The monitor keeps its own record, because an acceptor with broken storage may lose the vote.
         let seen = self.seen_mut(from);
         seen.voted = seen.voted.max(Some(vote.ballot));
-        // One proposer for a ballot and one value for a proposer's ballot: two values in it mean that two
-        // proposers shared it.
+        // A proposer sends one value per ballot, so two values mean that the ballot was used twice.
         let rival = votes.has_rival(vote);
         let one_value = InvariantSet::unless(!rival, Invariant::OneValuePerBallot);
         let Some(tally) = votes.tally(vote) else {
@@ -178,8 +178,7 @@ impl Monitor {
             self.unvoted.remove(index);
         }
         let place = self.place_of(vote);
-        // The instant at which a value is chosen: the vote that completes a phase-2 quorum. It is open no
-        // longer, it is a fact.
+        // If this vote completes a phase-2 quorum, the proposal is chosen and no longer open.
         if quorums.votes().is_filled_by(&tally.voted_by) {
             if let Ok(index) = place {
                 self.open.remove(index);
@@ -191,7 +190,7 @@ impl Monitor {
             Ok(index) => {
                 let open = &mut self.open[index];
                 open.voted_by.insert(from);
-                // It may have been taken out because its promise was higher, and has voted all the same.
+                // Under a broken rule, an acceptor can vote although its higher promise had removed it from `could`.
                 open.could.insert(from);
             }
             Err(_) => {
@@ -201,7 +200,7 @@ impl Monitor {
         one_value
     }
 
-    /// An acceptor is in this state now: after a step, or after a crash.
+    /// Records and checks an acceptor's state after a step or a crash.
     pub fn saw_acceptor(
         &mut self,
         id: ProcessId,
@@ -211,8 +210,8 @@ impl Monitor {
     ) -> InvariantSet {
         let now = acceptor.promised();
         let before = std::mem::replace(&mut self.seen_mut(id).promised, now);
-        // A promise only ever shrinks what can be chosen below it. If it falls, that grows again, which no
-        // acceptor of Paxos does.
+        // A higher promise can close proposals below it. A lower promise can reopen them, which never happens in
+        // correct Paxos.
         if now > before {
             self.pass(id, before, now, quorums);
         } else if now < before {
@@ -224,7 +223,7 @@ impl Monitor {
         )
     }
 
-    /// A process believes this value to be chosen.
+    /// Checks that a value that a process has learned is proposed and chosen.
     pub fn saw_learned(&self, value: Value) -> InvariantSet {
         let chosen = self.chosen.iter().any(|chosen| chosen.value == value);
         InvariantSet::unless(chosen, Invariant::LearnedImpliesChosen).union(InvariantSet::unless(
@@ -235,7 +234,7 @@ impl Monitor {
 
     fn saw_chosen(&mut self, vote: Vote) -> InvariantSet {
         match self.chosen.iter_mut().find(|old| old.value == vote.value) {
-            // The lowest ballot matters: every `Accept` above it is bound by this choice.
+            // Keep the lowest ballot, because the choice constrains every `Accept` above it.
             Some(old) => old.ballot = old.ballot.min(vote.ballot),
             None => self.chosen.push(vote),
         }
@@ -251,17 +250,16 @@ impl Monitor {
         self.proposed.get(value.0 as usize).is_some_and(|&yes| yes)
     }
 
-    /// Forgets the Accepts without votes that a higher one stands for in whatever is still to be
-    /// judged.
+    /// Removes each entry of `unvoted` that is redundant because of a higher one for the same value.
     fn forget_unvoted(&mut self, lowest: Option<Ballot>) {
-        // Ballots from `lowest` up may still be asked about one by one. Below, whoever can vote for a lower
-        // `Accept` can vote for a higher one of the same value, so the highest says it for all.
+        // Ballots from `lowest` up may still be checked individually. Below that, an acceptor that can vote for a lower
+        // `Accept` can also vote for a higher one, so the highest for each value is enough.
         let mut index = match lowest {
             Some(lowest) => self.unvoted.partition_point(|&(of, _)| of < lowest),
             None => self.unvoted.len(),
         };
         let mut seen: Vec<Value> = Vec::new();
-        // From the highest down, so the first that is met of a value is the one that stays.
+        // Iterate from the top, so that the highest entry for each value stays.
         while let Some(next) = index.checked_sub(1) {
             index = next;
             let value = self.unvoted[index].1;
@@ -273,42 +271,39 @@ impl Monitor {
         }
     }
 
-    /// Where a vote stands among those that may yet be chosen, or would.
+    /// Returns the index of a proposal in `open`, or the index at which to insert it.
     fn place_of(&self, vote: Vote) -> Result<usize, usize> {
         let key = (vote.ballot, vote.value);
         self.open
             .binary_search_by_key(&key, |open| (open.vote.ballot, open.vote.value))
     }
 
-    /// Whether the ballots in which any value may still be proposed can choose no other one:
-    /// nobody wants another, or too few could vote in the highest of them. For a lower one there
-    /// are not more, since whoever has not promised above it has not promised above a higher one.
+    /// Returns whether no undecided lower ballot can choose a value other than `value`. It is enough to check the
+    /// highest of them, because an acceptor that can vote in a lower ballot can also vote in that one.
     fn undecided_allows(&self, undecided: Option<Ballot>, value: Value, quorums: &Quorums) -> bool {
         let others = self.proposals > u32::from(self.is_proposed(value));
-        // Whoever has promised more will not vote there, and without a quorum that could nothing can
-        // be chosen in it.
+        // A ballot is closed if the acceptors that have promised nothing higher do not form a quorum.
         let closed = |ballot| {
             let acceptors = quorums.acceptors().iter();
             let could = acceptors.filter(|&id| self.seen(id).promised <= Some(ballot));
             !quorums.votes().is_filled_by(&could.collect())
         };
-        // If nobody wants another value, no free ballot can bring one.
+        // If no other value was proposed, no ballot can choose one.
         !others || undecided.is_none_or(closed)
     }
 
-    /// Whether no lower ballot in which an `Accept` was sent has chosen another value, or still
-    /// may.
+    /// Returns whether no lower ballot with an `Accept` has chosen or can still choose another value.
     fn decided_ballots_allow(&self, ballot: Ballot, value: Value) -> bool {
         let contradicts = |vote: Vote| vote.ballot < ballot && vote.value != value;
         if self.chosen.iter().any(|&chosen| contradicts(chosen)) {
             return false;
         }
-        // Nearly always there is only one value about, and the list need not be gone through.
+        // Usually only one value is open, which avoids the scan.
         let mut others = self.open_values.iter().filter(|entry| entry.0 != value);
         others.next().is_none() || !self.open.iter().any(|open| contradicts(open.vote))
     }
 
-    /// Whether an `Accept` of a higher ballot was sent for another value.
+    /// Returns whether an `Accept` for another value was sent in a higher ballot.
     fn contradicts_higher(&self, vote: Vote) -> bool {
         let higher = |other: Vote| other.ballot > vote.ballot && other.value != vote.value;
         self.highest.is_some_and(higher) || self.highest_rival.is_some_and(higher)
@@ -319,8 +314,7 @@ impl Monitor {
             self.highest = Some(vote);
             return;
         };
-        // The two highest `Accept`s of different values are enough: for any value, one of them is the
-        // highest for another one.
+        // Two entries are enough: for any value, one of them is the highest `Accept` for a different value.
         if vote.value == highest.value {
             let higher = highest.ballot.max(vote.ballot);
             self.highest = Some(Vote {
@@ -334,7 +328,7 @@ impl Monitor {
         }
     }
 
-    /// Who has voted for this or could: all but those who promised a higher ballot.
+    /// Returns the acceptors that have voted for a proposal, or have promised no higher ballot.
     fn could_vote(&self, vote: Vote, voted_by: &ProcessSet, quorums: &Quorums) -> ProcessSet {
         let could = quorums
             .acceptors()
@@ -343,10 +337,11 @@ impl Monitor {
         could.collect()
     }
 
-    /// An acceptor's promise rises: it will never vote in the ballots that it leaves behind.
+    /// Handles a promise that rises from `from` to `to`. The acceptor will never vote in the ballots between them,
+    /// which may close their proposals.
     fn pass(&mut self, id: ProcessId, from: Option<Ballot>, to: Option<Ballot>, quorums: &Quorums) {
-        // Only ballots between the old promise and the new one change, and each is left behind once: this
-        // is why a step costs the same however long the run is.
+        // Only the ballots between the two promises change, and each acceptor passes a ballot once. This keeps the cost
+        // of a step independent of the run's length.
         let first = self.open.partition_point(|o| Some(o.vote.ballot) < from);
         let behind = self.open[first..].iter();
         let behind = behind.take_while(|o| Some(o.vote.ballot) < to).count();
@@ -354,7 +349,7 @@ impl Monitor {
             return;
         }
         let closes = |open: &mut Open| {
-            // Who has voted stays counted: a vote cannot be taken back.
+            // A vote that was already cast still counts.
             if !open.voted_by.contains(id) {
                 open.could.remove(id);
             }
@@ -366,9 +361,8 @@ impl Monitor {
         }
     }
 
-    /// A promise fell, so ballots that were closed may be open again: those from what is promised
-    /// now up to what was. Only a broken rule or lost storage gets here, and then the number of
-    /// those ballots counts, not the length of the run.
+    /// Recomputes the open proposals between the new promise `now` and the old, higher promise `before`. Only a broken
+    /// rule or lost storage gets here. The cost depends on the number of those ballots, not on the run's length.
     fn look_again(
         &mut self,
         now: Option<Ballot>,
@@ -380,8 +374,8 @@ impl Monitor {
         let first = self.open.partition_point(|o| Some(o.vote.ballot) < now);
         let count = self.open[first..].iter();
         let count = count.take_while(|open| between(open.vote.ballot)).count();
-        // What was known of these ballots rests on the promise that fell. They are judged anew, from the
-        // votes that were cast and the Accepts that were sent.
+        // These entries relied on the old promise. Rebuild them from the votes that were cast and the `Accept`s that
+        // were sent.
         let gone: Vec<Open> = self.open.drain(first..first + count).collect();
         for open in gone {
             self.count(open.vote.value, -1);
@@ -400,11 +394,11 @@ impl Monitor {
         let again = voted.chain(sent).filter_map(|(vote, voted_by)| {
             looked += usize::from(quorums.acceptors().len());
             let open = self.candidate(vote, voted_by, quorums)?;
-            // What was chosen stays chosen, whatever its voters have forgotten since.
+            // A chosen proposal stays chosen, even if its voters have since lost their votes.
             (!quorums.votes().is_filled_by(&open.voted_by)).then_some(open)
         });
         let mut again: Vec<Open> = again.collect();
-        // Votes and unanswered Accepts are each in order, but came one after the other.
+        // `again` is two sorted lists, one after the other.
         again.sort_by_cached_key(|open| {
             let Vote { ballot, value } = open.vote;
             (
@@ -419,7 +413,7 @@ impl Monitor {
         self.open.splice(first..first, again);
     }
 
-    /// This, for which these have voted, if it is chosen or still can be.
+    /// Returns the entry for a proposal with these voters, if it is chosen or still can be.
     fn candidate(&self, vote: Vote, voted_by: ProcessSet, quorums: &Quorums) -> Option<Open> {
         let could = self.could_vote(vote, &voted_by, quorums);
         quorums.votes().is_filled_by(&could).then_some(Open {
@@ -429,13 +423,12 @@ impl Monitor {
         })
     }
 
-    /// Whether this, for which these have voted, is chosen or still can be. If it only can be, it
-    /// is kept in mind.
+    /// Returns whether a proposal with these voters is chosen or still can be. In the second case, adds it to `open`.
     fn may_be_chosen(&mut self, vote: Vote, voted_by: ProcessSet, quorums: &Quorums) -> bool {
         let Some(open) = self.candidate(vote, voted_by, quorums) else {
             return false;
         };
-        // What is chosen already is in `chosen`.
+        // A chosen proposal belongs in `chosen` instead.
         if !quorums.votes().is_filled_by(&open.voted_by)
             && let Err(index) = self.place_of(vote)
         {
@@ -445,21 +438,22 @@ impl Monitor {
         true
     }
 
-    /// The last ballot below this one in which an acceptor voted.
+    /// Returns the highest ballot below `ballot` in which the acceptor `from` voted.
     fn last_below(&mut self, ballot: Ballot, from: ProcessId, votes: &Learner) -> Option<Ballot> {
         let below = votes.tallies();
         let below = &below[..below.partition_point(|tally| tally.vote.ballot < ballot)];
         let mut below = below.iter().rev();
         let before = below.len();
-        // Mostly the latest ballots are the ones that it voted in, so the search begins there.
+        // Search from the top, because the acceptor has usually voted recently.
         let last = below.find(|tally| tally.voted_by.contains(from));
         self.looks += before - below.len();
         last.map(|tally| tally.vote.ballot)
     }
 
+    /// Adds `change` to the number of open proposals for a value.
     fn count(&mut self, value: Value, change: i32) {
         match self.open_values.iter().position(|entry| entry.0 == value) {
-            // Only what was counted in is ever counted out, so a value that is new here comes in.
+            // A count is decremented only after it was incremented, so a missing value means an increment.
             None => self.open_values.push((value, 1)),
             Some(index) => {
                 let count = &mut self.open_values[index].1;

@@ -1,25 +1,25 @@
-//! One process of single-decree Paxos: its roles, which crash together.
+//! One process of single-decree Paxos, which can have several roles.
 
 use super::{Acceptor, AcceptorStep, Learner, LearnerStep, Proposer, ProposerStep};
 
-/// The roles of one process.
+/// The state of one process, with one field per role. All roles crash together.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// Its proposer role.
+    /// The proposer role, if the process has it.
     pub proposer: Option<Proposer>,
-    /// Its acceptor role.
+    /// The acceptor role, if the process has it.
     pub acceptor: Option<Acceptor>,
-    /// Its learner role.
+    /// The learner role, if the process has it.
     pub learner: Option<Learner>,
 }
 
-/// What a role did, and why.
+/// What one role of a process did, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// The proposer.
+    /// A step of the proposer.
     Proposer(ProposerStep),
-    /// The acceptor.
+    /// A step of the acceptor.
     Acceptor(AcceptorStep),
-    /// The learner.
+    /// A step of the learner.
     Learner(LearnerStep),
 }

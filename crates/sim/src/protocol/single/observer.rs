@@ -1,4 +1,7 @@
-//! Who hears of every vote at the instant at which it is cast, and so knows what is chosen.
+//! The global view of a single-decree run.
+//!
+//! The observer sees every vote as it is cast, so it knows that a value is chosen before any process does. It also
+//! passes each step to the [`Monitor`], which checks the invariants.
 
 use crate::base::{Ballot, ProcessId, Quorums, Round, Value, Vote};
 use crate::protocol::{Choice, InvariantSet, Nodes, Seen};
@@ -9,26 +12,26 @@ use super::{
     Step, Undecided,
 };
 
-/// All votes, and what they have chosen.
+/// All votes of one Paxos instance, and the values that they have chosen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::protocol) struct Choices {
     votes: Learner,
-    /// The first choice of another value than what was chosen first.
+    /// The first choice of a different value than the first one, if agreement is violated.
     second: Option<Vote>,
 }
 
 impl Choices {
-    /// The votes, as a learner counts them that hears of all.
+    /// Returns a learner that has counted every vote.
     pub(in crate::protocol) fn votes(&self) -> &Learner {
         &self.votes
     }
 
-    /// The first two choices of different values, if there are two.
+    /// Returns the first two different values that were chosen, if agreement is violated.
     pub(in crate::protocol) fn conflict(&self) -> Option<[Vote; 2]> {
         Some([self.votes.learned()?, self.second?])
     }
 
-    /// A vote is cast: whether that makes its value chosen, and how much had to be looked at.
+    /// Counts a vote. Returns the choice that it completes, if any, and the cost of counting it.
     pub(in crate::protocol) fn saw_vote(
         &mut self,
         voter: ProcessId,
@@ -37,7 +40,7 @@ impl Choices {
     ) -> (Option<Choice>, usize) {
         let first = self.votes.learned();
         let Vote { ballot, value } = vote;
-        // What is chosen is a fact, whatever a learner with a broken rule makes of it.
+        // The definition of chosen does not depend on the run's broken rules.
         let mutations = Mutations::NONE;
         let known = self.votes.tallies().len();
         let step = self
@@ -53,8 +56,7 @@ impl Choices {
         if !complete {
             return (None, moved);
         }
-        // What stood before is another value, if there ever was one: that is what breaks agreement, and
-        // what the sentence has to name.
+        // Prefer an earlier choice of a different value, because that is the violation that the event has to name.
         let same = first.is_some_and(|first| first.value == value);
         let before = if same { self.second.or(first) } else { first };
         if first.is_some() && !same {
@@ -70,7 +72,7 @@ impl Choices {
     }
 }
 
-/// What nobody in the cluster can know: what is chosen, and which invariants hold.
+/// The global view of a single-decree run, which no process has: what is chosen, and which invariants hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Observer {
     choices: Choices,
@@ -126,8 +128,7 @@ impl Observer {
                     | AcceptorStep::PromisedAgain { ballot, report, .. } => {
                         self.saw_promise(config, process, one.node, ballot, report.vote)
                     }
-                    // Refusals and repeated answers leave the acceptor as it was: there is nothing
-                    // new to judge.
+                    // Refusals and repeated answers do not change the acceptor, so there is nothing to check.
                     _ => Seen::default(),
                 }
             }
@@ -146,8 +147,7 @@ impl Observer {
         nodes: &dyn Nodes<Node>,
         step: &ProposerStep,
     ) -> Seen {
-        // A proposer with a quorum of votes has learned like any learner, and what it believes must
-        // be true as well.
+        // A proposer with a quorum of votes has learned the value, so it is checked like a learner.
         if let ProposerStep::VoteQuorum { value, .. } = *step {
             return self.saw_learned(value);
         }
@@ -165,7 +165,7 @@ impl Observer {
     }
 
     fn saw_vote(&mut self, config: &Config, process: ProcessId, node: &Node, vote: Vote) -> Seen {
-        // What is chosen is known before it is judged, since whoever judges needs the votes.
+        // Count the vote first, because the monitor reads the tallies.
         let quorums = &config.quorums;
         let (chosen, moved) = self.choices.saw_vote(process, vote, quorums);
         let mut seen = Seen {
@@ -206,7 +206,7 @@ impl Observer {
         }
     }
 
-    /// An acceptor has changed: what that breaks, beside what was seen already.
+    /// Checks an acceptor's new state, and adds any violations to `seen`.
     pub(super) fn saw_acceptor(
         &mut self,
         config: &Config,
@@ -227,8 +227,8 @@ impl Observer {
     }
 }
 
-/// The ballots in which an `Accept` may still be sent: whose proposer is in their phase 1, or has not
-/// come to them.
+/// Finds the undecided ballots, in which an `Accept` may still be sent because their proposer is in their phase 1 or
+/// has not reached them yet.
 fn undecided(nodes: &dyn Nodes<Node>, ballot: Ballot) -> Undecided {
     let Undecided {
         mut below,
@@ -240,12 +240,12 @@ fn undecided(nodes: &dyn Nodes<Node>, ballot: Ballot) -> Undecided {
         };
         let (id, last) = (proposer.id(), proposer.last_round());
         let highest = ballot.below_of(id);
-        // Who joins later changes nothing of what came before: until then it has no ballots.
+        // This proposer may still start a ballot below `ballot`. A proposer that has not joined does not count.
         if one.joined && highest.map(|highest| highest.round) > last {
             below = below.max(highest);
         }
-        // The lowest ballot in which this proposer can still send a first `Accept`: the one that it
-        // prepares, or else its next.
+        // The lowest ballot in which this proposer can still send an `Accept`: its current one if that is in phase 1,
+        // or else its next.
         let next = last.map_or(Some(Round(1)), Round::next);
         let mut first = next.map(|round| Ballot {
             round,
@@ -256,7 +256,7 @@ fn undecided(nodes: &dyn Nodes<Node>, ballot: Ballot) -> Undecided {
         } = *proposer.phase()
         {
             first = Some(current);
-            // In phase 1 a ballot has no value yet. What its proposer has left behind will never have one.
+            // A ballot in phase 1 has no value yet. Earlier ballots were abandoned, and will never get one.
             if current < ballot {
                 below = below.max(first);
             }

@@ -1,12 +1,12 @@
-//! What stands in the way of a choice.
+//! Decides whether a single-decree cluster is blocked, taking the messages in flight into account.
 
 use crate::base::{Ballot, ProcessSet, Quorums, Vote};
 use crate::protocol::{Nodes, Obstacle, Sent};
 
 use super::{Config, Message, Mutation, Node, Observer, Phase, Proposer};
 
-/// Why nothing can be chosen with the processes that are up now, if so: no ballot can succeed, not even
-/// one that is on its way, with the votes that crashed acceptors cast.
+/// Returns the reason why the processes that are up cannot choose a value, if there is one. A ballot in progress counts
+/// as a way to choose, together with any votes of acceptors that have since crashed.
 pub(super) fn obstacle(
     observer: &Observer,
     config: &Config,
@@ -21,20 +21,19 @@ pub(super) fn obstacle(
     // A new ballot needs both phases.
     let up = quorums.acceptors().iter().filter(|&id| nodes.is_up(id));
     let up: ProcessSet = up.collect();
-    // Where old promises count, or the same one twice, nobody has to be up to give one.
+    // Under these mutations, old or duplicated promises can complete phase 1 without a quorum being up.
     let lenient = [Mutation::StalePromise, Mutation::CountsMessages];
     let lenient = lenient.iter().any(|rule| config.mutations.has(*rule));
     let may_prepare = lenient || quorums.promises().is_filled_by(&up);
     let obstacle = if !may_prepare || !quorums.votes().is_filled_by(&up) {
-        // The larger quorum decides.
+        // Report the larger quorum.
         let need = quorums.phase1().max(quorums.phase2());
         let up = up.len();
         Some(Obstacle::TooFewAcceptors { up, need, of })
     } else {
         Obstacle::of_proposers(nodes, |node| node.proposer.is_some())
     }?;
-    // Too few are up to begin anew. Whether that is the end depends on what was sent before they went
-    // down.
+    // No new ballot can succeed, but one that is already in progress still might.
     let view = View {
         observer,
         quorums,
@@ -44,7 +43,7 @@ pub(super) fn obstacle(
     (!view.may_still_be_chosen(&up)).then_some(obstacle)
 }
 
-/// What decides whether something can still be chosen.
+/// The parts of the cluster's state that determine whether a ballot in progress can still succeed.
 struct View<'a> {
     observer: &'a Observer,
     quorums: &'a Quorums,
@@ -53,13 +52,13 @@ struct View<'a> {
 }
 
 impl View<'_> {
-    /// Whether what is on its way, or held, could complete a ballot.
+    /// Returns whether the messages that are in flight or held could complete a ballot.
     fn may_still_be_chosen(&self, up: &ProcessSet) -> bool {
         self.under_way.iter().any(|sent| match sent.message {
             Message::Accept { ballot, value } => {
                 let vote = Vote { ballot, value };
-                // Whoever is up and still gets this Accept may vote; whoever has voted, up or not,
-                // has voted for good.
+                // Count the running acceptors that will receive this `Accept`, plus every acceptor that has already
+                // voted, even if it is down.
                 let voters = self.under_way.iter();
                 let voters = voters
                     .filter(|other| other.message == sent.message && self.nodes.is_up(other.to))
@@ -73,17 +72,15 @@ impl View<'_> {
                 self.quorums.votes().is_filled_by(&voters)
             }
             Message::Prepare { ballot } | Message::Promise { ballot, .. } => {
-                // Promises alone choose nothing: the `Accept` that follows needs a phase-2 quorum
-                // that is up.
+                // The `Accept` that follows phase 1 needs a phase-2 quorum that is up.
                 self.quorums.votes().is_filled_by(up) && self.may_get_promises(ballot)
             }
-            // Votes count from when they are cast, so an `Accepted` on its way adds none, and a
-            // `Nack` never does.
+            // A vote counts from when it is cast, so an `Accepted` in flight adds nothing. Neither does a `Nack`.
             _ => false,
         })
     }
 
-    /// Whether what is on its way, or held, could complete phase 1 of a ballot.
+    /// Returns whether the messages that are in flight or held could complete phase 1 of a ballot.
     fn may_get_promises(&self, of: Ballot) -> bool {
         let sent = || self.under_way.iter();
         let asked = sent().filter(|sent| sent.message == Message::Prepare { ballot: of });
@@ -100,8 +97,8 @@ impl View<'_> {
             else {
                 return false;
             };
-            // Three kinds of promises count: those that have arrived, those under way, and those that
-            // may yet be given.
+            // Count the promises that have arrived, those in flight, and those that a `Prepare` in flight may still
+            // cause.
             let promised = sent().filter(|sent| {
                 sent.to == id
                     && matches!(sent.message, Message::Promise { ballot, .. } if ballot == of)

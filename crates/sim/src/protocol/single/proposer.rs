@@ -1,112 +1,117 @@
-//! The proposer: it starts ballots, and is bound by what the acceptors report.
+//! The single-decree proposer, which starts ballots and picks each ballot's value from the votes that acceptors report.
 
 use super::{Message, Mutation, Mutations};
 use crate::base::{Ballot, ProcessId, ProcessSet, Quorums, Round, Value, Vote};
 
-/// A proposer.
+/// The state of a proposer.
 ///
-/// Durable is only the highest round that it has used, written before the `Prepare` is sent: so
-/// it never uses a ballot twice, even when a crash takes everything else (PMS §2.5).
+/// Only the highest round that it has used is durable. It is stored before the `Prepare` is sent, so the proposer never
+/// uses a ballot twice, even after a crash (PMS §2.5).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Proposer {
     id: ProcessId,
+    /// The highest round that it has used. Durable.
     last_round: Option<Round>,
+    /// The highest round that a `Nack` has reported.
     heard_round: Option<Round>,
+    /// The value that it was asked to propose.
     own_value: Option<Value>,
     phase: Phase,
+    /// The acceptors that have refused the current ballot.
     refused_by: ProcessSet,
 }
 
-/// How far the current ballot of a proposer is.
+/// The progress of a proposer's current ballot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Phase {
-    /// No ballot since the start, or since the crash that lost it.
+    /// The proposer has not started a ballot since it last started or restarted.
     Idle,
     /// Phase 1: waiting for promises.
     Preparing {
         /// The current ballot.
         ballot: Ballot,
-        /// Who has promised.
+        /// The acceptors that have promised.
         promised_by: ProcessSet,
-        /// The promises that count, in the order in which they came: one of each acceptor, unless
-        /// [`Mutation::CountsMessages`] is broken.
+        /// The counted promises, in order of arrival. There is one per acceptor, except under
+        /// [`Mutation::CountsMessages`].
         promises: Vec<Promised>,
     },
     /// Phase 2: waiting for votes.
     Accepting {
         /// The current ballot.
         ballot: Ballot,
-        /// Its value, which never changes.
+        /// The ballot's value, which never changes.
         value: Value,
-        /// Who is known to have voted.
+        /// The acceptors that are known to have voted.
         voted_by: ProcessSet,
     },
-    /// It knows that its ballot's value is chosen.
+    /// The proposer knows that its ballot's value is chosen.
     Done {
         /// The ballot.
         ballot: Ballot,
         /// The chosen value.
         value: Value,
-        /// Who is known to have voted.
+        /// The acceptors that are known to have voted.
         voted_by: ProcessSet,
     },
 }
 
-/// A promise as its proposer counts it.
+/// A promise that a proposer has counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Promised {
-    /// Who gave it.
+    /// The acceptor that promised.
     pub from: ProcessId,
-    /// For which ballot: the proposer's present one, unless [`Mutation::StalePromise`] is broken.
+    /// The promised ballot. This is the proposer's current one, except under [`Mutation::StalePromise`].
     pub ballot: Ballot,
-    /// The vote that it reports.
+    /// The vote that the promise reports.
     pub vote: Option<Vote>,
 }
 
-/// Why a proposer does not count a message.
+/// The reason why a proposer ignores a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ignored {
-    /// It is about another ballot than the current one, if there is one.
+    /// The message is not for the current ballot.
     OtherBallot {
-        /// The current ballot.
+        /// The current ballot, if there is one.
         current: Option<Ballot>,
     },
-    /// The sender is counted already.
+    /// The sender was already counted.
     Repeated,
-    /// The phase that waits for it has not begun: no value is proposed yet. By
-    /// [`Mutation::SharedBallots`], somebody else did propose one in the same ballot.
+    /// A vote arrived before the proposer sent its `Accept`. This happens only if a broken rule lets a ballot be used
+    /// twice.
     PhaseToCome,
-    /// The phase that waited for it is over.
+    /// The phase that needed the message is over.
     PhaseOver,
-    /// The sender is no acceptor of the configuration.
+    /// The sender is not an acceptor.
     NotAnAcceptor,
-    /// It is a vote for a value that the proposer did not ask for: by [`Mutation::SharedBallots`],
-    /// somebody else did so in the same ballot.
+    /// The vote is for a value that the proposer did not send. This happens only if a broken rule lets a ballot be used
+    /// twice.
     OtherValue,
 }
 
-/// Where the value of a ballot comes from.
+/// The reason for a ballot's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValueSource {
-    /// No vote was reported, so the proposer was free and took its own value.
+    /// No vote was reported, so the proposer was free to use its own value.
     Own,
-    /// The highest vote reported. The proposer's own value has to stand back.
+    /// The proposer adopted the value of the highest reported vote.
     Adopted {
-        /// That vote.
+        /// The highest reported vote.
         vote: Vote,
-        /// What the proposer would have proposed.
+        /// The proposer's own value.
         instead_of: Value,
     },
-    /// Its own although a vote was reported, by [`Mutation::OwnValueAlways`].
+    /// The proposer used its own value although a vote was reported, under [`Mutation::OwnValueAlways`].
     Insisted {
-        /// The highest vote reported, which should have bound it.
+        /// The highest reported vote, which it should have adopted.
         highest: Vote,
     },
-    /// A reported vote that is not the highest, by [`Mutation::LowestVote`] or [`Mutation::AnyVote`].
+    /// The proposer adopted a vote that is not the highest, under [`Mutation::LowestVote`], [`Mutation::AnyVote`] or
+    /// [`Mutation::MostVotes`].
     Misled {
-        /// That vote.
+        /// The adopted vote.
         vote: Vote,
-        /// The highest vote reported, which should have bound it.
+        /// The highest reported vote, which it should have adopted.
         highest: Vote,
     },
 }
@@ -114,114 +119,115 @@ pub enum ValueSource {
 /// What a proposer did, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProposerStep {
-    /// It begins phase 1 of a new ballot.
+    /// The proposer started phase 1 of a new ballot.
     Started {
-        /// The ballot, higher than every ballot that it used or heard of.
+        /// The new ballot, which is higher than every ballot that the proposer has used or heard of.
         ballot: Ballot,
-        /// The value that it would like to see chosen.
+        /// The value that the proposer wants to get chosen.
         own_value: Value,
-        /// The ballot that it leaves behind unfinished.
+        /// The previous ballot, if it was unfinished.
         abandoned: Option<Ballot>,
     },
-    /// One more promise, not yet enough.
+    /// The proposer counted a promise, but does not have a quorum yet.
     PromiseCounted {
         /// The current ballot.
         ballot: Ballot,
         /// The promise.
         promise: Promised,
-        /// How many promises there are now.
+        /// The number of promises so far.
         have: u16,
-        /// How many it takes.
+        /// The number of promises needed.
         need: u16,
     },
-    /// The last promise that was missing: phase 2 begins.
+    /// The proposer counted the promise that completes a quorum, and started phase 2.
     PromiseQuorum {
         /// The current ballot.
         ballot: Ballot,
-        /// Who promised.
+        /// The acceptors that promised.
         promised_by: ProcessSet,
-        /// Who of them promised an older ballot, and which: nobody, unless [`Mutation::StalePromise`]
-        /// is broken.
+        /// The acceptors whose promise was for an older ballot, with that ballot. Empty except under
+        /// [`Mutation::StalePromise`].
         older: Vec<(ProcessId, Ballot)>,
-        /// The value of the ballot from now on.
+        /// The value that the ballot proposes.
         value: Value,
-        /// Why this value.
+        /// The reason for this value.
         source: ValueSource,
     },
-    /// A promise that changes nothing.
+    /// The proposer ignored a promise.
     PromiseIgnored {
-        /// Its ballot.
+        /// The ballot of the promise.
         ballot: Ballot,
-        /// Why it is not counted.
+        /// The reason for ignoring it.
         why: Ignored,
     },
-    /// One more vote, not yet enough.
+    /// The proposer counted a vote, but does not have a quorum yet.
     VoteCounted {
         /// The current ballot.
         ballot: Ballot,
-        /// Who voted.
+        /// The acceptor that voted.
         from: ProcessId,
-        /// How many votes there are now.
+        /// The number of votes so far.
         have: u16,
-        /// How many it takes.
+        /// The number of votes needed.
         need: u16,
     },
-    /// The last vote that was missing: the proposer knows that the value is chosen.
+    /// The proposer counted the vote that completes a quorum, and knows that the value is chosen.
     VoteQuorum {
         /// The current ballot.
         ballot: Ballot,
         /// The chosen value.
         value: Value,
-        /// Who voted.
+        /// The acceptors that voted.
         voted_by: ProcessSet,
     },
-    /// A vote that changes nothing.
+    /// The proposer ignored a vote.
     VoteIgnored {
-        /// Its ballot.
+        /// The ballot of the vote.
         ballot: Ballot,
-        /// Why it is not counted.
+        /// The reason for ignoring it.
         why: Ignored,
     },
-    /// A refusal. The proposer goes on, since a quorum of others may do, or the refusing acceptor
-    /// may have answered otherwise before; its next ballot will be higher than the one that it was
-    /// told.
+    /// The proposer received a refusal of its current ballot.
+    ///
+    /// The ballot continues, because the other acceptors may form a quorum, and an earlier answer from this acceptor
+    /// may still arrive. The next ballot will be higher than `promised`.
     NackNoted {
         /// The current ballot.
         ballot: Ballot,
-        /// Who refused.
+        /// The acceptor that refused.
         from: ProcessId,
-        /// What the acceptor has promised.
+        /// The higher ballot that the acceptor has promised.
         promised: Ballot,
-        /// Whether too few of those that were asked have not refused for a quorum. The ballot
-        /// can succeed then only by what refusing acceptors sent before they refused.
+        /// Whether too few acceptors remain for a quorum. The ballot can then succeed only through answers that were
+        /// sent before the refusals.
         hopeless: bool,
     },
-    /// A refusal that changes nothing but how high the next ballot has to be.
+    /// The proposer ignored a refusal, except for noting how high its next ballot has to be.
     NackIgnored {
-        /// Its ballot.
+        /// The refused ballot.
         ballot: Ballot,
-        /// Why it is not counted.
+        /// The reason for ignoring it.
         why: Ignored,
     },
 }
 
 impl ProposerStep {
-    /// The message that the step sends, to every acceptor, if any.
+    /// Returns the message that the step sends to the acceptors, if any.
     pub fn message(&self) -> Option<Message> {
         match *self {
             ProposerStep::Started { ballot, .. } => Some(Message::Prepare { ballot }),
             ProposerStep::PromiseQuorum { ballot, value, .. } => {
                 Some(Message::Accept { ballot, value })
             }
-            // Not even a proposer that has its quorum tells anybody: acceptors send their votes to
-            // the learners themselves (PMS §2.3).
+            // Even a proposer with a quorum of votes sends nothing, because acceptors inform the learners directly (PMS
+            // §2.3).
             _ => None,
         }
     }
 }
 
 impl Proposer {
-    /// A proposer that has done nothing yet, and whose ballots bear this id.
+    /// Creates an idle proposer whose ballots carry this id.
     pub fn new(id: ProcessId) -> Self {
         Self {
             id,
@@ -233,7 +239,7 @@ impl Proposer {
         }
     }
 
-    /// The same proposer in another phase, for who knows of it by its messages alone.
+    /// Returns a copy of this proposer in another phase, for reconstructing its state from its messages.
     pub(super) fn in_phase(&self, phase: Phase) -> Self {
         Self {
             phase,
@@ -241,17 +247,17 @@ impl Proposer {
         }
     }
 
-    /// The id that its ballots bear: its own, unless [`Mutation::SharedBallots`] is broken.
+    /// Returns the id in this proposer's ballots. It is the proposer's own, except under [`Mutation::SharedBallots`].
     pub fn id(&self) -> ProcessId {
         self.id
     }
 
-    /// How far it is.
+    /// Returns the progress of the current ballot.
     pub fn phase(&self) -> &Phase {
         &self.phase
     }
 
-    /// The value that it was asked to propose.
+    /// Returns the value that the proposer was asked to propose.
     pub fn own_value(&self) -> Option<Value> {
         self.own_value
     }
@@ -262,17 +268,17 @@ impl Proposer {
         self.own_value()
     }
 
-    /// The highest round that it has used: the durable part.
+    /// Returns the highest round that the proposer has used. This is its only durable state.
     pub fn last_round(&self) -> Option<Round> {
         self.last_round
     }
 
-    /// Who refused the current ballot.
+    /// Returns the acceptors that have refused the current ballot.
     pub fn refused_by(&self) -> &ProcessSet {
         &self.refused_by
     }
 
-    /// The current ballot, finished or not.
+    /// Returns the current ballot, whether or not it is finished.
     pub fn ballot(&self) -> Option<Ballot> {
         match self.phase {
             Phase::Idle => None,
@@ -282,7 +288,7 @@ impl Proposer {
         }
     }
 
-    /// The current ballot, if its value is not known to be chosen.
+    /// Returns the current ballot, unless its value is known to be chosen.
     pub fn unfinished(&self) -> Option<Ballot> {
         match self.phase {
             Phase::Preparing { ballot, .. } | Phase::Accepting { ballot, .. } => Some(ballot),
@@ -290,16 +296,15 @@ impl Proposer {
         }
     }
 
-    /// `Phase1a`: begin a new ballot, higher than any that it used or heard of, in the hope to get
-    /// `own_value` chosen. An unfinished ballot is left behind, which is always safe (PMS §2.2).
+    /// Starts a new ballot for `own_value` (`Phase1a`), higher than any that the proposer has used or heard of. This
+    /// abandons an unfinished ballot, which is always safe (PMS §2.2).
     ///
-    /// `None` if the rounds are used up.
+    /// Returns `None` if no higher round is left.
     pub fn propose(&mut self, own_value: Value) -> Option<ProposerStep> {
-        // Above what it used, so that no ballot is used twice; above what it heard of, so that this
-        // one is not refused for that.
+        // Exceed the used rounds so that no ballot is used twice, and the rounds heard of so that acceptors do not
+        // refuse this one.
         let round = match self.last_round.max(self.heard_round) {
-            // The next round is enough: it is higher whichever proposer the other ballot belongs
-            // to.
+            // The round is compared first, so the next round beats any proposer's ballot in this one.
             Some(round) => round.next()?,
             None => Round(1),
         };
@@ -307,13 +312,13 @@ impl Proposer {
             round,
             proposer: self.id,
         };
-        // It may still be chosen by what is under way. Then the new ballot hears of it in phase 1,
-        // and goes on with its value.
+        // Messages in flight may still let the abandoned ballot choose its value. If so, the new ballot adopts that
+        // value in phase 1.
         let abandoned = self.unfinished();
-        // This is what must be on disk before the `Prepare` leaves: after a crash it is all that is left.
+        // This must reach the disk before the `Prepare` is sent. Nothing else survives a crash.
         self.last_round = Some(round);
         self.own_value = Some(own_value);
-        // They refused the old ballot. To this one, which is higher, they may well promise.
+        // Acceptors that refused the old ballot may promise this higher one.
         self.refused_by.clear();
         self.phase = Phase::Preparing {
             ballot,
@@ -327,8 +332,8 @@ impl Proposer {
         })
     }
 
-    /// `Phase2a`, as soon as a phase-1 quorum has promised: the value of the highest vote that
-    /// these promises report, or the proposer's own if they report none.
+    /// Counts a promise. Once a phase-1 quorum has promised, starts phase 2 (`Phase2a`) with the value of the highest
+    /// reported vote, or with the proposer's own value if no vote was reported.
     pub fn on_promise(
         &mut self,
         from: ProcessId,
@@ -351,8 +356,7 @@ impl Proposer {
         else {
             return ignored(Ignored::PhaseOver);
         };
-        // A promise that comes twice is one promise: a quorum is a set of acceptors, not a number of
-        // messages.
+        // A duplicated promise counts once, because a quorum is a set of acceptors and not a number of messages.
         if !promised_by.insert(from) && !mutations.has(Mutation::CountsMessages) {
             return ignored(Ignored::Repeated);
         }
@@ -361,7 +365,7 @@ impl Proposer {
         if mutations.has(Mutation::CountsMessages) {
             have = have.max(promises.len() as u16);
         }
-        // Too early to send a value: an acceptor that is still missing may have voted for another one.
+        // It is too early to pick a value, because the acceptors so far may all have missed a chosen one.
         if have < need {
             return ProposerStep::PromiseCounted {
                 ballot,
@@ -370,21 +374,19 @@ impl Proposer {
                 need,
             };
         }
-        // The heart of Paxos (P2c). Whatever was chosen in a lower ballot had the votes of a phase-2
-        // quorum, and this phase-1 quorum shares an acceptor with it. That acceptor reports the value here,
-        // or a vote of a ballot in between, which by the same argument is for the same value. So the
-        // highest vote reported is for the chosen value, if there is one. And nothing can be chosen below
-        // from now on but that, since this quorum has promised.
+        // This is the key rule of Paxos (P2c). If a lower ballot chooses a value, its phase-2 quorum shares an acceptor
+        // with this phase-1 quorum. That acceptor has reported its vote from that ballot or from a later one, which by
+        // the same argument has the same value. So the highest reported vote is for the only value that a lower ballot
+        // can ever choose.
         let own_value = self
             .own_value
-            .expect("a ballot is only started with a value of its own, and a crash ends both");
+            .expect("`propose` sets the value whenever it starts a ballot");
         let (value, source) = value_of_ballot(own_value, promises, mutations);
         let older = promises.iter().filter(|its| its.ballot != ballot);
         let older = older.map(|its| (its.from, its.ballot)).collect();
-        // Later promises of this ballot come too late: its value is fixed, and a ballot has only one.
+        // A ballot has only one value, so any later promises are ignored.
         let promised_by = std::mem::take(promised_by);
-        // It does not count itself. If it is an acceptor too, its own vote comes as a message like
-        // any other.
+        // If this process is also an acceptor, its own vote arrives as a message like any other.
         self.phase = Phase::Accepting {
             ballot,
             value,
@@ -399,8 +401,8 @@ impl Proposer {
         }
     }
 
-    /// The ballot that a promise counts for: its own, unless a broken rule has it count for a later one
-    /// of the same proposer.
+    /// Returns the ballot toward which a promise counts: the promised one, or the current one under
+    /// [`Mutation::StalePromise`].
     fn counted_for(&self, promised: Ballot, mutations: Mutations) -> Ballot {
         let current = self.ballot().filter(|current| {
             mutations.has(Mutation::StalePromise)
@@ -410,7 +412,7 @@ impl Proposer {
         current.unwrap_or(promised)
     }
 
-    /// Counts the votes for the current ballot, to know when its value is chosen (PMS §2.3).
+    /// Counts a vote for the current ballot, to find out when its value is chosen (PMS §2.3).
     pub fn on_accepted(
         &mut self,
         from: ProcessId,
@@ -426,12 +428,12 @@ impl Proposer {
             Phase::Accepting {
                 value, voted_by, ..
             } => (value, voted_by),
-            // Only with shared ballots can there be a vote for another value in one's own ballot.
+            // A vote for another value in this ballot is possible only if a broken rule lets the ballot be used twice.
             Phase::Done { value, .. } if *value == voted => return ignored(Ignored::PhaseOver),
             Phase::Done { .. } => return ignored(Ignored::OtherValue),
             Phase::Idle | Phase::Preparing { .. } => return ignored(Ignored::PhaseToCome),
         };
-        // Votes add up within one ballot for one value; those of different ballots never do.
+        // Only votes for the same value in the same ballot add up.
         if *value != voted {
             return ignored(Ignored::OtherValue);
         }
@@ -460,8 +462,8 @@ impl Proposer {
         }
     }
 
-    /// Notes who refused, and how high the next ballot has to be. `prepared` are the acceptors
-    /// that this ballot's `Prepare` went to; an `Accept` goes to all.
+    /// Records a refusal, and how high the next ballot has to be. `prepared` is the set of acceptors that this ballot's
+    /// `Prepare` was sent to.
     pub fn on_nack(
         &mut self,
         from: ProcessId,
@@ -471,12 +473,12 @@ impl Proposer {
         prepared: &ProcessSet,
     ) -> ProposerStep {
         let ignored = |why| ProposerStep::NackIgnored { ballot, why };
-        // Even a refusal that came too late to matter says how high the next ballot must be.
+        // Even a refusal of an old ballot shows how high the next ballot must be.
         self.heard_round = self.heard_round.max(Some(promised.round));
         if let Some(why) = self.foreign(from, ballot, quorums) {
             return ignored(why);
         }
-        // What is chosen stays chosen, whoever promises something higher afterwards.
+        // A chosen value stays chosen, whatever the acceptors promise afterward.
         if matches!(self.phase, Phase::Done { .. }) {
             return ignored(Ignored::PhaseOver);
         }
@@ -491,7 +493,7 @@ impl Proposer {
         }
     }
 
-    /// Whether those that were asked and have not refused are too few for a quorum.
+    /// Returns whether the acceptors that were asked and have not refused are too few for a quorum.
     fn hopeless(&self, quorums: &Quorums, prepared: &ProcessSet) -> bool {
         let (counted, quorum, asked) = match &self.phase {
             Phase::Preparing { promised_by, .. } => (promised_by, quorums.promises(), prepared),
@@ -500,27 +502,25 @@ impl Proposer {
         };
         let left = asked
             .iter()
-            // Who answered first and refused later still counts: its answer was given.
+            // An acceptor that answered before it refused still counts.
             .filter(|&id| counted.contains(id) || !self.refused_by.contains(id));
         !quorum.is_filled_by(&left.collect())
     }
 
-    /// A crash: all but the durable part is gone, its own value included.
+    /// Erases everything except the last round, as a crash does. That includes the proposer's own value.
     pub fn forget(&mut self, mutations: Mutations) {
         let is_kept = !mutations.has(Mutation::ForgetfulProposer);
-        // What it has heard of others may go. That costs at most one more refusal, and never
-        // safety.
+        // Losing `heard_round` is safe. At worst, the next ballot is too low and is refused.
         *self = Self {
             last_round: self.last_round.filter(|_| is_kept),
             ..Self::new(self.id)
         };
     }
 
-    /// Why a message cannot belong to the current ballot.
+    /// Returns the reason to ignore a message that is not for the current ballot or not from an acceptor.
     fn foreign(&self, from: ProcessId, ballot: Ballot, quorums: &Quorums) -> Option<Ignored> {
         let current = self.ballot();
-        // A promise or a vote speaks of its own ballot. One that comes late, for a ballot that was
-        // left behind, must not count for this one.
+        // A late promise or vote for an abandoned ballot must not count toward the current one.
         if current != Some(ballot) {
             return Some(Ignored::OtherBallot { current });
         }
@@ -528,25 +528,24 @@ impl Proposer {
     }
 }
 
-/// The value of a ballot whose phase 1 is over: that of the highest vote reported, or the proposer's
-/// own if none was.
+/// Picks a ballot's value after phase 1: that of the highest reported vote, or the proposer's own if there is none.
 fn value_of_ballot(
     own_value: Value,
     promises: &[Promised],
     mutations: Mutations,
 ) -> (Value, ValueSource) {
     let reports = || promises.iter().filter_map(|promise| promise.vote);
-    // Nobody in the quorum has voted below this ballot, and nobody in it will: nothing is chosen there
-    // or can be, so any value is safe.
+    // No acceptor in the quorum has voted in a lower ballot, and none ever will. So no lower ballot can choose a value,
+    // and any value is safe.
     let Some(highest) = reports().reduce(higher) else {
         return (own_value, ValueSource::Own);
     };
     if mutations.has(Mutation::OwnValueAlways) {
         return (own_value, ValueSource::Insisted { highest });
     }
-    // Only a mutation makes another vote decide than the highest.
+    // Only a mutation picks a vote other than the highest.
     let vote = misleading(reports, mutations).unwrap_or(highest);
-    // Two votes of one ballot, which takes a broken rule, are both the highest.
+    // Compare ballots rather than votes: under a broken rule, two different votes can tie for the highest ballot.
     if vote.ballot < highest.ballot {
         return (vote.value, ValueSource::Misled { vote, highest });
     }
@@ -554,16 +553,16 @@ fn value_of_ballot(
     (vote.value, ValueSource::Adopted { vote, instead_of })
 }
 
-/// The vote of the higher ballot: by ballot, and never by how many report it.
+/// Returns the vote with the higher ballot. The number of acceptors that report a vote is irrelevant.
 fn higher(known: Vote, reported: Vote) -> Vote {
-    // Two votes of one ballot are for one value, so of equals either will do.
+    // Two votes in one ballot have the same value, so a tie can go either way.
     match reported.ballot > known.ballot {
         true => reported,
         false => known,
     }
 }
 
-/// The vote that decides by a broken rule, if one is broken that says which.
+/// Returns the vote that a broken rule picks instead of the highest, if such a rule is on.
 fn misleading<Reports: Iterator<Item = Vote>>(
     reports: impl Fn() -> Reports,
     mutations: Mutations,
@@ -576,7 +575,7 @@ fn misleading<Reports: Iterator<Item = Vote>>(
     }
     if mutations.has(Mutation::MostVotes) {
         let count = |vote: Vote| reports().filter(|its| its.value == vote.value).count();
-        // Of those that are reported as often, the first that came.
+        // In a tie, the vote that arrived first wins.
         return reports().reduce(|most, vote| match count(vote) > count(most) {
             true => vote,
             false => most,

@@ -1,4 +1,5 @@
-//! Single-decree Paxos as a [`Protocol`]: who gets what, and who hears of what they do.
+//! Implements [`Protocol`] for single-decree Paxos: which handler takes a message, who receives it, and how steps
+//! affect the retry timer.
 
 use crate::base::{Amnesia, Durable, Phrase, ProcessId, Roles, Token, Value, Vocabulary, Vote};
 use crate::protocol::{
@@ -11,7 +12,7 @@ use super::{
     ProposerStep, Step, Tally, obstacle, summary, words,
 };
 
-/// Single-decree Paxos.
+/// The single-decree Paxos [`Protocol`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Single;
 
@@ -44,8 +45,7 @@ impl Protocol for Single {
     fn retry(config: &Config, node: &mut Node) -> Tried<Step> {
         let proposer = node.proposer.as_ref().ok_or(CannotTry::NotAProposer)?;
         let own_value = proposer.own_value().ok_or(CannotTry::NothingToTry)?;
-        // A retry is a proposal like the first one: what the old ballot has left behind, phase 1 of
-        // the new one finds.
+        // A retry is an ordinary proposal. Its phase 1 finds any votes from the old ballot.
         Self::propose(config, node, own_value)
     }
 
@@ -62,13 +62,13 @@ impl Protocol for Single {
         turn: usize,
     ) -> Option<Received<Step>> {
         match *message {
-            // A vote concerns the proposer of the ballot and the learner, in this order.
+            // A vote goes first to the ballot's proposer and then to the learner.
             Message::Accepted { ballot, value } => {
                 let vote = Vote { ballot, value };
                 let proposes = node.proposer.as_ref();
                 let proposes = proposes.is_some_and(|its| its.id() == ballot.proposer);
-                // A proposer that learns too gets the votes of all ballots, and only those of its
-                // own concern it in both roles.
+                // A process that is both proposer and learner receives the votes of all ballots, but its proposer
+                // handles only those of its own.
                 match (turn, proposes) {
                     (0, true) => node.tell_proposer(config, from, vote),
                     (0, false) | (1, true) => node.tell_learner(config, from, vote),
@@ -93,7 +93,7 @@ impl Protocol for Single {
             Message::Nack { ballot, promised } => {
                 let proposer = node.proposer.as_mut()?;
                 let step = match config.prepare_to {
-                    // In the usual case all were asked, and no new set has to be made of them.
+                    // The usual case needs no new set of recipients.
                     PrepareTo::All => {
                         let asked = config.quorums.acceptors();
                         proposer.on_nack(from, ballot, promised, &config.quorums, asked)
@@ -131,12 +131,12 @@ impl Protocol for Single {
             Step::Acceptor(step) => step.message(),
             Step::Learner(_) => None,
         };
-        // No rule needs refusals (PMS §2.4), so a cluster may go without them.
+        // Safety does not need `Nack`s, so a run can turn them off.
         message.filter(|message| config.nack || message.kind() != Kind::Nack)
     }
 
     fn recipient(config: &Config, message: &Message, index: usize) -> Option<ProcessId> {
-        // The one message that need not go to everybody: a quorum of promises is enough.
+        // A `Prepare` may go to only a quorum of the acceptors.
         if let Message::Prepare { ballot } = *message {
             return config.prepare_recipient(ballot, index);
         }
@@ -153,7 +153,7 @@ impl Protocol for Single {
     fn timer(step: &Step) -> Timing {
         match *step {
             Step::Proposer(ProposerStep::Started { .. }) => Timing::Begins,
-            // Not when the value is chosen, but when the proposer knows: until then it has to try.
+            // The timer runs until the proposer knows that the value is chosen, which is later than the choice itself.
             Step::Proposer(ProposerStep::VoteQuorum { .. }) => Timing::Ends,
             Step::Proposer(ProposerStep::NackNoted {
                 ballot,
@@ -200,7 +200,7 @@ impl Protocol for Single {
     }
 
     fn chosen(observer: &Observer) -> Option<Vote> {
-        // The observer hears of each vote as it is cast, so what it has learned is what is chosen.
+        // The observer counts each vote as it is cast, so what it has learned is what is chosen.
         observer.votes().learned()
     }
 
@@ -262,8 +262,7 @@ impl Node {
         vote: Vote,
     ) -> Option<Received<Step>> {
         let (learner, mutations) = (self.learner.as_mut()?, config.mutations);
-        // To find the place of a vote costs the more, the more ballots there are; the run is charged
-        // for it.
+        // Counting a vote can cost more as the number of ballots grows, and the run is charged for that.
         let before = learner.tallies().len();
         let step = learner.on_accepted(from, vote.ballot, vote.value, &config.quorums, mutations);
         Some(Received {

@@ -1,4 +1,4 @@
-//! What the steps of Paxos are about, and how far a proposer is.
+//! Converts the steps and the proposer of single-decree Paxos to protocol-independent summaries.
 
 use crate::base::Vote;
 use crate::protocol::{Attempt, Milestone, StepSummary};
@@ -87,7 +87,7 @@ fn acceptor(step: AcceptorStep) -> StepSummary<'static> {
     StepSummary {
         name,
         role: "acceptor",
-        // A vote that is said again is no second vote.
+        // A repeated vote is not a new milestone.
         milestone: matches!(step, A::Voted { .. }).then_some(Milestone::Voted),
         ballot: Some(ballot),
         value: vote.map(|vote| vote.value),

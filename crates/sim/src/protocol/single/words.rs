@@ -1,4 +1,4 @@
-//! What a role did, in words.
+//! The sentences that describe the steps of single-decree Paxos, and the labels of its messages.
 
 use std::cmp::Ordering;
 
@@ -10,7 +10,7 @@ use super::{
     Report, Step, ValueSource, ballot_of,
 };
 
-/// The sentence for a step, with its reason.
+/// Describes a step and its reason in a sentence.
 pub(super) fn step(
     names: &dyn Vocabulary,
     config: &Config,
@@ -25,7 +25,7 @@ pub(super) fn step(
     }
 }
 
-/// A message as the papers write it.
+/// Formats a message, such as `Accept(1.P, Hello)`.
 pub(super) fn message(names: &dyn Vocabulary, message: &Message) -> Token {
     let ballot = names.ballot_text(message.ballot());
     let text = match *message {
@@ -120,7 +120,7 @@ impl Words<'_> {
         }
     }
 
-    /// One more promise or vote, and how many of the quorum there are now.
+    /// Describes a counted promise or vote, and the progress toward a quorum.
     fn counted(
         &self,
         me: Token,
@@ -138,7 +138,7 @@ impl Words<'_> {
         ]
     }
 
-    /// That a promise was given for another ballot, by [`Mutation::StalePromise`].
+    /// Returns a remark if a promise was for an older ballot, under [`Mutation::StalePromise`].
     fn is_older(&self, promise: Promised, ballot: Ballot) -> Phrase {
         match promise.ballot == ballot {
             true => Phrase::default(),
@@ -150,7 +150,8 @@ impl Words<'_> {
         }
     }
 
-    /// Why these promises are none: some are of `older` ballots, or one was counted several times.
+    /// Returns a remark if these promises are not a real quorum, because some are for `older` ballots or one was
+    /// counted more than once.
     fn no_quorum(&self, promised_by: &ProcessSet, older: &[(ProcessId, Ballot)]) -> Phrase {
         if !self.config.quorums.promises().is_filled_by(promised_by) {
             return phrase![", although one was counted more than once (broken rule)"];
@@ -167,7 +168,7 @@ impl Words<'_> {
         }
     }
 
-    /// The vote that a promise reports.
+    /// Describes the vote that a promise reports, if any.
     fn reported(&self, vote: Option<Vote>) -> Phrase {
         vote.map_or_else(Phrase::default, |vote| {
             phrase![". It reports a vote for "].and(self.names.vote(vote))
@@ -190,8 +191,7 @@ impl Words<'_> {
             self.names.ballot(ballot),
             ": it has promised ",
             self.names.ballot(promised),
-            // Not for certain: promises and votes that were sent before the refusals may still
-            // arrive.
+            // Only "probably", because promises and votes that were sent before the refusals may still arrive.
             if hopeless {
                 ". Too few acceptors remain for a quorum, so a higher ballot is probably needed"
             } else {
@@ -226,7 +226,7 @@ impl Words<'_> {
         }
     }
 
-    /// What a proposer sends once a quorum has promised, and why this value.
+    /// Describes the `Accept` that a proposer sends after phase 1, and the reason for its value.
     fn value_of_ballot(&self, ballot: Ballot, value: Value, source: ValueSource) -> Phrase {
         let accept = Message::Accept { ballot, value };
         let sends = message(self.names, &accept);
@@ -236,14 +236,14 @@ impl Words<'_> {
             ValueSource::Own => phrase![". No vote was reported, so it is free to send ", sends],
             ValueSource::Adopted { vote, instead_of } => {
                 let must = highest_is(vote).and(phrase![", so it must send ", sends]);
-                // Its own value does not have to stand back if it is the same one.
+                // Leave out "instead of" if the adopted value is also the proposer's own.
                 if instead_of == value {
                     must
                 } else {
                     must.and(phrase![" instead of ", self.names.value(instead_of)])
                 }
             }
-            // It would have to send this value anyway.
+            // The broken rule made no difference here.
             ValueSource::Insisted { highest } if highest.value == value => {
                 highest_is(highest).and(phrase![", which is also its own value: it sends ", sends])
             }
@@ -261,7 +261,7 @@ impl Words<'_> {
         self.config.mutations.has(Mutation::ForgetfulProposer)
     }
 
-    /// What it does with a message that it does not count, and why. `over` is said if that came too late.
+    /// Describes an ignored message and the reason. `over` is the reason to give if the message came too late.
     fn ignores(
         &self,
         me: Token,
@@ -279,7 +279,7 @@ impl Words<'_> {
                 phrase!["it has no active ballot"]
             }
             Ignored::Repeated => phrase!["it has already counted that acceptor"],
-            // Its own, from before it forgot the ballot.
+            // The `Accept` may be this proposer's own, from before it crashed and reused the ballot.
             Ignored::PhaseToCome | Ignored::OtherValue if self.forgets() => {
                 phrase!["it does not remember sending that Accept"]
             }
@@ -377,7 +377,7 @@ impl Words<'_> {
         }
     }
 
-    /// What a promise says of the acceptor's vote, if it has one.
+    /// Describes what a promise reports about the acceptor's vote, if it has voted.
     fn report(&self, Report { vote, instead_of }: Report) -> Phrase {
         match (vote, instead_of) {
             (None, None) => Phrase::default(),
@@ -393,7 +393,7 @@ impl Words<'_> {
         }
     }
 
-    /// A reason from an acceptor's state, which after amnesia may differ from what it has done.
+    /// Says that the acceptor has no such promise, or only that it "remembers" none if crashes can erase promises.
     fn holds_no(&self, promise: &'static str) -> Phrase {
         match self.config.mutations.amnesia().promise {
             true => phrase![": it remembers no ", promise],
@@ -401,7 +401,7 @@ impl Words<'_> {
         }
     }
 
-    /// Why an acceptor that had promised this `before` votes in a ballot.
+    /// Explains why an acceptor whose promise was `before` votes in a ballot.
     fn why_it_may_vote(&self, ballot: Ballot, before: Option<Ballot>) -> Phrase {
         let Some(before) = before else {
             return self.holds_no("promise");
@@ -471,7 +471,7 @@ impl Words<'_> {
         self.config.mutations.has(Mutation::LearnerAddsBallots)
     }
 
-    /// One more vote, not yet enough.
+    /// Describes a vote that a learner has counted without reaching a quorum.
     fn heard(&self, me: Token, vote: Vote, from: ProcessId, (have, need): (u16, u16)) -> Phrase {
         let reaches = phrase![self.names.process(from), "’s vote for "]
             .and(self.names.vote(vote))
@@ -498,15 +498,14 @@ impl Words<'_> {
         }
     }
 
-    /// Who voted in which ballot, such as "A and B voted in ballot 2.P", or "A voted in 1.P, B in
-    /// 2.P".
+    /// Lists the voters by ballot, such as "A and B voted in ballot 2.P" or "A voted in 1.P, B in 2.P".
     fn voters(
         &self,
         vote: Vote,
         voted_by: &ProcessSet,
         elsewhere: &[(ProcessId, Ballot)],
     ) -> Phrase {
-        // Without a broken rule this is always so: a learner adds up votes of one ballot only.
+        // Without a broken rule, all votes are from one ballot.
         if elsewhere.is_empty() {
             let ballot = self.names.ballot(vote.ballot);
             return self

@@ -1,4 +1,4 @@
-//! The network in somebody's hand: each act is one unit of time.
+//! Tests manual delivery, in which each action takes one unit of time.
 
 use super::*;
 
@@ -20,7 +20,7 @@ fn nothing_happens_by_itself_and_each_act_is_one_tick() {
         assert_eq!(play.cluster.now(), Millis(acts));
     }
     assert_eq!(play.learned('L'), Some("Hello"));
-    // Three of each kind; votes go to the proposer and to the learner.
+    // One proposal, three each of `Prepare`, `Promise` and `Accept`, and three votes that go to both P and L.
     assert_eq!(acts, 1 + 3 + 3 + 3 + 6);
 }
 

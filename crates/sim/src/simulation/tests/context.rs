@@ -1,4 +1,4 @@
-//! A protocol that uses the handler context: local time, extra messages and its own timers.
+//! Tests the handler [`Context`] with a protocol that uses local time, extra messages and its own timers.
 
 use crate::base::{Amnesia, Durable, Phrase, ProcessId, Token, Value, Vocabulary, Vote};
 use crate::protocol::naive::{Config, Message, Naive, Node, Observer, Step};
@@ -85,7 +85,7 @@ impl Protocol for Timed {
     }
 }
 
-/// When P sent a message, and to which process.
+/// Returns the time and the receiver of each message that P sent.
 fn sent_by_p(events: &[Event<Timed>]) -> Vec<(u64, u16)> {
     let sent = events.iter().filter_map(|event| match &event.fact {
         Fact::Sent(envelope) if envelope.from == P => Some((event.at.0, envelope.to.0)),

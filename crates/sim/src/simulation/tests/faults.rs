@@ -1,4 +1,4 @@
-//! Crashes, cuts and the network's own faults.
+//! Tests crashes, cut links, partitions, and random loss and duplication.
 
 use crate::base::Amnesia;
 
@@ -15,7 +15,7 @@ fn a_message_to_a_crashed_process_is_lost_and_said_to_be() {
         ["50 Prepare(1.P) from P to A is lost: the receiver is down"]
     );
     play.until(500);
-    assert_eq!(play.learned('L'), Some("Hello"), "two of three do");
+    assert_eq!(play.learned('L'), Some("Hello"), "two of three are a quorum");
 }
 
 #[test]
@@ -39,7 +39,7 @@ fn a_proposer_forgets_all_but_its_round() {
     assert_eq!(
         play.chosen(),
         None,
-        "the promises found nobody who wants them"
+        "the restarted proposer ignores the promises"
     );
     play.said();
     play.propose('P', "World");
@@ -175,7 +175,7 @@ fn a_minority_partition_chooses_nothing_and_healing_mends_it() {
     play.propose('Q', "World");
     play.until(1_000);
     assert_eq!(play.chosen(), Some("World"));
-    assert_eq!(play.learned('L'), None, "in no group, it reaches nobody");
+    assert_eq!(play.learned('L'), None, "L is in no group");
     assert_eq!(play.said_of("Partition"), ["0 Partition: P A B / Q C D E"]);
     play.apply(Command::Heal { link: None });
     play.propose('P', "Hello");
@@ -208,7 +208,7 @@ fn loss_and_duplication_by_chance_follow_the_settings() {
     assert_eq!(play.cluster.in_flight().count(), 6);
     play.until(100);
     assert_eq!(play.chosen(), Some("Hello"));
-    assert_eq!(play.broken(), [""; 0], "what comes twice counts once");
+    assert_eq!(play.broken(), [""; 0], "duplicates count once");
 }
 
 #[test]

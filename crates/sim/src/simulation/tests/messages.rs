@@ -1,4 +1,4 @@
-//! "You are the network": one message at a time.
+//! Tests the commands that act on a single message: drop, duplicate, hold, release, deliver and delay.
 
 use super::*;
 
@@ -40,7 +40,7 @@ fn a_message_that_is_never_sent_is_reported_at_the_end() {
     let mut play = play("PAB");
     let message = play.nth(Kind::Nack, 'A', 'P', 1);
     play.apply(Command::Drop { message });
-    // Acceptors do not talk to each other, so this one can never come.
+    // Acceptors never send to each other, so this message can never exist.
     let never = play.nth(Kind::Promise, 'A', 'B', 1);
     play.apply(Command::Drop { message: never });
     play.propose('P', "Hello");
@@ -94,7 +94,7 @@ fn a_duplicate_travels_by_itself_and_stands_in_for_its_original() {
     );
     play.apply(Command::Drop { message });
     play.until(1_000);
-    assert_eq!(play.learned('L'), Some("Hello"), "the copy does as well");
+    assert_eq!(play.learned('L'), Some("Hello"), "the duplicate is enough");
     let said = play.said_of("Prepare(1.P) from P reaches A");
     assert_eq!(said, ["75 Prepare(1.P) from P reaches A"]);
 }
@@ -156,7 +156,7 @@ fn a_message_can_be_slowed_down_held_or_not() {
     assert_eq!(
         play.said_of("Prepare(1.P) from P reaches A"),
         ["2125 Prepare(1.P) from P reaches A"],
-        "25 of 50 gone, 100 and 1,000 more"
+        "released at 1,000 with 25 + 100 + 1,000 ms left"
     );
 }
 
@@ -171,7 +171,7 @@ fn whoever_holds_all_messages_is_the_network() {
     );
     play.until(1_000);
     assert_eq!(play.cluster.held().count(), 3, "nothing moves");
-    // The user delivers as they like, and what is sent is held at once.
+    // The user picks the order of delivery, and each answer is held at once.
     for name in ['C', 'A'] {
         let message = play.nth(Kind::Prepare, 'P', name, 1);
         play.apply(Command::Deliver { message });
@@ -181,7 +181,7 @@ fn whoever_holds_all_messages_is_the_network() {
     let message = play.nth(Kind::Prepare, 'P', 'B', 1);
     let delay = Command::Delay { message, by: 0 };
     assert_eq!(play.check(delay), Err(Refusal::NoChange));
-    // One that was let go by itself can be held with the others again.
+    // After one message is released, holding all messages changes something again.
     play.apply(Command::Release {
         message: Some(message),
     });
@@ -205,7 +205,7 @@ fn a_scenario_can_begin_with_everything_held() {
     assert_eq!(play.said_of("is held").len(), 3);
 }
 
-/// One process with all roles, and two acceptors.
+/// Returns a cluster of one process with all three roles, and two acceptors.
 fn alone_and_two() -> Play {
     play_with("PAB", |setup| {
         let both = Roles::PROPOSER.and(Roles::ACCEPTOR);
@@ -243,7 +243,7 @@ fn what_a_process_tells_itself_takes_no_time_and_cannot_go_wrong_and_is_shown() 
 
 #[test]
 fn nothing_that_is_late_is_lost() {
-    // "A delayed process loses what it wanted to send": here only a reason loses a message.
+    // However long a message is held, it is lost only if a fault loses it.
     let mut play = play("PABCL");
     play.apply(Command::Hold { message: None });
     play.propose('P', "Hello");

@@ -1,4 +1,6 @@
-//! Plays: small clusters, a few commands, and what happened.
+//! Tests of the simulator. Each gives a small cluster a few commands and checks the resulting events.
+//!
+//! This file has the fixture that they share.
 
 mod by_hand;
 mod context;
@@ -14,8 +16,8 @@ use crate::protocol::{Invariant, Kind, Mutation, Mutations};
 
 use super::*;
 
-/// A cluster of processes that are named by one letter each: P, Q and R propose, A to E vote, L
-/// and M learn. Every message takes 50 ms.
+/// A test cluster and its events. Each process is named by one letter: P, Q and R are proposers, L and M are learners,
+/// and all others are acceptors. Every message takes 50 ms.
 pub(super) struct Play {
     setup: Setup,
     pub(super) cluster: Cluster,
@@ -97,7 +99,7 @@ impl Play {
         self.cluster.run_until(Millis(time), &mut self.events);
     }
 
-    /// The sentences of the events since the last call.
+    /// Removes the events recorded so far, and returns their sentences, each prefixed with its time.
     pub(super) fn said(&mut self) -> Vec<String> {
         let names = Names::new(&self.setup, &self.cluster);
         let events = self.events.drain(..);
@@ -106,7 +108,7 @@ impl Play {
             .collect()
     }
 
-    /// The sentences since the last call that contain this.
+    /// Like `said`, but returns only the sentences that contain `what`.
     pub(super) fn said_of(&mut self, what: &str) -> Vec<String> {
         let mut said = self.said();
         said.retain(|sentence| sentence.contains(what));
@@ -124,6 +126,7 @@ impl Play {
         Some(self.cluster.text(learned.value))
     }
 
+    /// Returns the names of the violated invariants.
     pub(super) fn broken(&self) -> Vec<&'static str> {
         let broken = self.cluster.invariants();
         broken

@@ -1,4 +1,4 @@
-//! What stands in the way of a choice, and what does not: messages that are on their way.
+//! Tests when a cluster reports that it cannot choose a value, and that messages in flight count as a way forward.
 
 use super::*;
 
@@ -6,7 +6,7 @@ fn too_few(up: u16, need: u16, of: u16) -> Option<Obstacle> {
     Some(Obstacle::TooFewAcceptors { up, need, of })
 }
 
-/// Four acceptors, of whom phase 1 needs three and phase 2 two.
+/// Returns a cluster with four acceptors, where phase 1 needs three and phase 2 needs two.
 fn flexible() -> Play {
     play_with("PABCDL", |setup| {
         setup.phase1 = Some(3);
@@ -66,7 +66,7 @@ fn promises_on_their_way_may_begin_phase_2() {
     play.propose('P', "Hello");
     play.crash('A');
     play.crash('B');
-    assert_eq!(play.cluster.obstacle(), too_few(2, 3, 4), "none is made");
+    assert_eq!(play.cluster.obstacle(), too_few(2, 3, 4), "no promise was given");
     play.restart('A');
     play.restart('B');
     play.until(60);
@@ -75,12 +75,12 @@ fn promises_on_their_way_may_begin_phase_2() {
     }
     assert_eq!(play.cluster.obstacle(), None, "two are enough for votes");
     play.apply(Command::Hold { message: None });
-    assert_eq!(play.cluster.obstacle(), None, "what is held may yet arrive");
+    assert_eq!(play.cluster.obstacle(), None, "held messages may still arrive");
     play.crash('P');
     assert_eq!(
         play.cluster.obstacle(),
         too_few(2, 3, 4),
-        "nobody is there to hear of them"
+        "no proposer can receive the promises"
     );
     play.restart('P');
     play.crash('C');
@@ -138,7 +138,7 @@ fn prepares_on_their_way_may_bring_the_promises_that_are_missing() {
     play.apply(Command::Drop { message });
     assert_eq!(play.cluster.obstacle(), None, "one more is enough");
     play.crash('P');
-    assert_eq!(play.cluster.obstacle(), too_few(2, 3, 4), "for nobody");
+    assert_eq!(play.cluster.obstacle(), too_few(2, 3, 4), "the proposer is down");
     play.restart('P');
     assert_eq!(
         play.cluster.obstacle(),
@@ -156,7 +156,7 @@ fn a_split_vote_says_how_many_votes_are_within_reach() {
     for name in acceptors {
         play.crash(name);
     }
-    // Each of the first five votes for another value, and two have no vote yet.
+    // The first five acceptors vote for five different values, and two have not voted.
     for (index, name) in acceptors.into_iter().take(5).enumerate() {
         assert!(!matches!(
             play.cluster.obstacle(),

@@ -1,4 +1,4 @@
-//! Retries, duels, `Nack` and to whom a `Prepare` goes.
+//! Tests progress: retries, dueling proposers, `Nack`s and the recipients of a `Prepare`.
 
 use super::*;
 
@@ -9,7 +9,7 @@ fn retry(backoff: Backoff) -> impl FnOnce(&mut Setup) {
     }
 }
 
-/// Two proposers, each starting when the other is between its two phases.
+/// Returns a cluster with two proposers, each of which starts while the other is between its two phases.
 fn duel(backoff: Backoff, seed: u64) -> Play {
     let mut play = play_with("PQABCL", |setup| {
         retry(backoff)(setup);
@@ -29,7 +29,7 @@ fn with_fixed_back_off_a_duel_never_ends() {
     assert!(play.cluster.votes_cast().is_empty(), "nobody ever votes");
     let tries = play.said_of("times out").len();
     assert_eq!(tries, 375 + 374, "every 160 ms each");
-    assert_eq!(play.broken(), [""; 0], "and nothing is unsafe about it");
+    assert_eq!(play.broken(), [""; 0], "a livelock is safe");
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn with_random_back_off_every_duel_ends() {
         let mut play = duel(Backoff::Random, seed);
         play.until(60_000);
         assert!(play.learned('L').is_some(), "seed {seed}");
-        assert_eq!(play.cluster.next_due(), None, "and then there is peace");
+        assert_eq!(play.cluster.next_due(), None, "no timer is left");
     }
 }
 
@@ -148,7 +148,7 @@ fn who_asked_just_enough_gives_up_at_the_first_refusal() {
     let gave_up = count("no longer expects a quorum for ballot 1.P");
     let why = "A and B were asked, and one is too few";
     assert_eq!((count("is still possible"), gave_up), (0, 1), "{why}");
-    // In phase 2 everybody is asked.
+    // Phase 2 goes to every acceptor, so one refusal still leaves a quorum.
     let mut play = play_with("PQABC", |setup| {
         setup.prepare_to = PrepareTo::Majority;
         setup.network = Network::with_delay(10, 10).unwrap();
@@ -169,7 +169,7 @@ fn who_asked_just_enough_gives_up_at_the_first_refusal() {
     );
 }
 
-/// Both promised before they refused a second copy of the same Prepare.
+/// A and B promise, and then refuse a duplicate of the same `Prepare`. Their refusals overtake their promises.
 #[test]
 fn a_quorum_can_come_after_refusals_and_nothing_said_denies_it() {
     let mut play = play_with("PQABC", |setup| {
@@ -262,7 +262,7 @@ fn one_acceptor_that_is_down_does_not_stop_prepares_to_a_majority_for_ever() {
     assert_eq!(play.learned('L'), Some("Hello"));
 }
 
-/// Who promises if B is to crash at 50 ms after so many events, when A, B and C get their Prepares.
+/// Returns the acceptors that promise if B crashes after `after` events, at the instant when the `Prepare`s arrive.
 fn who_promises(after: u64) -> Vec<String> {
     let mut play = play("PABC");
     let process = play.id('B');
@@ -294,7 +294,7 @@ fn what_is_asked_between_the_events_of_an_instant_comes_there() {
     assert_eq!(
         who_promises(first),
         ["A", "C"],
-        "as soon as there are so many"
+        "the crash comes right after that event"
     );
     assert_eq!(who_promises(first + 1), ["A", "B", "C"], "one later");
     assert_eq!(

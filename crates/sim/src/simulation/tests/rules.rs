@@ -1,9 +1,10 @@
-//! What each broken rule does to a running cluster. Each play is won only because of that rule:
-//! the same play with all rules ends well.
+//! Tests that each broken rule violates invariants in a running cluster, and that the same commands are safe without
+//! it.
 
 use super::*;
 
-/// The invariants that a play breaks, first with the rule broken and then with all rules.
+/// Runs a script with correct rules, which must violate nothing, and then with a mutation. Returns the invariants that
+/// the second run violates.
 fn with_and_without(
     mutation: Mutation,
     names: &str,
@@ -26,7 +27,7 @@ fn with_and_without(
     ill.broken()
 }
 
-/// Nothing reaches these acceptors from this proposer any more.
+/// Cuts the links between a proposer and these acceptors.
 fn cut_off(play: &mut Play, proposer: char, acceptors: &str) {
     for acceptor in acceptors.chars() {
         let link = play.both_ways(proposer, acceptor);
@@ -137,15 +138,14 @@ fn a_hidden_vote_lets_a_chosen_value_be_replaced() {
 }
 
 impl Play {
-    /// Whether every sentence of a broken rule says so, if there is one.
+    /// Returns whether the run has no mutation, or some sentence says "(broken rule)".
     fn rules_said(&mut self) -> bool {
         self.cluster.mutations() == Mutations::NONE || !self.said_of("(broken rule)").is_empty()
     }
 }
 
-/// A votes for "low" in 1.P, and B for "high" in the higher 1.Q, which C may join at any time.
-/// Then R meets A and B, this one `last`. With "high" on its way to being chosen, it must not take
-/// "low".
+/// A votes for "low" in 1.P, and B for "high" in the higher ballot 1.Q, in which C may still vote. R then gets promises
+/// from A and B, with `last` answering last. Since "high" can still be chosen, R must not adopt "low".
 fn two_votes(play: &mut Play, last: char) {
     for name in ['B', 'C'] {
         let message = play.nth(Kind::Accept, 'P', name, 1);
@@ -224,7 +224,7 @@ fn a_promise_that_a_crash_takes_binds_nobody() {
         play.until(200);
         play.propose('Q', "World");
         play.until(310);
-        // Q has its promises, and its Accepts are on their way.
+        // Q has its promises, and its `Accept`s are in flight.
         for name in ['A', 'B', 'C'] {
             play.crash(name);
             play.restart(name);
@@ -314,7 +314,7 @@ fn without_the_monitor_the_run_is_the_same_and_nobody_looks() {
     assert_eq!(run(false), (0, events));
 }
 
-/// Quorums of one that need not meet; whoever prepares asks only one acceptor.
+/// Returns a cluster whose quorums have size 1 and need not intersect. Each `Prepare` goes to one acceptor.
 fn loose(names: &str) -> Play {
     play_with(names, |setup| {
         (setup.phase1, setup.phase2) = (Some(1), Some(1));
@@ -332,7 +332,7 @@ fn whoever_is_alone_has_no_ballot_below_that_could_choose_anything_else() {
     play.until(200);
     assert_eq!(play.chosen(), Some("Hello"));
     assert_eq!(play.broken(), [""; 0]);
-    // Nor has one that was left behind without an Accept.
+    // A ballot that was abandoned before its `Accept` cannot choose anything either.
     let mut play = loose("PAB");
     play.propose('P', "Hello");
     let message = play.nth(Kind::Prepare, 'P', 'A', 1);
@@ -348,8 +348,8 @@ fn a_rival_with_another_value_may_use_a_ballot_below_and_one_without_may_not() {
     let mut play = loose("PQAB");
     play.propose('Q', "Hello");
     play.until(100);
-    assert_eq!(play.broken(), [""; 0], "nobody wants anything else");
-    // Now P does, and its ballot 1.P is below.
+    assert_eq!(play.broken(), [""; 0], "only one value is proposed");
+    // Now P proposes another value, in the lower ballot 1.P.
     play.propose('P', "World");
     let message = play.nth(Kind::Prepare, 'P', 'A', 1);
     play.apply(Command::Drop { message });
@@ -375,5 +375,5 @@ fn a_value_that_comes_late_below_an_accept_is_no_safer() {
     play.apply(Command::Drop { message });
     play.propose('P', "World");
     play.until(40);
-    assert_eq!(play.broken(), ["accept-is-safe"], "1.P for another");
+    assert_eq!(play.broken(), ["accept-is-safe"], "1.P has another value");
 }

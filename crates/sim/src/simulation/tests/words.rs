@@ -1,4 +1,4 @@
-//! Sentences that only the page needs: commands, and names where there is little room.
+//! Tests the texts that only the page uses: descriptions of commands, and shortened names.
 
 use super::*;
 use crate::base::{Ballot, Round, Value};

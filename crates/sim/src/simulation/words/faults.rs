@@ -1,4 +1,4 @@
-//! Faults and commands, in words.
+//! The sentences that describe faults, commands and refusals.
 
 use crate::base::{
     Amnesia, Durable, Phrase, ProcessId, ProcessSet, Token, Vocabulary as _, phrase, shorten,
@@ -21,7 +21,7 @@ fn ordinal_suffix(number: u32) -> &'static str {
 }
 
 impl<P: Protocol> Names<'_, P> {
-    /// A link, such as "between A and B".
+    /// Describes a link, such as "between A and B".
     pub(super) fn link(&self, link: Link) -> Phrase {
         let (words, and) = if link.one_way {
             ("from ", " to ")
@@ -31,14 +31,14 @@ impl<P: Protocol> Names<'_, P> {
         phrase![words, self.process(link.from), and, self.process(link.to)]
     }
 
-    /// What is to be said of a link.
+    /// Returns a sentence about a link that ends with `what`, such as "The link from A to B is cut".
     pub(super) fn of_link(&self, link: Link, what: impl Into<Token>) -> Phrase {
         let what: Token = what.into();
         phrase!["The link "].and(self.link(link)).and(phrase![what])
     }
 
     pub(super) fn partitioned(&self, groups: &[Vec<ProcessId>]) -> Phrase {
-        // With nobody in a group there would be nothing to list.
+        // With no process in any group, there is nothing to list.
         if groups.iter().all(Vec::is_empty) {
             return phrase!["Partition: every process is isolated"];
         }
@@ -47,7 +47,7 @@ impl<P: Protocol> Names<'_, P> {
             if index > 0 {
                 phrase.0.push(" /".into());
             }
-            // By id, as everywhere, however the groups were written.
+            // List the members in id order, whatever order the command used.
             for process in group.iter().copied().collect::<ProcessSet>().iter() {
                 phrase.0.extend([" ".into(), self.process(process)]);
             }
@@ -55,7 +55,7 @@ impl<P: Protocol> Names<'_, P> {
         phrase
     }
 
-    /// The message that a command names.
+    /// Describes the message that a command selects.
     fn selector(&self, selector: Selector) -> Phrase {
         match selector {
             Selector::Id(id) => phrase![format!("message {}", id.0)],
@@ -77,7 +77,7 @@ impl<P: Protocol> Names<'_, P> {
         }
     }
 
-    /// A membership change, such as "replace A with D".
+    /// Describes a membership change, such as "replace A with D".
     fn change(&self, change: &Change) -> Phrase {
         phrase![change_text(change, &|id| shorten(
             &self.name(id),
@@ -85,7 +85,7 @@ impl<P: Protocol> Names<'_, P> {
         ))]
     }
 
-    /// What a command is, for example "drop the 1st accept from P to A".
+    /// Describes a command, such as "drop the 1st accept from P to A".
     pub fn command(&self, command: &Command) -> Phrase {
         if let Command::Reconfigure { change, .. } = command {
             return self.change(change);
@@ -100,12 +100,12 @@ impl<P: Protocol> Names<'_, P> {
         }
     }
 
-    /// What the script is going to do, for example "P will ask for “Hello”".
+    /// Describes a scheduled command, such as "P will propose “Hello”".
     pub fn plan(&self, command: &Command) -> Phrase {
         self.doer(command, " will ").and(self.doing(command))
     }
 
-    /// That it is not going to do that any more.
+    /// Describes a command that was removed from the script.
     pub(super) fn cancelled(&self, command: &Command) -> Phrase {
         let doer = self.doer(command, " will not ");
         let dropped = phrase![": removed from the script"];
@@ -119,7 +119,7 @@ impl<P: Protocol> Names<'_, P> {
         }
     }
 
-    /// What whoever it is done to does then.
+    /// Describes a command as a verb phrase without its subject, such as "propose “Hello”" or "crash".
     pub fn doing(&self, command: &Command) -> Phrase {
         match command {
             Command::Propose { value, .. } => phrase![
@@ -177,7 +177,7 @@ impl<P: Protocol> Names<'_, P> {
     }
 }
 
-/// What broken storage lost, and what of it was there to lose.
+/// Sentences about crashes and restarts, and the stored state that they lost.
 impl<P: Protocol> Names<'_, P> {
     pub(super) fn crashed(&self, process: ProcessId, lost: Amnesia, stored: &Stored) -> Phrase {
         let me = self.process(process);
@@ -197,7 +197,8 @@ impl<P: Protocol> Names<'_, P> {
             };
         }
         if stored.is_unharmed() {
-            // Lost storage does no harm if there was nothing in it that is not known from the rest.
+            // A storage fault loses nothing if the storage was empty, or if the remaining state implies the erased
+            // part.
             let unharmed = if stored.before == Durable::default() {
                 " crashes. Its storage is lost, but it was empty"
             } else if lost.promise {
@@ -220,8 +221,8 @@ impl<P: Protocol> Names<'_, P> {
         self.harm(process, " restarts without ", stored)
     }
 
-    /// Such as "A crashes and loses its promise for 2.P; its vote for “Hello” in ballot 1.P is
-    /// left".
+    /// Describes what a crash erased and what remains, such as "A crashes and loses its promise for 2.P; its vote for
+    /// “Hello” in ballot 1.P remains".
     fn harm(&self, process: ProcessId, does: &'static str, stored: &Stored) -> Phrase {
         let mut harm = phrase![self.process(process), does];
         let promise = stored.lost_promise();
@@ -233,8 +234,7 @@ impl<P: Protocol> Names<'_, P> {
             let and = if promise.is_some() { " and " } else { "" };
             harm = harm.and(phrase![and, "its vote for "]).and(self.vote(vote));
         }
-        // Where a vote is left, it was the promise that was lost, and what remains of that is the
-        // ballot of the vote.
+        // If a vote remains, the promise has fallen back to its ballot, so naming the vote is enough.
         let left = match (stored.after.vote(), stored.after.promised()) {
             (Some(vote), _) => phrase!["; its vote for "].and(self.vote(vote)),
             (None, Some(ballot)) => phrase!["; its promise for ", self.ballot(ballot)],
@@ -244,7 +244,7 @@ impl<P: Protocol> Names<'_, P> {
     }
 }
 
-/// Why a command cannot be followed, in words.
+/// Describes the reason why a command was refused.
 pub fn refusal(why: Refusal) -> &'static str {
     match why {
         Refusal::UnknownProcess => "there is no such process",
@@ -294,7 +294,7 @@ pub(super) fn lost(why: LossReason) -> &'static str {
 pub(super) fn network_changed(network: &Network) -> Phrase {
     let percent = |chance: crate::simulation::Chance| {
         let parts = chance.per_million();
-        // In whole numbers: a float could show digits that nobody has set.
+        // Use integers, because a float could show rounding digits.
         let (whole, rest) = (parts / 10_000, parts % 10_000);
         let digits = format!("{whole}.{rest:04}");
         let digits = digits.trim_end_matches('0').trim_end_matches('.');
@@ -315,7 +315,7 @@ pub(super) fn delay_changed(delay: Option<DelayRange>) -> String {
     }
 }
 
-/// A range of delays, such as "40 to 80 ms".
+/// Formats a range of delays, such as "40 to 80 ms".
 fn range(delay: DelayRange) -> String {
     if delay.shortest() == delay.longest() {
         return format!("{} ms", delay.shortest());

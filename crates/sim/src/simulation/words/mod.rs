@@ -1,8 +1,7 @@
-//! What happened, in words: one sentence for each fact, with its reason.
+//! Describes each event of a run in one sentence, including its reason.
 //!
-//! A sentence is a [`Phrase`], a list of parts, so that a page can colour a ballot and a terminal
-//! print it. Values and names are never trusted to be short or harmless: they stay text, and long
-//! values are shortened.
+//! A sentence is a [`Phrase`], a list of tokens, so that the page can color a ballot while a terminal prints plain
+//! text. Values and process names are untrusted input: they remain plain text, and long values are shortened.
 
 mod faults;
 mod names;
@@ -18,7 +17,7 @@ pub use faults::refusal;
 pub use names::{Names, shorten_value};
 
 impl<P: Protocol> Names<'_, P> {
-    /// The sentence for a fact.
+    /// Describes an event in a sentence.
     pub fn fact(&self, fact: &Fact<P>) -> Phrase {
         match fact {
             Fact::Sent(envelope) => self.sent(envelope),
@@ -86,7 +85,7 @@ impl<P: Protocol> Names<'_, P> {
     }
 }
 
-/// What happens to messages.
+/// Sentences about messages.
 impl<P: Protocol> Names<'_, P> {
     fn sent(&self, envelope: &Envelope<P::Message>) -> Phrase {
         phrase![
@@ -130,7 +129,7 @@ impl<P: Protocol> Names<'_, P> {
     }
 }
 
-/// What becomes of ballots.
+/// Sentences about timeouts and chosen values.
 impl<P: Protocol> Names<'_, P> {
     fn timed_out(&self, process: ProcessId, left: Unfinished, by_hand: bool) -> Phrase {
         let me = self.process(process);

@@ -1,4 +1,4 @@
-//! What processes, ballots and values are called.
+//! The display names of a run's processes, ballots, values and messages.
 
 use std::sync::Arc;
 
@@ -8,22 +8,24 @@ use crate::base::{
 use crate::protocol::{Any, Kind, Protocol};
 use crate::simulation::{Cluster, Envelope, Millis, Setup};
 
-/// How many characters of a value are shown.
+/// The number of characters of a value that a sentence shows.
 const VALUE_SHOWN: usize = 24;
 
-/// A value as it is shown in sentences, however long it is and whatever is in it.
+/// Escapes and shortens a value, as sentences show it.
 pub fn shorten_value(value: &str) -> String {
     shorten(value, VALUE_SHOWN)
 }
 
-/// What ids and values are called in one run.
+/// Formats the processes, ballots, values and events of one run for display.
 pub struct Names<'a, P: Protocol = Any> {
     setup: &'a Setup,
     pub(super) cluster: &'a Cluster<P>,
     /// The same cluster, if it runs a built-in protocol, whose replies have results.
     pub(super) built_in: Option<&'a Cluster>,
     values: &'a [Arc<str>],
+    /// The maximum number of characters of a value.
     pub(super) shown: usize,
+    /// The maximum number of characters of the proposer's name in a ballot.
     named: usize,
 }
 
@@ -37,14 +39,13 @@ impl<P: Protocol> Copy for Names<'_, P> {}
 
 impl<P: Protocol> Vocabulary for Names<'_, P> {
     fn name(&self, id: ProcessId) -> Arc<str> {
-        // A command may name somebody who is not there, and the sentence that refuses it needs a
-        // name.
+        // A refused command may name a process that does not exist, and its sentence still needs a name.
         let spec = self.setup.processes.get(usize::from(id.0));
         spec.map_or_else(|| format!("#{}", id.0).into(), |spec| spec.name.clone())
     }
 
     fn ballot_text(&self, ballot: Ballot) -> String {
-        // Votes of a protocol without ballots have `Ballot::NONE`, which nobody should read.
+        // `Ballot::NONE` is a placeholder, and is never shown.
         if ballot.is_none() {
             return String::new();
         }
@@ -53,19 +54,19 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
     }
 
     fn value_text(&self, value: Value) -> String {
-        // An event may be told before its cluster has seen it, and the value in it.
+        // The event may come from a later state of the run, with a value that this cluster does not have yet.
         let text = self.values.get(value.0 as usize);
         let Some(text) = text else {
             return format!("value {}", value.0);
         };
-        // A sentence has room for the servers that a change names.
+        // A membership change gets more room, so that its server names are not cut off.
         let changes = self.cluster.membership();
         if self.shown == VALUE_SHOWN && changes.is_some_and(|all| all.is_change(value)) {
             return shorten(text, 3 * VALUE_SHOWN);
         }
         let short = shorten(text, self.shown);
         let is_alike = |other: &Arc<str>| other != text && shorten(other, self.shown) == short;
-        // Values that begin alike show their ends. A log has too many to compare.
+        // Values with a common prefix also show their ends. A log has too many values to compare.
         match short.ends_with('…') && self.values.len() <= 16 && self.values.iter().any(is_alike)
         {
             true => shorten_name(text, self.shown),
@@ -75,11 +76,12 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
 
     fn result_text(&self, by: Option<ProcessId>, command: Value, after: u32) -> Option<String> {
         let cluster = self.built_in.filter(|its| its.is_request(command))?;
-        // A message does not name its sender, so its result is known if the servers agree on it.
+        // If the sender is not given, the result is shown only if all servers agree on it.
         let servers = self.setup.ids().filter(|id| by.is_none_or(|by| by == *id));
         let mut results = servers.filter_map(|id| cluster.result(id, command, after));
         let result = results.next()?;
-        // The same text is the same command, so a repeat gets the old result. A leaseholder's read is never logged.
+        // A repeated text is the same command, so it gets the earlier result. A leaseholder's read is not a repeat: it
+        // is never logged.
         let replica = by.and_then(|by| cluster.process(by)?.node.multi()?.replica.as_ref());
         let latest = replica.and_then(|its| its.done().get(after.checked_sub(1)? as usize));
         let is_repeat = latest.is_some_and(|latest| *latest != command);
@@ -95,7 +97,7 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
 }
 
 impl<'a, P: Protocol + 'static> Names<'a, P> {
-    /// The names of a cluster that was made of this setup.
+    /// Creates the names for a cluster that was built from this setup.
     pub fn new(setup: &'a Setup, cluster: &'a Cluster<P>) -> Self {
         Self {
             built_in: cluster.built_in(),
@@ -117,18 +119,18 @@ impl<'a, P: Protocol> Names<'a, P> {
         }
     }
 
-    /// The setup whose processes it names.
+    /// Returns the setup that the process names come from.
     #[doc(hidden)]
     pub fn setup(&self) -> &'a Setup {
         self.setup
     }
 
-    /// The same for events that the cluster has still to see, with the texts of their values.
+    /// Returns these names with another table of values, for events that are later than the cluster's state.
     pub fn knowing(self, values: &'a [Arc<str>]) -> Self {
         Self { values, ..self }
     }
 
-    /// The same, with only so many characters of a value, and half as many of a ballot's owner.
+    /// Returns these names with values cut to `shown` characters, and the proposer's name in a ballot to half of that.
     pub fn shortened(self, shown: usize) -> Self {
         let named = shown / 2;
         Self {
@@ -138,42 +140,42 @@ impl<'a, P: Protocol> Names<'a, P> {
         }
     }
 
-    /// The name of a process, as it is shown.
+    /// Returns the token for a process's name, with invisible characters escaped.
     pub fn process(&self, id: ProcessId) -> Token {
         Vocabulary::process(self, id)
     }
 
-    /// The name as it is; a process that is not there has a number.
+    /// Returns the unescaped name of a process. An unknown process is named by its number.
     pub fn name(&self, id: ProcessId) -> Arc<str> {
         Vocabulary::name(self, id)
     }
 
-    /// A ballot: the round, a dot, the proposer.
+    /// Returns the token for a ballot, such as `1.P`.
     pub fn ballot(&self, ballot: Ballot) -> Token {
         Vocabulary::ballot(self, ballot)
     }
 
-    /// A ballot as plain text.
+    /// Returns a ballot as plain text: the round, a dot and the proposer's name, shortened if it is long.
     pub fn ballot_text(&self, ballot: Ballot) -> String {
         Vocabulary::ballot_text(self, ballot)
     }
 
-    /// A value in quotation marks.
+    /// Returns the token for a value, in quotation marks.
     pub fn value(&self, value: Value) -> Token {
         Vocabulary::value(self, value)
     }
 
-    /// A value as plain text, shortened.
+    /// Returns a value as plain text, shortened if it is long.
     pub fn value_text(&self, value: Value) -> String {
         Vocabulary::value_text(self, value)
     }
 
-    /// A list such as "A, B and C".
+    /// Formats a set of processes as a list, such as "A, B and C".
     pub fn list(&self, set: &ProcessSet) -> Phrase {
         Vocabulary::list(self, set)
     }
 
-    /// The same with the whole name of its owner: no two read alike.
+    /// Returns a ballot as plain text with the proposer's full name, so that different ballots never look the same.
     pub fn whole_ballot(&self, ballot: Ballot) -> String {
         match ballot.is_none() {
             true => String::new(),
@@ -181,25 +183,25 @@ impl<'a, P: Protocol> Names<'a, P> {
         }
     }
 
-    /// A message as the papers write it.
+    /// Formats a message, such as `Accept(1.P, Hello)`.
     pub fn message(&self, message: &P::Message) -> Token {
         P::describe_message(self, message)
     }
 
-    /// What the messages of a kind are called.
+    /// Returns the name that sentences use for a message kind.
     #[doc(hidden)]
     pub fn kind(&self, kind: Kind) -> &'a str {
         P::kind_name(self.cluster.config(), kind)
     }
 
-    /// The same as it is written on a message, such as `Prepare`.
+    /// Returns the name of a message kind as it is drawn on a message, such as `Prepare`.
     #[doc(hidden)]
     pub fn kind_title(&self, kind: Kind) -> String {
         self.built_in
             .map_or_else(|| self.kind(kind).into(), |_| kind.title())
     }
 
-    /// What a process joins as.
+    /// Describes the roles with which a process joins, such as "as a server".
     pub(super) fn roles(&self, id: ProcessId) -> String {
         let spec = self.setup.processes.get(usize::from(id.0));
         let roles: Vec<&str> = spec.map_or_else(Vec::new, |spec| spec.roles.names().collect());
@@ -209,12 +211,12 @@ impl<'a, P: Protocol> Names<'a, P> {
         }
     }
 
-    /// A moment of the run, such as "120 ms".
+    /// Formats a time of the run, such as "120 ms".
     pub fn moment(&self, at: Millis) -> String {
         self.cluster.moment(at)
     }
 
-    /// A message and its way, such as "Prepare(1.P) from P to A".
+    /// Describes a message with its sender and receiver, such as "Prepare(1.P) from P to A".
     pub fn travels(&self, envelope: &Envelope<P::Message>) -> Phrase {
         phrase![
             self.message(&envelope.message),

@@ -1,24 +1,25 @@
-//! What a server knows by heartbeats.
+//! The election state of one server: which leader it follows, and how many heartbeats have passed without progress.
 
 use crate::base::Ballot;
 
-/// What a server knows by heartbeats. It has no clock, and so counts them.
+/// The election state of one server. A handler has no clock, so it measures time by counting heartbeats.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Heartbeats {
-    /// For how many of them it waits before it does something about it.
+    /// The number of heartbeats without progress after which the server acts.
     pub patience: u32,
     /// The ballot of the leader that it follows.
     pub follows: Option<Ballot>,
-    /// How many there were in vain: of its own since its log grew, or of its leader since that heard of its commands.
+    /// The number of heartbeats without progress. A leader counts its own since the chosen prefix last grew. A follower
+    /// counts those received since it last forwarded its commands.
     pub in_vain: u32,
-    /// How far the log was chosen with the last one of its own.
+    /// The end of the chosen prefix when this server last sent a heartbeat.
     pub chosen: u32,
-    /// Whether it passes its commands on to who leads with the last one that it got.
+    /// Whether this server forwards its waiting commands in response to the latest heartbeat.
     pub passes_on: bool,
 }
 
 impl Heartbeats {
-    /// One that has heard and sent none yet.
+    /// Creates the state of a server that has neither sent nor received a heartbeat.
     pub fn new(patience: u32) -> Self {
         Self {
             patience,
@@ -29,12 +30,12 @@ impl Heartbeats {
         }
     }
 
-    /// Whether too many were in vain.
+    /// Returns whether too many heartbeats have passed without progress.
     pub fn is_impatient(&self) -> bool {
         self.in_vain >= self.patience
     }
 
-    /// Follows nobody any more, and counts anew.
+    /// Stops following any leader, and resets the counters.
     pub fn forget(&mut self) {
         *self = Self::new(self.patience);
     }

@@ -1,4 +1,7 @@
-//! What a new leader asks votes for, slot by slot: the heart of Multi-Paxos.
+//! Decides what a new leader proposes in each slot, given the votes that its promises report.
+//!
+//! This is the rule that makes Multi-Paxos safe (PMS §3). A slot with reported votes gets the value of the highest one.
+//! A gap below such a slot gets a no-op. The waiting commands follow. Every other branch here implements a broken rule.
 
 use std::sync::Arc;
 
@@ -6,27 +9,27 @@ use crate::base::{ProcessId, Value, Vote};
 
 use super::super::{Mutation, Mutations, NOOP, SlotVote};
 
-/// What a leader asks votes for in a slot.
+/// A leader's proposal for one slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// The command; nothing if the slot is left open, which takes a broken rule.
+    /// The command, or `None` if a broken rule leaves the slot open.
     pub value: Option<Value>,
-    /// Why this.
+    /// The reason for this command.
     pub source: Source,
 }
 
-/// Why a leader asks for this command in this slot.
+/// The reason why a leader proposes a command in a slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// Nobody has reported anything for it, nor for any slot behind it: it takes the next command.
+    /// No vote was reported in this slot or a later one, so the slot gets the next waiting command.
     Own,
-    /// Of the votes that were reported for it, this one has the highest ballot.
+    /// This is the reported vote with the highest ballot in this slot.
     Reported(Vote),
-    /// Nobody has reported anything for it, and somebody has for a slot behind it.
+    /// No vote was reported in this slot, but one was in a later slot.
     Gap,
-    /// By a broken rule, although this was reported.
+    /// A broken rule made the leader ignore this reported vote.
     InsteadOf(Vote),
-    /// A membership change is chosen, and takes effect once the slots of its window are used up.
+    /// A no-op that uses up the window of a chosen membership change, so that the change takes effect.
     Padding,
 }
 
@@ -36,7 +39,7 @@ impl Entry {
         source: Source::Padding,
     };
 
-    /// The next command that somebody waits for.
+    /// Creates the entry for a waiting command.
     pub(super) fn own(command: Value) -> Self {
         Self {
             value: Some(command),
@@ -45,9 +48,11 @@ impl Entry {
     }
 }
 
+/// The promises of a quorum, each with its sender and the votes that it reports.
 type Promises = [(ProcessId, Arc<[SlotVote]>)];
 
-/// The last slot that was reported, and what to ask for from this slot on: `log` is what it has asked for already.
+/// Returns the last slot with a reported vote, and the proposal for each slot starting at `from`. `log` holds the
+/// entries that were already proposed, which stay as they are.
 pub(super) fn plan(
     from: u32,
     mut log: Vec<Entry>,
@@ -61,7 +66,7 @@ pub(super) fn plan(
         let votes = reports().filter(|report| report.slot == slot);
         votes.map(|report| report.vote).reduce(higher)
     };
-    // What was put into the log once by this leader is not put there again.
+    // The next waiting command that is not in the log yet.
     let next = |log: &[Entry]| {
         let is_new = |command: &&Value| !log.iter().any(|entry| entry.value == Some(**command));
         waiting.iter().find(is_new).copied()
@@ -69,7 +74,7 @@ pub(super) fn plan(
     let binds: Vec<Option<Vote>> = (from..=reported)
         .map(|slot| binding(slot, from, promises, mutations))
         .collect();
-    // Behind the last vote that binds it nothing is a gap.
+    // Only the slots before the last adopted vote can be gaps.
     let bound = binds
         .iter()
         .rposition(Option::is_some)
@@ -85,7 +90,7 @@ pub(super) fn plan(
                 value: Some(vote.value),
                 source: Source::Reported(vote),
             },
-            // A broken rule has it overlook the vote.
+            // A broken rule makes the leader ignore the reported vote.
             (None, Some(highest)) => Entry {
                 value: next(&log).or(Some(NOOP)),
                 source: Source::InsteadOf(highest),
@@ -112,7 +117,7 @@ pub(super) fn plan(
     (reported.max(from.saturating_sub(1)), log)
 }
 
-/// The vote that binds the leader in a slot.
+/// Returns the reported vote that the leader adopts in a slot: the highest one, unless a rule is broken.
 fn binding(slot: u32, from: u32, promises: &Promises, mutations: Mutations) -> Option<Vote> {
     let in_slot = |votes: &Arc<[SlotVote]>| {
         let report = votes.iter().find(|report| report.slot == slot);
@@ -130,14 +135,14 @@ fn binding(slot: u32, from: u32, promises: &Promises, mutations: Mutations) -> O
     } else if mutations.has(Mutation::LowestVote) {
         votes.min_by_key(|vote| vote.ballot)
     } else if mutations.has(Mutation::AnyVote) {
-        // In the order in which they were reported.
+        // The vote that was reported last.
         votes.reduce(|_, last| last)
     } else {
         votes.reduce(higher)
     }
 }
 
-/// The vote of the higher ballot.
+/// Returns the vote with the higher ballot, or `known` in a tie.
 fn higher(known: Vote, reported: Vote) -> Vote {
     match reported.ballot > known.ballot {
         true => reported,

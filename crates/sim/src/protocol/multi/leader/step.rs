@@ -8,127 +8,127 @@ use super::Source;
 /// What a leader did, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LeaderStep {
-    /// It was asked for a command, has waited too long for one, or has heard from no leader, and begins a ballot.
+    /// The server started a ballot, because it got a command, a command timed out, or it heard from no leader.
     Began {
-        /// The ballot.
+        /// The new ballot.
         ballot: Ballot,
-        /// The command that is wanted, if there is one.
+        /// The command that it wants to get chosen, if any.
         command: Option<Value>,
         /// The first slot that it does not know to be chosen.
         from: u32,
-        /// The ballot that it leaves behind, if that was unfinished.
+        /// The previous ballot, if commands were still waiting in it.
         abandoned: Option<Ballot>,
     },
-    /// It was asked for a command before it leads.
+    /// The server queued a command, because it is still in phase 1.
     Queued {
-        /// The ballot that it prepares.
+        /// The ballot that is in phase 1.
         ballot: Ballot,
         /// The command.
         command: Value,
     },
-    /// One more promise, not yet enough.
+    /// The server counted a promise, but does not have a quorum yet.
     PromiseCounted {
         /// The ballot.
         ballot: Ballot,
-        /// Who promised.
+        /// The acceptor that promised.
         from: ProcessId,
-        /// How many votes that reports.
+        /// The number of votes that the promise reports.
         votes: usize,
-        /// How many promises there are now, and how many it takes.
+        /// The promises so far and the promises needed, as `(have, need)`.
         counted: (u16, u16),
     },
-    /// It leads: a quorum has promised, once for all slots.
+    /// The server became leader, because a quorum has promised.
     Elected {
         /// The ballot.
         ballot: Ballot,
-        /// Who promised.
+        /// The acceptors that promised.
         promised_by: ProcessSet,
-        /// The last slot that anybody has reported a vote for; one below the first if nobody has.
+        /// The last slot with a reported vote, or `from - 1` if no vote was reported.
         reported: u32,
-        /// The first slot that it is about.
+        /// The first slot of the ballot.
         from: u32,
     },
-    /// A promise or a refusal of another ballot than its own, or one that is not needed any more.
+    /// The server ignored a promise or refusal that is for another ballot or no longer needed.
     Ignored {
-        /// The ballot.
+        /// The ballot of the ignored message.
         ballot: Ballot,
     },
-    /// It asks for votes in a slot.
+    /// The leader proposed a command in a slot, by sending `Accept`.
     Asked {
         /// The ballot.
         ballot: Ballot,
         /// The slot.
         slot: u32,
-        /// What is to be there.
+        /// The proposed command.
         value: Value,
-        /// Why this.
+        /// The reason for this command.
         source: Source,
-        /// Up to which slot it knows the log to be chosen.
+        /// The last slot up to which the leader knows the log to be chosen.
         chosen: u32,
     },
-    /// It holds a command back, because it may not use the command's slot yet.
+    /// The leader held a command back, because it may not use the command's slot yet.
     Deferred {
         /// The slot.
         slot: u32,
         /// The command.
         command: Value,
     },
-    /// An acceptor has refused.
+    /// The server received a refusal of its ballot.
     Refused {
-        /// The ballot.
+        /// The refused ballot.
         ballot: Ballot,
-        /// Who.
+        /// The acceptor that refused.
         from: ProcessId,
-        /// The higher ballot that it has promised.
+        /// The higher ballot that the acceptor has promised.
         promised: Ballot,
-        /// Whether the others are too few for a quorum, and were not before.
+        /// Whether this is the refusal that leaves too few acceptors for a quorum.
         hopeless: bool,
     },
-    /// It knows of a leader, and passes the command on to it.
+    /// The server forwarded a command to the leader.
     PassedOn {
         /// The command.
         command: Value,
-        /// Who wants it.
+        /// The client that gets the reply, or this server if the command has no client.
         client: ProcessId,
-        /// Whom.
+        /// The leader.
         to: ProcessId,
     },
-    /// It tells the client that its command is done.
+    /// The server replied that a command is done.
     Answered {
         /// The command.
         command: Value,
-        /// The client, if that is a process.
+        /// The client, or `None` if the command was proposed directly to a server.
         to: Option<ProcessId>,
-        /// How many commands it has carried out by now.
+        /// The number of commands that the server has executed.
         after: u32,
-        /// How many commands clients still wait for.
+        /// The number of commands that still await a reply.
         left: usize,
     },
-    /// It leads, and says so.
+    /// The leader sent a heartbeat.
     Beat {
-        /// The ballot.
+        /// The leader's ballot.
         ballot: Ballot,
-        /// Up to which slot it knows the log to be chosen.
+        /// The last slot up to which the leader knows the log to be chosen.
         chosen: u32,
     },
-    /// It hears from who leads.
+    /// The server received a heartbeat, and follows its sender.
     Heard {
-        /// The ballot of that leader.
+        /// The leader's ballot.
         ballot: Ballot,
-        /// Whether it has followed somebody else until now, or nobody.
+        /// Whether the server was not following this ballot before.
         is_new: bool,
     },
-    /// It hears from who led before.
+    /// The server ignored a heartbeat from an outdated leader.
     Unheeded {
-        /// The ballot of that leader.
+        /// The ballot of the heartbeat.
         ballot: Ballot,
-        /// The higher one that it has heard of.
+        /// The higher ballot that the server has heard of.
         higher: Ballot,
     },
 }
 
 impl LeaderStep {
-    /// The message that the step sends, if any.
+    /// Returns the message that the step sends, if any.
     pub fn message(&self) -> Option<Message> {
         match *self {
             LeaderStep::Began { ballot, from, .. } => Some(Message::Prepare { ballot, from }),

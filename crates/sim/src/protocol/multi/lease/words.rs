@@ -1,4 +1,4 @@
-//! The steps of leases as sentences and as summaries.
+//! Sentences and summaries for the steps of leases.
 
 use crate::base::{Phrase, Token, Vocabulary, phrase};
 use crate::protocol::StepSummary;

@@ -1,4 +1,4 @@
-//! The steps of membership changes as sentences and as summaries.
+//! Sentences and summaries for the steps of membership changes.
 
 use crate::base::{Phrase, Token, Vocabulary, phrase};
 use crate::protocol::StepSummary;

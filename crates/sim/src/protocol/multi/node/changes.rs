@@ -1,4 +1,4 @@
-//! What a server does differently when the membership can change.
+//! The handlers that a server needs when the membership can change. `multi/member.rs` explains the rules.
 
 use crate::base::ProcessId;
 use crate::protocol::{ExtensionRule, Membership};
@@ -12,7 +12,7 @@ impl Node {
         Some(&self.member.as_ref()?.membership)
     }
 
-    /// The last slot of its ballot's configuration, as far as it knows.
+    /// Returns the last slot of the current ballot's configuration, or `u32::MAX` if no end is known.
     pub(in super::super) fn last_slot(&self, config: &Config) -> u32 {
         let ballot = self
             .membership()
@@ -20,7 +20,8 @@ impl Node {
         ballot.map_or(u32::MAX, |(all, first)| last_slot(config, all, first))
     }
 
-    /// Whether a membership change may be in its log, or is chosen but not in force.
+    /// Returns whether a membership change is proposed in an open slot, or is chosen and ends this ballot's
+    /// configuration.
     pub(in super::super) fn expects_change(&self) -> bool {
         let (Some(all), Some(leader)) = (self.membership(), &self.leader) else {
             return false;
@@ -36,9 +37,11 @@ impl Node {
                 .any(|command| all.is_change(command))
     }
 
-    /// Whether it may start a ballot. A server that votes must be a member, because heartbeats tell a new one when it
-    /// is. Without them, the previous leader may have left without a word, so only a former member is barred: a new
-    /// server's `Prepare` either fetches the log that it lacks, or lets it finish the change that adds it.
+    /// Returns whether this server may start a ballot.
+    ///
+    /// With heartbeats, an acceptor must be a current member, because heartbeats tell a new server when it becomes one.
+    /// Without heartbeats, the previous leader may have left silently, so only a former member is barred. A new
+    /// server's `Prepare` then either fetches the log that it lacks, or lets it finish the change that adds it.
     pub(in super::super) fn may_lead(&self) -> bool {
         let has_heartbeats = self.leader.as_ref().is_some_and(Leader::has_heartbeats);
         let is_allowed = |member: &Member| match has_heartbeats {
@@ -48,7 +51,7 @@ impl Node {
         self.acceptor.is_none() || self.member.as_deref().is_none_or(is_allowed)
     }
 
-    /// Brings the configurations up to date with the log, and the leader's limit with them.
+    /// Updates the configurations from the replica's log, and with them the last slot that the leader may use.
     pub(in super::super) fn follow_membership(&mut self, config: &Config) {
         let (Some(member), Some(replica)) = (&mut self.member, &self.replica) else {
             return;
@@ -105,8 +108,8 @@ impl Node {
         }))
     }
 
-    /// A ballot has timed out, and the announced servers are not those that the server knows from its log. Their
-    /// predecessors may be switched off, so without heartbeats it asks for the log instead of every other retry.
+    /// Sends a catch-up request instead of every second retry, if there are no heartbeats and the announced servers
+    /// differ from those in this server's log. The servers that it knows may have been switched off.
     pub(in super::super) fn look_ahead(&mut self, config: &Config) -> Option<Step> {
         let member = self.member.as_mut()?;
         let leader = self.leader.as_ref().filter(|its| !its.has_heartbeats())?;
@@ -116,7 +119,7 @@ impl Node {
         member.has_looked.then(|| self.ask_around())?
     }
 
-    /// Whether it has asked for the log instead of retrying a ballot that is still unfinished.
+    /// Returns whether this server sent a catch-up request instead of retrying a ballot that is still unfinished.
     pub(in super::super) fn is_looking_ahead(&self) -> bool {
         self.member.as_ref().is_some_and(|member| member.has_looked)
             && self
@@ -125,7 +128,7 @@ impl Node {
                 .is_some_and(|its| its.unfinished().is_some())
     }
 
-    /// Asks the other servers in turn for the log, which may change the membership.
+    /// Asks the next server in turn for missing slots, which may contain a membership change.
     pub(in super::super) fn ask_around(&mut self) -> Option<Step> {
         let from = self.chosen() + 1;
         let member = self.member.as_mut()?;
@@ -142,14 +145,14 @@ impl Node {
         Some(Step::Replica(ReplicaStep::Asked { of, from }))
     }
 
-    /// Whether a slot's configuration has ended. A `Prepare` that starts there is answered with the missing slots instead
-    /// of a promise, so a server that missed its own removal does not depose the leader.
+    /// Returns whether a slot's configuration has ended. A `Prepare` that starts there is answered with the missing
+    /// slots instead of a promise, so a server that missed its own removal does not depose the leader.
     pub(in super::super) fn is_superseded(&self, slot: u32) -> bool {
         self.membership()
             .is_some_and(|all| all.current().from > slot)
     }
 
-    /// Whether this server sends a message to a process, by what it knows of the membership.
+    /// Returns whether this server sends a message to a process, given what it knows of the membership.
     pub(in super::super) fn sends_to(
         &self,
         config: &Config,

@@ -1,4 +1,4 @@
-//! What a server does differently with leases.
+//! The handlers that a server needs for leases and local reads. `multi/lease.rs` explains the rules.
 
 use crate::base::{Ballot, ProcessId, Value};
 use crate::protocol::ExtensionRule;
@@ -7,7 +7,7 @@ use super::super::{Config, LeaseStep, Phase, Step};
 use super::Node;
 
 impl Node {
-    /// A grant reaches the leader.
+    /// Handles a grant, which counts toward a quorum of the ballot's configuration.
     pub(in super::super) fn on_grant(
         &mut self,
         config: &Config,
@@ -26,7 +26,8 @@ impl Node {
         ))
     }
 
-    /// A server whose grant to another one runs does not start an election: it could not even promise itself.
+    /// Postpones this server's election while its grant to another server is running, because its own acceptor could
+    /// not promise.
     pub(in super::super) fn wait_for_grant(&mut self, config: &Config) -> Option<Step> {
         let (lease, leader) = (self.lease.as_ref()?, self.leader.as_mut()?);
         let grant = lease
@@ -39,7 +40,7 @@ impl Node {
         }))
     }
 
-    /// Whether it may reply to clients. With leases, only the leader of the current configuration may.
+    /// Returns whether this server may reply to clients. With leases, only the leader of the current configuration may.
     pub(in super::super) fn may_reply(&self, config: &Config) -> bool {
         self.lease.is_none()
             || self.leader.as_ref().is_some_and(|leader| leader.leads())
@@ -49,7 +50,8 @@ impl Node {
                     .is_some_and(|replica| replica.executed() <= self.last_slot(config))
     }
 
-    /// Answers a read from its own state, if that is safe. Otherwise the read goes through the log.
+    /// Answers a read from this server's own state, if that is safe. Otherwise returns `None`, and the read goes
+    /// through the log.
     pub(in super::super) fn read_locally(
         &self,
         config: &Config,

@@ -1,3 +1,5 @@
+//! Tests the invariant monitor on fixed schedules, and against a direct translation of Lamport's `SafeAt`.
+
 use super::*;
 use crate::base::Round;
 use crate::protocol::single::{Amnesia, Mutation, Mutations, Tally};
@@ -17,7 +19,7 @@ fn only(invariant: Invariant) -> InvariantSet {
     InvariantSet::unless(false, invariant)
 }
 
-/// Acceptors, and those who watch them.
+/// A set of acceptors, with a monitor and a learner that see all their steps.
 #[derive(Clone, Debug)]
 struct World {
     monitor: Monitor,
@@ -72,8 +74,7 @@ impl World {
         cast.union(self.look(who))
     }
 
-    /// What would be said to an `Accept`, with every lower ballot still undecided that nobody has
-    /// voted in.
+    /// Checks an `Accept` without recording it. Every lower ballot without votes counts as undecided.
     fn accept(&self, round: u32, value: Value) -> InvariantSet {
         let voted = |round: u32| {
             let mut tallies = self.votes.tallies().iter();
@@ -89,7 +90,7 @@ impl World {
         monitor.saw_accept(n(round), value, undecided, votes, quorums)
     }
 
-    /// An `Accept` is sent, where only this lower ballot is undecided.
+    /// Records and checks an `Accept`. `undecided` is the round of the only undecided lower ballot, if any.
     fn send(&mut self, round: u32, value: Value, undecided: Option<u32>) -> InvariantSet {
         let Self { votes, quorums, .. } = self;
         let undecided = Undecided {
@@ -118,7 +119,7 @@ fn a_value_that_may_still_be_chosen_binds_and_one_that_cannot_be_does_not() {
     world.vote(0, 1, HELLO);
     world.promise(1, 2);
     world.promise(0, 2);
-    // A voted and C could: HELLO may yet be chosen in ballot 1.
+    // Acceptor 0 has voted and acceptor 2 still could, so ballot 1 may yet choose HELLO.
     assert_eq!(world.accept(2, WORLD), only(Invariant::AcceptIsSafe));
     assert_eq!(world.accept(2, HELLO), SAFE);
     world.promise(2, 2);
@@ -133,7 +134,7 @@ fn ballots_that_are_decided_or_over_need_no_promises() {
     let mut again = world.clone();
     assert_eq!(again.send(3, WORLD, None), unsafe_, "1 may choose HELLO");
     assert_eq!(world.send(3, HELLO, Some(2)), unsafe_, "2 may choose WORLD");
-    assert_eq!(world.send(4, HELLO, None), SAFE, "2 is left behind");
+    assert_eq!(world.send(4, HELLO, None), SAFE, "2 was abandoned");
     for who in [0, 1] {
         world.promise(who, 5);
     }
@@ -163,7 +164,7 @@ fn a_value_that_comes_later_is_not_safe_below_a_higher_accept() {
     let unsafe_ = only(Invariant::AcceptIsSafe);
     assert_eq!(world.clone().send(4, WORLD, None), unsafe_);
     assert_eq!(world.clone().send(4, HELLO, None), SAFE);
-    // What was last sent for WORLD is lower than what is highest, and still above this.
+    // The `Accept` for WORLD in ballot 2 is not the highest overall, but still makes HELLO unsafe in ballot 1.
     let mut both = world.clone();
     assert_eq!(both.send(2, WORLD, None), unsafe_);
     assert_eq!(both.clone().send(1, HELLO, None), unsafe_, "below WORLD");
@@ -222,7 +223,7 @@ fn a_promise_that_lies_or_hides_is_seen() {
     let lie = only(Invariant::ReportedVotesWereCast);
     assert_eq!(says(None), lie, "it hides its vote");
     assert_eq!(says(vote(1, HELLO)), lie, "it hides the later one");
-    assert_eq!(says(vote(2, WORLD)), lie, "it never voted so");
+    assert_eq!(says(vote(2, WORLD)), lie, "it never cast that vote");
 }
 
 #[test]
@@ -261,8 +262,8 @@ fn lost_storage_is_seen_and_what_was_closed_is_open_again() {
     assert_eq!(world.accept(2, WORLD), only(Invariant::AcceptIsSafe));
 }
 
-/// `SafeAt` as Lamport's module `Voting` has it, over every lower ballot, from all that ever
-/// happened: enough acceptors voted for this value there, or never will vote there.
+/// Evaluates `SafeAt` from Lamport's module `Voting` on the whole history: in every lower ballot, enough acceptors have
+/// voted for this value or will never vote.
 fn safe_at(world: &World, round: u32, value: Value) -> bool {
     let all = world.quorums.acceptors();
     let enough = all.len() - world.quorums.phase2() + 1;
@@ -281,10 +282,10 @@ fn safe_at(world: &World, round: u32, value: Value) -> bool {
     })
 }
 
-/// What is open, and how many for each value.
+/// The open proposals, and their number for each value.
 type Standing = (Vec<Open>, Vec<(Value, u32)>);
 
-/// As it was kept up, and as it is counted from the start.
+/// Returns the open proposals twice: as the monitor maintained them, and recomputed from scratch.
 fn open_twice(world: &World) -> [Standing; 2] {
     let mut again = world.monitor.clone();
     again.look_again(None, Some(n(u32::MAX)), &world.votes, &world.quorums);
@@ -296,8 +297,8 @@ fn open_twice(world: &World) -> [Standing; 2] {
 
 #[test]
 fn it_calls_safe_what_the_specification_calls_safe() {
-    // Every schedule is drawn from a small generator: promises and votes in any ballot, and
-    // now and then a lost promise. Votes are cast in even rounds, and each round has one value.
+    // A small generator draws each schedule: promises and votes in any ballot, and an occasional lost promise. Only
+    // even rounds are used, and each round has one value.
     let mut state = 1_u64;
     let mut draw = |sides: u64| {
         state = state
@@ -309,7 +310,7 @@ fn it_calls_safe_what_the_specification_calls_safe() {
         Mutations::NONE,
         Mutations::of([Mutation::AcceptIgnoresPromise]),
         Mutations::of([Mutation::AcceptKeepsPromise]),
-        // Only with both is there a vote below a promise that stays as it is.
+        // Only this combination allows a vote below a promise that stays unchanged.
         Mutations::of([Mutation::AcceptIgnoresPromise, Mutation::AcceptKeepsPromise]),
     ];
     let (mut safe, mut unsafe_) = (0, 0);
@@ -350,7 +351,7 @@ fn it_calls_safe_what_the_specification_calls_safe() {
     assert!(safe > 10_000 && unsafe_ > 10_000, "{safe} {unsafe_}");
 }
 
-/// Not even if somebody who has done nothing yet may come to any ballot between them.
+/// The limit holds even while every ballot is still undecided for a proposer that has not started.
 #[test]
 fn there_is_a_limit_to_accepts_without_votes() {
     let mut world = World::new();
@@ -363,7 +364,7 @@ fn there_is_a_limit_to_accepts_without_votes() {
     assert_eq!(world.monitor.remembered(), UNVOTED);
 }
 
-/// Of Accepts that nobody votes for the highest one is enough, and a promise that falls opens it.
+/// Only the highest `Accept` without votes is retained for each value, and a decreased promise reopens it.
 #[test]
 fn accepts_without_votes_are_not_kept_for_ever() {
     let mut world = World::new();
@@ -415,7 +416,7 @@ fn a_promise_that_falls_by_little_costs_little_however_long_the_run_is() {
         assert_eq!(
             world.monitor.take_looks(),
             all,
-            "and this much is said of a larger one"
+            "a larger decrease reports its full cost"
         );
     }
 }
@@ -430,7 +431,7 @@ fn what_is_over_is_forgotten() {
     assert_eq!(
         world.monitor.open.len(),
         999,
-        "B and C could still vote in all"
+        "acceptors 1 and 2 could still vote in all"
     );
     world.promise(1, 1_000);
     world.promise(2, 1_000);

@@ -1,3 +1,5 @@
+//! Tests the single-decree proposer, with correct rules and with each mutation that affects it.
+
 use super::*;
 
 const P: ProcessId = ProcessId(0);
@@ -14,7 +16,7 @@ fn n(round: u32) -> Ballot {
     }
 }
 
-/// A ballot of another proposer, in the same round as `n(round)` and higher.
+/// Returns another proposer's ballot, which has the same round as `n(round)` and is higher.
 fn other(round: u32) -> Ballot {
     Ballot {
         round: Round(round),
@@ -269,7 +271,7 @@ fn a_ballot_is_hopeless_once_those_who_did_not_refuse_are_too_few() {
     assert!(!refuse(&mut proposer, A));
     assert!(refuse(&mut proposer, B));
     assert_eq!(proposer.refused_by(), &[A, B].into_iter().collect());
-    // A vote that is counted stays one, whatever its acceptor promised since.
+    // A counted vote still counts after its acceptor has promised a higher ballot.
     let mut proposer = accepting();
     proposer.on_accepted(A, n(1), HELLO, &three());
     assert!(!refuse(&mut proposer, A));
@@ -302,8 +304,8 @@ fn rounds_can_be_used_up_and_that_is_no_panic() {
     assert_eq!(proposer.propose(HELLO), None);
 }
 
-/// The value that a proposer whose own value is `Value(7)` takes, when the votes of ballots 3, 1
-/// and 2 are reported to it in this order, each for the value of its number.
+/// Returns the value that a proposer picks under a mutation. Its own value is `Value(7)`, and it receives votes from
+/// rounds 3, 1 and 2 in that order, each for the value with the round's number.
 fn value_with(broken: Mutation) -> (Value, ValueSource) {
     let quorums = Quorums::sized([A, B, C].into_iter().collect(), 3, 3).unwrap();
     let mutations = Mutations::of([broken]);
@@ -352,7 +354,7 @@ fn a_broken_choice_takes_the_wrong_value_and_says_which_was_right() {
 
 #[test]
 fn of_two_votes_in_one_ballot_the_one_heard_first_decides() {
-    // Only shared ballots bring this about: which one it is matters less than that it is known.
+    // This needs shared ballots. Either vote would do, but the choice must be deterministic.
     for broken in [Mutation::SharedBallots, Mutation::LowestVote] {
         let mutations = Mutations::of([broken]);
         let mut proposer = preparing(Value(7));
@@ -388,7 +390,7 @@ fn a_promise_of_an_older_ballot_counts_only_if_that_rule_is_broken() {
             _ => None,
         };
         assert_eq!(older, counts.then(|| vec![(A, n(1))]), "{step:?}");
-        // Nobody takes a promise to somebody else for one of its own.
+        // A promise for another proposer's ballot never counts.
         let mut proposer = preparing(HELLO);
         let step = proposer.on_promise(A, other(0), None, &three(), mutations);
         assert!(matches!(step, ProposerStep::PromiseIgnored { .. }));
@@ -447,7 +449,7 @@ fn a_vote_that_is_reported_is_not_taken_for_a_chosen_value() {
     let mut proposer = preparing(HELLO);
     proposer.on_promise(A, n(1), vote(other(0), WORLD), &three(), Mutations::NONE);
     proposer.on_promise(B, n(1), vote(other(0), WORLD), &three(), Mutations::NONE);
-    // Even a whole quorum that reports it: phase 2 has to be gone through.
+    // The proposer runs phase 2 even if a whole quorum reports the vote.
     assert!(matches!(
         proposer.phase(),
         Phase::Accepting { value: WORLD, .. }
